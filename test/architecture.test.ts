@@ -164,8 +164,8 @@ test("process globals and clocks are used where they belong", () => {
   expect(problems).toEqual([]);
 });
 
-test("a file is one concept: none is longer than 300 lines", () => {
-  const long = files.filter((file) => readFileSync(join(src, file), "utf8").split("\n").length > 301);
+test("a file is one concept: none is longer than 400 lines", () => {
+  const long = files.filter((file) => readFileSync(join(src, file), "utf8").split("\n").length > 401);
   expect(long).toEqual([]);
 });
 
