@@ -1,5 +1,5 @@
 // The guardian's process, for every type of target: `guardian HOME TARGET RECORD`. Waits, and does what the record says when its time comes.
-import { runGuardian } from "./cluster/guardian-run.ts";
+import { runGuardian } from "./cluster/dead-men/guardian-run.ts";
 
 const [, , home = "", text = "", file = ""] = process.argv;
 const stop = new AbortController();

@@ -2,7 +2,7 @@
 import { errorOf } from "../../core/recorded.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { ETCD_DATA, HELD, MANIFESTS, ORIGINAL } from "../layouts/kubeadm/paths.ts";
-import { additionsOf, HELD_FILE } from "../layouts/systemd-etcd/unit-scripts.ts";
+import { additionsOf, HELD_FILE } from "../layouts/systemd/unit-scripts.ts";
 import type { ClusterMember, Service } from "./context.ts";
 import { memberAt } from "./urls.ts";
 

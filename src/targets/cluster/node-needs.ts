@@ -1,11 +1,11 @@
 // What operations take on a node, asked of the node without changing it.
 import type { NodeMachine } from "../access/node-access.ts";
+import { runScript } from "../access/run-script.ts";
 import { RESTORE_TOOL } from "../etcd/snapshot-needs.ts";
 import { allOf, type Found, type NeedCheck, type Space } from "../tools/need-checks.ts";
 import { noneOf } from "./capabilities.ts";
 import type { ClusterContext, ClusterMember } from "./context.ts";
-import { findRestoreTool } from "./restore-tool.ts";
-import { runScript } from "./run-script.ts";
+import { findRestoreTool } from "./operations/data/restore-tool.ts";
 
 const ASK_MS = 60_000;
 

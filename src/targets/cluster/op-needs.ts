@@ -3,13 +3,13 @@ import type { Op } from "../../core/op.ts";
 import { snapshotBytes } from "../etcd/snapshot-needs.ts";
 import type { NeedCheck } from "../tools/need-checks.ts";
 import type { ClusterContext, ClusterMember, MachineOf, Places } from "./context.ts";
-import type { CutOp } from "./cuts.ts";
-import { type DataOp, HEADROOM_KIB } from "./data-ops.ts";
-import { restoreBytes } from "./data-restore.ts";
 import { needsByteSearch, needsNodeSpace, needsPacketFilter, needsPrograms, needsRestoreTool } from "./node-needs.ts";
 import { type ProcessOp, processOf } from "./node-process.ts";
-import type { PkiOp } from "./pki-ops.ts";
-import type { RouteOp } from "./route-ops.ts";
+import type { PkiOp } from "./operations/certificates/index.ts";
+import { type DataOp, HEADROOM_KIB } from "./operations/data/index.ts";
+import { restoreBytes } from "./operations/data/restore.ts";
+import type { CutOp } from "./operations/network/cuts.ts";
+import type { RouteOp } from "./operations/routes/index.ts";
 
 export function dataNeeds(op: DataOp, before: readonly Op[], context: ClusterContext): readonly NeedCheck[] {
   const member = context.memberOf(op.member);

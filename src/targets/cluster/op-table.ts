@@ -13,24 +13,24 @@ import { describeKubeOp, type KubeOp, performKubeOp } from "../kube/ops.ts";
 import type { EtcdTools } from "../tools/assets.ts";
 import { describeHatchOp, type HatchOp, hatchNeeds, performHatchOp } from "../tools/hatch-ops.ts";
 import { needsNothing, type OpEntry, type OpTable } from "../tools/op-table.ts";
-import { clusterTools } from "./cluster-tools.ts";
 import { killContainer } from "./container-kill.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "./context.ts";
-import { type CutOp, describeCutOp, performCutOp } from "./cuts.ts";
-import { type DataOp, describeDataOp, performDataOp } from "./data-ops.ts";
 import { describePowerOp, describeProcessOp } from "./describe-process.ts";
-import { etcdTurns, servesPeers } from "./etcd-turns.ts";
-import { describeFenceOp, type FenceOp, performFenceOp } from "./fence.ts";
 import type { ProcessOp } from "./node-process.ts";
 import { cutNeeds, dataNeeds, pkiNeeds, processNeeds, routeNeeds } from "./op-needs.ts";
-import { describePkiOp, type PkiOp, performPkiOp } from "./pki-ops.ts";
-import { performPowerOp } from "./power.ts";
-import { performProcessOp } from "./process-ops.ts";
-import { describeRouteOp, performRouteOp, type RouteOp } from "./route-ops.ts";
+import { describePkiOp, type PkiOp, performPkiOp } from "./operations/certificates/index.ts";
+import { type DataOp, describeDataOp, performDataOp } from "./operations/data/index.ts";
+import { type CutOp, describeCutOp, performCutOp } from "./operations/network/cuts.ts";
+import { describeFenceOp, type FenceOp, performFenceOp } from "./operations/nodes/index.ts";
+import { performPowerOp } from "./operations/power/index.ts";
+import { waitNodesReady } from "./operations/power/wait-ready.ts";
+import { waitReturned } from "./operations/power/wait-returned.ts";
+import { etcdTurns, servesPeers } from "./operations/processes/etcd-turns.ts";
+import { performProcessOp } from "./operations/processes/index.ts";
+import { describeRouteOp, performRouteOp, type RouteOp } from "./operations/routes/index.ts";
+import { clusterTools } from "./operations/snapshots/cluster-tools.ts";
 import { upgradeNeeds } from "./upgrade-needs.ts";
 import { describeUpgradeOp, performUpgradeOp, type UpgradeOp } from "./upgrade-ops.ts";
-import { waitNodesReady } from "./wait.ts";
-import { waitReturned } from "./wait-returned.ts";
 
 /** For a plan that is printed before the programs were looked for. */
 const TOOLS_BY_NAME: EtcdTools = {

@@ -18,20 +18,20 @@ import { kubeLimits } from "../kube/limits.ts";
 import { API_SERVER_AT_ETCD } from "../layouts/kubeadm/paths.ts";
 import type { EtcdTools } from "../tools/assets.ts";
 import { capabilitiesOf } from "./capabilities.ts";
-import { connectCluster, type KubeWay } from "./connection.ts";
+import { connectCluster, type KubeWay } from "./connection/connection.ts";
+import type { EtcdWay } from "./connection/etcd-access.ts";
 import type { ClusterContext } from "./context.ts";
-import { clusterDeadMen } from "./dead-men.ts";
-import type { EtcdWay } from "./etcd-access.ts";
-import { clusterFacts } from "./facts.ts";
-import type { GuardianLaunch } from "./guardian.ts";
-import { createClusterLook, placeOn } from "./look.ts";
-import { clusterMachineReader } from "./machine-reader.ts";
-import { clusterMetrics } from "./metrics.ts";
+import { clusterDeadMen } from "./dead-men/dead-men.ts";
+import type { GuardianLaunch } from "./dead-men/guardian.ts";
+import { clusterFacts } from "./look/facts.ts";
+import { createClusterLook, placeOn } from "./look/look.ts";
+import { clusterMachineReader } from "./look/machine-reader.ts";
+import { clusterMetrics } from "./look/metrics.ts";
+import { scanNode } from "./look/scan.ts";
 import { machineOfContext, memberOfContext } from "./node-process.ts";
 import { clusterPerformer } from "./perform.ts";
-import { clusterPrecautions } from "./precautions.ts";
+import { clusterPrecautions } from "./precautions/precautions.ts";
 import { residueOfCluster } from "./residue.ts";
-import { scanNode } from "./scan.ts";
 
 /** A cluster as its kind of target knows it. */
 export interface OpenClusterOptions {

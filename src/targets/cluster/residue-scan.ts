@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import { ORIGINAL, STATIC_PODS, type StaticRole, upgradeAside } from "../layouts/kubeadm/paths.ts";
-import { additionsOf, EDITED_FILE } from "../layouts/systemd-etcd/unit-scripts.ts";
+import { additionsOf, EDITED_FILE } from "../layouts/systemd/unit-scripts.ts";
 import type { ClusterContext, NodeScan } from "./context.ts";
 import { KEPT_ROUTES } from "./own-paths.ts";
 

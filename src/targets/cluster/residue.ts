@@ -17,10 +17,10 @@ import {
 import { findRunKeys, type RunKeys } from "../etcd/run-keys.ts";
 import { throughReadyServer } from "../kube/residue-server.ts";
 import { pkiAside, type StaticRole, upgradeAside } from "../layouts/kubeadm/paths.ts";
-import { claimResidue } from "./claim.ts";
 import type { ClusterContext, NodeScan } from "./context.ts";
-import type { DeadMen } from "./dead-men.ts";
+import type { DeadMen } from "./dead-men/dead-men.ts";
 import { componentName } from "./own-paths.ts";
+import { claimResidue } from "./precautions/claim.ts";
 import { lookForLeftovers, type NodeLeftovers } from "./residue-scan.ts";
 
 const CUT = { cut: true, delayMs: 0, jitterMs: 0, rateBytes: 0 } as const;

@@ -4,7 +4,7 @@ import { fakeNode } from "../../../test/support/fake-node.ts";
 import { MANIFESTS } from "../layouts/kubeadm/paths.ts";
 import type { NodeProcess, NodeScan } from "./context.ts";
 import { processOf } from "./node-process.ts";
-import { performPowerOp } from "./power.ts";
+import { performPowerOp } from "./operations/power/index.ts";
 import { pausePod, resumePod, startPod, stopPod } from "./static-pods.ts";
 
 const never = new AbortController().signal;

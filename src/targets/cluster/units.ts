@@ -5,11 +5,11 @@ import type { Message } from "../../text/message.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { poll } from "../../util/poll.ts";
-import { additionsOf, EDITED_FILE, SERVICE_FUNCTIONS } from "../layouts/systemd-etcd/unit-scripts.ts";
+import { runScript } from "../access/run-script.ts";
+import { additionsOf, EDITED_FILE, SERVICE_FUNCTIONS } from "../layouts/systemd/unit-scripts.ts";
 import type { ClusterContext } from "./context.ts";
 import type { UnitOn } from "./node-process.ts";
 import { identityOf, lastLine } from "./node-signal.ts";
-import { runScript } from "./run-script.ts";
 import { processesOf } from "./static-pods.ts";
 
 type Scan = Pick<ClusterContext, "scan">;

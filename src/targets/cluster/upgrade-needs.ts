@@ -1,6 +1,7 @@
 // What an upgrade takes, and above all its way back: once kubeadm has begun there is no other.
 import type { Op } from "../../core/op.ts";
 import type { NodeMachine } from "../access/node-access.ts";
+import { runScript } from "../access/run-script.ts";
 import { HELD, MANIFESTS } from "../layouts/kubeadm/paths.ts";
 import { OWN } from "../layouts/own.ts";
 import type { Found, NeedCheck } from "../tools/need-checks.ts";
@@ -8,7 +9,6 @@ import { needsCommand } from "../tools/runner-needs.ts";
 import type { ClusterContext, MachineOf } from "./context.ts";
 import { needsNodeSpace, needsPrograms } from "./node-needs.ts";
 import { restoreNeeds } from "./op-needs.ts";
-import { runScript } from "./run-script.ts";
 import { lacksPrograms, programsCure, type UpgradeOp } from "./upgrade-ops.ts";
 
 const ASK_MS = 60_000;

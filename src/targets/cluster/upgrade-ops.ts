@@ -5,6 +5,7 @@ import { errorAs, errorOf } from "../../core/recorded.ts";
 import type { Message, Text } from "../../text/message.ts";
 import type { Json } from "../../util/json.ts";
 import type { NodeMachine } from "../access/node-access.ts";
+import { runScript } from "../access/run-script.ts";
 import { upgradeAside } from "../layouts/kubeadm/paths.ts";
 import {
   UPGRADE_BEGIN,
@@ -15,10 +16,9 @@ import {
 } from "../layouts/kubeadm/upgrade-scripts.ts";
 import { printArgv } from "../tools/exec.ts";
 import type { ClusterContext, MachineOf } from "./context.ts";
-import { runScript } from "./run-script.ts";
+import { passGate } from "./operations/upgrade/gate.ts";
+import { rollBack } from "./operations/upgrade/rollback.ts";
 import { requireDrained } from "./upgrade-drained.ts";
-import { passGate } from "./upgrade-gate.ts";
-import { rollBack } from "./upgrade-rollback.ts";
 import { lastLines, restartKubelet, runOn, SYSTEMCTL_MS } from "./upgrade-run.ts";
 
 export type UpgradeOp = Extract<Op, { op: `upgrade.${string}` }>;

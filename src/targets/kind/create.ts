@@ -10,7 +10,7 @@ import { deadline, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { decodeText } from "../../util/decode-text.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { docker } from "../access/docker/command.ts";
-import { pauseImageOn } from "../cluster/facts.ts";
+import { pauseImageOn } from "../cluster/look/facts.ts";
 import { openKube } from "../kube/client.ts";
 import { createObject, untilAvailable, untilNodesReady } from "../kube/fill.ts";
 import { demoWorkloads } from "../kube/sample-workloads.ts";

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { FiredrillError } from "../../core/errors.ts";
 import { docker, dockerDone } from "../access/docker/command.ts";
-import { endGuardians } from "../cluster/guardian.ts";
+import { endGuardians } from "../cluster/dead-men/guardian.ts";
 import { kindContainers, unknownCluster } from "./cluster.ts";
 import { requireOwnDaemon } from "./fate.ts";
 import { kind } from "./kind-command.ts";

@@ -2,7 +2,7 @@
 import type { Target } from "../../core/target.ts";
 import { opened } from "../../util/opened.ts";
 import { cacheFolder } from "../../util/user-folders.ts";
-import { guardianLaunch } from "../cluster/guardian-launch.ts";
+import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
 import { openCluster } from "../cluster/open.ts";
 import { type EtcdTools, findEtcd } from "../tools/assets.ts";
 import { frontOf, type KindContainer, kindContainers, unknownCluster } from "./cluster.ts";

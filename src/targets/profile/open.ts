@@ -6,7 +6,7 @@ import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
 import { type Message, some } from "../../text/message.ts";
 import { wallNow } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
-import { guardianLaunch } from "../cluster/guardian-launch.ts";
+import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
 import { openCluster } from "../cluster/open.ts";
 import { findOptions } from "../tools/find-options.ts";
 import { type Chosen, chooseProfile } from "./choose.ts";

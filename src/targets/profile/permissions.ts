@@ -2,8 +2,8 @@
 import type { KubeClient } from "../../core/kube.ts";
 import type { Permission } from "../../core/permission.ts";
 import type { TargetPermissions } from "../../core/target.ts";
-import { CLAIM_PERMISSIONS } from "../cluster/claim.ts";
-import { ROLLOUT_PERMISSIONS } from "../cluster/precautions.ts";
+import { CLAIM_PERMISSIONS } from "../cluster/precautions/claim.ts";
+import { ROLLOUT_PERMISSIONS } from "../cluster/precautions/precautions.ts";
 import { refusedAccesses } from "../kube/access-review.ts";
 import { DISTRIBUTION_PERMISSION } from "../kube/distribution.ts";
 import { HEALER_PERMISSIONS } from "../kube/healers.ts";

@@ -1,0 +1,33 @@
+import { errorOf } from "../../core/recorded.ts";
+import type { Message } from "../../text/message.ts";
+import type { NodeMachine } from "./node-access.ts";
+
+const DISK_FULL = /No space left on device|Disk quota exceeded/;
+const STDERR_TAIL_CHARS = 600;
+
+interface ScriptOptions {
+  readonly timeoutMs: number;
+  /** What it does, as the subject of a sentence: "setting etcd's data aside". */
+  readonly what: Message;
+}
+
+/** Runs one of our own POSIX shell scripts on a node, and gives what it printed. What varies comes as `args` ($1, $2, …). */
+export async function runScript(
+  machine: NodeMachine,
+  text: string,
+  args: readonly string[],
+  options: ScriptOptions,
+  signal: AbortSignal,
+): Promise<string> {
+  const { timeoutMs, what } = options;
+  const node = machine.name;
+  const { exitCode, stdout, stderr } = await machine.access.script(text, args, { timeoutMs }, signal);
+  if (exitCode === 0) return stdout.trim();
+  const told = stderr.trim().slice(-STDERR_TAIL_CHARS);
+  if (DISK_FULL.test(stderr)) {
+    throw errorOf("DATA_DIR_UNUSABLE", { code: "script.diskFull", what, node, said: told }, { code: "script.freeSpace", node });
+  }
+  const failed: Message = { code: "script.failed", what, node, exitCode };
+  const lookAtIt: Message = { code: "script.lookAtNode", command: `${machine.access.via} sh` };
+  throw errorOf("TOOL_FAILED", told === "" ? failed : { code: "list.of", what: failed, items: told }, lookAtIt);
+}

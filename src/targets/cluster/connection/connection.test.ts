@@ -1,0 +1,138 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
+import { messageText } from "../../../text/message.ts";
+import { kubeconfigText } from "../../kube/kubeconfig-text.ts";
+import { createPki, type Pki } from "../../local/pki.ts";
+import { type ClusterAccess, connectCluster, type KubeWay } from "./connection.ts";
+
+const never = new AbortController().signal;
+const dir = mkdtempSync(join(tmpdir(), "firedrill-connection-"));
+const home = join(dir, "target");
+const ETCD = "/etc/kubernetes/pki/etcd";
+let pki: Pki;
+let otherCa: Buffer;
+let nodes: FakeNode[];
+let open: ClusterAccess | null;
+
+beforeAll(async () => {
+  pki = await createPki(join(dir, "pki"), ["m1"]);
+  otherCa = readFileSync((await createPki(join(dir, "other"), ["m1"])).caFile);
+});
+afterAll(() => rmSync(dir, { recursive: true }));
+beforeEach(() => {
+  open = null;
+  nodes = [controlPlane("cp-1"), controlPlane("cp-2"), fakeNode("w-1", { controlPlane: false })];
+});
+afterEach(async () => open?.[Symbol.asyncDispose]());
+
+function controlPlane(name: string): FakeNode {
+  const node = fakeNode(name, { address: `10.0.0.${name.at(-1)}` });
+  const base64 = (file: string): string => readFileSync(file).toString("base64");
+  const parts = { ca: base64(pki.caFile), cert: base64(pki.clientCertFile), key: base64(pki.clientKeyFile) };
+  const files: Readonly<Record<string, Buffer>> = {
+    "/etc/kubernetes/pki/ca.crt": readFileSync(pki.caFile),
+    [`${ETCD}/ca.crt`]: readFileSync(pki.caFile),
+    [`${ETCD}/healthcheck-client.crt`]: readFileSync(pki.clientCertFile),
+    [`${ETCD}/healthcheck-client.key`]: readFileSync(pki.clientKeyFile),
+    "/etc/kubernetes/admin.conf": Buffer.from(kubeconfigText({ name: "kubernetes", server: "https://lb:6443", ...parts })),
+  };
+  for (const [path, bytes] of Object.entries(files)) node.files.set(path, bytes);
+  node.onScript = () => `== manifest\na name=${name}`;
+  return node;
+}
+const connect = async (own: Partial<KubeWay> = {}): Promise<ClusterAccess> => {
+  const kube = { front: "https://127.0.0.1:4711", kubeconfig: null, context: null, ...own };
+  open = await connectCluster({ name: "drill", machines: nodes, kube, dir: home }, never);
+  return open;
+};
+const nodeOf = (name: string): FakeNode => nodes.find((node) => node.name === name) ?? fakeNode("none");
+
+test("members, API servers and the front; the kubeconfig goes to the front", async () => {
+  const { connection, limits, fingerprint } = await connect();
+  expect(connection.members).toEqual([
+    { name: "cp-1", clientUrl: "https://10.0.0.1:2379" },
+    { name: "cp-2", clientUrl: "https://10.0.0.2:2379" },
+  ]);
+  expect(connection.kube).toMatchObject({
+    front: "https://127.0.0.1:4711",
+    servers: [
+      { name: "apiserver-cp-1", url: "https://10.0.0.1:6443" },
+      { name: "apiserver-cp-2", url: "https://10.0.0.2:6443" },
+    ],
+  });
+  expect(readFileSync(connection.kube?.kubeconfig ?? "", "utf8")).toContain("server: https://127.0.0.1:4711\n");
+  expect(limits).toEqual([]);
+  expect(fingerprint).toMatch(/^[0-9a-f]{64}$/);
+});
+
+test("keys are for their owner alone, and gone when the target is let go of", async () => {
+  const { connection } = await connect();
+  const files = [connection.tls?.keyFile ?? "", connection.tls?.certFile ?? "", connection.kube?.kubeconfig ?? ""];
+  for (const file of files) expect(statSync(file).mode & 0o777).toBe(0o600);
+  expect(statSync(dirname(files[0] ?? "")).mode & 0o777).toBe(0o700);
+  await open?.[Symbol.asyncDispose]();
+  expect(readdirSync(join(home, "keys"))).toEqual([]);
+});
+
+test("a control plane node that is off is a member all the same, and the others are read", async () => {
+  nodeOf("cp-1").power = "stopped";
+  expect((await connect()).connection.members.map(({ name }) => name)).toEqual(["cp-1", "cp-2"]);
+});
+
+test("when none answers, the files are fetched from a machine that is off", async () => {
+  for (const node of nodes) node.power = "stopped";
+  await expect(connect()).rejects.toMatchObject({
+    code: "TARGET_UNREACHABLE",
+    message: expect.stringContaining("no control plane node answers"),
+  });
+  expect(readdirSync(join(home, "keys"))).toEqual([]);
+  for (const node of nodes) node.fetchable = true;
+  expect((await connect()).connection.tls).not.toBeNull();
+});
+
+test("the server's certificate where there is none for health checks", async () => {
+  for (const kind of ["crt", "key"]) {
+    for (const node of nodes) {
+      const bytes = node.files.get(`${ETCD}/healthcheck-client.${kind}`);
+      node.files.delete(`${ETCD}/healthcheck-client.${kind}`);
+      if (bytes !== undefined) node.files.set(`${ETCD}/server.${kind}`, bytes);
+    }
+  }
+  expect((await connect()).limits).toEqual([]);
+});
+
+test("etcd elsewhere, or with different authorities: no members, and it says so", async () => {
+  nodeOf("cp-2").files.set(`${ETCD}/ca.crt`, otherCa);
+  const differ = await connect();
+  expect(differ.members).toEqual([]);
+  expect(differ.limits.map((each) => messageText(each))).toEqual(["No etcd drills: its members have different certificate authorities."]);
+  await differ[Symbol.asyncDispose]();
+  for (const node of nodes) node.onScript = () => "";
+  const elsewhere = await connect();
+  expect(elsewhere.connection).toMatchObject({ members: [], tls: null });
+  expect(messageText(elsewhere.limits[0] ?? "")).toContain("no etcd runs on a machine that Firedrill gets to");
+});
+
+test("a member that is off keeps the name that was found before", async () => {
+  nodeOf("cp-2").onScript = () => "== process etcd.service /usr/bin/etcd\ne ETCD_NAME=second\ne ETCD_DATA_DIR=/data/\n";
+  const first = await connect();
+  expect(first.members).toMatchObject([{ name: "cp-1" }, { name: "second", dataDir: "/data", service: { unit: "etcd.service" } }]);
+  await first[Symbol.asyncDispose]();
+  nodeOf("cp-2").power = "stopped";
+  expect((await connect()).members).toMatchObject([
+    { name: "cp-1" },
+    { name: "second", dataDir: "/data", service: { unit: "etcd.service" } },
+  ]);
+});
+
+test("a kubeconfig that was given is used as it is; without one and without kubeadm's an error that holds nothing of it", async () => {
+  const own = { kubeconfig: "/home/me/.kube/config", context: "prod" };
+  const first = await connect(own);
+  expect(first.connection.kube).toMatchObject(own);
+  await first[Symbol.asyncDispose]();
+  for (const node of nodes) node.files.set("/etc/kubernetes/admin.conf", Buffer.from("users:\n- user:\n    client-key: /secret/place\n"));
+  await expect(connect()).rejects.toMatchObject({ code: "KUBECONFIG_INVALID", message: expect.not.stringContaining("secret") });
+});

@@ -1,0 +1,171 @@
+// What a runner needs to be let in: kubeadm keeps it on every control plane node, and it is read from one that answers into a folder of ours that
+// goes away with the target. Key material is never anywhere else: not in arguments, not in logs, not in errors.
+
+import { mkdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+
+import type { KubeConnection } from "../../../core/kube.ts";
+import { errorOf } from "../../../core/recorded.ts";
+import type { Connection } from "../../../core/target.ts";
+import type { Text } from "../../../text/message.ts";
+import { writeFileAtomic } from "../../../util/atomic-file.ts";
+import { sha256 } from "../../../util/digest.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import type { ExpectedMember } from "../../etcd/view.ts";
+import { readKubeconfig } from "../../kube/config.ts";
+import { kubeconfigText } from "../../kube/kubeconfig-text.ts";
+import { PKI } from "../../layouts/kubeadm/paths.ts";
+import { openScratchFolder } from "../../tools/scratch-folder.ts";
+import type { ClusterMember } from "../context.ts";
+import { type FoundEtcd, findEtcd } from "../find-etcd.ts";
+import { componentName } from "../own-paths.ts";
+import { apiUrl } from "../urls.ts";
+import { certificate, type EtcdWay, etcdAccess } from "./etcd-access.ts";
+import { type NodeFiles, openNodeFiles } from "./node-files.ts";
+
+/** What was read, and what follows from it. */
+export interface ClusterAccess extends AsyncDisposable {
+  readonly connection: Connection;
+  /** Members whose machines we get to, and all that there are; where there are none, `limits` says why. */
+  readonly members: readonly ClusterMember[];
+  readonly all: readonly ExpectedMember[];
+  /** Digest of the cluster's CA certificate: the same from any runner. */
+  readonly fingerprint: string;
+  readonly limits: readonly Text[];
+}
+
+/** How this machine reaches the Kubernetes API. */
+export interface KubeWay {
+  /** URL of what clients use: a load balancer, or the only API server. */
+  readonly front: string;
+  /** Null: kubeadm's own is read from a control plane node. */
+  readonly kubeconfig: string | null;
+  /** Null: the kubeconfig's current one. */
+  readonly context: string | null;
+}
+
+/** Where to read, and where to keep it. */
+export interface ClusterAccessOptions {
+  readonly name: string;
+  readonly machines: readonly NodeMachine[];
+  /** Null: etcd alone. */
+  readonly kube: KubeWay | null;
+  /** Absent: found on the machines. */
+  readonly etcd?: EtcdWay;
+  /** Private; the folder with the keys is made in it. */
+  readonly dir: string;
+}
+
+const ADMIN = ["/etc/kubernetes/admin.conf", "/etc/kubernetes/super-admin.conf"];
+
+/** Reads from the control plane nodes that answer; from one that is off when none does. Throws TARGET_UNREACHABLE when there is nothing to read. */
+export async function connectCluster(options: ClusterAccessOptions, signal: AbortSignal): Promise<ClusterAccess> {
+  const controlPlanes = options.machines.filter(({ controlPlane }) => controlPlane);
+  await mkdir(options.dir, { recursive: true, mode: 0o700 });
+  const scratch = await openScratchFolder(join(options.dir, "keys"));
+  try {
+    const found = await lookForEtcd(options.machines, signal);
+    const files = controlPlanes.length === 0 ? null : openNodeFiles(controlPlanes, ({ name }) => found.has(name), scratch.path);
+    const kube = options.kube === null ? null : await kubeConnection(options, options.kube, controlPlanes, files, scratch.path, signal);
+    const { dir, machines, etcd: way } = options;
+    // With a kubeconfig of its own an etcd elsewhere is put back also while every control plane is off.
+    const unread = files === null || (options.kube?.kubeconfig != null && !controlPlanes.some(({ name }) => found.has(name)));
+    const fingerprint = unread ? await fingerprintFrom(kube, way, found, machines, signal) : await fingerprintOf(files, signal);
+    const etcd = await etcdAccess({ machines, found, way, dir, folder: scratch.path }, signal);
+    return {
+      connection: {
+        members: etcd.all.map(({ name, clientUrl }) => ({ name, clientUrl })),
+        tls: etcd.tls,
+        kube,
+      },
+      members: etcd.members,
+      all: etcd.all,
+      fingerprint,
+      limits: etcd.limits,
+      [Symbol.asyncDispose]: async () => scratch[Symbol.asyncDispose](),
+    };
+  } catch (error) {
+    await scratch[Symbol.asyncDispose]();
+    throw error;
+  }
+}
+
+/** What each machine that answers runs. */
+async function lookForEtcd(machines: readonly NodeMachine[], signal: AbortSignal): Promise<ReadonlyMap<string, FoundEtcd | null>> {
+  const found = new Map<string, FoundEtcd | null>();
+  await Promise.all(
+    machines.map(async (machine) => {
+      try {
+        found.set(machine.name, await findEtcd(machine, signal));
+      } catch {
+        // One that is off is no reason not to open: it may be what has to be put back.
+        signal.throwIfAborted();
+      }
+    }),
+  );
+  return found;
+}
+
+async function kubeConnection(
+  options: ClusterAccessOptions,
+  { front, kubeconfig, context }: KubeWay,
+  controlPlanes: readonly NodeMachine[],
+  files: NodeFiles | null,
+  folder: string,
+  signal: AbortSignal,
+): Promise<KubeConnection> {
+  // Where no control plane can be looked into, what clients use is the only server there is to name.
+  const servers =
+    controlPlanes.length === 0
+      ? [{ name: "apiserver", url: front }]
+      : controlPlanes.map((machine) => ({ name: componentName("apiserver", machine.name), url: apiUrl(machine) }));
+  if (kubeconfig !== null) return { kubeconfig, context, servers, front };
+  if (files !== null) return { kubeconfig: await adminKubeconfig(options.name, front, files, folder, signal), context, servers, front };
+  throw errorOf("KUBECONFIG_INVALID", { code: "cluster.noKubeconfig", name: options.name }, { code: "cluster.nameOne" });
+}
+
+/** Of a cluster whose machines nobody gets to: its authority as the kubeconfig has it, or etcd's own. */
+async function fingerprintFrom(
+  kube: KubeConnection | null,
+  etcd: EtcdWay | undefined,
+  found: ReadonlyMap<string, FoundEtcd | null>,
+  machines: readonly NodeMachine[],
+  signal: AbortSignal,
+): Promise<string> {
+  if (kube !== null) {
+    const ca = await (await readKubeconfig(kube)).authority();
+    // Without one of its own it is trusted as any web site is, and its address is who it is.
+    return ca === null ? sha256(kube.front) : sha256(certificate(ca, kube.kubeconfig).raw);
+  }
+  if (etcd !== undefined) return sha256(certificate(await readFile(etcd.caFile), etcd.caFile).raw);
+  for (const { name, access } of machines) {
+    const file = found.get(name)?.settings.get("trusted-ca-file");
+    if (file !== undefined) return sha256(certificate(await access.readFile(file, signal), file).raw);
+  }
+  if (machines.length > 0) {
+    const nodes = machines.map(({ name }) => `"${name}"`).join(", ");
+    throw errorOf("TARGET_UNREACHABLE", { code: "cluster.noEtcdMachine", nodes }, { code: "cluster.startOne" });
+  }
+  throw errorOf("TARGET_UNREACHABLE", { code: "cluster.noWayIn" }, { code: "cluster.nameAny" });
+}
+
+async function fingerprintOf(files: NodeFiles, signal: AbortSignal): Promise<string> {
+  const ca = await files.first([`${PKI}/ca.crt`], signal);
+  if (ca === null) {
+    throw errorOf("TARGET_UNREACHABLE", { code: "cluster.noAuthority", file: `${PKI}/ca.crt` }, { code: "cluster.onlyKubeadm" });
+  }
+  return sha256(certificate(ca, `${PKI}/ca.crt`).raw);
+}
+
+async function adminKubeconfig(name: string, front: string, files: NodeFiles, folder: string, signal: AbortSignal): Promise<string> {
+  const text = (await files.first(ADMIN, signal))?.toString("utf8") ?? "";
+  // kubeadm writes each on a line of its own, as base64.
+  const part = (name: string): string | undefined => new RegExp(`^\\s*${name}: ["']?([A-Za-z0-9+/=]+)["']?\\s*$`, "m").exec(text)?.[1];
+  const [ca, cert, key] = [part("certificate-authority-data"), part("client-certificate-data"), part("client-key-data")];
+  if (ca !== undefined && cert !== undefined && key !== undefined) {
+    const file = join(folder, "admin.kubeconfig");
+    writeFileAtomic(file, kubeconfigText({ name, server: front, ca, cert, key }));
+    return file;
+  }
+  throw errorOf("KUBECONFIG_INVALID", { code: "cluster.noClientCertificate", file: ADMIN[0] ?? "" }, { code: "cluster.writeKubeconfig" });
+}

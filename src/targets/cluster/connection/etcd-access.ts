@@ -1,0 +1,193 @@
+// Which members there are, and how this machine is let in to them: as a profile says, or as it is found on the machines. What was found is remembered,
+// so that a member whose machine is off keeps its name. Key material is never anywhere but in a folder that goes away with the target.
+
+import { X509Certificate } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { z } from "zod";
+import { errorOf, errorText } from "../../../core/recorded.ts";
+import type { Connection } from "../../../core/target.ts";
+import type { Message, Text } from "../../../text/message.ts";
+import { writeFileAtomic } from "../../../util/atomic-file.ts";
+import { sha256 } from "../../../util/digest.ts";
+import { parseJson } from "../../../util/json.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import { connectEtcd } from "../../etcd/client.ts";
+import type { ExpectedMember } from "../../etcd/view.ts";
+import { PKI } from "../../layouts/kubeadm/paths.ts";
+import type { ClusterMember } from "../context.ts";
+import { type FoundEtcd, memberFrom } from "../find-etcd.ts";
+import { memberAt } from "../urls.ts";
+import { openNodeFiles } from "./node-files.ts";
+
+/** How this machine reaches etcd, where a profile says so. Files by path, on this machine. */
+export interface EtcdWay {
+  readonly endpoints: readonly string[];
+  readonly caFile: string;
+  readonly certFile: string;
+  readonly keyFile: string;
+}
+
+export interface EtcdAccess {
+  /** Those whose machines we get to. */
+  readonly members: readonly ClusterMember[];
+  /** All of them, as clients know them. */
+  readonly all: readonly ExpectedMember[];
+  readonly tls: Connection["tls"];
+  readonly limits: readonly Text[];
+}
+
+export interface EtcdAccessOptions {
+  readonly machines: readonly NodeMachine[];
+  /** What was found on each machine, null for nothing; one that does not answer is not in it. */
+  readonly found: ReadonlyMap<string, FoundEtcd | null>;
+  readonly way: EtcdWay | undefined;
+  /** The target's own, where what was found is remembered. */
+  readonly dir: string;
+  /** For keys. */
+  readonly folder: string;
+}
+
+const CALL_MS = 2_000;
+
+export async function etcdAccess(options: EtcdAccessOptions, signal: AbortSignal): Promise<EtcdAccess> {
+  const { machines, found, way, dir } = options;
+  const members = distinct(membersOn(machines, found, readKnown(dir)));
+  const given = way === undefined ? null : { caFile: way.caFile, certFile: way.certFile, keyFile: way.keyFile };
+  if (members.length === 0) {
+    if (way === undefined) return without({ code: "limit.noEtcdFound" });
+    const all = await membersBehind(way, dir);
+    return { members, all, tls: given, limits: [{ code: "limit.etcdElsewhere" }] };
+  }
+  remember(dir, members);
+  const tls = given ?? (await tlsFrom(members, options, signal));
+  if (tls !== null && "code" in tls) return without(tls);
+  return { members, all: members, tls, limits: [] };
+}
+
+function without(why: Message): EtcdAccess {
+  return { members: [], all: [], tls: null, limits: [{ code: "limit.noEtcdDrills", why }] };
+}
+
+function membersOn(machines: readonly NodeMachine[], found: EtcdAccessOptions["found"], known: readonly Known[]): readonly ClusterMember[] {
+  const planes = machines.filter(({ controlPlane, name }) => controlPlane && found.has(name));
+  const stacked = planes.length === 0 || planes.some(({ name }) => found.get(name)?.service.kind === "static-pod");
+  return machines.flatMap((machine) => {
+    const etcd = found.get(machine.name);
+    if (etcd !== undefined) return etcd === null ? [] : [memberFrom(machine, etcd)];
+    const before = known.find((each) => each.machine === machine.name);
+    if (before !== undefined) return [{ ...before, machine }];
+    // One that does not answer is taken to be like the others.
+    return machine.controlPlane && stacked ? [memberAt(machine)] : [];
+  });
+}
+
+/** etcd takes any name, also one for several members; ours stand for one. */
+function distinct(members: readonly ClusterMember[]): readonly ClusterMember[] {
+  const count = (name: string): number => members.filter((each) => each.name === name).length;
+  return members.map((member) => (count(member.name) === 1 ? member : { ...member, name: member.machine.name }));
+}
+
+/** Gives what is missing, where something is. */
+async function tlsFrom(
+  members: readonly ClusterMember[],
+  { found, folder }: EtcdAccessOptions,
+  signal: AbortSignal,
+): Promise<Connection["tls"] | Message> {
+  if (members.every(({ clientUrl }) => clientUrl.startsWith("http:"))) return null;
+  const files = openNodeFiles(
+    members.map(({ machine }) => machine),
+    ({ name }) => found.has(name),
+    folder,
+  );
+  const place = (setting: "trusted-ca-file" | "cert-file" | "key-file", usual: string) => (machine: NodeMachine) =>
+    found.get(machine.name)?.settings.get(setting) ?? `${PKI}/etcd/${usual}`;
+  const [caOf, certOf, keyOf] = [place("trusted-ca-file", "ca.crt"), place("cert-file", "server.crt"), place("key-file", "server.key")];
+  const cas = await files.each(caOf, signal);
+  const [ca] = cas;
+  if (ca === undefined) return { code: "limit.caUnread" };
+  if (cas.some((each) => sha256(certificate(each, "etcd's authority").raw) !== sha256(certificate(ca, "etcd's authority").raw)))
+    return { code: "limit.casDiffer" };
+  const pair = await files.pair((machine) => {
+    const [cert, key] = [certOf(machine), keyOf(machine)];
+    // kubeadm's for health checks is a client's and nothing else; a server's own is a client's too.
+    const health = join(dirname(cert), "healthcheck-client");
+    return [[`${health}.crt`, `${health}.key`] as const, [cert, key] as const];
+  }, signal);
+  if (pair === null) return { code: "limit.noClientCertificate" };
+  const tls = { caFile: join(folder, "etcd-ca.crt"), certFile: join(folder, "etcd-client.crt"), keyFile: join(folder, "etcd-client.key") };
+  writeFileAtomic(tls.caFile, ca);
+  writeFileAtomic(tls.certFile, pair[0]);
+  writeFileAtomic(tls.keyFile, pair[1]);
+  return tls;
+}
+
+/** Reads a certificate. `file` is where it is from, for the error. */
+export function certificate(pem: Buffer, file: string): X509Certificate {
+  try {
+    return new X509Certificate(pem);
+  } catch (error) {
+    throw errorOf("TARGET_UNREACHABLE", { code: "cluster.badCertificate", file, why: errorText(error) }, undefined, error);
+  }
+}
+
+/** The members behind a profile's endpoints by their own names, as whichever answers first lists them; as they were before when none does. */
+async function membersBehind({ endpoints, caFile, certFile, keyFile }: EtcdWay, dir: string): Promise<readonly ExpectedMember[]> {
+  const members = endpoints.map((url) => ({ name: url, clientUrl: url }));
+  using clients = connectEtcd({ members, tls: { caFile, certFile, keyFile }, kube: null });
+  const ids = new Map<string, string>();
+  const lists = await Promise.all(
+    endpoints.map(async (url) => {
+      try {
+        const [status, list] = await Promise.all([clients.of(url).status(CALL_MS), clients.of(url).memberList(CALL_MS)]);
+        ids.set(status.memberId, url);
+        return list.members;
+      } catch {
+        return [];
+      }
+    }),
+  );
+  const listed = lists.find((each) => each.length > 0) ?? [];
+  const file = join(dir, "etcd-endpoints.json");
+  if (listed.length === 0) {
+    const before = endpointsSchema.safeParse(readJson(file));
+    return before.success ? before.data : endpoints.map((url) => ({ name: new URL(url).host, clientUrl: url, peerUrl: url }));
+  }
+  const all = listed.map(({ id, name, clientUrls, peerUrls }) => ({
+    name: name === "" ? id : name,
+    clientUrl: ids.get(id) ?? clientUrls.find((url) => endpoints.includes(url)) ?? clientUrls[0] ?? "",
+    peerUrl: peerUrls[0] ?? "",
+  }));
+  writeFileAtomic(file, `${JSON.stringify(all)}\n`);
+  return all;
+}
+
+const endpointsSchema = z.array(z.object({ name: z.string(), clientUrl: z.string(), peerUrl: z.string() }));
+const knownSchema = z.array(
+  z.object({
+    name: z.string(),
+    machine: z.string(),
+    service: z.discriminatedUnion("kind", [
+      z.object({ kind: z.literal("static-pod"), manifest: z.string() }),
+      z.object({ kind: z.literal("unit"), unit: z.string(), program: z.string() }),
+    ]),
+    dataDir: z.string(),
+    clientUrl: z.string(),
+    peerUrl: z.string(),
+  }),
+);
+type Known = z.output<typeof knownSchema>[number];
+
+function readKnown(dir: string): readonly Known[] {
+  const parsed = knownSchema.safeParse(readJson(join(dir, "etcd.json")));
+  return parsed.success ? parsed.data : [];
+}
+
+function remember(dir: string, members: readonly ClusterMember[]): void {
+  const known: readonly Known[] = members.map(({ machine, ...member }) => ({ ...member, machine: machine.name }));
+  if (JSON.stringify(known) !== JSON.stringify(readKnown(dir))) writeFileAtomic(join(dir, "etcd.json"), `${JSON.stringify(known)}\n`);
+}
+
+function readJson(file: string): unknown {
+  return existsSync(file) ? parseJson(readFileSync(file, "utf8")) : undefined;
+}

@@ -1,0 +1,84 @@
+// Small files of machines, read from whichever answers. None of them answers when the only one is off, and that must not keep
+// anybody from switching it on again: then they are fetched from a machine that does not run, where that is possible.
+import { readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf, waiting } from "../../../core/recorded.ts";
+import type { Message } from "../../../text/message.ts";
+import { deadline } from "../../../util/clock.ts";
+import { randomHex } from "../../../util/random.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+
+const READ_MS = 10_000;
+
+/** What the machines have. */
+export interface NodeFiles {
+  /** The first of these files that the first node to have one has. */
+  readonly first: (paths: readonly string[], signal: AbortSignal) => Promise<Buffer | null>;
+  /** A certificate and its key, both from the same node, from the first of its places that has them. */
+  readonly pair: (
+    pairsOf: (machine: NodeMachine) => readonly (readonly [string, string])[],
+    signal: AbortSignal,
+  ) => Promise<readonly [Buffer, Buffer] | null>;
+  /** That file of every node that answers and has it. */
+  readonly each: (pathOf: (machine: NodeMachine) => string, signal: AbortSignal) => Promise<readonly Buffer[]>;
+}
+
+/** `answers`: whether a machine was found to, just now. */
+export function openNodeFiles(machines: readonly NodeMachine[], answers: (machine: NodeMachine) => boolean, folder: string): NodeFiles {
+  const answering = machines.filter(answers);
+  let lastError: unknown = null;
+
+  const read = async (machine: NodeMachine, path: string, outer: AbortSignal): Promise<Buffer | null> => {
+    using limit = deadline(waiting({ code: "wait.file", path, node: machine.name }), READ_MS, outer);
+    try {
+      return answering.length > 0 ? await machine.access.readFile(path, limit.signal) : await fetched(machine, path, folder, limit.signal);
+    } catch (error) {
+      outer.throwIfAborted();
+      // Not there, or nobody answers: another node may have it.
+      lastError = error;
+      return null;
+    }
+  };
+  const sources = answering.length > 0 ? answering : machines;
+  const first: NodeFiles["first"] = async (paths, outer) => {
+    for (const machine of sources)
+      for (const path of paths) {
+        const bytes = await read(machine, path, outer);
+        if (bytes !== null) return bytes;
+      }
+    if (answering.length === 0) throw unreachable(machines, lastError);
+    return null;
+  };
+  return {
+    first,
+    pair: async (pairsOf, outer) => {
+      for (const machine of sources)
+        for (const [certificate, key] of pairsOf(machine)) {
+          const [left, right] = [await read(machine, certificate, outer), await read(machine, key, outer)];
+          if (left !== null && right !== null) return [left, right];
+        }
+      return null;
+    },
+    each: async (pathOf, outer) =>
+      (await Promise.all(sources.map((machine) => read(machine, pathOf(machine), outer)))).filter((bytes) => bytes !== null),
+  };
+}
+
+async function fetched({ access }: NodeMachine, path: string, folder: string, signal: AbortSignal): Promise<Buffer> {
+  const local = join(folder, `fetched-${randomHex(8)}`);
+  try {
+    await access.fetchFile(path, local, signal);
+    return await readFile(local);
+  } finally {
+    await rm(local, { force: true });
+  }
+}
+
+function unreachable(machines: readonly NodeMachine[], cause: unknown): FiredrillError {
+  const names = machines.map(({ name }) => `"${name}"`).join(", ");
+  const nobody: Message = { code: "cluster.noControlPlane", nodes: names };
+  if (!(cause instanceof FiredrillError)) return errorOf("TARGET_UNREACHABLE", nobody, { code: "cluster.startOne" }, cause);
+  const what: Message = { code: "list.of", what: nobody, items: cause.said ?? cause.message };
+  return errorOf("TARGET_UNREACHABLE", what, cause.cure ?? { code: "cluster.startOne" }, cause);
+}

@@ -1,0 +1,105 @@
+// Who puts things back when nobody else does: the nodes themselves where they can, a guardian where it takes more than one of them.
+import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/recorded.ts";
+import type { DeadMan, DeadManState } from "../../../core/target.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import type { ClusterContext, Places } from "../context.ts";
+import { placeOn } from "../look/look.ts";
+import { armGuardian, disarmGuardian, type GuardianLaunch, listGuardians } from "./guardian.ts";
+import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
+import { compileOps } from "./script.ts";
+
+export interface DeadMen {
+  /** Set when it returns. Replaces one of the same id. */
+  readonly arm: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
+  /** Takes it back; false when it had fired. One that is firing just now is waited for. */
+  readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean>;
+  readonly list: (signal: AbortSignal) => Promise<readonly DeadManState[]>;
+}
+
+/** The dead-men of a cluster. Without a `guardian` only what nodes can undo by themselves can be armed. */
+export function clusterDeadMen(
+  context: Pick<ClusterContext, "machines" | "members" | "dir" | keyof Places>,
+  guardian: GuardianLaunch | null,
+): DeadMen {
+  const { machines, members, dir, machineOf } = context;
+
+  const onNodes = async (deadMan: DeadMan, signal: AbortSignal): Promise<boolean> => {
+    const scripts = compileOps(deadMan.ops, context);
+    if (scripts === null) return false;
+    try {
+      await Promise.all([...scripts].map(([node, calls]) => armOnNode(machineOf(node), deadMan, calls, signal, placeOn(members, node))));
+      return true;
+    } catch (error) {
+      // All of them or none: half a dead-man would put back half a fault.
+      await Promise.allSettled([...scripts.keys()].map((node) => disarmOnNode(machineOf(node), deadMan.id, signal)));
+      if (guardian === null || !isUnreachable(error)) throw error;
+      // A guardian waits for nodes that cannot be asked just now, not for what nobody will bring back.
+      if (await anyGone([...scripts.keys()].map(machineOf), signal)) throw error;
+      return false;
+    }
+  };
+  const disarm = async (id: string, signal: AbortSignal): Promise<boolean> => {
+    const took = await Promise.all([
+      disarmGuardian(dir, id, signal),
+      ...machines.map((machine) => whereReached(machine, (each) => disarmOnNode(each, id, signal), null, signal)),
+    ]);
+    return !took.includes(false);
+  };
+  return {
+    arm: async (deadMan, signal) => {
+      await disarm(deadMan.id, signal);
+      if (await onNodes(deadMan, signal)) return;
+      if (guardian === null) {
+        throw errorOf("TARGET_LACKS_CAPABILITY", { code: "autoUndo.nobody", id: deadMan.id }, { code: "autoUndo.nothingBroken" });
+      }
+      await armGuardian(dir, guardian, deadMan, signal);
+    },
+    disarm,
+    list: async (signal) => {
+      const nodes = await Promise.all(machines.map((machine) => whereReached(machine, (each) => listOnNode(each, signal), [], signal)));
+      return [...listGuardians(dir), ...merged(nodes.flat())];
+    },
+  };
+}
+
+/** Pure: one dead-man that lies on several nodes is one: it fires while one of them does, failed where one of them did, and is armed while one of them is. */
+export function merged(found: readonly DeadManState[]): readonly DeadManState[] {
+  const byId = new Map<string, DeadManState>();
+  for (const each of found) {
+    const other = byId.get(each.id);
+    if (other === undefined) byId.set(each.id, each);
+    else {
+      const states = new Set([other.state, each.state]);
+      const state = (["firing", "failed", "armed"] as const).find((one) => states.has(one)) ?? "fired";
+      byId.set(each.id, { ...other, state, detail: [other.detail, each.detail].filter((part) => part !== "").join("; ") });
+    }
+  }
+  return [...byId.values()];
+}
+
+/** A node that is off or gone says nothing, and is no reason not to ask the others. */
+async function whereReached<T>(
+  machine: NodeMachine,
+  ask: (machine: NodeMachine) => Promise<T>,
+  otherwise: T,
+  signal: AbortSignal,
+): Promise<T> {
+  try {
+    return await ask(machine);
+  } catch (error) {
+    signal.throwIfAborted();
+    if (isUnreachable(error)) return otherwise;
+    throw error;
+  }
+}
+
+/** Whether one of these machines is not there any more. */
+async function anyGone(machines: readonly NodeMachine[], signal: AbortSignal): Promise<boolean> {
+  const powers = await Promise.all(machines.map(({ access }) => access.power(signal).catch(() => null)));
+  return powers.includes("gone");
+}
+
+function isUnreachable(error: unknown): boolean {
+  return error instanceof FiredrillError && error.code === "TARGET_UNREACHABLE";
+}

@@ -1,0 +1,85 @@
+// What a guardian's process does with its life.
+import { errorLine } from "../../../core/errors.ts";
+import type { Op } from "../../../core/op.ts";
+import type { Target } from "../../../core/target.ts";
+import { deadline, sleep, wallNow } from "../../../util/clock.ts";
+import { processStartTime } from "../../../util/process-identity.ts";
+import { type GuardianRecord, readGuardian, writeGuardian } from "./guardian.ts";
+
+/** Longest time one operation may take, ms: a node that never comes back must not keep the others from being put back. */
+const OP_BUDGET_MS = 240_000;
+/** A roll back is many operations in one; as long as upgrade-rehearsal gives it on five nodes. */
+const ROLL_BACK_BUDGET_MS = 540_000;
+/** How long to go on trying to open the target, ms, and the pause between two tries. */
+const OPEN_BUDGET_MS = 180_000;
+const OPEN_AGAIN_MS = 2_000;
+
+/** Holds a dead-man's record until its time, then opens the target and does what it says. Returns at once when `stop` comes before that. */
+export async function runGuardian(file: string, open: (signal: AbortSignal) => Promise<Target>, stop: AbortSignal): Promise<void> {
+  const record = readGuardian(file);
+  if (record === null || record.state !== "armed") return;
+  const held = { ...record, holder: { pid: process.pid, startTime: processStartTime(process.pid) ?? "?" } };
+  writeGuardian(file, held);
+  try {
+    await sleep(record.afterMs, stop);
+  } catch {
+    return;
+  }
+  // Its target was taken down, and its record with it.
+  if (readGuardian(file) === null) return;
+  // From here on nobody ends it but its own budgets: half an undo is worse than a late one.
+  const firing: GuardianRecord = { ...held, firedAt: wallNow().toISOString() };
+  writeGuardian(file, firing);
+  const { failed, did } = await fire(record.ops, open);
+  writeGuardian(file, { ...firing, state: failed ? "failed" : "fired", detail: `${firing.firedAt ?? ""}: ${did.join("; ")}` });
+}
+
+async function fire(
+  ops: readonly Op[],
+  open: (signal: AbortSignal) => Promise<Target>,
+): Promise<{ failed: boolean; did: readonly string[] }> {
+  const did: string[] = [];
+  let failed = false;
+  let switched = false;
+  let target: Target | null = null;
+  try {
+    for (const op of ops) {
+      const what = [op.op, "member" in op ? op.member : "component" in op ? op.component : "node" in op ? op.node : ""].join(" ").trim();
+      if (switched && op.op !== "node.power") {
+        // What was off when it was opened may hold what is needed from here on, such as the keys of etcd.
+        await target?.[Symbol.asyncDispose]();
+        [target, switched] = [null, false];
+      }
+      try {
+        target ??= await opened(open);
+      } catch (error) {
+        return { failed: true, did: [...did, `the target could not be opened: ${errorLine(error)}`] };
+      }
+      using budget = deadline(what, op.op === "upgrade.rollBack" ? ROLL_BACK_BUDGET_MS : OP_BUDGET_MS);
+      try {
+        await target.perform(op, budget.signal);
+        did.push(`${what}: done`);
+      } catch (error) {
+        failed = true;
+        did.push(`${what}: ${errorLine(error)}`);
+      }
+      switched ||= op.op === "node.power";
+    }
+  } finally {
+    await target?.[Symbol.asyncDispose]();
+  }
+  return { failed, did };
+}
+
+async function opened(open: (signal: AbortSignal) => Promise<Target>): Promise<Target> {
+  using budget = deadline("opening the target", OPEN_BUDGET_MS);
+  for (;;) {
+    try {
+      return await open(budget.signal);
+    } catch (error) {
+      if (budget.signal.aborted) throw error;
+      await sleep(OPEN_AGAIN_MS, budget.signal).catch(() => undefined);
+      if (budget.signal.aborted) throw error;
+    }
+  }
+}

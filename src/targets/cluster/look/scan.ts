@@ -1,0 +1,121 @@
+// One look into a node's machine, in one short script.
+import { errorOf } from "../../../core/recorded.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import { ETCD_DATA, STATIC_PODS } from "../../layouts/kubeadm/paths.ts";
+import type { ClusterMember, NodeProcess, NodeScan } from "../context.ts";
+import { packetsOf } from "../operations/network/rules.ts";
+import { ruleComment } from "../own-paths.ts";
+import { SCAN_SCRIPT } from "./scan-script.ts";
+
+const SCAN_DEADLINE_MS = 5000;
+const ROLES: readonly NodeProcess["role"][] = [...STATIC_PODS.map(({ role }) => role), "kubelet"];
+const LINK = "link:";
+const DELAY = "delay:";
+const OUR_COMMENT = new RegExp(String.raw`\bcomment "?${ruleComment("")}([^"\s]+)`);
+
+/** Where a machine's own etcd is. */
+export type EtcdPlace = Pick<ClusterMember, "service" | "dataDir">;
+
+/** Sets what the script wants from its arguments. */
+const PLACE = "fd_service=$1 fd_data=$2\n";
+
+/** What the script has to know of a machine. Where no etcd was found, one may still be begun as kubeadm does it. */
+export function placeWords(place: EtcdPlace | undefined): readonly [service: string, data: string] {
+  return [place?.service.kind === "unit" ? place.service.unit : "", place?.dataDir ?? ETCD_DATA];
+}
+
+/** Asks the machine itself. Throws TARGET_UNREACHABLE when it cannot be asked, or does not say all. */
+export async function scanNode(
+  machine: NodeMachine,
+  signal: AbortSignal,
+  place?: EtcdPlace,
+  timeoutMs: number = SCAN_DEADLINE_MS,
+): Promise<NodeScan> {
+  const { exitCode, stdout } = await machine.access.script(`${PLACE}${SCAN_SCRIPT}`, placeWords(place), { timeoutMs }, signal);
+  const scan = exitCode === 0 ? parseScan(stdout) : null;
+  if (scan === null) {
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      { code: "process.unscanned", node: machine.name, exitCode },
+      { code: "process.seeWhy", command: `${machine.access.via} sh -c 'ls /proc'` },
+    );
+  }
+  const unread = stdout.split("\n").find((line) => line.startsWith("x "));
+  if (unread !== undefined) {
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      { code: "network.unreadRules", node: machine.name, said: unread.slice(2) },
+      { code: "network.mayHoldRule" },
+    );
+  }
+  return scan;
+}
+
+/** Pure: what the script printed. Null when its beginning is not there. */
+export function parseScan(text: string): NodeScan | null {
+  const lines = text.split("\n").map((line) => ({ kind: line.slice(0, 1), rest: line.slice(2).trim() }));
+  const of = (kind: string): readonly string[] => lines.flatMap((line) => (line.kind === kind && line.rest !== "" ? [line.rest] : []));
+  const [boot] = of("b");
+  if (boot === undefined) return null;
+  const rules = of("r").flatMap((rule) => parseRule(rule) ?? []);
+  return {
+    boot: boot.replace(" ", ":"),
+    processes: of("p")
+      .flatMap((line) => parseProcess(line) ?? [])
+      .toSorted((a, b) => Number(a.startTime) - Number(b.startTime)),
+    manifests: staticRoles(of("m")),
+    held: staticRoles(of("h")),
+    dataAsides: asidesIn(of("d")),
+    pkiAsides: of("k"),
+    cuts: summed(rules.filter(({ tag }) => !tag.startsWith(LINK) && !tag.startsWith(DELAY))).map(([tag, packets]) => ({ tag, packets })),
+    linkCuts: summed(rules.filter(({ tag }) => tag.startsWith(LINK))).map(([tag, packets]) => ({ from: tag.slice(LINK.length), packets })),
+    linkDelays: of("l").flatMap((line) => parseDelay(line) ?? []),
+  };
+}
+
+/** `DATA/.TAG`, or as earlier versions had it `DATA.TAG`, where unfinished work has an ending and is that tag's. */
+function asidesIn(folders: readonly string[]): NodeScan["dataAsides"] {
+  const found = new Map<string, string>();
+  for (const folder of folders) {
+    const path = folder.replace(/\.(part|discarded)$/, "");
+    const tag = /\.(fd-[a-z0-9-]+)$/.exec(path)?.[1];
+    if (tag !== undefined && !found.has(tag)) found.set(tag, path);
+  }
+  return [...found].map(([tag, path]) => ({ tag, path }));
+}
+
+function parseDelay(line: string): NodeScan["linkDelays"][number] | null {
+  const [from, delay, jitter, rate, state = "gone", held, bytes] = line.split(" ");
+  const [delayMs, jitterMs, rateBytes] = [delay, jitter, rate].map(numberOrNull);
+  if (from === undefined || delayMs == null || jitterMs == null || rateBytes == null) return null;
+  const dead = ["gone", "Z", "X"].includes(state);
+  return { from, delayMs, jitterMs, rateBytes, carriedBytes: numberOrNull(bytes) ?? 0, heldMs: dead ? null : numberOrNull(held) };
+}
+
+function numberOrNull(text: string | undefined): number | null {
+  return text !== undefined && /^\d+(\.\d+)?$/.test(text) ? Number(text) : null;
+}
+
+function parseProcess(line: string): NodeProcess | null {
+  const [name, pid, startTime, state] = line.split(" ");
+  const role = ROLES.find((each) => each === name);
+  if (role === undefined || startTime === undefined || state === undefined) return null;
+  return { role, pid: Number(pid), startTime, stopped: state.toUpperCase() === "T" };
+}
+
+function staticRoles(names: readonly string[]): NodeScan["manifests"] {
+  return STATIC_PODS.flatMap(({ role }) => (names.includes(role) ? [role] : []));
+}
+
+/** A line of iptables-save -c (`[packets:bytes] -A INPUT … --comment "…"`) or of nft list (`… counter packets N bytes N … comment "…"`). */
+function parseRule(rule: string): { readonly tag: string; readonly packets: number } | null {
+  const tag = OUR_COMMENT.exec(rule)?.[1];
+  if (tag === undefined) return null;
+  return { tag, packets: packetsOf(rule) };
+}
+
+function summed(rules: readonly { readonly tag: string; readonly packets: number }[]): readonly (readonly [string, number])[] {
+  const sums = new Map<string, number>();
+  for (const { tag, packets } of rules) sums.set(tag, (sums.get(tag) ?? 0) + packets);
+  return [...sums];
+}

@@ -1,0 +1,91 @@
+// Signed by a real openssl, served by a real server, refused by the client that everybody uses here.
+import { execFileSync, spawnSync } from "node:child_process";
+import { X509Certificate } from "node:crypto";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { fakeApiServer, testPki } from "../../../../../test/support/fake-apiserver.ts";
+import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
+import { openKube } from "../../../kube/client.ts";
+import { PKI, pkiAside } from "../../../layouts/kubeadm/paths.ts";
+import { expireCertificate } from "./expire.ts";
+
+const { signal } = new AbortController();
+const TAG = "fd-ab12-1";
+const OP = { op: "pki.expire", node: "cp-1", tag: TAG, serial: "1F00000000000A0B" } as const;
+let root = "";
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), "fd-expire-"));
+  mkdirSync(join(root, TAG));
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+/** A control plane node whose authority is in this folder; its scripts run here. */
+function nodeWith(dir: string, certificate: string): FakeNode {
+  const node = fakeNode("cp-1");
+  node.files.set(`${PKI}/apiserver.crt`, readFileSync(join(dir, certificate)));
+  node.files.set(`${PKI}/ca.crt`, readFileSync(join(dir, "ca.crt")));
+  node.onScript = (text, args) => {
+    const here = args.map((arg) => (arg === pkiAside(TAG) ? join(root, TAG) : arg.replace(PKI, dir)));
+    const { status, stdout, stderr } = spawnSync("sh", ["-c", text, "sh", ...here], { encoding: "utf8" });
+    return { exitCode: status ?? 1, stdout, stderr, tookMs: 1 };
+  };
+  return node;
+}
+
+const certificateOn = (node: FakeNode): X509Certificate => new X509Certificate(node.files.get(`${PKI}/apiserver.crt`) ?? "");
+
+test("a server that presents it is refused for its date, and for nothing else", async () => {
+  using pki = await testPki();
+  const node = nodeWith(pki.dir, "server.crt");
+  const before = certificateOn(node);
+  expect(await expireCertificate(OP, node, signal)).toMatchObject({ serial: OP.serial });
+  const after = certificateOn(node);
+  expect([after.subject, after.subjectAltName, after.issuer, after.keyUsage]).toEqual([
+    before.subject,
+    before.subjectAltName,
+    before.issuer,
+    before.keyUsage,
+  ]);
+  expect(after.publicKey.equals(before.publicKey)).toBe(true);
+  writeFileSync(pki.file("old.crt"), node.files.get(`${PKI}/apiserver.crt`) ?? "");
+  copyFileSync(pki.file("server.key"), pki.file("old.key"));
+  await using server = await fakeApiServer(pki, { certificate: "old" });
+  using kube = openKube(pki.connection([server]));
+  await expect(kube.raw("/readyz", { server: "apiserver-1" }, signal)).rejects.toMatchObject({
+    code: "KUBE_UNAUTHORIZED",
+    status: { code: 0, message: "certificate has expired" },
+  });
+  expect(server.asked).toEqual([]);
+});
+
+test("signs with RSA, as kubeadm does by default, and leaves authorities in between in the file", async () => {
+  const openssl = (...args: readonly string[]) => execFileSync("openssl", args, { cwd: root, stdio: "pipe" });
+  const subject = ["-nodes", "-newkey", "rsa:2048", "-x509", "-days", "365"];
+  openssl("req", ...subject, "-subj", "/CN=kubernetes", "-keyout", "ca.key", "-out", "ca.crt");
+  const authority = readFileSync(join(root, "ca.crt"), "utf8");
+  writeFileSync(join(root, "apiserver.crt"), `${authority}${authority}`);
+  const node = nodeWith(root, "apiserver.crt");
+  await expireCertificate(OP, node, signal);
+  const after = certificateOn(node);
+  expect(after.verify(new X509Certificate(authority).publicKey)).toBe(true);
+  expect(Date.parse(after.validTo)).toBeLessThan(Date.now() - 80_000_000);
+  expect(Date.parse(after.validFrom)).toBeLessThan(Date.parse(after.validTo));
+  expect(node.files.get(`${PKI}/apiserver.crt`)?.toString()).toBe(`${after.toString()}${authority}`);
+});
+
+test("changes nothing without a copy, without the authority's key, and with another one's", async () => {
+  using pki = await testPki();
+  using other = await testPki();
+  const node = nodeWith(pki.dir, "server.crt");
+  const before = certificateOn(node).fingerprint256;
+  rmSync(join(root, TAG), { recursive: true });
+  await expect(expireCertificate(OP, node, signal)).rejects.toThrow("there is no copy of the certificates");
+  mkdirSync(join(root, TAG));
+  copyFileSync(other.file("ca.key"), pki.file("ca.key"));
+  await expect(expireCertificate(OP, node, signal)).rejects.toThrow("its key is another one's");
+  rmSync(pki.file("ca.key"));
+  await expect(expireCertificate(OP, node, signal)).rejects.toThrow("the authority's key is not on this node");
+  expect(certificateOn(node).fingerprint256).toBe(before);
+});

@@ -1,0 +1,49 @@
+import { X509Certificate } from "node:crypto";
+
+import type { Op } from "../../../../core/op.ts";
+import { errorOf } from "../../../../core/recorded.ts";
+import { wallNow } from "../../../../util/clock.ts";
+import type { Json } from "../../../../util/json.ts";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import { runScript } from "../../../access/run-script.ts";
+import { PKI, pkiAside } from "../../../layouts/kubeadm/paths.ts";
+import { validUntil } from "../../look/certificates-served.ts";
+import { withDates } from "./expired-certificate.ts";
+
+const DAY_MS = 86_400_000;
+/** Clocks that are hours apart agree that it is over. */
+const EXPIRED_MS = DAY_MS;
+/** kubeadm's certificates are good for a year. */
+const VALID_MS = 365 * DAY_MS;
+const PUBLIC = 0o644;
+
+/** $1 the authority's key, $2 the digest, $3 what to sign in base64, $4 the copy without which nothing may be changed. */
+export const SIGN = `
+[ -d "$4" ] || { echo "there is no copy of the certificates in $4" >&2; exit 1; }
+[ -r "$1" ] || { echo "the authority's key is not on this node: $1" >&2; exit 1; }
+printf %s "$3" | base64 -d | openssl dgst "-$2" -sign "$1" | base64
+`;
+
+/** Has the cluster's authority sign the API server's certificate again, with dates that are over. The server has to read it yet. */
+export async function expireCertificate(
+  { node, tag, serial }: Extract<Op, { op: "pki.expire" }>,
+  machine: NodeMachine,
+  signal: AbortSignal,
+): Promise<Json> {
+  const file = `${PKI}/apiserver.crt`;
+  const [text, authority] = await Promise.all(
+    [file, `${PKI}/ca.crt`].map(async (path) => (await machine.access.readFile(path, signal)).toString("utf8")),
+  );
+  const to = new Date(wallNow().getTime() - EXPIRED_MS);
+  const { body, digest, signed } = withDates(new X509Certificate(text ?? ""), serial, new Date(to.getTime() - VALID_MS), to);
+  const args = [`${PKI}/ca.key`, digest, body.toString("base64"), pkiAside(tag)];
+  const signature = await runScript(machine, SIGN, args, { timeoutMs: 30_000, what: { code: "doing.signCertificate" } }, signal);
+  const certificate = signed(Buffer.from(signature, "base64"));
+  if (!certificate.verify(new X509Certificate(authority ?? "").publicKey)) {
+    throw errorOf("TOOL_FAILED", { code: "pki.otherKey", folder: PKI, node }, { code: "pki.compareKey" });
+  }
+  // Authorities in between may follow the certificate in its file.
+  const changed = (text ?? "").replace(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/, () => certificate.toString());
+  await machine.access.writeFile(file, changed, PUBLIC, signal);
+  return { node, file, serial: certificate.serialNumber, notAfter: validUntil(certificate) };
+}

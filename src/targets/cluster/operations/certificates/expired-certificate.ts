@@ -1,0 +1,86 @@
+// A certificate once more, with a past in place of its future. On the node no program could write it: openssl takes other dates than "from now on" only from
+// 3.4. The authority's key stays there, and signs what is put together here.
+import { X509Certificate } from "node:crypto";
+import { errorOf } from "../../../../core/recorded.ts";
+
+const SEQUENCE = 0x30;
+const INTEGER = 0x02;
+const BIT_STRING = 0x03;
+const UTC_TIME = 0x17;
+const VERSION = 0xa0;
+
+/** Signature algorithms of RFC 3279, 4055 and 5758 as DER has them, and openssl's names of their digests. */
+const DIGESTS: Readonly<Record<string, string>> = {
+  "2a864886f70d01010b": "sha256",
+  "2a864886f70d01010c": "sha384",
+  "2a864886f70d01010d": "sha512",
+  "2a8648ce3d040302": "sha256",
+  "2a8648ce3d040303": "sha384",
+  "2a8648ce3d040304": "sha512",
+};
+
+export interface Unsigned {
+  /** What the authority has to sign. */
+  readonly body: Buffer;
+  /** e.g. "sha256". */
+  readonly digest: string;
+  /** Puts the signature on it. */
+  readonly signed: (signature: Buffer) => X509Certificate;
+}
+
+/** The same names, key and extensions, with these dates (before 2050) and another serial number in hex. */
+export function withDates(certificate: X509Certificate, serial: string, from: Date, to: Date): Unsigned {
+  const [body, algorithm] = children(certificate.raw);
+  const parts = body === undefined ? [] : children(body);
+  const digest =
+    DIGESTS[
+      children(algorithm ?? Buffer.alloc(2))[0]
+        ?.subarray(2)
+        .toString("hex") ?? ""
+    ];
+  if (algorithm === undefined || digest === undefined) {
+    throw errorOf("TOOL_FAILED", { code: "pki.unknownAlgorithm", subject: certificate.subject }, { code: "pki.renewByKubeadm" });
+  }
+  const first = parts[0]?.[0] === VERSION ? 1 : 0;
+  // In this order (RFC 5280): serial number, algorithm, issuer, validity.
+  parts[first] = element(INTEGER, Buffer.from(serial, "hex"));
+  parts[first + 3] = element(SEQUENCE, Buffer.concat([from, to].map(time)));
+  const changed = element(SEQUENCE, Buffer.concat(parts));
+  return {
+    body: changed,
+    digest,
+    signed: (signature) => {
+      const bits = element(BIT_STRING, Buffer.concat([Buffer.of(0), signature]));
+      return new X509Certificate(element(SEQUENCE, Buffer.concat([changed, algorithm, bits])));
+    },
+  };
+}
+
+/** What is in a DER element, each with its tag and length. */
+function children(parent: Buffer): Buffer[] {
+  const found: Buffer[] = [];
+  for (let at = contentAt(parent, 0).start; at < parent.length; ) {
+    const { end } = contentAt(parent, at);
+    found.push(parent.subarray(at, end));
+    at = end;
+  }
+  return found;
+}
+
+function contentAt(bytes: Buffer, at: number): { readonly start: number; readonly end: number } {
+  const short = bytes[at + 1] ?? 0;
+  if (short < 0x80) return { start: at + 2, end: at + 2 + short };
+  const start = at + 2 + (short - 0x80);
+  return { start, end: start + bytes.readUIntBE(at + 2, short - 0x80) };
+}
+
+function element(tag: number, content: Buffer): Buffer {
+  if (content.length < 0x80) return Buffer.concat([Buffer.of(tag, content.length), content]);
+  const hex = content.length.toString(16);
+  const length = Buffer.from(hex.padStart(hex.length + (hex.length % 2), "0"), "hex");
+  return Buffer.concat([Buffer.of(tag, 0x80 + length.length), length, content]);
+}
+
+function time(date: Date): Buffer {
+  return element(UTC_TIME, Buffer.from(`${date.toISOString().replaceAll(/[-:T]/g, "").slice(2, 14)}Z`));
+}

@@ -1,0 +1,274 @@
+// The scripts are real and run in a real shell: etcd's folder is one in a temporary place.
+import { spawnSync } from "node:child_process";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { kubeadmPlaces } from "../../../../../test/support/cluster-places.ts";
+import { fakeNode } from "../../../../../test/support/fake-node.ts";
+import type { Op } from "../../../../core/op.ts";
+import type { Json } from "../../../../util/json.ts";
+import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
+import { readRevisions } from "../../../etcd/database.ts";
+import type { ClusterContext, NodeScan } from "../../context.ts";
+import { type DataOp, describeDataOp, performDataOp } from "./index.ts";
+
+const signal = new AbortController().signal;
+const TAG = "fd-ab12-1";
+let root = "";
+let scan: Pick<NodeScan, "processes" | "manifests">;
+let machine: NodeMachine;
+/** Runs in place of the program, when it has something to say. */
+let program: (argv: readonly string[]) => NodeResult | null;
+
+const result = (exitCode: number, stdout = "", stderr = ""): NodeResult => ({ exitCode, stdout, stderr, tookMs: 1 });
+const here = (text: string): string => text.replaceAll("/var/lib", root).replaceAll("/etc/kubernetes", join(root, "kubernetes"));
+const data = (): string => join(root, "etcd");
+const aside = (): string => join(data(), `.${TAG}`);
+const db = (): string => join(data(), "member", "snap", "db");
+const perform = (op: DataOp): Promise<Json> => performDataOp(op, context(), signal);
+const tagged = (op: "data.setAside" | "data.copyAside" | "data.bringBack" | "data.discardAside"): Promise<Json> =>
+  perform({ op, member: "cp-1", tag: TAG });
+
+function context(): ClusterContext {
+  const tools = {
+    version: "3.6.16",
+    etcd: "",
+    etcdctl: "",
+    etcdutl: join(root, "etcdutl"),
+    source: "PATH",
+    limits: [],
+    can: { bumpRevision: true },
+  };
+  // Only what data operations use.
+  return { ...kubeadmPlaces([machine]), dir: root, scan: async () => scan, tools: async () => tools } as unknown as ClusterContext;
+}
+
+function shell(text: string, args: readonly string[]): NodeResult {
+  const { status, stdout, stderr } = spawnSync("sh", ["-c", here(text), "sh", ...args.map(here)], { encoding: "utf8" });
+  return result(status ?? -1, stdout, stderr);
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), "fd-data-ops-"));
+  mkdirSync(dirname(db()), { recursive: true, mode: 0o700 });
+  writeFileSync(db(), "the database");
+  scan = { processes: [], manifests: [] };
+  program = () => null;
+  const node = fakeNode("cp-1", { address: "10.0.0.1" });
+  node.onScript = (text, args) => (text.startsWith('"$@"') ? program([...args, ...text.split(" ").slice(1)]) : null) ?? shell(text, args);
+  machine = { ...node, access: { ...node.access, sendFile: async (from, to) => copyFileSync(from, here(to)) } };
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+test("set aside leaves the folder where it is, which may be a mount, and is the same when done again", async () => {
+  const { mode, ino } = statSync(data());
+  expect(await tagged("data.setAside")).toMatchObject({ did: "renamed" });
+  expect(await tagged("data.setAside")).toMatchObject({ did: "already aside" });
+  expect(readdirSync(data())).toEqual([`.${TAG}`]);
+  expect(statSync(data())).toMatchObject({ mode, ino });
+  expect(readFileSync(join(aside(), "member", "snap", "db"), "utf8")).toBe("the database");
+});
+
+test("set aside refuses to guess when both folders hold data", async () => {
+  await tagged("data.setAside");
+  mkdirSync(join(data(), "member"));
+  await expect(tagged("data.setAside")).rejects.toMatchObject({ code: "DATA_DIR_UNUSABLE" });
+  expect(existsSync(aside())).toBe(true);
+});
+
+test("bringing back puts the old data in the place of whatever is there, once", async () => {
+  await tagged("data.setAside");
+  mkdirSync(join(data(), "member"));
+  writeFileSync(join(data(), "member", "new"), "new");
+  expect(await tagged("data.bringBack")).toMatchObject({ did: "brought back" });
+  expect(readFileSync(db(), "utf8")).toBe("the database");
+  expect(await tagged("data.bringBack")).toMatchObject({ did: "nothing: nothing was aside" });
+  expect([readdirSync(root), readdirSync(data())]).toEqual([["etcd"], ["member"]]);
+});
+
+test("bringing back goes on where it was interrupted", async () => {
+  await tagged("data.setAside");
+  // Ended after the first of its renames.
+  mkdirSync(join(aside(), "discarded"));
+  expect(await tagged("data.bringBack")).toMatchObject({ did: "brought back" });
+  expect(readFileSync(db(), "utf8")).toBe("the database");
+  expect(readdirSync(data())).toEqual(["member"]);
+});
+
+test("what earlier versions set aside beside the folder comes back, also half done, and can be discarded", async () => {
+  const old = `${data()}.${TAG}`;
+  const setAsideAsBefore = (): void => {
+    renameSync(data(), old);
+    mkdirSync(data());
+  };
+  setAsideAsBefore();
+  mkdirSync(join(data(), "member"));
+  expect(await tagged("data.bringBack")).toMatchObject({ did: "brought back" });
+  expect([readFileSync(db(), "utf8"), readdirSync(root)]).toEqual(["the database", ["etcd"]]);
+  setAsideAsBefore();
+  // Ended after the first of its renames.
+  renameSync(data(), `${old}.discarded`);
+  expect(await tagged("data.bringBack")).toMatchObject({ did: "brought back" });
+  expect([readFileSync(db(), "utf8"), readdirSync(root)]).toEqual(["the database", ["etcd"]]);
+  setAsideAsBefore();
+  expect(await tagged("data.discardAside")).toMatchObject({ did: "removed" });
+  expect(readdirSync(root)).toEqual(["etcd"]);
+});
+
+test("a copy has everything, and leaves the folder in place; discarding takes only the copy", async () => {
+  expect(await tagged("data.copyAside")).toMatchObject({ did: "copied" });
+  expect(readFileSync(join(aside(), "member", "snap", "db"), "utf8")).toBe("the database");
+  expect(await tagged("data.discardAside")).toMatchObject({ did: "removed" });
+  expect(await tagged("data.discardAside")).toMatchObject({ did: "nothing: nothing was aside" });
+  expect(readdirSync(data())).toEqual(["member"]);
+  expect(readFileSync(db(), "utf8")).toBe("the database");
+});
+
+test("without room for a copy nothing is copied, and the numbers are told", async () => {
+  // A df on PATH that tells of a full disk.
+  const full = "df() { echo head; echo 'disk 100 90 10 90% /'; }\n";
+  machine = { ...machine, access: { ...machine.access, script: async (text, args) => shell(full + text, args) } };
+  await expect(tagged("data.copyAside")).rejects.toThrow(/the disk of node "cp-1" has 10 KiB free .* are needed/);
+  expect(readdirSync(data())).toEqual(["member"]);
+});
+
+test("a disk that fills up meanwhile is told in one sentence", async () => {
+  machine = {
+    ...machine,
+    access: { ...machine.access, script: async () => result(1, "", "cp: error writing 'x': No space left on device") },
+  };
+  await expect(tagged("data.copyAside")).rejects.toThrow(/node "cp-1" failed because its disk is full/);
+});
+
+test("data is not touched while etcd runs, or may be started by its manifest", async () => {
+  scan = { processes: [{ role: "etcd", pid: 5, startTime: "6", stopped: false }], manifests: [] };
+  await expect(tagged("data.setAside")).rejects.toThrow(/etcd runs there/);
+  scan = { processes: [], manifests: ["etcd"] };
+  await expect(tagged("data.bringBack")).rejects.toThrow(/its manifest is in place/);
+  expect(await tagged("data.discardAside")).toMatchObject({ did: "nothing: nothing was aside" });
+  expect(readdirSync(root)).toEqual(["etcd"]);
+});
+
+test("one bit of every marker changes and nothing else, also behind megabytes of zeros", async () => {
+  const marker = "firedrill-marker-1-A";
+  const zeros = Buffer.alloc(3_000_000);
+  const before = Buffer.concat([zeros, Buffer.from(`x${marker}\n`), zeros, Buffer.from(marker)]);
+  writeFileSync(db(), before);
+  const first = zeros.length + 1;
+  const second = 2 * zeros.length + marker.length + 2;
+  expect(await perform({ op: "data.flip", member: "cp-1", marker })).toMatchObject({ flipped: 2, offsets: [first, second] });
+  const wrong = Buffer.from(before);
+  for (const at of [first, second]) wrong[at + marker.length - 1] = "@".charCodeAt(0);
+  expect(readFileSync(db()).equals(wrong)).toBe(true);
+  await expect(perform({ op: "data.flip", member: "cp-1", marker })).rejects.toThrow(/does not contain the marker/);
+});
+
+function restoreOp(change: Partial<Extract<Op, { op: "data.restore" }>> = {}): DataOp {
+  const snapshot = join(root, "snapshot.db");
+  if (!existsSync(snapshot)) writeFileSync(snapshot, "a snapshot");
+  return { op: "data.restore", member: "cp-1", members: ["cp-1"], snapshot, token: TAG, bumpRevision: 5, markCompacted: true, ...change };
+}
+
+/** An etcdutl that lives under one name; it keeps what it was given. */
+function etcdutl(at: string, version = "3.6.16"): (readonly string[])[] {
+  const ran: (readonly string[])[] = [];
+  program = (argv) => {
+    const index = argv.findIndex((word) => word === at || word.endsWith(`/${at}`));
+    if (index === -1) return result(127, "", "not found");
+    if (argv.at(-1) === "version") return result(0, `${at === "ctr" ? argv.at(-2) : "etcdutl"} version: ${version}\n`);
+    ran.push(argv);
+    mkdirSync(join(here(argv.find((word) => word.startsWith("--data-dir="))?.slice(11) ?? ""), "member"), { recursive: true });
+    return result(0);
+  };
+  return ran;
+}
+
+function manifest(image: string): void {
+  mkdirSync(join(root, "kubernetes", "firedrill", "held"), { recursive: true });
+  writeFileSync(
+    join(root, "kubernetes", "firedrill", "held", "etcd.yaml"),
+    `spec:\n  containers:\n  - command: [etcd]\n    image: ${image}\n`,
+  );
+}
+
+test("a restore runs the etcdutl of the node's own image, and takes its place whole; nothing of the snapshot stays", async () => {
+  await tagged("data.setAside");
+  manifest("registry.k8s.io/etcd:3.6.5-0");
+  const ran = etcdutl("ctr");
+  const told = await perform(restoreOp());
+  expect(told).toMatchObject({ revisionBumpedBy: 5, tool: expect.stringContaining("image registry.k8s.io/etcd:3.6.5-0") });
+  expect(ran).toHaveLength(1);
+  expect(ran[0]).toContain("--initial-cluster=cp-1=https://10.0.0.1:2380");
+  expect(ran[0]?.slice(-2)).toEqual(["--bump-revision=5", "--mark-compacted"]);
+  expect(readdirSync(data())).toEqual([`.${TAG}`, "member"]);
+  expect(readdirSync(root).toSorted()).toEqual(["etcd", "firedrill", "kubernetes", "snapshot.db"]);
+  expect(readdirSync(join(root, "firedrill"))).toEqual([]);
+});
+
+test("an etcdutl of another minor release on the node's PATH is not used; the runner's own is brought when there is no image", async () => {
+  await tagged("data.setAside");
+  writeFileSync(join(root, "etcdutl"), "a program");
+  program = (argv) => (argv[0] === "etcdutl" ? result(0, "etcdutl version: 3.5.9\n") : result(127));
+  manifest("registry.k8s.io/etcd:3.6.5-0");
+  await expect(perform(restoreOp())).rejects.toMatchObject({ code: "TOOL_MISSING" });
+  const ran = etcdutl("restore/etcdutl");
+  expect(await perform(restoreOp())).toMatchObject({ tool: "etcdutl 3.6.16 of the runner (PATH), copied to the node" });
+  expect(ran).toHaveLength(1);
+});
+
+test("a program without --bump-revision is given a raised copy of the snapshot", async () => {
+  await tagged("data.setAside");
+  manifest("registry.k8s.io/etcd:3.5.9-0");
+  const ran = etcdutl("ctr", "3.5.9");
+  const real = program;
+  program = (argv) => (argv.includes("--mark-compacted") ? result(1, "", "Error: unknown flag: --bump-revision") : real(argv));
+  const snapshot = join(root, "compacted.db");
+  writeFileSync(snapshot, gunzipSync(readFileSync(new URL("../../../../../test/fixtures/etcd/compacted-at-4.db.gz", import.meta.url))));
+  let given = 0;
+  const { access } = machine;
+  const sendFile: typeof access.sendFile = async (from, to) => {
+    given = (await readRevisions(from)).revision;
+    copyFileSync(from, here(to));
+  };
+  machine = { ...machine, access: { ...access, sendFile } };
+  expect(await perform(restoreOp({ snapshot }))).toMatchObject({ revisionBumpedBy: 5, tool: expect.stringContaining("etcdctl") });
+  expect(ran).toHaveLength(1);
+  expect(given).toBe(9);
+  expect(readdirSync(root).filter((name) => name.startsWith("raised"))).toEqual([]);
+});
+
+test("a restore over data, one without room and one of a broken file are refused, and leave everything as it was", async () => {
+  await expect(perform(restoreOp())).rejects.toThrow(/holds data/);
+  await tagged("data.setAside");
+  await expect(perform(restoreOp({ snapshot: join(root, "none.db") }))).rejects.toMatchObject({ code: "SNAPSHOT_INVALID" });
+  await expect(perform(restoreOp({ markCompacted: false }))).rejects.toMatchObject({ code: "USAGE" });
+  manifest("registry.k8s.io/etcd:3.6.5-0");
+  etcdutl("ctr");
+  const real = program;
+  program = (argv) => (argv.includes("restore") ? result(1, "", "info\nError: expected sha256 [1], got [2]") : real(argv));
+  await expect(perform(restoreOp())).rejects.toMatchObject({ code: "SNAPSHOT_INVALID" });
+  expect(readdirSync(data())).toEqual([`.${TAG}`]);
+  expect(readdirSync(join(root, "firedrill"))).toEqual([]);
+});
+
+test("a plan shows the command lines", () => {
+  const on = (op: DataOp): string => describeDataOp(op, kubeadmPlaces([machine]));
+  expect(on({ op: "data.setAside", member: "cp-1", tag: TAG })).toBe(`fake exec cp-1 mv /var/lib/etcd/member /var/lib/etcd/.${TAG}/member`);
+  expect(on({ op: "data.bringBack", member: "cp-1", tag: TAG })).toBe(
+    `fake exec cp-1 rm -rf /var/lib/etcd/member && fake exec cp-1 mv /var/lib/etcd/.${TAG}/member /var/lib/etcd/member`,
+  );
+  expect(on(restoreOp())).toContain("etcdutl snapshot restore /var/lib/firedrill/restore/snapshot.db --name=cp-1");
+});

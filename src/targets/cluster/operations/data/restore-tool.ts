@@ -1,0 +1,198 @@
+// Which program restores on a node: one that is there already comes before one that is brought.
+import { randomUUID } from "node:crypto";
+import { machine as processor } from "node:os";
+import { basename } from "node:path";
+import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf } from "../../../../core/recorded.ts";
+import { joinTexts, type Message, type Text } from "../../../../text/message.ts";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import { runScript } from "../../../access/run-script.ts";
+import { HELD, MANIFESTS } from "../../../layouts/kubeadm/paths.ts";
+import { type EtcdTools, snapshotTool } from "../../../tools/assets.ts";
+import { minorOf } from "../../../tools/assets-probe.ts";
+import type { ClusterContext, ClusterMember } from "../../context.ts";
+import { RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
+
+/** The program that restores on a node. */
+export interface RestoreTool {
+  /** Which it is and where it comes from, for the report. */
+  readonly source: string;
+  /** The same without where it comes from: "etcdutl 3.6.4". */
+  readonly program: string;
+  /** Puts it in place, and gives what stands in front of its own arguments. */
+  readonly ready: (signal: AbortSignal) => Promise<readonly string[]>;
+}
+
+/** Why there is none, and what to do about it. */
+export interface NoRestoreTool {
+  readonly lacks: Text;
+  readonly cure: Message;
+}
+
+const ASK_MS = 60_000;
+/** A reference that containerd takes; it must not look like an option. */
+const IMAGE = /^[\w][\w./:@-]*$/;
+/** The image named by the manifest, wherever that is now. */
+const FIND_IMAGE = `
+for file in "$@"; do
+  [ -f "$file" ] || continue
+  sed -n 's/^ *\\(- \\)\\{0,1\\}image: *["'"'"']\\{0,1\\}\\([^"'"'"' ]*\\).*/\\2/p' "$file" | head -n 1
+  exit 0
+done`;
+
+/** What a manifest says of the etcd that it starts. */
+export interface EtcdImage {
+  readonly name: string;
+  /** "3.5.24" of etcd:3.5.24-0; null for a tag that is no version. */
+  readonly version: string | null;
+}
+
+/** Which etcd a member runs, also while it is down: the version, and the image where it has one. */
+export interface MemberProgram {
+  readonly version: string | null;
+  readonly image: EtcdImage | null;
+}
+
+/** The member's own program says its version; a static pod's image has it in its tag. */
+export async function programOf({ machine, service }: ClusterMember, signal: AbortSignal): Promise<MemberProgram> {
+  if (service.kind === "static-pod") {
+    const image = await etcdImage(machine, signal);
+    return { version: image?.version ?? null, image };
+  }
+  const { exitCode, stdout } = await machine.access.script('"$1" --version', [service.program], { timeoutMs: ASK_MS }, signal);
+  return { version: exitCode === 0 ? (/^etcd Version: (\S+)/m.exec(stdout)?.[1] ?? null) : null, image: null };
+}
+
+/**
+ * The program on the node's PATH when it is of the same minor release as the node's etcd, else out of the node's own etcd image by containerd, else the
+ * runner's own, copied to the node when it is needed. Leaves nothing on the node.
+ */
+export async function findRestoreTool(
+  member: ClusterMember,
+  context: ClusterContext,
+  signal: AbortSignal,
+): Promise<RestoreTool | NoRestoreTool> {
+  const { machine, service, dataDir } = member;
+  const { image, version: own } = await programOf(member, signal);
+  const minor = own === null ? null : minorOf(own);
+  // Up to 3.5 etcdctl does all that etcdutl does, and the images of 3.4 and many of 3.5 hold nothing else.
+  const program = minor === "3.4" || minor === "3.5" ? "etcdctl" : "etcdutl";
+  const tried: Text[] = [];
+
+  const onPath = await versionOf(machine, [program], signal);
+  if (onPath !== null && minor !== null && minorOf(onPath) === minor)
+    return { source: `${program} ${onPath} on the node's PATH`, program: `${program} ${onPath}`, ready: async () => [program] };
+  const wanted = minor === null ? program : `${program} ${minor}`;
+  tried.push(
+    onPath === null
+      ? { code: "restore.notOnPath", program: wanted }
+      : { code: "restore.otherOnPath", found: `${program} ${onPath}`, program: wanted },
+  );
+
+  if (image !== null) {
+    const argv = await inImage(machine, image.name, program, signal);
+    const version = await versionOf(machine, argv([]), signal);
+    if (version !== null) {
+      const source = `${program} ${version} of the node's image ${image.name}, run by containerd`;
+      return {
+        source,
+        program: `${program} ${version}`,
+        ready: async () => argv([...bind(RESTORE_FILES, "ro"), ...bind(`${dataDir}/${RESTORE_PART}`, "rw")]),
+      };
+    }
+    tried.push({ code: "restore.notInImage", image: image.name });
+  } else if (service.kind === "static-pod") tried.push({ code: "restore.noImage" });
+  const brought = await runnersOwn(machine, context, minor, signal);
+  return "lacks" in brought
+    ? {
+        lacks: joinTexts([...tried, brought.lacks], "list.both"),
+        cure: { code: "restore.putOnPath", program: wanted, node: machine.name },
+      }
+    : brought;
+}
+
+async function runnersOwn(
+  machine: NodeMachine,
+  context: ClusterContext,
+  minor: string | null,
+  signal: AbortSignal,
+): Promise<RestoreTool | Pick<NoRestoreTool, "lacks">> {
+  const tools = await ownTools(context, signal);
+  if (tools === null) return { lacks: { code: "restore.noneHere" } };
+  if (minor !== null && minorOf(tools.version) !== minor) return { lacks: { code: "restore.otherHere", version: tools.version } };
+  const local = snapshotTool(tools);
+  const there = await runScript(machine, "uname -m", [], { timeoutMs: ASK_MS, what: { code: "doing.askProcessor" } }, signal);
+  if (there !== processor()) return { lacks: { code: "restore.otherProcessor", here: processor(), there } };
+  const program = basename(local);
+  const brought = `${RESTORE_FILES}/${program}`;
+  return {
+    program: `${program} ${tools.version}`,
+    source: `${program} ${tools.version} of the runner (${tools.source}), copied to the node`,
+    ready: async (within) => {
+      await machine.access.sendFile(local, brought, within);
+      await runScript(machine, 'chmod 700 "$1"', [brought], { timeoutMs: ASK_MS, what: { code: "doing.bringProgram", program } }, within);
+      // A folder that may not hold programs: it is run before it is relied on.
+      if ((await versionOf(machine, [brought], within)) !== null) return [brought];
+      throw noRestoreTool(machine, {
+        lacks: { code: "restore.doesNotRun", file: local },
+        cure: { code: "restore.putOnPath", program, node: machine.name },
+      });
+    },
+  };
+}
+
+/** The runner's own; null when it has none. */
+export async function ownTools(context: ClusterContext, signal: AbortSignal): Promise<EtcdTools | null> {
+  try {
+    return await context.tools(signal);
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof FiredrillError)) throw error;
+    return null;
+  }
+}
+
+export function noRestoreTool({ name }: Pick<NodeMachine, "name">, { lacks, cure }: NoRestoreTool): FiredrillError {
+  return errorOf("TOOL_MISSING", { code: "restore.noTool", node: name, why: lacks }, cure);
+}
+
+/** The etcd image of a node, also while its manifest is held back. */
+async function etcdImage(machine: NodeMachine, signal: AbortSignal): Promise<EtcdImage | null> {
+  const places = [`${HELD}/etcd.yaml`, `${MANIFESTS}/etcd.yaml`];
+  const name = await runScript(machine, FIND_IMAGE, places, { timeoutMs: ASK_MS, what: { code: "doing.readManifest" } }, signal);
+  return IMAGE.test(name) ? { name, version: /:v?(\d+\.\d+\.\d+)/.exec(name)?.[1] ?? null } : null;
+}
+
+/** A folder of the node in a container. */
+function bind(folder: string, how: "ro" | "rw"): readonly string[] {
+  return ["--mount", `type=bind,src=${folder},dst=${folder},options=rbind:${how}`];
+}
+
+/** A container of the image without a network. Another one at each call: names must be new. */
+async function inImage(
+  machine: NodeMachine,
+  image: string,
+  program: string,
+  signal: AbortSignal,
+): Promise<(mounts: readonly string[]) => readonly string[]> {
+  const { exitCode, stdout } = await machine.access.script("containerd config dump", [], { timeoutMs: ASK_MS }, signal);
+  const snapshotter = exitCode === 0 ? /^\s*snapshotter\s*=\s*["']([\w-]+)["']/m.exec(stdout)?.[1] : undefined;
+  return (mounts) => [
+    "ctr",
+    "--namespace",
+    "k8s.io",
+    "run",
+    "--rm",
+    ...(snapshotter === undefined ? [] : ["--snapshotter", snapshotter]),
+    ...mounts,
+    image,
+    `firedrill-restore-${randomUUID().slice(0, 8)}`,
+    program,
+  ];
+}
+
+/** What it says of its version; null when it is not there, or does not run. */
+async function versionOf(machine: NodeMachine, argv: readonly string[], signal: AbortSignal): Promise<string | null> {
+  const { exitCode, stdout } = await machine.access.script('"$@" version', argv, { timeoutMs: ASK_MS }, signal);
+  return exitCode === 0 ? (/^etcd(?:utl|ctl) version: v?(\S+)/m.exec(stdout)?.[1] ?? null) : null;
+}

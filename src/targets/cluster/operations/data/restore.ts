@@ -1,0 +1,122 @@
+// Restoring a snapshot into etcd's data folder on a node, as etcd's documentation has it: every member from the same file, under its own
+// name, with the same list of members and a new token.
+import { rm, stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { FiredrillError } from "../../../../core/errors.ts";
+import type { Op } from "../../../../core/op.ts";
+import { errorOf } from "../../../../core/recorded.ts";
+import type { Message } from "../../../../text/message.ts";
+import type { Json } from "../../../../util/json.ts";
+import { formatSize, timeForSize } from "../../../../util/size.ts";
+import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
+import { runScript } from "../../../access/run-script.ts";
+import { raisedFirst, raiseSnapshot } from "../../../etcd/snapshot-raise.ts";
+import { printArgv } from "../../../tools/exec.ts";
+import type { ClusterContext, ClusterMember, Places } from "../../context.ts";
+import { clusterTools } from "../snapshots/cluster-tools.ts";
+import { findRestoreTool, noRestoreTool, type RestoreTool } from "./restore-tool.ts";
+import { CLEAN_RESTORE, FINISH_RESTORE, PREPARE_RESTORE, RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
+
+type RestoreOp = Extract<Op, { op: "data.restore" }>;
+
+const SHORT_MS = 60_000;
+/** The restored folder holds one segment of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
+const LOG_SEGMENT_BYTES = 64 * 1024 * 1024;
+const SNAPSHOT: string = `${RESTORE_FILES}/snapshot.db`;
+
+/** What restoring a snapshot takes on its node: the file itself, what becomes of it, and the log beside it. */
+export function restoreBytes(snapshotBytes: number): number {
+  return 2 * snapshotBytes + LOG_SEGMENT_BYTES;
+}
+
+/** Restores; the data folder must be absent or empty. Where the node's program cannot raise the revision, a raised copy of the snapshot is restored. */
+export async function restoreData(op: RestoreOp, member: ClusterMember, context: ClusterContext, signal: AbortSignal): Promise<Json> {
+  const { machine, dataDir } = member;
+  // The other way, for a program that turns out not to know the option. Asked for first, since it also says what is wrong with `op`.
+  const raised = join(context.dir, `raised-${machine.name}.db`);
+  const without = raisedFirst(op, raised, false);
+  const snapshot = await stat(op.snapshot).catch(() => null);
+  if (snapshot === null)
+    throw errorOf("SNAPSHOT_INVALID", { code: "restore.noSnapshot", file: op.snapshot }, { code: "restore.saveFirst" });
+  const script = (text: string, what: Message, args: readonly string[] = []): Promise<string> =>
+    runScript(machine, text, args, { timeoutMs: SHORT_MS, what }, signal);
+  try {
+    await prepare(member, restoreBytes(snapshot.size), script);
+    await machine.access.sendFile(op.snapshot, SNAPSHOT, signal);
+    const tool = await findRestoreTool(member, context, signal);
+    if ("lacks" in tool) throw noRestoreTool(machine, tool);
+    const program = await tool.ready(signal);
+    const run = async (what: RestoreOp) => {
+      const argv = [...program, ...restoreArgs(what, context)];
+      return { argv, ...(await machine.access.script('"$@"', argv, { timeoutMs: timeForSize(snapshot.size) }, signal)) };
+    };
+    let result = await run(op);
+    if (without.raise !== null && result.exitCode !== 0 && `${result.stdout}${result.stderr}`.includes("unknown flag: --bump-revision")) {
+      await raiseSnapshot(without.raise, join(context.dir, "scratch"), (inner) => clusterTools(context, inner), signal);
+      await machine.access.sendFile(raised, SNAPSHOT, signal);
+      result = await run(without.restore);
+    }
+    if (result.exitCode !== 0) throw failed(machine, tool, result);
+    await script(FINISH_RESTORE, { code: "doing.finishRestore" }, [dataDir]);
+    const { argv, tookMs } = result;
+    return { node: machine.name, argv, tool: tool.source, tookMs, path: dataDir, revisionBumpedBy: op.bumpRevision };
+  } finally {
+    await rm(raised, { force: true });
+    // The snapshot holds every secret of the cluster: it goes also when the step was aborted, so without the step's signal.
+    await runScript(
+      machine,
+      CLEAN_RESTORE,
+      [dataDir],
+      { timeoutMs: SHORT_MS, what: { code: "doing.cleanRestore" } },
+      new AbortController().signal,
+    ).catch(() => undefined);
+  }
+}
+
+/** The command line of a restore, for a plan. */
+export function describeRestore(op: RestoreOp, places: Pick<Places, "memberOf">): string {
+  const { machine, dataDir } = places.memberOf(op.member);
+  return `copy ${op.snapshot} to ${machine.name}:${SNAPSHOT}; ${machine.access.via} ${printArgv(["etcdutl", ...restoreArgs(op, places)])} && ${machine.access.via} ${printArgv(["mv", `${dataDir}/${RESTORE_PART}/member`, `${dataDir}/member`])}`;
+}
+
+function restoreArgs(op: RestoreOp, { memberOf }: Pick<Places, "memberOf">): readonly string[] {
+  return [
+    "snapshot",
+    "restore",
+    SNAPSHOT,
+    `--name=${op.member}`,
+    `--initial-cluster=${op.members.map((member) => `${member}=${memberOf(member).peerUrl}`).join(",")}`,
+    // As two arguments: the journal takes everything that reads "token=…" for a secret, and this one is none.
+    "--initial-cluster-token",
+    op.token,
+    `--initial-advertise-peer-urls=${memberOf(op.member).peerUrl}`,
+    `--data-dir=${memberOf(op.member).dataDir}/${RESTORE_PART}`,
+    // etcd refuses either of the two without the other.
+    ...(op.bumpRevision > 0 ? [`--bump-revision=${op.bumpRevision}`, "--mark-compacted"] : []),
+  ];
+}
+
+async function prepare(
+  { machine, dataDir }: ClusterMember,
+  neededBytes: number,
+  script: (text: string, what: Message, args: readonly string[]) => Promise<string>,
+): Promise<void> {
+  const told = await script(PREPARE_RESTORE, { code: "doing.makeRoom" }, [dataDir, String(Math.ceil(neededBytes / 1024))]);
+  const [did = "", freeKib = "0", neededKib = "0"] = told.split(" ");
+  const node = machine.name;
+  if (did === "holds") {
+    throw errorOf("DATA_DIR_UNUSABLE", { code: "restore.holdsData", folder: dataDir, node }, { code: "restore.setAside", node });
+  }
+  if (did === "space") {
+    const [free, needed] = [formatSize(Number(freeKib) * 1024), formatSize(Number(neededKib) * 1024)];
+    throw errorOf("DATA_DIR_UNUSABLE", { code: "data.noRoomForRestore", node, free, needed }, { code: "data.freeSpace", node });
+  }
+}
+
+function failed(machine: NodeMachine, tool: RestoreTool, { exitCode, stderr }: NodeResult): FiredrillError {
+  const lines = stderr.trim().split("\n");
+  const told = lines.filter((line) => line.startsWith("Error:")).join("; ") || lines.slice(-3).join("; ");
+  const code = /hash|sha256|snapshot file/i.test(told) ? "SNAPSHOT_INVALID" : "TOOL_FAILED";
+  const what: Message = { code: "restore.failed", node: machine.name, program: tool.program, exitCode, said: told };
+  return errorOf(code, what, { code: "restore.verifyFirst" });
+}

@@ -1,0 +1,113 @@
+// Slow peer links: rules on the node that a link leads to hand its packets to a queue, and a process there holds each for a while. Both directions of
+// the connections that were dialled over it, also of those that were there before. While nobody serves the queue, the packet filter lets everything
+// pass: when the process dies, the link is fast again.
+
+import type { LinkState } from "../../../../core/op.ts";
+import { errorOf } from "../../../../core/recorded.ts";
+import type { Json } from "../../../../util/json.ts";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import { runScript } from "../../../access/run-script.ts";
+import { ETCD_PEER_PORT } from "../../../layouts/kubeadm/paths.ts";
+import { delayComment, delayRules } from "./cut-rules.ts";
+import { CLEAR_DELAYS, START_DELAY } from "./delay-scripts.ts";
+import { addRules } from "./rules.ts";
+
+const DELAY_MS = 30_000;
+/**
+ * The process ends after a day by itself, whoever forgot it. What undoes a drill in time is its dead-man, which is on the same node; this is for the
+ * case that there is none.
+ */
+const LIFE_S = 86_400;
+/** After this the kernel dials once more (TCP_TIMEOUT_INIT), and which of the two was answered nobody knows: no longer round trip is measured. */
+const LONGEST_ROUND_TRIP_MS = 1_000;
+const CONNECT_S = 5;
+const CONNECT_MS = 15_000;
+
+/** Dials $1 port $2 a few times within $3 seconds and prints the shortest round trip in ms: on a busy machine one may be late for other reasons. */
+const CONNECT = `
+exec perl - "$@" <<'FD_PERL'
+use strict;
+use Socket qw(:addrinfo SOCK_STREAM);
+my ($host, $port, $seconds) = @ARGV;
+my ($error, $to) = getaddrinfo($host, $port, { socktype => SOCK_STREAM, flags => AI_NUMERICHOST });
+die "$error\\n" if $error;
+my $least;
+alarm $seconds;
+for (1 .. 3) {
+  socket(my $dial, $to->{family}, $to->{socktype}, $to->{protocol}) or die "$!\\n";
+  connect($dial, $to->{addr}) or die "$!\\n";
+  # Counted by the kernel, for there is no clock in the smallest Perl: TCP_INFO, tcpi_rtt in µs at byte 68 (include/uapi/linux/tcp.h).
+  my $took = unpack("L", substr(getsockopt($dial, 6, 11), 68, 4)) / 1000;
+  $least = $took unless defined $least && $least < $took;
+}
+printf "%.1f\\n", $least;
+FD_PERL
+`;
+
+export interface SlowLink extends LinkState {
+  /** Address of the member that dials. */
+  readonly address: string;
+  /** Machine of that member: the round trip is measured from there. */
+  readonly machine: NodeMachine;
+}
+
+/** A link that is neither cut nor as fast as it comes. */
+export function isSlow({ cut, delayMs, jitterMs, rateBytes }: LinkState): boolean {
+  return !cut && (delayMs > 0 || jitterMs > 0 || rateBytes > 0);
+}
+
+/** Throws TARGET_LACKS_CAPABILITY where packets cannot be held, with what is missing. */
+export async function requireHolding({ name, access }: NodeMachine, signal: AbortSignal): Promise<void> {
+  const { holdLacks } = await access.tools(signal);
+  if (holdLacks.length === 0) return;
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    { code: "network.cannotHold", node: name, programs: holdLacks.join(", ") },
+    { code: "network.installOrLeaveDelays" },
+  );
+}
+
+/** Slows these links into one node. Those that are slowed just so already stay as they are. */
+export async function slowLinks(into: NodeMachine, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
+  const slowed: Json[] = [];
+  for (const { from, address, delayMs, jitterMs, rateBytes } of links) {
+    const args = [from, ...[delayMs, jitterMs, rateBytes, LIFE_S].map(String)];
+    const options = { timeoutMs: DELAY_MS, what: { code: "doing.holdPackets" } } as const;
+    const said = await runScript(into, START_DELAY, args, options, signal);
+    const queue = /^\d+$/.test(said) ? Number(said) : Number.NaN;
+    const [state] = await addRules(into, [{ comment: delayComment(from), rules: delayRules(address, queue) }], signal);
+    slowed.push({ from, queue, rules: state?.rules ?? 0, delayMs });
+  }
+  return slowed;
+}
+
+/**
+ * The shortest of three round trips of new connections over each of these links, in ms, as the kernel on the dialling node counts it: two delays. Null
+ * where none came about, or would take a second or more.
+ */
+export async function roundTrips(into: NodeMachine, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
+  const measured = await Promise.all(
+    links.map(
+      async ({ from, machine, delayMs, jitterMs }) => [from, await roundTrip(machine, into.address, delayMs + jitterMs, signal)] as const,
+    ),
+  );
+  return Object.fromEntries(measured);
+}
+
+/** Makes these links into one node as fast as they were; fine when they are. */
+export async function clearDelays(into: NodeMachine, from: readonly string[], signal: AbortSignal): Promise<void> {
+  if (from.length > 0) await runScript(into, CLEAR_DELAYS, from, { timeoutMs: DELAY_MS, what: { code: "doing.releasePackets" } }, signal);
+}
+
+async function roundTrip(machine: NodeMachine, address: string, oneWayMs: number, signal: AbortSignal): Promise<number | null> {
+  if (2 * oneWayMs >= LONGEST_ROUND_TRIP_MS) return null;
+  try {
+    const args = [address, `${ETCD_PEER_PORT}`, `${CONNECT_S}`];
+    const { exitCode, stdout } = await machine.access.script(CONNECT, args, { timeoutMs: CONNECT_MS }, signal);
+    return exitCode === 0 && /^\d+(\.\d+)?$/.test(stdout.trim()) ? Number(stdout.trim()) : null;
+  } catch {
+    // It is evidence beside the proof: a node that cannot be asked now keeps nothing else from being done.
+    signal.throwIfAborted();
+    return null;
+  }
+}

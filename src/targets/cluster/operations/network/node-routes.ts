@@ -1,0 +1,47 @@
+// What a node knows of the way to others: networks of pods behind a node, and the load balancer before the API servers.
+import { isIP } from "node:net";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import { runScript } from "../../../access/run-script.ts";
+
+const ASK_MS = 10_000;
+const ROUTES = `
+if command -v ip >/dev/null 2>&1; then ip -o route show; ip -o -6 route show 2>/dev/null; fi
+exit 0`;
+/** Where the kubelet reaches the API: host name, then every address of it. */
+const FRONT = `
+server=$(sed -n 's|^ *server: *https://||p' /etc/kubernetes/kubelet.conf 2>/dev/null | head -n 1)
+case $server in
+\\[*) host=\${server#[}; host=\${host%%]*} ;;
+*) host=\${server%%:*} ;;
+esac
+[ -n "$host" ] || exit 0
+echo "$host"
+getent ahosts "$host" 2>/dev/null | while read -r address rest; do echo "$address"; done
+exit 0`;
+
+/**
+ * Networks that this node reaches through one of these addresses: pods of other nodes where the network of pods is routed. Where it is a tunnel there
+ * are none, and what the tunnel carries goes between the nodes' own addresses.
+ */
+export async function networksBehind(machine: NodeMachine, addresses: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
+  return parseRoutes(await runScript(machine, ROUTES, [], { timeoutMs: ASK_MS, what: { code: "doing.readRoutes" } }, signal), addresses);
+}
+
+/** Pure: the networks in what `ip -o route show` printed that lie behind one of these addresses. */
+export function parseRoutes(text: string, addresses: readonly string[]): readonly string[] {
+  const networks = text.split("\n").flatMap((line) => {
+    const [network = "", ...words] = line.trim().split(/\s+/);
+    const via = words[words.indexOf("via") + 1];
+    // A default route is no network of pods, whoever it leads through.
+    return words.includes("via") && via !== undefined && addresses.includes(via) && isIP(network.split("/")[0] ?? "") !== 0
+      ? [network]
+      : [];
+  });
+  return [...new Set(networks)];
+}
+
+/** Addresses by which the kubelet of this node reaches the API, when its configuration names them. */
+export async function frontOf(machine: NodeMachine, signal: AbortSignal): Promise<readonly string[]> {
+  const told = await runScript(machine, FRONT, [], { timeoutMs: ASK_MS, what: { code: "doing.readKubeletConfig" } }, signal);
+  return [...new Set(told.split("\n").filter((line) => isIP(line) !== 0))];
+}

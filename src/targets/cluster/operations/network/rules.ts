@@ -1,0 +1,179 @@
+// Packet filter rules that drop or hand over to a queue, each with a comment that says whose it is. With iptables they are at the top of the own chains
+// of the filter table, or of the mangle table for queues; with nft in a table of our own, whose chains come before everybody else's. Either way they come
+// before any rule that lets established connections pass, and queues before anything that drops: what comes out of one is asked no rule of its table any more.
+import { isIP, isIPv6 } from "node:net";
+import { errorOf } from "../../../../core/recorded.ts";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import { runScript } from "../../../access/run-script.ts";
+import { CUTS_MARKER, NFT_TABLE } from "../../own-paths.ts";
+import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
+
+/** Takes what passes one chain with this source or destination; only TCP with this port at that end when there is one. */
+export interface FilterRule {
+  readonly chain: "INPUT" | "OUTPUT" | "FORWARD";
+  /** Address or network that it comes from, or goes to. */
+  readonly match: "from" | "to";
+  readonly address: string;
+  /** Of the packet, whichever end that is. */
+  readonly port: { readonly end: "source" | "destination"; readonly number: number } | null;
+  /** Handed to this queue, and let pass while nobody serves it; dropped when absent. */
+  readonly queue?: number;
+  /** Spared by the rules of the same owner. */
+  readonly pass?: true;
+}
+
+/** All rules of one owner on one node. */
+interface TaggedRules {
+  readonly comment: string;
+  readonly rules: readonly FilterRule[];
+}
+
+interface RulesState {
+  readonly comment: string;
+  readonly rules: number;
+  /** Taken by them so far. */
+  readonly packets: number;
+}
+
+const RULES_MS = 30_000;
+/** xt_comment takes 255 characters, nft 127. */
+const COMMENT = /^firedrill:[a-z0-9][a-z0-9.:-]{0,116}$/;
+const ADD = `
+printf '%s\\n' "$1" > ${CUTS_MARKER} || exit 1
+rules=$2
+shift 2
+printf '%s' "$rules" | "$@"`;
+const COUNT: string = `${HEAL_FUNCTIONS}\nlist_rules "$1"`;
+const HEAL: string = `${HEAL_FUNCTIONS}
+for comment in "$@"; do heal_rules "$comment" || exit 1; done`;
+
+/** Puts rules in, all of one node at one moment (of one address family). Those that are in already stay as they are. Gives what is in then. */
+export async function addRules(machine: NodeMachine, wanted: readonly TaggedRules[], signal: AbortSignal): Promise<readonly RulesState[]> {
+  const tools = await machine.access.tools(signal);
+  const queues = wanted.some(({ rules }) => rules.some(({ queue }) => queue !== undefined));
+  const packetFilter = queues ? (tools.holdFilter ?? tools.packetFilter) : tools.packetFilter;
+  if (packetFilter === null) {
+    throw errorOf("TARGET_LACKS_CAPABILITY", { code: "network.noFilter", node: machine.name }, { code: "network.installFilter" });
+  }
+  for (const each of wanted) requireValid(each);
+  const missing: TaggedRules[] = [];
+  const partial: string[] = [];
+  for (const each of wanted) {
+    const { rules } = await countRules(machine, each.comment, signal);
+    if (rules === each.rules.length) continue;
+    missing.push(each);
+    // Another number than we put in: somebody else had a hand in it, or an older cut under the same name had other peers.
+    if (rules > 0) partial.push(each.comment);
+  }
+  if (partial.length > 0) await removeRules(machine, partial, signal);
+  if (missing.length > 0) {
+    for (const { argv, input } of packetFilter === "nft" ? nftCalls(missing) : iptablesCalls(missing)) {
+      const options = { timeoutMs: RULES_MS, what: { code: "doing.addRules" } } as const;
+      // The marker tells a look where cuts are, which may be the other filter.
+      await runScript(machine, ADD, [tools.packetFilter ?? packetFilter, input, ...argv], options, signal);
+    }
+  }
+  const states: RulesState[] = [];
+  for (const each of wanted) {
+    const state = await countRules(machine, each.comment, signal);
+    if (state.rules !== each.rules.length) {
+      throw errorOf(
+        "TOOL_FAILED",
+        { code: "network.ruleCount", node: machine.name, count: state.rules, comment: each.comment, wanted: each.rules.length },
+        { code: "network.seeRules", command: `${machine.access.via} ${packetFilter === "nft" ? "nft list ruleset" : "iptables-save"}` },
+      );
+    }
+    states.push(state);
+  }
+  return states;
+}
+
+/** Takes out every rule with one of these comments, whichever packet filter holds it. Gives what was in before. */
+export async function removeRules(machine: NodeMachine, comments: readonly string[], signal: AbortSignal): Promise<readonly RulesState[]> {
+  const before: RulesState[] = [];
+  for (const comment of comments) before.push(await countRules(machine, comment, signal));
+  await runScript(machine, HEAL, comments, { timeoutMs: RULES_MS, what: { code: "doing.removeRules" } }, signal);
+  return before;
+}
+
+/** How many rules have exactly this comment on a node, and what they dropped. */
+async function countRules(machine: NodeMachine, comment: string, signal: AbortSignal): Promise<RulesState> {
+  const listed = await runScript(machine, COUNT, [comment], { timeoutMs: RULES_MS, what: { code: "doing.listRules" } }, signal);
+  const lines = listed.split("\n").filter((line) => line !== "");
+  return { comment, rules: lines.length, packets: lines.reduce((sum, line) => sum + packetsOf(line), 0) };
+}
+
+/** Text for iptables-restore: each rule at the top of its chain, in one transaction an address family. */
+function iptablesCalls(tagged: readonly TaggedRules[]): readonly { readonly argv: readonly string[]; readonly input: string }[] {
+  // Each goes to the top of its chain, so what is spared comes last.
+  const all = tagged
+    .flatMap(({ comment, rules }) => rules.map((rule) => ({ comment, rule })))
+    .toSorted((a, b) => Number(a.rule.pass === true) - Number(b.rule.pass === true));
+  return [
+    { program: "iptables-restore", v6: false },
+    { program: "ip6tables-restore", v6: true },
+  ].flatMap(({ program, v6 }) => {
+    const tables = (["mangle", "filter"] as const).flatMap((table) => {
+      const own = all.filter(({ rule }) => isSix(rule.address) === v6 && (rule.queue !== undefined) === (table === "mangle"));
+      return own.length === 0 ? [] : [`*${table}`, ...own.map(({ comment, rule }) => iptablesLine(comment, rule)), "COMMIT"];
+    });
+    return tables.length === 0 ? [] : [{ argv: [program, "-w", "10", "--noflush"], input: `${tables.join("\n")}\n` }];
+  });
+}
+
+/** The table, its chains where they are missing, and the rules: one transaction. */
+function nftCalls(tagged: readonly TaggedRules[]): readonly { readonly argv: readonly string[]; readonly input: string }[] {
+  // -150 is where iptables has its mangle table (NF_IP_PRI_MANGLE), 0 its filter.
+  const chains = (["input", "output", "forward"] as const).flatMap((hook) => [
+    `add chain ${NFT_TABLE} ${hook} { type filter hook ${hook} priority -10; policy accept; }`,
+    ...(tagged.some(({ rules: each }) => each.some(({ queue, chain }) => queue !== undefined && chain.toLowerCase() === hook))
+      ? [`add chain ${NFT_TABLE} hold_${hook} { type filter hook ${hook} priority -150; policy accept; }`]
+      : []),
+  ]);
+  const rules = tagged.flatMap(({ comment, rules: each }) =>
+    each.toSorted((a, b) => Number(b.pass === true) - Number(a.pass === true)).map((rule) => nftLine(comment, rule)),
+  );
+  return [{ argv: ["nft", "-f", "-"], input: `${[`add table ${NFT_TABLE}`, ...chains, ...rules].join("\n")}\n` }];
+}
+
+function iptablesLine(comment: string, { chain, match, address, port, queue, pass }: FilterRule): string {
+  const end = match === "from" ? "-s" : "-d";
+  const only = port === null ? "" : ` -p tcp -m tcp ${port.end === "source" ? "--sport" : "--dport"} ${port.number}`;
+  const then = queue === undefined ? (pass === true ? "ACCEPT" : "DROP") : `NFQUEUE --queue-num ${queue} --queue-bypass`;
+  return `-I ${chain} ${end} ${address}${only} -m comment --comment "${comment}" -j ${then}`;
+}
+
+function nftLine(comment: string, { chain, match, address, port, queue, pass }: FilterRule): string {
+  const end = `${isSix(address) ? "ip6" : "ip"} ${match === "from" ? "saddr" : "daddr"} ${address}`;
+  const only = port === null ? "" : ` tcp ${port.end === "source" ? "sport" : "dport"} ${port.number}`;
+  const hook = chain.toLowerCase();
+  if (pass === true) return `add rule ${NFT_TABLE} ${hook} ${end}${only} accept comment "${comment}"`;
+  const then = queue === undefined ? `${hook} ${end}${only} counter drop` : `hold_${hook} ${end}${only} counter queue num ${queue} bypass`;
+  return `add rule ${NFT_TABLE} ${then} comment "${comment}"`;
+}
+
+/** Packets that a rule took, by its line of iptables-save -c or of nft list; what it spared is none. */
+export function packetsOf(line: string): number {
+  if (line.endsWith(" -j ACCEPT")) return 0;
+  return Number(/^\[(\d+):\d+\]/.exec(line)?.[1] ?? /counter packets (\d+)/.exec(line)?.[1] ?? 0);
+}
+
+/** What becomes part of a rule is an address, a number or a plain word: nothing that a packet filter could take for something else. */
+function requireValid({ comment, rules }: TaggedRules): void {
+  const bad = [
+    ...(COMMENT.test(comment) ? [] : [comment]),
+    ...rules.map(({ address }) => address).filter((address) => !isNetwork(address)),
+    ...rules.flatMap(({ queue = 0 }) => (Number.isInteger(queue) && queue >= 0 && queue <= 0xffff ? [] : [`queue ${queue}`])),
+  ];
+  const [word] = bad;
+  if (word !== undefined) throw errorOf("USAGE", { code: "network.badRule", word }, { code: "network.ruleNames" });
+}
+
+function isNetwork(text: string): boolean {
+  const [address = "", bits, more] = text.split("/");
+  return isIP(address) !== 0 && more === undefined && (bits === undefined || /^\d{1,3}$/.test(bits));
+}
+
+function isSix(address: string): boolean {
+  return isIPv6(address.split("/")[0] ?? "");
+}

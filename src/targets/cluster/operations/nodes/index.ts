@@ -1,0 +1,90 @@
+// The taint that lets a lost node's volumes go. On a node that runs it would have two machines write to one volume, so it is put on only where the machine is
+// proved to be off.
+import { FENCE_LABEL, type KubeClient } from "../../../../core/kube.ts";
+import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube-objects.ts";
+import type { Op } from "../../../../core/op.ts";
+import { errorOf, waiting } from "../../../../core/recorded.ts";
+import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
+import type { Json } from "../../../../util/json.ts";
+import { poll } from "../../../../util/poll.ts";
+import { retryingCall } from "../../../kube/ops-retry.ts";
+import type { MachineOf } from "../../context.ts";
+
+export type FenceOp = Extract<Op, { op: "node.fence" | "node.unfence" }>;
+
+/** A machine may fall silent before it is off: it shuts down its network first. */
+const OFF_MS = 60_000;
+/** A machine that was just started becomes ready in less. One that does not must not keep the taint either, since it runs. */
+const READY_MS = 90_000;
+const LOOK_EVERY_MS = 500;
+
+/** Puts the taint on a node, or takes it off. A taint of somebody else's stays theirs. */
+export async function performFenceOp(op: FenceOp, kube: KubeClient, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+  return op.op === "node.fence" ? fence(op, kube, machineOf, signal) : unfence(op, kube, signal);
+}
+
+export function describeFenceOp({ op, node, tag }: FenceOp): string {
+  return op === "node.fence"
+    ? `PATCH nodes/${node} once its machine is proved to be off: taint ${OUT_OF_SERVICE}=${tag}:NoExecute`
+    : `PATCH nodes/${node} once it is ready: taint ${OUT_OF_SERVICE}=${tag}:NoExecute removed`;
+}
+
+async function fence({ node, tag }: FenceOp, kube: KubeClient, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+  await untilOff(node, machineOf, signal);
+  return retryingCall({ code: "retry.fence", node }, signal, async (limit) => {
+    const found = await kube.get<Node>("nodes", node, {}, limit);
+    if (found === null) {
+      throw errorOf("KUBE_CALL_FAILED", { code: "machine.noNode", node }, { code: "cordon.seeNodes" });
+    }
+    const taints = found.spec?.taints ?? [];
+    const held = taints.find(({ key }) => key === OUT_OF_SERVICE);
+    if (held !== undefined) return { node, already: true, by: held.value ?? "" };
+    await patch(kube, found, [...taints, { key: OUT_OF_SERVICE, value: tag, effect: "NoExecute" }], tag, limit);
+    return { node, taint: OUT_OF_SERVICE };
+  });
+}
+
+async function untilOff(node: string, machineOf: MachineOf, signal: AbortSignal): Promise<void> {
+  const { isOff } = machineOf(node).access;
+  const refusal = errorOf("TARGET_LACKS_CAPABILITY", { code: "machine.notProvedOff", node }, { code: "machine.proveOff" });
+  if (isOff === null) throw refusal;
+  using budget = deadline(waiting({ code: "wait.power", node, power: "off" }), OFF_MS, signal);
+  try {
+    await poll(async (within) => ((await isOff(within)) ? true : undefined), { everyMs: LOOK_EVERY_MS, signal: budget.signal });
+  } catch (error) {
+    if (budget.expired()) throw refusal;
+    throw error;
+  }
+}
+
+async function unfence({ node, tag }: FenceOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const untilMs = monoMs() + READY_MS;
+  for (;;) {
+    const done = await retryingCall({ code: "retry.unfence", node }, signal, async (limit): Promise<Json> => {
+      const found = await kube.get<Node>("nodes", node, {}, limit);
+      if (found === null) return { node, gone: true };
+      const ours = found.metadata.labels?.[FENCE_LABEL] === tag;
+      const taints = found.spec?.taints ?? [];
+      const others = taints.filter(({ key, value }) => key !== OUT_OF_SERVICE || value !== tag);
+      if (!ours && others.length === taints.length) return { node, already: true };
+      const ready = isNodeReady(found);
+      if (!ready && monoMs() < untilMs) return null;
+      await patch(kube, found, others, ours ? null : undefined, limit);
+      return { node, ready };
+    });
+    if (done !== null) return done;
+    await sleep(LOOK_EVERY_MS, signal);
+  }
+}
+
+/** Taints are replaced as a whole, so only while nobody else has changed them. */
+async function patch(
+  kube: KubeClient,
+  { metadata: { name, resourceVersion } }: Node,
+  taints: readonly Taint[],
+  mark: string | null | undefined,
+  signal: AbortSignal,
+): Promise<void> {
+  const labels = mark === undefined ? {} : { labels: { [FENCE_LABEL]: mark } };
+  await kube.patch<Node>("nodes", name, { metadata: { resourceVersion, ...labels }, spec: { taints } }, {}, signal);
+}

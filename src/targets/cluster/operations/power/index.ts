@@ -1,0 +1,90 @@
+// Power of nodes: done and answered by whoever powers the machine, so that it also works for one that is off.
+import { FiredrillError } from "../../../../core/errors.ts";
+import type { Op } from "../../../../core/op.ts";
+import { errorOf, waiting } from "../../../../core/recorded.ts";
+import { deadline, monoMs } from "../../../../util/clock.ts";
+import type { Json } from "../../../../util/json.ts";
+import { poll } from "../../../../util/poll.ts";
+import type { NodeMachine, NodePower } from "../../../access/node-access.ts";
+import type { ClusterContext, MachineOf } from "../../context.ts";
+
+type PowerOp = Extract<Op, { op: "node.power" }>;
+
+/** From power to a machine that can be asked. */
+const BOOT_BUDGET_MS = 60_000;
+const SCAN_MS = 3_000;
+
+/** What power each kind of operation ends with. */
+const ENDS: Readonly<Record<PowerOp["how"], NodePower>> = {
+  pause: "paused",
+  unpause: "running",
+  stop: "stopped",
+  start: "running",
+  reboot: "running",
+};
+
+/** Carries out `node.power`. Its evidence holds the power before and after, and what tells one boot from the next. */
+export async function performPowerOp(
+  op: PowerOp,
+  context: Pick<ClusterContext, "scan">,
+  machineOf: MachineOf,
+  signal: AbortSignal,
+): Promise<Json> {
+  const from = monoMs();
+  const machine = machineOf(op.node);
+  const setPower = requirePower(machine);
+  const before = await seen(machine, context, signal);
+  if (before.power === "gone") {
+    throw errorOf("TARGET_UNREACHABLE", { code: "machine.gone", node: op.node }, { code: "machine.makeNew" });
+  }
+  for (const how of op.how === "reboot" ? (["stop", "start"] as const) : [op.how]) await setPower(how, signal);
+  const power = await machine.access.power(signal);
+  if (power !== ENDS[op.how]) {
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      { code: "machine.otherPower", node: op.node, power, how: op.how },
+      { code: "machine.lookAtIt", command: machine.access.via },
+    );
+  }
+  const boot = power === "running" ? await bootOf(machine, context, signal) : null;
+  return { node: op.node, how: op.how, before, after: { power, boot }, tookMs: Math.round(monoMs() - from) };
+}
+
+async function seen(
+  machine: NodeMachine,
+  context: Pick<ClusterContext, "scan">,
+  signal: AbortSignal,
+): Promise<{ power: NodePower | null; boot: string | null }> {
+  // One that gives no clear answer is what somebody wants to switch on again.
+  const power = await machine.access.power(signal).catch(() => null);
+  signal.throwIfAborted();
+  if (power !== "running") return { power, boot: null };
+  using budget = deadline(waiting({ code: "wait.look", node: machine.name }), SCAN_MS, signal);
+  const boot = await context.scan(machine, budget.signal).then(
+    (scan) => scan.boot,
+    () => null,
+  );
+  signal.throwIfAborted();
+  return { power, boot };
+}
+
+/** Waits until the machine can be asked; gives its boot identity. */
+async function bootOf(machine: NodeMachine, context: Pick<ClusterContext, "scan">, signal: AbortSignal): Promise<string> {
+  using budget = deadline(waiting({ code: "wait.answer", node: machine.name }), BOOT_BUDGET_MS, signal);
+  return await poll(
+    async (within) => {
+      try {
+        return (await context.scan(machine, within)).boot;
+      } catch (error) {
+        if (error instanceof FiredrillError && error.code === "TARGET_UNREACHABLE") return undefined;
+        throw error;
+      }
+    },
+    { everyMs: 250, signal: budget.signal },
+  );
+}
+
+function requirePower(machine: NodeMachine): NonNullable<NodeMachine["access"]["setPower"]> {
+  if (machine.access.setPower !== null) return machine.access.setPower;
+  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "machine.cannotSwitch", node: machine.name }, { code: "machine.useSwitchable" });
+}

@@ -1,0 +1,117 @@
+// Waiting for nodes. The API's word is not enough: what it says of a node that was off stays "ready" until somebody notices, so the node's lease must
+// have been renewed by the kubelet that runs now.
+import { FiredrillError } from "../../../../core/errors.ts";
+import type { KubeObject, Node } from "../../../../core/kube-objects.ts";
+import type { Op } from "../../../../core/op.ts";
+import { errorOf, errorText } from "../../../../core/recorded.ts";
+import { joinTexts, type Message, type Text } from "../../../../text/message.ts";
+import { deadline, monoMs } from "../../../../util/clock.ts";
+import type { Json } from "../../../../util/json.ts";
+import { poll } from "../../../../util/poll.ts";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
+
+interface NodeLease extends KubeObject {
+  readonly spec?: { readonly renewTime?: string; readonly leaseDurationSeconds?: number };
+}
+
+/** A machine boots, its containers start, and its kubelet tells; many nodes on one machine take their time. */
+const BUDGET_MS = 180_000;
+const LOOK_EVERY_MS = 500;
+const CALL_MS = 2_000;
+/** The kubelet's own default (nodeLeaseDurationSeconds). */
+const LEASE_S = 40;
+
+/** Prints the node's clock and when process $1 began, both in seconds since 1970. A tick is 1/100 s on every Linux that Kubernetes runs on (CLK_TCK). */
+const CLOCK_SCRIPT = `
+read -r up rest < /proc/uptime
+now=$(date +%s)
+{ IFS= read -r stat < "/proc/$1/stat"; } 2>/dev/null || exit 3
+set -f
+set -- \${stat##*) }
+echo "$now $((now - \${up%.*} + \${20} / 100))"
+`;
+
+/** Waits until each machine runs, its kubelet runs and the API has had word of that very kubelet that its node is ready. */
+export async function waitNodesReady(
+  op: Extract<Op, { op: "wait.nodesReady" }>,
+  context: ClusterContext,
+  machineOf: MachineOf,
+  signal: AbortSignal,
+): Promise<Json> {
+  const from = monoMs();
+  const waiting = new Map<string, Text>(op.nodes.map((name) => [name, { code: "wait.notLooked" }]));
+  using budget = deadline("the nodes being ready", BUDGET_MS, signal);
+  try {
+    await poll(
+      async (within) => {
+        for (const name of waiting.keys()) {
+          const why = await notReady(machineOf(name), context, within);
+          if (why === null) waiting.delete(name);
+          else waiting.set(name, why);
+        }
+        return waiting.size === 0 ? true : undefined;
+      },
+      { everyMs: LOOK_EVERY_MS, signal: budget.signal },
+    );
+  } catch (error) {
+    if (!budget.expired()) throw error;
+    const said = [...waiting].map(([what, items]): Message => ({ code: "list.of", what, items }));
+    const late: Message = { code: "wait.notReady", time: `${BUDGET_MS / 1000} s`, nodes: joinTexts(said, "list.both") };
+    throw errorOf("TIMED_OUT", late, { code: "wait.describeNode" }, error);
+  }
+  return { nodes: [...op.nodes], tookMs: Math.round(monoMs() - from) };
+}
+
+/** Why a node does not count as ready; null when it does. */
+export async function notReady(machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Text | null> {
+  try {
+    const { processes } = await context.scan(machine, signal);
+    const kubelet = processes.findLast(({ role }) => role === "kubelet");
+    if (kubelet === undefined || kubelet.stopped) return { code: kubelet === undefined ? "wait.kubeletDown" : "wait.kubeletPaused" };
+    const clock = await clockOn(machine, kubelet.pid, signal);
+    if (clock === null) return { code: "wait.kubeletEnded" };
+    const { now, since } = clock;
+    const [node, lease] = await Promise.all([
+      anyServer(context, (server) => kubeOf(context).get<Node>("nodes", machine.name, { server, deadlineMs: CALL_MS }, signal)),
+      anyServer(context, (server) =>
+        kubeOf(context).get<NodeLease>("leases", machine.name, { server, namespace: "kube-node-lease", deadlineMs: CALL_MS }, signal),
+      ),
+    ]);
+    if (node === null) return { code: "wait.unknownNode" };
+    const ready = node.status?.conditions?.find(({ type }) => type === "Ready");
+    if (ready?.status === undefined) return { code: "wait.readyUnstated" };
+    if (ready.status !== "True") return { code: "wait.readyIs", status: ready.status };
+    const renewed = Date.parse(lease?.spec?.renewTime ?? "") / 1000;
+    // Both by the node's own clock: the kubelet writes the time that it has.
+    if (!(renewed >= since && now - renewed < (lease?.spec?.leaseDurationSeconds ?? LEASE_S))) return { code: "wait.leaseOld" };
+    return null;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return errorText(error);
+    throw error;
+  }
+}
+
+/** A node's clock, and when one of its processes began by it, s since 1970; null when there is no such process. */
+export async function clockOn(
+  { access }: NodeMachine,
+  pid: number,
+  signal: AbortSignal,
+): Promise<{ readonly now: number; readonly since: number } | null> {
+  const { exitCode, stdout } = await access.script(CLOCK_SCRIPT, [`${pid}`], {}, signal);
+  const [now = 0, since = 0] = stdout.trim().split(" ").map(Number);
+  return exitCode === 0 ? { now, since } : null;
+}
+
+async function anyServer<T>(context: ClusterContext, ask: (server: string) => Promise<T>): Promise<T> {
+  let last: unknown = errorOf("KUBE_UNREACHABLE", { code: "cluster.noApi" }, { code: "cluster.seeStatus" });
+  for (const server of kubeOf(context).servers) {
+    try {
+      return await ask(server);
+    } catch (error) {
+      last = error;
+    }
+  }
+  throw last;
+}

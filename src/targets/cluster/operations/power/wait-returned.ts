@@ -1,0 +1,125 @@
+// After all machines were off: what is back when, and what is kept from it.
+import { FiredrillError } from "../../../../core/errors.ts";
+import { isComponentUp, type KubeView } from "../../../../core/kube.ts";
+import { isPodHealthy, type Pod } from "../../../../core/kube-objects.ts";
+import type { Op, ReturningWorkload } from "../../../../core/op.ts";
+import { ownerOf } from "../../../../core/pod-owner.ts";
+import { errorOf } from "../../../../core/recorded.ts";
+import type { ClusterView } from "../../../../core/view.ts";
+import { joinTexts, type Message, some, type Text } from "../../../../text/message.ts";
+import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
+import { formatDuration } from "../../../../util/duration.ts";
+import type { Json } from "../../../../util/json.ts";
+import { circleIn, refusedPods } from "../../../kube/refused-pods.ts";
+import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
+import { clockOn, notReady } from "./wait-ready.ts";
+
+type ReturnedOp = Extract<Op, { op: "wait.returned" }>;
+type Back = { readonly what: "etcd" | "apiservers" | "node" | "workload"; readonly name: string; readonly afterMs: number };
+
+const LOOK_EVERY_MS = 1000;
+const LIST_MS = 5000;
+const FIRST_PROCESS = 1;
+
+/** Gives each part in the order in which it came back, with its time since the first machine ran. */
+export async function waitReturned(op: ReturnedOp, context: ClusterContext, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+  using limit = deadline("everything being back", op.timeoutMs, signal);
+  const boots = await bootTimes(op.nodes, machineOf, limit.signal);
+  const startedMs = monoMs() - boots.ageMs;
+  const order: Back[] = [];
+  const isBack = (what: Back["what"], name: string): boolean => order.some((each) => each.what === what && each.name === name);
+  const note = (what: Back["what"], name: string): void => {
+    if (!isBack(what, name)) order.push({ what, name, afterMs: Math.round(monoMs() - startedMs) });
+  };
+  for (;;) {
+    const view = await context.look(limit.signal).catch(() => null);
+    if (view !== null && etcdServes(view)) note("etcd", "etcd");
+    if (view !== null && serversReady(view.kube)) {
+      note("apiservers", "apiservers");
+      const waiting = op.nodes.filter((name) => !isBack("node", name));
+      await Promise.all(
+        waiting.map(async (name) => {
+          if ((await notReady(machineOf(name), context, limit.signal).catch(() => "silent")) === null) note("node", name);
+        }),
+      );
+      for (const name of await returned(op.workloads, boots.since, context, limit.signal)) note("workload", name);
+    }
+    const missing = [
+      ...(["etcd", "apiservers"] as const).filter((what) => !isBack(what, what)),
+      ...op.nodes.filter((name) => !isBack("node", name)),
+      ...op.workloads.map(({ name }) => name).filter((name) => !isBack("workload", name)),
+    ];
+    if (missing.length === 0) return { order, tookMs: Math.round(monoMs() - startedMs) };
+    await sleep(LOOK_EVERY_MS, limit.signal).catch(() => undefined);
+    signal.throwIfAborted();
+    if (limit.expired()) throw await notBack(missing, op, context, boots.earliestMs, signal);
+  }
+}
+
+interface Boots {
+  /** s since 1970 by each node's own clock. */
+  readonly since: ReadonlyMap<string, number>;
+  readonly earliestMs: number;
+  /** How long the first machine has been running. */
+  readonly ageMs: number;
+}
+
+async function bootTimes(nodes: readonly string[], machineOf: MachineOf, signal: AbortSignal): Promise<Boots> {
+  const clocks = await Promise.all(nodes.map(async (name) => ({ name, ...(await clockOn(machineOf(name), FIRST_PROCESS, signal)) })));
+  const known = clocks.map(({ name, now = 0, since = 0 }) => ({ name, since, age: now - since }));
+  return {
+    since: new Map(known.map(({ name, since }) => [name, since])),
+    earliestMs: Math.min(...known.map(({ since }) => since)) * 1000,
+    ageMs: Math.max(...known.map(({ age }) => age)) * 1000,
+  };
+}
+
+function etcdServes({ leader, members }: ClusterView): boolean {
+  return leader !== null && members.every(({ answers }) => answers);
+}
+
+function serversReady(kube: KubeView | null): boolean {
+  const servers = kube?.components.filter(({ role }) => role === "apiserver") ?? [];
+  return servers.length > 0 && servers.every(isComponentUp);
+}
+
+/** Workloads with as many ready pods as before. Containers that are older than their machine's start are what the API still remembers. */
+async function returned(
+  workloads: readonly ReturningWorkload[],
+  since: ReadonlyMap<string, number>,
+  context: ClusterContext,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const pods = await kubeOf(context)
+    .list<Pod>("pods", { deadlineMs: LIST_MS }, signal)
+    .then(
+      ({ items }) => items,
+      () => [],
+    );
+  const fresh = pods.filter((pod) => isPodHealthy(pod) && startedSince(pod, since)).map(ownerOf);
+  return workloads.filter(({ name, pods: wanted }) => fresh.filter((owner) => owner === name).length >= wanted).map(({ name }) => name);
+}
+
+function startedSince({ spec, status }: Pod, since: ReadonlyMap<string, number>): boolean {
+  const bootMs = (since.get(spec?.nodeName ?? "") ?? 0) * 1000;
+  return (status?.containerStatuses ?? []).every(({ state }) => Date.parse(state?.running?.startedAt ?? "") >= bootMs);
+}
+
+async function notBack(
+  missing: readonly string[],
+  op: ReturnedOp,
+  context: ClusterContext,
+  sinceMs: number,
+  signal: AbortSignal,
+): Promise<FiredrillError> {
+  const refused = await refusedPods(kubeOf(context), missing, sinceMs, signal).catch(() => new Map<string, string>());
+  const names = missing.map((name): Text => {
+    if (name === "apiservers") return { code: "cold.apiServers" };
+    const webhook = refused.get(name);
+    return webhook === undefined ? name : { code: "cold.refused", name, webhook };
+  });
+  const what: Message = { code: "cold.missing", time: formatDuration(op.timeoutMs), names: some(names, 5) };
+  const circle = circleIn(refused, op.webhooks);
+  if (circle === null) return errorOf("NOT_ACCOMPLISHED", what, { code: refused.size > 0 ? "cold.exempt" : "cold.seeEvents" });
+  return errorOf("NOT_ACCOMPLISHED", { code: "cold.circle", what, path: joinTexts([circle.join(" → ")]) }, { code: "cold.exempt" });
+}

@@ -1,0 +1,42 @@
+// etcd members of one cluster start in turn. Since 1.24 kubeadm has each compare its data with its peers' before it serves anybody (etcd's
+// --experimental-initial-corrupt-check, from 1.34 on the feature gate InitialCorruptCheck). A peer that is doing the same listens and does not
+// answer, so each waits out its request time-out for every such peer: three at once took 14 s to answer, in turn they take 4 s.
+import { monoMs, sleep } from "../../../../util/clock.ts";
+import { serial } from "../../../../util/serial.ts";
+import type { EtcdClients } from "../../../etcd/client.ts";
+import { readPage } from "../../../etcd/metrics.ts";
+import type { ExpectedMember } from "../../../etcd/view.ts";
+
+/** A process is there about half a second before it serves its peers. One whose data is corrupt never does, and nobody waits for it longer. */
+const SERVES_WITHIN_MS = 5_000;
+const ASK_MS = 500;
+const ASK_EVERY_MS = 100;
+
+type Member = Pick<ExpectedMember, "name" | "peerUrl">;
+
+/** Carries out starts of members one after the other, each when the one before serves its peers. */
+export type EtcdTurns = <T>(member: Member, start: () => Promise<T>, signal: AbortSignal) => Promise<T>;
+
+export function etcdTurns(serves: (member: Member) => Promise<boolean>): EtcdTurns {
+  const inTurn = serial();
+  let before: { readonly member: Member; readonly untilMs: number } | null = null;
+  return (member, start, signal) =>
+    inTurn(async () => {
+      if (before !== null && before.member.name !== member.name)
+        while (monoMs() < before.untilMs && !(await serves(before.member))) await sleep(ASK_EVERY_MS, signal);
+      try {
+        return await start();
+      } finally {
+        before = { member, untilMs: monoMs() + SERVES_WITHIN_MS };
+      }
+    });
+}
+
+/** Whether a member answers its peers, which it does before it answers clients. */
+export async function servesPeers(member: Member, { connection }: Pick<EtcdClients, "connection">): Promise<boolean> {
+  const http = { url: member.peerUrl, tls: connection.tls };
+  return readPage(member.name, "/version", http, ASK_MS).then(
+    () => true,
+    () => false,
+  );
+}

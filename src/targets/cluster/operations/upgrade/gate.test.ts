@@ -1,0 +1,95 @@
+import { expect, test } from "vitest";
+import type { Node, Pod } from "../../../../core/kube-objects.ts";
+import type { Op } from "../../../../core/op.ts";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import type { ClusterContext } from "../../context.ts";
+import { requireDrained } from "../../upgrade-drained.ts";
+import { passGate } from "./gate.ts";
+
+const signal = new AbortController().signal;
+const op = { op: "upgrade.gate", node: "cp-1", version: "v1.34.4", timeoutMs: 100 } as const satisfies Op;
+
+interface World {
+  readonly ready: boolean;
+  readonly kubelet: string;
+  readonly server: string;
+  readonly scheduler: boolean;
+  readonly answers: boolean;
+  readonly leader: string | null;
+}
+const WHOLE: World = { ready: true, kubelet: "v1.34.4", server: "v1.34.4", scheduler: true, answers: true, leader: "cp-1" };
+
+function contextOf(world: World): ClusterContext {
+  const node: Node = {
+    metadata: { name: "cp-1" },
+    status: {
+      conditions: [{ type: "Ready", status: world.ready ? "True" : "False" }],
+      nodeInfo: { kubeletVersion: world.kubelet },
+    },
+  };
+  const component = (role: string, running: boolean) => ({
+    name: `${role}-cp-1`,
+    role,
+    running,
+    ready: role === "apiserver" ? true : null,
+  });
+  const view = {
+    leader: world.leader,
+    members: [{ name: "cp-1", answers: world.answers, alarms: [] }],
+    kube: { components: [component("apiserver", true), component("controller-manager", true), component("scheduler", world.scheduler)] },
+  };
+  const kube = { get: async () => node, raw: async () => ({ status: 200, body: JSON.stringify({ gitVersion: world.server }) }) };
+  return { kube, look: async () => view } as unknown as ClusterContext;
+}
+
+const machine = (controlPlane: boolean) => ({ name: "cp-1", controlPlane }) as NodeMachine;
+const why = async (world: Partial<World>, controlPlane = true, command?: string[]): Promise<string> =>
+  passGate({ ...op, ...(command === undefined ? {} : { command }) }, machine(controlPlane), contextOf({ ...WHOLE, ...world }), signal).then(
+    () => "passed",
+    (error: unknown) => (error instanceof Error ? error.message : ""),
+  );
+
+test("opens only when node, kubelet, control plane and etcd are right, and says what is not", async () => {
+  const shut = 'the gate after "cp-1" stays shut after 0.1 s: ';
+  expect(await why({ ready: false })).toBe(`${shut}node cp-1 is not ready`);
+  expect(await why({ kubelet: "v1.33.13" })).toBe(`${shut}its kubelet is v1.33.13, not v1.34.4`);
+  expect(await why({ server: "v1.33.13" })).toBe(`${shut}its API server is v1.33.13, not v1.34.4`);
+  expect(await why({ scheduler: false })).toBe(`${shut}scheduler of cp-1 is down`);
+  expect(await why({ answers: false, leader: null })).toBe(`${shut}etcd member cp-1 does not answer; etcd has no leader`);
+  expect(await why({})).toBe("passed");
+});
+
+test("a gate of the user's own has its say when all else is right, and is told the node", async () => {
+  expect(await why({}, true, ["test", "cp-1", "="])).toBe("passed");
+  expect(await why({ ready: false }, false, ["false"])).not.toContain("false");
+  expect(await why({}, false, ["false"])).toBe('the gate after "cp-1" stays shut after 0.1 s: "false cp-1" ended with exit code 1');
+  const refused = passGate({ ...op, command: ["false"] }, machine(false), contextOf(WHOLE), signal);
+  await expect(refused).rejects.toMatchObject({ code: "NOT_ACCOMPLISHED" });
+  // That there is no such program says nothing about the cluster.
+  const missing = passGate({ ...op, command: ["no-such-program-anywhere"] }, machine(false), contextOf(WHOLE), signal);
+  await expect(missing).rejects.toMatchObject({ code: "TOOL_MISSING" });
+});
+
+test("of a worker the node alone is looked at", async () => {
+  expect(await why({ server: "v1.33.13", answers: false }, false)).toBe("passed");
+});
+
+test("a node that still has pods a drain evicts is not touched", async () => {
+  const pod = (name: string, owner: string, annotations = {}): Pod => ({
+    metadata: {
+      name,
+      namespace: "demo",
+      annotations,
+      ownerReferences: [{ apiVersion: "apps/v1", kind: owner, name: "x", uid: "x", controller: true }],
+    },
+    status: { phase: "Running" },
+  });
+  const kubeOf = (items: readonly Pod[]) =>
+    ({ kube: { list: async () => ({ items, resourceVersion: "1" }) } }) as unknown as ClusterContext;
+  const stay = [pod("agent-1", "DaemonSet"), pod("etcd-cp-1", "Node", { "kubernetes.io/config.mirror": "x" })];
+  await requireDrained("cp-1", kubeOf(stay), signal);
+  await expect(requireDrained("cp-1", kubeOf([...stay, pod("web-1", "ReplicaSet")]), signal)).rejects.toMatchObject({
+    code: "NOT_ACCOMPLISHED",
+    message: '"cp-1" is not drained: demo/web-1 still on it',
+  });
+});

@@ -1,0 +1,101 @@
+// Between two nodes of an upgrade: is the one that was upgraded whole, before the next one is touched?
+import { FiredrillError } from "../../../../core/errors.ts";
+import { componentOf } from "../../../../core/kube.ts";
+import { isNodeReady, type Node } from "../../../../core/kube-objects.ts";
+import type { Op } from "../../../../core/op.ts";
+import { errorOf, errorText, waiting } from "../../../../core/recorded.ts";
+import { joinTexts, type Message, type Text } from "../../../../text/message.ts";
+import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
+import { isObject, type Json, parseJson } from "../../../../util/json.ts";
+import { redact } from "../../../../util/redact.ts";
+import type { NodeMachine } from "../../../access/node-access.ts";
+import { commandPlace } from "../../../tools/command-surroundings.ts";
+import { printArgv, runTool } from "../../../tools/exec.ts";
+import { type ClusterContext, kubeOf } from "../../context.ts";
+import { componentName } from "../../own-paths.ts";
+
+type GateOp = Extract<Op, { op: "upgrade.gate" }>;
+
+const LOOK_EVERY_MS = 500;
+const CALL_MS = 3000;
+/** What the user's own gate may take each time it is asked. */
+const COMMAND_MS = 60_000;
+/** What is right must stay right this long: an API server that was replaced restarts once more when its etcd does. */
+const HOLDS_MS = 3000;
+const UNKNOWN = { code: "unknown" } as const;
+
+/** Waits until nothing is missing, for a moment; throws NOT_ACCOMPLISHED, naming what is, when the time is up. */
+export async function passGate(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Json> {
+  const from = monoMs();
+  using budget = deadline(waiting({ code: "wait.gate", node: op.node }), op.timeoutMs, signal);
+  let goodSince: number | null = null;
+  for (;;) {
+    const missing = await missingAt(op, machine, context, signal).catch((error: unknown): readonly Text[] => {
+      signal.throwIfAborted();
+      // A gate that cannot be asked says nothing about the cluster.
+      if (error instanceof FiredrillError && error.code === "TOOL_MISSING") throw error;
+      return [errorText(error)];
+    });
+    if (missing.length > 0) goodSince = null;
+    else goodSince ??= monoMs();
+    if (goodSince !== null && monoMs() - goodSince >= HOLDS_MS) {
+      return { node: op.node, version: op.version, passed: true, tookMs: Math.round(monoMs() - from) };
+    }
+    if (budget.expired() && missing.length > 0) {
+      throw errorOf(
+        "NOT_ACCOMPLISHED",
+        { code: "gate.shut", node: op.node, time: `${op.timeoutMs / 1000} s`, missing: joinTexts(missing, "list.both") },
+        { code: "gate.rollsBack" },
+      );
+    }
+    await sleep(LOOK_EVERY_MS, signal);
+  }
+}
+
+async function missingAt(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
+  const node = await kubeOf(context).get<Node>("nodes", op.node, { deadlineMs: CALL_MS }, signal);
+  const kubelet = node?.status?.nodeInfo?.kubeletVersion;
+  const missing: Text[] = [];
+  if (node === null || !isNodeReady(node)) missing.push({ code: "gate.nodeNotReady", node: op.node });
+  if (kubelet !== op.version) missing.push({ code: "gate.otherKubelet", found: kubelet ?? UNKNOWN, version: op.version });
+  if (machine.controlPlane) missing.push(...(await missingOfControlPlane(op, context, signal)));
+  return missing.length === 0 && op.command !== undefined ? saidBy([...op.command, op.node], op, context, signal) : missing;
+}
+
+/** What the user's own gate has against going on; nothing when it ends with exit code 0. */
+async function saidBy(argv: readonly string[], op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
+  const [file = "", ...args] = argv;
+  using place = commandPlace(op.surroundings, argv, context);
+  const options = { ...place?.options, timeoutMs: COMMAND_MS, allowFailure: true, ownGroup: true };
+  const { exitCode, stdout, stderrTail } = await runTool(file, args, options, signal);
+  if (exitCode === 0) return [];
+  const said = redact((stderrTail.trim() === "" ? stdout : stderrTail).trim().split("\n").at(-1) ?? "");
+  const failed: Message = { code: "gate.commandFailed", command: printArgv(argv), exitCode };
+  return [said === "" ? failed : { code: "list.of", what: failed, items: said }];
+}
+
+async function missingOfControlPlane(op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
+  const missing: Text[] = [];
+  const server = componentName("apiserver", op.node);
+  const view = await context.look(signal);
+  for (const role of ["apiserver", "controller-manager", "scheduler"] as const) {
+    const component = componentOf(view.kube, componentName(role, op.node));
+    if (component === undefined || !component.running) missing.push({ code: "gate.componentDown", role, node: op.node });
+    else if (component.ready === false) missing.push({ code: "gate.componentNotReady", role, node: op.node });
+  }
+  const asked = await kubeOf(context).raw("/version", { server, deadlineMs: CALL_MS }, signal);
+  const version = gitVersion(asked.body);
+  if (version !== op.version) missing.push({ code: "gate.otherServer", found: version ?? UNKNOWN, version: op.version });
+  for (const { name, answers, alarms } of view.members) {
+    if (!answers) missing.push({ code: "gate.memberSilent", name });
+    if (alarms.length > 0) missing.push({ code: "gate.memberAlarm", name, alarms: alarms.join(", ") });
+  }
+  if (view.leader === null) missing.push({ code: "upgrade.noLeader" });
+  return missing;
+}
+
+function gitVersion(body: string): string | null {
+  const parsed = parseJson(body);
+  const version = isObject(parsed) ? parsed["gitVersion"] : null;
+  return typeof version === "string" ? version : null;
+}

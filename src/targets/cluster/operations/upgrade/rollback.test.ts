@@ -1,0 +1,113 @@
+import { expect, test } from "vitest";
+import type { Op } from "../../../../core/op.ts";
+import type { Json } from "../../../../util/json.ts";
+import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
+import { UPGRADE_DISCARD, UPGRADE_END_KUBEADM, UPGRADE_RESTORE, UPGRADE_STATE } from "../../../layouts/kubeadm/upgrade-scripts.ts";
+import { memberAt } from "../../urls.ts";
+import { rollBack } from "./rollback.ts";
+
+const signal = new AbortController().signal;
+const op = {
+  op: "upgrade.rollBack",
+  tag: "fd-ab12-1",
+  controlPlanes: ["cp-1", "cp-2"],
+  workers: ["w-1"],
+  snapshot: "/snapshots/a.db",
+  bumpRevision: 1000,
+} as const satisfies Op;
+
+type State = "none" | "copied" | "begun";
+
+/** Nodes with copies in these states; `did` is everything that was done, in order. `failAt` makes the first operation of that name fail. */
+function cluster(states: Record<string, State>, failAt: string | null = null) {
+  const did: string[] = [];
+  let failing = failAt;
+  const ok = (stdout = ""): NodeResult => ({ exitCode: 0, stdout, stderr: "", tookMs: 1 });
+  const machineOf = (name: string): NodeMachine => {
+    const script = async (text: string): Promise<NodeResult> => {
+      if (text === UPGRADE_STATE) return ok(`${states[name] ?? "none"}\n`);
+      const what = text === UPGRADE_RESTORE ? "restore" : text === UPGRADE_DISCARD ? "discard" : text === UPGRADE_END_KUBEADM ? "end" : "?";
+      did.push(`${what} ${name}`);
+      if (text === UPGRADE_DISCARD) states[name] = "none";
+      return ok();
+    };
+    const exec = async (argv: readonly string[]): Promise<NodeResult> => {
+      did.push(`${argv.slice(1).join(" ")} ${name}`);
+      return ok();
+    };
+    return { name, controlPlane: name.startsWith("cp"), address: "", access: { script, exec, via: "" } } as unknown as NodeMachine;
+  };
+  const perform = async (one: Op): Promise<Json> => {
+    const on = "component" in one ? one.component : "member" in one ? one.member : "";
+    did.push(`${one.op} ${on}`.trim());
+    if (one.op !== failing) return {};
+    failing = null;
+    throw new Error("interrupted");
+  };
+  return {
+    did,
+    run: async () => rollBack(op, { machineOf, members: ["cp-1", "cp-2"].map((name) => memberAt(machineOf(name))) }, signal, perform),
+  };
+}
+
+test("nothing where there is no copy any more", async () => {
+  const { did, run } = cluster({});
+  expect(await run()).toMatchObject({ did: "nothing: no upgrade was begun" });
+  expect(did).toEqual(["snapshot.remove"]);
+});
+
+test("an upgrade that was not begun costs nothing: the copies go, etcd is left alone", async () => {
+  const { did, run } = cluster({ "cp-1": "copied", "cp-2": "copied", "w-1": "copied" });
+  await run();
+  expect(did).toEqual(["discard cp-1", "discard cp-2", "discard w-1", "snapshot.remove"]);
+});
+
+test("etcd is restored everywhere although one node alone was begun, in this order", async () => {
+  const { did, run } = cluster({ "cp-1": "begun", "cp-2": "copied", "w-1": "copied" });
+  await run();
+  expect(did[0]).toBe("end cp-1");
+  const first = (what: string): number => did.findIndex((one) => one.startsWith(what));
+  const last = (what: string): number => did.findLastIndex((one) => one.startsWith(what));
+  const order = [
+    "component.stop controller-manager-cp-1",
+    "component.stop apiserver-cp-1",
+    "member.stop",
+    "restore cp-1",
+    "restart kubelet cp-1",
+    "data.setAside",
+    "data.restore",
+    "member.start",
+    "wait.answers",
+    "component.start apiserver",
+    "wait.apiReady",
+    "component.start controller-manager",
+    "component.start scheduler",
+  ];
+  for (const [index, what] of order.entries()) {
+    expect(first(what), what).toBeGreaterThan(index === 0 ? 0 : first(order[index - 1] ?? ""));
+  }
+  // No member starts before every one is restored: they would form the old cluster again.
+  expect(last("data.restore")).toBeLessThan(first("member.start"));
+  expect(did.filter((one) => one.startsWith("data.restore"))).toEqual(["data.restore cp-1", "data.restore cp-2"]);
+  expect(did.filter((one) => one.startsWith("restore "))).toEqual(["restore cp-1"]);
+  expect(did.slice(-4)).toEqual(["discard cp-1", "discard cp-2", "discard w-1", "snapshot.remove"]);
+});
+
+test("interrupted it begins anew, and the copies and the snapshot are there until the end", async () => {
+  const states: Record<string, State> = { "cp-1": "begun", "cp-2": "begun", "w-1": "begun" };
+  const { did, run } = cluster(states, "wait.answers");
+  await expect(run()).rejects.toThrow("interrupted");
+  expect(states).toEqual({ "cp-1": "begun", "cp-2": "begun", "w-1": "begun" });
+  expect(did.some((one) => one.startsWith("discard ") || one === "snapshot.remove")).toBe(false);
+  did.length = 0;
+  await run();
+  expect(did.indexOf("data.discardAside cp-1")).toBeLessThan(did.indexOf("data.setAside cp-1"));
+  expect(did).toContain("restore w-1");
+});
+
+test("when the first copy is gone etcd is not restored a second time", async () => {
+  const { did, run } = cluster({ "cp-2": "begun", "w-1": "begun" });
+  await run();
+  expect(did.some((one) => one.startsWith("data.") || one.startsWith("member."))).toBe(false);
+  expect(did).toContain("discard cp-2");
+});

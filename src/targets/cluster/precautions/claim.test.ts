@@ -1,0 +1,124 @@
+// Two runs never meet on one cluster, whoever started them and from wherever. The scripts run in a real shell, each machine in a folder of its own.
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { type FakeKube, fakeKube } from "../../../../test/support/fake-kube.ts";
+import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
+import type { Lease } from "../../../core/kube-objects.ts";
+import { claimCluster, claimResidue } from "./claim.ts";
+
+const signal = new AbortController().signal;
+const FAST = { renewMs: 20, goneAfterMs: 60_000 };
+const here = (run: string, takeOver = false) => ({ run, operator: "ada", takeOver });
+
+let dir: string;
+let machines: readonly FakeNode[];
+let kube: FakeKube;
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), "fd-claim-"));
+  kube = fakeKube();
+  machines = [
+    fakeNode("cp-1"),
+    fakeNode("cp-2"),
+    fakeNode("store-1", { isNode: false, controlPlane: false }),
+    fakeNode("w-1", { controlPlane: false }),
+  ];
+  for (const node of machines) {
+    mkdirSync(join(dir, node.name, "own"), { recursive: true });
+    node.onScript = (text, [, ...args]) =>
+      execFileSync("sh", ["-c", text, "sh", join(dir, node.name, "own", "claim"), ...args], {
+        encoding: "utf8",
+        stdio: ["ignore", "pipe", "ignore"],
+      });
+  }
+});
+afterEach(() => rmSync(dir, { recursive: true, force: true }));
+
+const markOn = (node: string): string => join(dir, node, "own", "claim", "holder");
+const lease = (): Lease | undefined => kube.all<Lease>("leases")[0];
+
+/** As a runner on another machine left it, so long ago. */
+function markFromElsewhere(agoS: number, on: readonly string[] = ["cp-1", "cp-2", "store-1"]): string {
+  const text = JSON.stringify({ run: "other", operator: "bob", host: "laptop", place: "another boot", pid: 1, startTime: "1" });
+  for (const node of on) {
+    mkdirSync(join(markOn(node), ".."), { recursive: true });
+    writeFileSync(markOn(node), text);
+    const at = Date.now() / 1000 - agoS;
+    utimesSync(markOn(node), at, at);
+  }
+  return text;
+}
+
+test("a run marks the machines of etcd and the control plane, writes a lease, and leaves nothing", async () => {
+  const claim = await claimCluster({ machines, kube }, { ...here("r1"), drill: "A pod is killed" }, signal);
+  expect(lease()?.metadata.annotations?.["firedrill.dev/drill"]).toMatch(
+    /^A drill is running: "A pod is killed", by ada\. To stop .*: firedrill stop r1$/,
+  );
+  expect(claim.detail).toContain("marked on cp-1, cp-2, store-1; lease kube-system/firedrill");
+  expect(["cp-1", "cp-2", "store-1", "w-1"].map((node) => existsSync(markOn(node)))).toEqual([true, true, true, false]);
+  expect(lease()?.spec?.holderIdentity).toMatch(/^r1 by ada on /);
+  expect(await claimResidue({ machines, kube }, signal)).toEqual([]);
+  await claim[Symbol.asyncDispose]();
+  expect(machines.map(({ name }) => existsSync(join(dir, name, "own")))).toEqual([false, false, false, true]);
+  expect(lease()).toBeUndefined();
+});
+
+test("a second run is refused, naming the first, also when no API server answers", async () => {
+  await using _first = await claimCluster({ machines, kube }, here("r1"), signal);
+  for (const server of kube.servers) kube.down.add(server);
+  await expect(claimCluster({ machines, kube }, here("r2"), signal)).rejects.toThrow('run "r1" (by ada on');
+  await expect(claimCluster({ machines, kube }, here("r2", true), signal)).rejects.toThrow("is using this cluster");
+  expect(readFileSync(markOn("cp-1"), "utf8")).toContain("r1");
+});
+
+test("of two runs that begin at once one gets the cluster", async () => {
+  const both = await Promise.allSettled(["r1", "r2"].map((run) => claimCluster({ machines, kube }, here(run), signal)));
+  const won = both.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
+  expect(won).toHaveLength(1);
+  await won[0]?.[Symbol.asyncDispose]();
+  expect(existsSync(markOn("cp-1"))).toBe(false);
+});
+
+test("a runner elsewhere lives while its marks are renewed, and one that is gone is left to recover", async () => {
+  markFromElsewhere(20);
+  expect(await claimResidue({ machines, kube }, signal)).toEqual([]);
+  await expect(claimCluster({ machines, kube }, here("r1", true), signal)).rejects.toThrow(
+    'run "other" (by bob on laptop) is using this cluster',
+  );
+  markFromElsewhere(90);
+  expect(await claimResidue({ machines, kube }, signal)).toMatchObject([
+    { kind: "claim", fix: [], what: expect.stringContaining("on cp-1, cp-2, store-1") },
+  ]);
+  await expect(claimCluster({ machines, kube }, here("r1"), signal)).rejects.toThrow("a fault may still be in");
+  const claim = await claimCluster({ machines, kube }, here("r1", true), signal);
+  expect(readFileSync(markOn("cp-2"), "utf8")).toContain('"r1"');
+  await claim[Symbol.asyncDispose]();
+  expect(existsSync(markOn("cp-2"))).toBe(false);
+});
+
+test("marks and lease are renewed", async () => {
+  await using _claim = await claimCluster({ machines, kube }, here("r1"), signal, FAST);
+  utimesSync(markOn("cp-1"), 1, 1);
+  const before = lease()?.spec?.renewTime;
+  await expect.poll(() => execFileSync("stat", ["-c", "%Y", markOn("cp-1")], { encoding: "utf8" }).trim()).not.toBe("1");
+  await expect.poll(() => lease()?.spec?.renewTime).not.toBe(before);
+});
+
+test("without machines the lease alone tells: it is watched for a renewal", async () => {
+  const annotation = { "firedrill.dev/claim": markFromElsewhere(0, []) };
+  kube.put("leases", { metadata: { name: "firedrill", namespace: "kube-system", annotations: annotation } });
+  const renewing = setInterval(() => void kube.patch("leases", "firedrill", { spec: {} }, { namespace: "kube-system" }, signal), 5);
+  await expect(claimCluster({ machines: [], kube }, here("r1"), signal, FAST)).rejects.toThrow("is using this cluster");
+  clearInterval(renewing);
+  await expect(claimCluster({ machines: [], kube }, here("r1"), signal, FAST)).rejects.toThrow("a fault may still be in");
+  await using claim = await claimCluster({ machines: [], kube }, here("r1", true), signal, FAST);
+  expect(claim.detail).toContain("lease kube-system/firedrill");
+});
+
+test("a cluster that cannot be marked anywhere is refused, and recover goes on all the same", async () => {
+  for (const server of kube.servers) kube.down.add(server);
+  await expect(claimCluster({ machines: [], kube }, here("r1"), signal)).rejects.toThrow("could not be marked as being drilled");
+  await using _claim = await claimCluster({ machines: [], kube }, here("r1", true), signal);
+});

@@ -1,0 +1,269 @@
+// One run for each cluster, whoever starts it and from wherever: a mark on the machines that hold etcd and the control plane, which also stands without
+// quorum, and a Lease in kube-system for people and for clusters without machines. Both are renewed while the run lasts. How old a mark is, its own
+// machine says by its own clock.
+
+import { FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube.ts";
+import type { Lease } from "../../../core/kube-objects.ts";
+import type { Permission } from "../../../core/permission.ts";
+import type { Claim, Claimant } from "../../../core/precautions.ts";
+import { errorOf, errorText, inOne, recorded } from "../../../core/recorded.ts";
+import type { Residue } from "../../../core/target.ts";
+import type { Text } from "../../../text/message.ts";
+import { deadline, sleep, wallNow } from "../../../util/clock.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { randomHex } from "../../../util/random.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import { runScript } from "../../access/run-script.ts";
+import { OWN } from "../../layouts/own.ts";
+import type { ClusterContext } from "../context.ts";
+import { type Holder, holderOf, ownHolder, ownView, refuseOther, whoHolds } from "./claim-holder.ts";
+
+const FOLDER = `${OWN}/claim`;
+const LEASE = "firedrill";
+const NAMESPACE = { namespace: "kube-system" } as const;
+const CALL_MS = 10_000;
+const RELEASE_MS = 20_000;
+
+/** What the Lease takes. */
+export const CLAIM_PERMISSIONS: readonly Permission[] = [
+  { verbs: ["create"], on: "leases", ...NAMESPACE, purpose: "keep other runs away from the cluster" },
+  { verbs: ["get", "patch", "delete"], on: "leases", ...NAMESPACE, name: LEASE, purpose: "keep other runs away from the cluster" },
+];
+
+interface Timing {
+  readonly renewMs: number;
+  /** A mark that was not renewed for so long is that of a runner that is gone. */
+  readonly goneAfterMs: number;
+}
+const TIMING: Timing = { renewMs: 10_000, goneAfterMs: 60_000 };
+
+/** A claim as it was found somewhere. */
+interface Found {
+  readonly text: string;
+  readonly holder: Holder;
+  readonly lives: boolean;
+}
+
+/** $1 folder, $2 text, $3 a name of its own. link(2) fails when there is one already. Prints nothing when it was taken. */
+const TAKE = `
+umask 077
+mkdir -p "$1" && printf '%s' "$2" > "$1/new.$3" || exit 1
+ln "$1/new.$3" "$1/holder" 2>/dev/null || [ -e "$1/holder" ] || { rm -f "$1/new.$3"; exit 1; }
+rm -f "$1/new.$3"
+[ "$(cat "$1/holder")" = "$2" ] || cat "$1/holder"`;
+/** Prints the seconds since it was renewed and the text, one a line. */
+const READ = `
+[ -e "$1/holder" ] || exit 0
+echo $(($(date +%s) - $(stat -c %Y "$1/holder")))
+cat "$1/holder"`;
+const RENEW = '[ "$(cat "$1/holder" 2>/dev/null)" != "$2" ] || touch "$1/holder"';
+const REMOVE = `
+[ "$(cat "$1/holder" 2>/dev/null)" != "$2" ] || rm -f "$1/holder"
+rmdir "$1" "\${1%/*}" 2>/dev/null
+true`;
+
+type Site = Pick<ClusterContext, "machines" | "kube">;
+
+/** Takes the cluster for a run. Throws LOCKED, naming the run that has it. */
+export async function claimCluster(site: Site, claimant: Claimant, signal: AbortSignal, timing: Timing = TIMING): Promise<Claim> {
+  const { kube } = site;
+  const machines = markedMachines(site.machines);
+  const text = JSON.stringify(ownHolder(claimant));
+  const lease = await readLease(kube, signal);
+  const marks = await readMarks(machines, timing, signal);
+  for (const { holder, lives } of marks.values()) refuseOther(holder, lives, claimant);
+  const leased = holderOf(lease?.metadata.annotations?.[ANNOTATION] ?? "");
+  if (lease !== null && leased !== null && kube !== null) {
+    // Whose marks are gone may have lost them with its machines. Clocks of two runners say nothing, so it is watched for a renewal.
+    const known = [...marks.values()].some(({ holder }) => holder.run === leased.run);
+    if (!known) refuseOther(leased, ownView(leased) ?? (await isRenewed(kube, lease, timing, signal)), claimant);
+  }
+  for (const [machine, found] of marks) await onNode(machine, REMOVE, found.text, signal);
+  const taken = await takeMarks(machines, text, claimant, signal);
+  const written = await writeLease(kube, lease, { text, drill: claimant.drill }, timing, signal);
+  const own = "uid" in written && kube !== null ? { kube, uid: written.uid } : null;
+  const lacks = "lacks" in written ? written.lacks : null;
+  if (taken.length === 0 && lacks !== null && !claimant.takeOver) {
+    throw errorOf("GUARD_REFUSED", { code: "cluster.notMarked", why: lacks }, { code: "cluster.allowLeases" });
+  }
+  const ending = new AbortController();
+  const renewing = renew({ machines: taken, lease: own, text, timing }, ending.signal);
+  const leaseText =
+    lacks === null
+      ? ({ code: "guard.claimLease", name: `kube-system/${LEASE}` } as const)
+      : ({ code: "guard.claimNoLease", why: lacks } as const);
+  const nodes = taken.map(({ name }) => name).join(", ");
+  const places = taken.length === 0 ? leaseText : inOne({ code: "guard.claimMarks", nodes }, leaseText);
+  return {
+    ...recorded("detail", { code: "guard.claimed", places }),
+    [Symbol.asyncDispose]: async () => {
+      ending.abort();
+      await renewing;
+      using budget = deadline("giving the cluster back", RELEASE_MS);
+      await Promise.allSettled([
+        ...taken.map((machine) => onNode(machine, REMOVE, text, budget.signal)),
+        own?.kube.remove("leases", LEASE, { ...NAMESPACE, uid: own.uid }, budget.signal),
+      ]);
+    },
+  };
+}
+
+/** Claims of runners that are gone. `recover` takes them over, so that no operation is needed. */
+export async function claimResidue(site: Site, signal: AbortSignal): Promise<readonly Residue[]> {
+  const marks = await readMarks(markedMachines(site.machines), TIMING, signal);
+  const left = groupBy(
+    [...marks].filter(([, { lives }]) => !lives),
+    ([, { text }]) => text,
+  );
+  return [...left.values()].flatMap((found) => {
+    const nodes = found.map(([{ name }]) => name).join(", ");
+    return found.slice(0, 1).map(([, { holder }]) => ({
+      kind: "claim",
+      ...recorded("what", { code: "left.claim", holder: whoHolds(holder), nodes }),
+      fix: [],
+    }));
+  });
+}
+
+/** Whoever drills the cluster has to get to these. */
+function markedMachines(machines: readonly NodeMachine[]): readonly NodeMachine[] {
+  const holding = machines.filter(({ controlPlane, isNode }) => controlPlane || !isNode);
+  return holding.length === 0 ? machines : holding;
+}
+
+/** What stands on the machines that can be asked. A text that cannot be read counts as nobody's. */
+async function readMarks(machines: readonly NodeMachine[], timing: Timing, signal: AbortSignal): Promise<ReadonlyMap<NodeMachine, Found>> {
+  const found = await Promise.all(
+    machines.map(async (machine): Promise<readonly (readonly [NodeMachine, Found])[]> => {
+      const [age = "", ...lines] = (await reached(onNode(machine, READ, "", signal), signal))?.split("\n") ?? [];
+      const text = lines.join("\n");
+      const holder = holderOf(text);
+      if (holder === null) return [];
+      return [[machine, { text, holder, lives: ownView(holder) ?? Number(age) * 1000 < timing.goneAfterMs }]];
+    }),
+  );
+  return new Map(found.flat());
+}
+
+/** Of two that come at once, the first machine lets one pass; the others are marked side by side. */
+async function takeMarks(
+  machines: readonly NodeMachine[],
+  text: string,
+  claimant: Claimant,
+  signal: AbortSignal,
+): Promise<readonly NodeMachine[]> {
+  const taken: NodeMachine[] = [];
+  const take = async (machine: NodeMachine): Promise<void> => {
+    const other = await reached(onNode(machine, TAKE, text, signal), signal);
+    if (other === null) return;
+    const holder = holderOf(other);
+    if (holder !== null) refuseOther(holder, true, claimant);
+    taken.push(machine);
+  };
+  try {
+    const [first, ...rest] = machines;
+    if (first !== undefined) await take(first);
+    const done = await Promise.allSettled(rest.map(take));
+    for (const each of done) if (each.status === "rejected") throw each.reason;
+  } catch (error) {
+    using budget = deadline("giving the cluster back", RELEASE_MS);
+    await Promise.allSettled(taken.map((machine) => onNode(machine, REMOVE, text, budget.signal)));
+    throw error;
+  }
+  return machines.filter((machine) => taken.includes(machine));
+}
+
+/** Null for a machine that cannot be reached or written: the others have the mark as well. */
+async function reached(work: Promise<string>, signal: AbortSignal): Promise<string | null> {
+  try {
+    return await work;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return null;
+    throw error;
+  }
+}
+
+function onNode(machine: NodeMachine, script: string, text: string, signal: AbortSignal): Promise<string> {
+  return runScript(machine, script, [FOLDER, text, randomHex(4)], { timeoutMs: CALL_MS, what: { code: "doing.markCluster" } }, signal);
+}
+
+async function renew(
+  held: {
+    readonly machines: readonly NodeMachine[];
+    readonly lease: { readonly kube: KubeClient; readonly uid: string } | null;
+    readonly text: string;
+    readonly timing: Timing;
+  },
+  signal: AbortSignal,
+): Promise<void> {
+  const { machines, lease, text, timing } = held;
+  while (!signal.aborted) {
+    await sleep(timing.renewMs, signal).catch(() => undefined);
+    if (signal.aborted) return;
+    // One that does not answer is part of the drill; a minute without any answer is what counts.
+    await Promise.allSettled([
+      ...machines.map((machine) => onNode(machine, RENEW, text, signal)),
+      // With the uid, another run's lease of the same name is not renewed.
+      lease?.kube.patch("leases", LEASE, { metadata: { uid: lease.uid }, spec: { renewTime: microTime() } }, NAMESPACE, signal),
+    ]);
+  }
+}
+
+const ANNOTATION = "firedrill.dev/claim";
+/** Says why the cluster is in trouble, to whoever is on call. */
+const FOR_PEOPLE = "firedrill.dev/drill";
+
+async function readLease(kube: KubeClient | null, signal: AbortSignal): Promise<Lease | null> {
+  try {
+    return (await kube?.get<Lease>("leases", LEASE, NAMESPACE, signal)) ?? null;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return null;
+    throw error;
+  }
+}
+
+async function isRenewed(kube: KubeClient, lease: Lease, { renewMs }: Timing, signal: AbortSignal): Promise<boolean> {
+  await sleep(2 * renewMs, signal);
+  const now = await readLease(kube, signal);
+  return now !== null && now.metadata.resourceVersion !== lease.metadata.resourceVersion;
+}
+
+/** Its uid, or why there is none. `before`: what was there, of a runner that is gone. */
+async function writeLease(
+  kube: KubeClient | null,
+  before: Lease | null,
+  { text, drill }: { readonly text: string; readonly drill: string | undefined },
+  { goneAfterMs }: Timing,
+  signal: AbortSignal,
+): Promise<{ readonly uid: string } | { readonly lacks: Text }> {
+  if (kube === null) return { lacks: { code: "cluster.noKubernetes" } };
+  const { run, operator, host } = holderOf(text) ?? { run: "", operator: "", host: "" };
+  const told =
+    drill === undefined
+      ? `${operator} is putting back what the drill ${run} left, on ${host}`
+      : `A drill is running: "${drill}", by ${operator}. To stop and undo it, on ${host}: firedrill stop ${run}`;
+  const now = microTime();
+  const spec = {
+    holderIdentity: `${run} by ${operator} on ${host}`,
+    leaseDurationSeconds: goneAfterMs / 1000,
+    acquireTime: now,
+    renewTime: now,
+  };
+  try {
+    const uid = before?.metadata.uid;
+    if (uid !== undefined) await kube.remove("leases", LEASE, { ...NAMESPACE, uid }, signal);
+    const metadata = { name: LEASE, ...NAMESPACE, annotations: { [ANNOTATION]: text, [FOR_PEOPLE]: told } };
+    const lease = await kube.create<Lease>("leases", { metadata, spec }, NAMESPACE, signal);
+    return { uid: lease.metadata.uid ?? "" };
+  } catch (error) {
+    signal.throwIfAborted();
+    return { lacks: errorText(error) };
+  }
+}
+
+function microTime(): string {
+  return wallNow().toISOString().replace("Z", "000Z");
+}

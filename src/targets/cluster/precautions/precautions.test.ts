@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { fakeKube } from "../../../../test/support/fake-kube.ts";
+import { fakeNode } from "../../../../test/support/fake-node.ts";
+import type { KubeResource } from "../../../core/kube-objects.ts";
+import { messageText } from "../../../text/message.ts";
+import { clockOf } from "./clocks.ts";
+import { circumstancesOf } from "./precautions.ts";
+
+const signal = new AbortController().signal;
+const MINUTES = 600_000;
+
+test("a clock is compared at the middle of the round trip, to the second where date knows no more", async () => {
+  const node = fakeNode("cp-1");
+  node.onScript = () => `${Date.now() + MINUTES}000000\n`;
+  const fine = await clockOf(node, signal);
+  expect(Math.abs((fine?.offsetMs ?? 0) - MINUTES)).toBeLessThanOrEqual((fine?.withinMs ?? 0) + 1);
+  node.onScript = () => `${Math.floor((Date.now() - MINUTES) / 1000)}%N\n`;
+  const coarse = await clockOf(node, signal);
+  expect(Math.abs((coarse?.offsetMs ?? 0) + MINUTES)).toBeLessThanOrEqual((coarse?.withinMs ?? 0) + 1);
+  node.onScript = () => "date: invalid\n";
+  expect(await clockOf(node, signal)).toBeNull();
+});
+
+function cluster() {
+  const kube = fakeKube();
+  const put = (resource: KubeResource, name: string, spec: object, status: object): void =>
+    void kube.put(resource, {
+      metadata: { name, namespace: "shop", generation: 2 },
+      spec,
+      status: { observedGeneration: 2, ...status },
+    } as never);
+  return { kube, put };
+}
+
+test("what is being rolled out is named, and what stands still is not", async () => {
+  const { kube, put } = cluster();
+  put("deployments", "still", { replicas: 2 }, { replicas: 2, updatedReplicas: 2 });
+  put("deployments", "unseen", { replicas: 2 }, { replicas: 2, updatedReplicas: 2, observedGeneration: 1 });
+  put("deployments", "half", { replicas: 2 }, { replicas: 3, updatedReplicas: 1 });
+  const stuck = [{ type: "Progressing", status: "False", reason: "ProgressDeadlineExceeded" }];
+  put("deployments", "stuck", { replicas: 2 }, { replicas: 3, updatedReplicas: 1, conditions: stuck });
+  put("daemonsets", "net", {}, { desiredNumberScheduled: 3, updatedNumberScheduled: 2 });
+  put("daemonsets", "by-hand", { updateStrategy: { type: "OnDelete" } }, { desiredNumberScheduled: 3, updatedNumberScheduled: 2 });
+  put("statefulsets", "db", { replicas: 3 }, { currentRevision: "a", updateRevision: "b" });
+  const { underWay } = await circumstancesOf({ machines: [], kube }, signal);
+  expect(underWay).toEqual([
+    { code: "guard.rollingOut", kind: "Deployment", name: "shop/unseen" },
+    { code: "guard.rollingOut", kind: "Deployment", name: "shop/half" },
+    { code: "guard.rollingOut", kind: "DaemonSet", name: "shop/net" },
+    { code: "guard.rollingOut", kind: "StatefulSet", name: "shop/db" },
+  ]);
+});
+
+test("a control plane of two versions is being upgraded; workers may stay behind", async () => {
+  const { kube } = cluster();
+  const node = (name: string, kubeletVersion: string, labels = {}) =>
+    void kube.put("nodes", { metadata: { name, labels }, status: { nodeInfo: { kubeletVersion } } } as never);
+  const plane = { "node-role.kubernetes.io/control-plane": "" };
+  node("cp-1", "v1.34.0", plane);
+  node("w-1", "v1.33.0");
+  expect((await circumstancesOf({ machines: [], kube }, signal)).underWay).toEqual([]);
+  node("cp-2", "v1.33.0", plane);
+  const { underWay } = await circumstancesOf({ machines: [], kube }, signal);
+  expect(underWay.map((change) => messageText(change))).toEqual(["the control plane is being upgraded: cp-1 at v1.34.0; cp-2 at v1.33.0"]);
+});
+
+test("what cannot be asked is told, and keeps nothing else from being asked", async () => {
+  const { kube } = cluster();
+  for (const server of kube.servers) kube.down.add(server);
+  const off = fakeNode("cp-2");
+  off.power = "stopped";
+  const on = fakeNode("cp-1");
+  on.onScript = () => `${Date.now()}000000`;
+  const found = await circumstancesOf({ machines: [on, off], kube }, signal);
+  expect(found.clocks.map(({ node }) => node)).toEqual(["cp-1"]);
+  const unasked = new Set(found.notAsked.map((each) => messageText(each).split(":")[0]));
+  expect(unasked).toEqual(new Set(["the clock of cp-2", "what is being rolled out", "who would step in"]));
+});
