@@ -14,7 +14,7 @@ import { destroyLocal } from "../src/targets/local/destroy.ts";
 import { openLocal } from "../src/targets/local/open.ts";
 import { findEtcd } from "../src/targets/tools/assets.ts";
 import { findKubernetes } from "../src/targets/tools/kube-assets.ts";
-import { messageText } from "../src/text/message.ts";
+import { messageText } from "../src/text/say.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { processStartTime } from "../src/util/process-identity.ts";
 import type { Point } from "./compare.ts";

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { RunRecord } from "../src/core/record.ts";
 import { drills } from "../src/drills/index.ts";
 import { buildIndex, writeIndex } from "../src/evidence/reports-index.ts";
-import { messageText } from "../src/text/message.ts";
+import { messageText } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
 import { compare, type Group, type Point, timed } from "./compare.ts";
 

@@ -6,6 +6,7 @@ import { apiOverload } from "../src/drills/api-overload/index.ts";
 import { undoProblems } from "../src/runner/undo.ts";
 import { type KubeOp, performKubeOp } from "../src/targets/kube/ops.ts";
 import { findKubeResidue } from "../src/targets/kube/residue.ts";
+import { say } from "../src/text/say.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { lookAt, memoryTarget } from "./support/memory-target.ts";
 
@@ -24,7 +25,7 @@ test.each(["production", "staging"] as const)("a %s cluster is refused", async (
   const look = lookAt(memoryTarget({ environment, kubernetes: "own" }));
   await expect(apiOverload.bind({}).prepare(look)).rejects.toMatchObject({
     code: "GUARD_REFUSED",
-    cure: { code: "refusal.useDisposable" },
+    cure: say`run it on a cluster that you can lose: --target local or --target kind`,
   });
 });
 
@@ -32,7 +33,9 @@ test("nobody is exempt where the API has no flow schemas", async () => {
   const kube = fakeKube();
   const look = lookAt({ ...memoryTarget(), kube });
   const drill = apiOverload.bind({ exempt: true });
-  await expect(drill.prepare(look)).rejects.toMatchObject({ said: { code: "refusal.noFlowSchema" } });
+  await expect(drill.prepare(look)).rejects.toMatchObject({
+    said: say`the API has no FlowSchema "exempt" (flowcontrol.apiserver.k8s.io/v1)`,
+  });
   kube.put("flowschemas", { metadata: { name: "exempt" } });
   const plan = drill.plan(await drill.prepare(look));
   expect([plan.breaks, plan.undo]).toMatchObject([[{ op: "kube.flood", exempt: true }], [{ op: "kube.endFlood" }]]);
@@ -42,7 +45,7 @@ test("its rights are found by looking and removed, the way past the limits first
   const kube = flooded();
   const [found, ...others] = await findKubeResidue(kube, [], signal);
   expect([found, others]).toMatchObject([{ kind: "flood", fix: [{ op: "kube.endFlood", tag: TAG }] }, []]);
-  expect(undoProblems(found?.fix ?? [], VIEW, [found as never])).toMatchObject([{ code: "undo.flood" }]);
+  expect(undoProblems(found?.fix ?? [], VIEW, [found as never])).toMatchObject([{ say: "simulated clients still have their rights: {0}" }]);
   kube.down.add("apiserver-1");
   const calls = kube.calls.length;
   for (const op of found?.fix ?? []) await performKubeOp(op as KubeOp, { kube }, signal);

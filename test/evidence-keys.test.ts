@@ -16,6 +16,7 @@ import { sealFolder, signerIfUsable, signerOf } from "../src/cli/signing.ts";
 import { openBundle, PAYLOAD_TYPE, preAuthEncoding } from "../src/evidence/bundle.ts";
 import { parsePublicKey, parseSigner } from "../src/evidence/keys.ts";
 import { statementOf } from "../src/evidence/statement.ts";
+import { isMessage, messageText } from "../src/text/say.ts";
 import { RECORDS } from "./fixtures/record.ts";
 import { keptIo, type Ran } from "./support/run-cli.ts";
 import { signedRun } from "./support/signed-run.ts";
@@ -212,7 +213,7 @@ describe("by others' programs", () => {
 
   test("openssl verifies the envelope's signature over its pre-authentication encoding", () => {
     const opened = openBundle(run.read("run.att.sigstore.json").toString("utf8"));
-    if ("code" in opened) throw new Error(opened.code);
+    if (isMessage(opened)) throw new Error(messageText(opened));
     const [pae, sig] = [join(cwd, "pae"), join(cwd, "sig")];
     writeFileSync(pae, preAuthEncoding(PAYLOAD_TYPE, opened.payload));
     writeFileSync(sig, opened.signature);

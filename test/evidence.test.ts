@@ -10,6 +10,7 @@ import { sealRun } from "../src/evidence/seal.ts";
 import { sha256Sums } from "../src/evidence/sums.ts";
 import { verifyRun } from "../src/evidence/verify.ts";
 import { verifyFolder } from "../src/evidence/verify-folder.ts";
+import { isMessage, messageText } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
 import { failures, inEnglish, type SignedRun, sampleRuns, signedRun } from "./support/signed-run.ts";
 
@@ -346,7 +347,7 @@ describe("who and where", () => {
   /** The run with another statement, signed by the run's own key or with the signature as it was. */
   const restated = (change: (statement: string) => string, signed: boolean) => (run: SignedRun) => {
     const opened = openBundle(run.read("run.att.sigstore.json").toString("utf8"));
-    if ("code" in opened) throw new Error(opened.code);
+    if (isMessage(opened)) throw new Error(messageText(opened));
     const payload = Buffer.from(change(opened.payload.toString("utf8")));
     const sign = signed ? run.signer.sign : () => opened.signature;
     run.write("run.att.sigstore.json", signBundle(payload, { ...run.signer, sign }));

@@ -20,8 +20,6 @@ import { plainProgress } from "../src/report/progress-plain.ts";
 import { renderSummary } from "../src/report/terminal-summary.ts";
 import { readJournal } from "../src/runner/journal.ts";
 import { en } from "../src/text/en.ts";
-import { capabilityWords } from "../src/text/zh-cn/capability-words.ts";
-import { needWords } from "../src/text/zh-cn/need-words.ts";
 import { zhCn } from "../src/text/zh-cn.ts";
 import { sampleRuns, signedRun } from "./support/signed-run.ts";
 import { crashRun, down, NOT_SAMPLED, SENTINEL_OK } from "./support/synthetic-run.ts";
@@ -39,9 +37,7 @@ function englishPieces(value: unknown, byName = false): readonly string[] {
   return said.split("\ue000").filter((piece) => /[a-z]+ [a-z]+ [a-z]/i.test(piece));
 }
 
-const PIECES = [...englishPieces({ ...en, lang: {}, sentences: {} }), ...englishPieces(en.sentences, true)]
-  .map((piece) => piece.trim())
-  .filter((piece) => /[a-z]{2}/i.test(piece));
+const PIECES = [...englishPieces({ ...en, lang: {} })].map((piece) => piece.trim()).filter((piece) => /[a-z]{2}/i.test(piece));
 
 /** Our own English in a page, but for what the journal has word for word: that was recorded. */
 function leftInEnglish(page: string, recorded: string): readonly string[] {
@@ -225,12 +221,12 @@ test("what a node needs is translated by the words that targets have for it", ()
   const names = readdirSync(targets, { recursive: true, encoding: "utf8" }).filter((name) => /(?<!\.test)\.ts$/.test(name));
   const source = names.map((name) => readFileSync(join(targets, name), "utf8")).join("\n");
   // These two are put together from a verb and a name.
-  const known = Object.keys(needWords).filter((words) => !words.startsWith("stop and start "));
+  const known = Object.keys(zhCn.words).filter((words) => !words.startsWith("stop and start "));
   expect(known.filter((words) => !source.includes(`"${words}"`))).toEqual([]);
 });
 
 test("every capability has Chinese words, and no others have", () => {
-  expect(Object.keys(capabilityWords)).toEqual(Object.values(CAPABILITIES));
+  expect(Object.keys(zhCn.words)).toEqual(Object.values(CAPABILITIES));
 });
 
 test("whatever checks, drills and the runner see, and what is left, is recorded as a message, so that it can be told in Chinese", () => {

@@ -10,7 +10,7 @@ import { recordOf } from "../src/evidence/reports.ts";
 import { recoverRun } from "../src/runner/recover.ts";
 import { listActive } from "../src/runner/state.ts";
 import { kindRecords, readAddresses } from "../src/targets/kind/record.ts";
-import { messageText } from "../src/text/message.ts";
+import { messageText } from "../src/text/say.ts";
 import { version } from "../src/util/version.ts";
 import { impossibleIn } from "./support/impossible.ts";
 import { memoryTarget } from "./support/memory-target.ts";

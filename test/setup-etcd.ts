@@ -3,7 +3,7 @@ import { homedir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { findEtcd } from "../src/targets/tools/assets.ts";
 import { findProgram } from "../src/targets/tools/assets-probe.ts";
-import { messageText } from "../src/text/message.ts";
+import { messageText } from "../src/text/say.ts";
 
 export default async function setup(): Promise<void> {
   const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => folder !== "");

@@ -7,7 +7,6 @@ import { assertions } from "../src/assertions/index.ts";
 import { STARTER } from "../src/cli/commands/init.ts";
 import { isExampleSource } from "../src/core/example-source.ts";
 import { drills } from "../src/drills/index.ts";
-import { shippedNames } from "../src/text/zh-cn/shipped-names.ts";
 import { zhCn } from "../src/text/zh-cn.ts";
 
 interface Document {
@@ -32,7 +31,7 @@ const names = documents
   .filter((name) => name !== undefined);
 
 test("every title, step, drill and check that is shipped has a Chinese name, and nothing else has", () => {
-  expect(new Set(Object.keys(shippedNames))).toEqual(new Set(names));
+  expect(new Set(Object.keys(zhCn.words))).toEqual(new Set(names));
 });
 
 test("so has every description, and the source of every objective that is not an example", () => {
@@ -46,7 +45,7 @@ test("so has every description, and the source of every objective that is not an
 
 test("steps of one playbook keep different names", () => {
   for (const { metadata, spec } of documents) {
-    const translated = (spec?.method ?? []).map(({ name }) => (shippedNames as Record<string, string>)[name]);
+    const translated = (spec?.method ?? []).map(({ name }) => (zhCn.words as Record<string, string>)[name]);
     expect(new Set(translated).size, metadata?.title).toBe(translated.length);
   }
 });

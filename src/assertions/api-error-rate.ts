@@ -3,7 +3,8 @@ import { type CheckContext, defineAssertion, type Finding, remembered } from "..
 import { FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
 import { errorText, recorded } from "../core/recorded.ts";
-import { joinTexts, type Message, type Text } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import { MetricsTextError } from "../util/metrics/text.ts";
 import { getOne, READ_ONE } from "./api-latency.ts";
@@ -44,7 +45,7 @@ export const apiErrorRate = defineAssertion({
 async function byShots(kube: KubeClient, atMost: number, { signal }: CheckContext): Promise<Finding> {
   const shots = await fireShots(SHOTS, EVERY_MS, () => getOne(kube, null, "read", signal), signal);
   const failed = shots.filter((ms) => ms === null).length;
-  return judge({ total: shots.length, failed }, atMost, { code: "calls.atFront" }, []);
+  return judge({ total: shots.length, failed }, atMost, say`GETs through the front`, []);
 }
 
 async function byMetrics(
@@ -53,24 +54,22 @@ async function byMetrics(
   { baseline, signal }: CheckContext,
 ): Promise<Finding> {
   const { counts, silent } = await countAll(kube, signal);
-  if (silent.length > 0) return { ok: false, ...recorded("observed", { code: "calls.unread", why: joinTexts(silent, "list.both") }) };
+  if (silent.length > 0) return { ok: false, ...recorded("observed", say`the counters cannot be read: ${joinTexts(silent, ";")}`) };
   if (baseline === null) {
     const total = [...counts.values()].reduce((sum, each) => sum + each.total, 0);
-    return { ok: true, ...recorded("observed", { code: "calls.readable", total }) };
+    return { ok: true, ...recorded("observed", say`the counters can be read, ${total} calls so far; judged from the start of the run`) };
   }
   const before = countsByServer.safeParse(remembered(baseline, ID, params));
-  if (!before.success) return { ok: false, ...recorded("observed", { code: "calls.notReadBefore" }) };
+  if (!before.success) return { ok: false, ...recorded("observed", say`the counters were not read when the run began`) };
   const since = [...counts].map(([name, now]) => ({ name, ...countedSince(before.data[name], now) }));
   const sum = {
     total: since.reduce((total, each) => total + each.total, 0),
     failed: since.reduce((total, each) => total + each.failed, 0),
   };
-  const details = since
-    .filter(({ failed }) => failed > 0)
-    .map(({ name, total, failed }) => ({ code: "calls.ofServer", name, failed, total }) as const);
+  const details = since.filter(({ failed }) => failed > 0).map(({ name, total, failed }) => say`${name} ${failed} of ${total}{@calls}`);
   const restarted = [...counts].filter(([name, now]) => before.data[name]?.startedAt !== now.startedAt).map(([name]) => name);
-  const notes = restarted.length === 0 ? [] : [{ code: "calls.restarted", names: restarted.join(", ") } as const];
-  return judge(sum, params.atMost, { code: "calls.sinceStart" }, [...details, ...notes]);
+  const notes = restarted.length === 0 ? [] : [say`${restarted.join(", ")} counted from its last start`];
+  return judge(sum, params.atMost, say`calls since the run began`, [...details, ...notes]);
 }
 
 function judge(
@@ -79,12 +78,12 @@ function judge(
   calls: Message,
   details: readonly Message[],
 ): Finding {
-  if (total === 0) return { ok: false, ...recorded("observed", { code: "calls.none", calls }) };
+  if (total === 0) return { ok: false, ...recorded("observed", say`there were no ${calls}`) };
   const share = (failed / total) * 100;
   const ok = share <= atMost;
-  const counted: Message = { code: "calls.failed", failed, total, calls, share: String(Number(share.toFixed(2))) };
-  const what: Message = ok ? counted : { code: "limit.atMost", seen: counted, most: `${atMost} %` };
-  return { ok, ...recorded("observed", details.length === 0 ? what : { code: "list.aside", what, aside: joinTexts(details) }) };
+  const counted: Message = say`${failed} of ${total} ${calls} failed, ${String(Number(share.toFixed(2)))} %`;
+  const what: Message = ok ? counted : say`${counted}, at most ${`${atMost} %`} allowed`;
+  return { ok, ...recorded("observed", details.length === 0 ? what : say`${what} (${joinTexts(details)})`) };
 }
 
 async function countAll(
@@ -96,12 +95,12 @@ async function countAll(
   const read = async (server: string): Promise<void> => {
     try {
       const found = await readCounts(kube, server, signal);
-      if (found === null) silent.push({ code: "calls.notCounted", name: server });
+      if (found === null) silent.push(say`${server} does not tell apiserver_request_total`);
       else counts.set(server, found);
     } catch (error) {
       signal.throwIfAborted();
       if (!(error instanceof FiredrillError || error instanceof MetricsTextError)) throw error;
-      silent.push({ code: "list.of", what: server, items: errorText(error) });
+      silent.push(say`${server}: ${errorText(error)}`);
     }
   };
   await Promise.all(kube.servers.map(read));

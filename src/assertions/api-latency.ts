@@ -4,7 +4,8 @@ import { duration } from "../core/fields.ts";
 import type { KubeClient } from "../core/kube.ts";
 import type { Permission } from "../core/permission.ts";
 import { recorded } from "../core/recorded.ts";
-import { joinTexts, type Message, type Text } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { serversFor, withKube } from "./kube-look.ts";
 import { fireShots, quantile } from "./shots.ts";
@@ -43,14 +44,14 @@ export const apiLatency = defineAssertion({
       const limits = Object.values(given).some((limit) => limit !== undefined) ? given : { p99: DEFAULT_P99_MS };
       const times = await Promise.all(
         servers.map(async (server) => ({
-          name: server ?? ({ code: "latency.front" } as const),
+          name: server ?? say`the front`,
           times: await fireShots(shots, EVERY_MS, () => getOne(kube, server, verb, context.signal), context.signal),
         })),
       );
       const judged = times.map(({ name, times: taken }) => judge(name, taken, limits));
       const told = joinTexts(
         judged.map(({ text }) => text),
-        "list.both",
+        ";",
       );
       return { ok: judged.length > 0 && judged.every(({ ok }) => ok), ...recorded("observed", told) };
     }),
@@ -80,9 +81,9 @@ function judge(name: Text, times: readonly (number | null)[], limits: Limits): {
   const failed = times.filter((ms) => ms === null).length;
   const [p50, p99, max] = [formatDuration(is.p50), formatDuration(is.p99), formatDuration(is.max)];
   const parts: readonly Message[] = [
-    { code: "latency.of", name, p50, p99, max, shots: times.length },
-    ...(failed === 0 ? [] : [{ code: "latency.failed", count: failed } as const]),
-    ...over.map((figure) => ({ code: "latency.limit", figure, limit: formatDuration(limits[figure] ?? 0) }) as const),
+    say`${name}: p50 ${p50}, p99 ${p99}, max ${max} of ${times.length} GETs`,
+    ...(failed === 0 ? [] : [say`${failed} failed`]),
+    ...over.map((figure) => say`${figure} at most ${formatDuration(limits[figure] ?? 0)} allowed`),
   ];
   return { ok: over.length === 0, text: joinTexts(parts) };
 }

@@ -3,7 +3,7 @@ import { defineAssertion } from "../core/assertion.ts";
 import { FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
 import { errorText, inOne, recorded } from "../core/recorded.ts";
-import { type Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { withKube } from "./kube-look.ts";
 
 /** Longest that /readyz may take, ms: etcd's own check in it gives up after 2 s (healthcheck-timeout). */
@@ -32,10 +32,10 @@ export const apiReady = defineAssertion({
       const problems = asked.flatMap(({ problem }) => problem ?? []);
       const seen: Message =
         ready.length === asked.length
-          ? { code: "ready.servers", count: ready.length }
-          : { code: "ready.someServers", ready: ready.length, count: asked.length };
+          ? say`${ready.length} of ${ready.length} API servers are ready{@all}`
+          : say`${ready.length} of ${asked.length} API servers are ready`;
       const isShort = ready.length < needed && servers !== "all";
-      const counts: Message = isShort ? { code: "limit.needed", seen, least: servers } : seen;
+      const counts: Message = isShort ? say`${seen}, ${servers} needed` : seen;
       return { ok: ready.length >= needed, ...recorded("observed", inOne(counts, ...problems)) };
     }),
 });
@@ -47,11 +47,11 @@ async function readyProblem(kube: KubeClient, server: string, signal: AbortSigna
     // "[-]etcd failed: reason withheld", one line a check.
     const failed = [...body.matchAll(/^\[-\](\S+)/gm)].map((match) => match[1]);
     return failed.length === 0
-      ? { code: "apiserver.refuses", name: server, status: String(status) }
-      : { code: "apiserver.unready", name: server, checks: failed.join(", ") };
+      ? say`${server} answers /readyz with ${String(status)}`
+      : say`${server} is not ready: ${failed.join(", ")} failed`;
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
-    return { code: "apiserver.silent", name: server, why: errorText(error) };
+    return say`${server} does not answer: ${errorText(error)}`;
   }
 }

@@ -4,7 +4,8 @@ import { FiredrillError } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
 import { errorText, inOne, recorded } from "../core/recorded.ts";
 import type { NodeCertificate } from "../core/target.ts";
-import { joinTexts, type Message, some } from "../text/message.ts";
+import { joinTexts, some } from "../text/lists.ts";
+import { type Message, say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 
 const DAY_MS = 86_400_000;
@@ -28,7 +29,8 @@ export const certificatesValid = defineAssertion({
   }),
   check: async (context, { atLeast, authorities }) => {
     const { machines } = context.target;
-    if (machines === null) return { ok: false, ...recorded("observed", { code: "certificates.noMachines", target: context.target.name }) };
+    if (machines === null)
+      return { ok: false, ...recorded("observed", say`target "${context.target.name}" has no machines to look for certificates on`) };
     const view = await context.target.look(context.signal);
     const nodes = (view.machines ?? []).filter(({ controlPlane }) => controlPlane).map(({ name }) => name);
     const now = wallNow().getTime();
@@ -51,7 +53,7 @@ async function readFrom(
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
-    return { ok: false, ...recorded("observed", { code: "certificates.unread", node, why: errorText(error) }) };
+    return { ok: false, ...recorded("observed", say`the certificates of ${node} could not be read: ${errorText(error)}`) };
   }
 }
 
@@ -63,27 +65,25 @@ function daysLeft({ notAfter, servedNotAfter }: NodeCertificate, now: number): n
 function judge(held: readonly Held[], neededDays: number, authorities: boolean, nodes: number): Finding {
   const byAge = held.toSorted((a, b) => a.daysLeft - b.daysLeft);
   const worst = byAge.find(({ authority }) => !authority);
-  if (worst === undefined) return { ok: false, ...recorded("observed", { code: "certificates.none", nodes }) };
+  if (worst === undefined) return { ok: false, ...recorded("observed", say`no certificate was found on ${nodes} control plane nodes`) };
   // A date that cannot be read is no proof of validity.
   const short = byAge.filter((each) => (authorities || !each.authority) && !(each.daysLeft >= neededDays));
   const oldest = byAge.filter(({ authority }) => authority);
   const seen: Message =
     short.length > 0
-      ? {
-          code: "certificates.short",
-          short: short.length,
-          count: held.length,
-          days: neededDays,
-          certificates: some(short.map(certificateText), 5),
-        }
-      : { code: "certificates.valid", count: held.length - oldest.length, nodes, first: certificateText(worst) };
+      ? say`${short.length} of ${held.length} certificates are valid for less than ${neededDays} days: ${some(short.map(certificateText), 5)}`
+      : say`${held.length - oldest.length} certificates on ${nodes} control plane nodes, the first to run out is ${certificateText(worst)}`;
   const authorityTexts = some(oldest.map(certificateText), 5);
-  const others = oldest.length === 0 ? [] : [{ code: "certificates.authorities", certificates: authorityTexts } as const];
+  const others = oldest.length === 0 ? [] : [say`authorities: ${authorityTexts}`];
   return { ok: short.length === 0, ...recorded("observed", inOne(seen, ...others)) };
 }
 
 function certificateText({ node, name, daysLeft: days, serial, servedSerial }: Held): Message {
-  const left: Message = Number.isNaN(days) ? { code: "certificate.unreadable" } : { code: "certificate.days", days: Math.floor(days) };
+  const left: Message = Number.isNaN(days)
+    ? say`unreadable`
+    : days < 0
+      ? say`-${-Math.floor(days)} days`
+      : say`${Math.floor(days)} days{@left}`;
   const isStale = servedSerial !== null && servedSerial !== serial;
-  return { code: "certificate.of", name, node, left: isStale ? joinTexts([left, { code: "certificate.stale" }]) : left };
+  return say`${name} of ${node} (${isStale ? joinTexts([left, say`renewed but still served as before`]) : left})`;
 }

@@ -4,7 +4,7 @@ import { commandExit } from "../core/command-exit.ts";
 import { duration } from "../core/fields.ts";
 import { recorded } from "../core/recorded.ts";
 import { inherited, inheritKubeconfig } from "../core/surroundings.ts";
-import { type Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 
 /** A check of your own. */
 export const command = defineAssertion({
@@ -21,11 +21,10 @@ export const command = defineAssertion({
   check: async ({ target, signal }, { argv, exitCode, timeout, inheritKubeconfig: inherit }) => {
     const code = await commandExit(target, { argv, timeoutMs: timeout, ...inherited(inherit) }, signal);
     const program = argv.join(" ");
-    const seen: Message =
-      code === null ? { code: "command.signalled", command: program } : { code: "command.exited", command: program, exit: String(code) };
+    const seen: Message = code === null ? say`"${program}" ended with a signal` : say`"${program}" ended with exit code ${String(code)}`;
     return {
       ok: code === exitCode,
-      ...recorded("observed", code === exitCode ? seen : { code: "limit.expected", seen, wanted: String(exitCode) }),
+      ...recorded("observed", code === exitCode ? seen : say`${seen}, ${String(exitCode)} expected`),
     };
   },
 });

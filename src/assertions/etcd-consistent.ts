@@ -3,6 +3,7 @@ import { defineAssertion, type Finding } from "../core/assertion.ts";
 import { inOne, recorded } from "../core/recorded.ts";
 import type { EtcdReader } from "../core/target.ts";
 import { databaseBytes } from "../core/view.ts";
+import { counted, say } from "../text/say.ts";
 import { DeadlineError, deadline, sleep } from "../util/clock.ts";
 import { slowestPassMs } from "../util/size.ts";
 import { listedVoters } from "./standing.ts";
@@ -24,13 +25,14 @@ export const etcdConsistent = defineAssertion({
   check: async ({ target, signal }) => {
     const view = await target.look(signal);
     const listed = listedVoters(view);
-    if (listed.length === 0) return { ok: false, ...recorded("observed", { code: "member.none" }) };
+    if (listed.length === 0) return { ok: false, ...recorded("observed", say`there is no voting member`) };
     const silent = listed.filter((member) => !member.answers).map((member) => member.name);
-    if (silent.length > 0) return { ok: false, ...recorded("observed", { code: "hash.silent", names: silent.join(", ") }) };
+    if (silent.length > 0)
+      return { ok: false, ...recorded("observed", say`cannot be compared, because it does not answer: ${silent.join(", ")}`) };
     const voters = listed.map((member) => member.name);
     let revision = 0;
     using limit = deadline("catching up", CATCH_UP_MS + slowestPassMs(databaseBytes(view)), signal);
-    let finding: Finding = { ok: false, ...recorded("observed", { code: "hash.none" }) };
+    let finding: Finding = { ok: false, ...recorded("observed", say`not compared`) };
     try {
       for (let look = 0; ; look += 1) {
         if (look % LOOKS_AT_ONE === 0) revision = await target.etcd.revision(limit.signal);
@@ -61,20 +63,25 @@ async function compare(etcd: EtcdReader, members: readonly string[], revision: n
     return {
       comparable: false,
       ok: false,
-      ...recorded("observed", { code: "hash.behind", names: silent.join(", "), revision }),
+      ...recorded("observed", say`${silent.join(", ")} cannot be compared at revision ${revision}: down, or not that far yet`),
     };
   }
   const [first, ...others] = seen.map(
-    ({ member, found }) => ({ code: "hash.of", name: member, hash: String(found?.hash), compacted: found?.compactRevision ?? 0 }) as const,
+    ({ member, found }) => say`${member} ${String(found?.hash)} (compacted to ${found?.compactRevision ?? 0})`,
   );
   const told = first === undefined ? "" : inOne(first, ...others);
   const hashes = new Set(seen.map(({ found }) => found?.hash));
   const compacted = new Set(seen.map(({ found }) => found?.compactRevision));
-  if (compacted.size > 1) return { comparable: false, ok: false, ...recorded("observed", { code: "hash.compacted", hashes: told }) };
-  if (hashes.size > 1) return { comparable: true, ok: false, ...recorded("observed", { code: "hash.differ", revision, hashes: told }) };
+  if (compacted.size > 1)
+    return { comparable: false, ok: false, ...recorded("observed", say`compacted to different revisions, so not comparable yet: ${told}`) };
+  if (hashes.size > 1)
+    return { comparable: true, ok: false, ...recorded("observed", say`the members differ at revision ${revision}: ${told}`) };
   return {
     comparable: true,
     ok: true,
-    ...recorded("observed", { code: "hash.same", members: members.length, hash: String(seen[0]?.found?.hash), revision }),
+    ...recorded(
+      "observed",
+      say`${counted(members.length, "member has", "members have")} the same hash ${String(seen[0]?.found?.hash)} at revision ${revision}`,
+    ),
   };
 }

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { errorText, inOne, recorded } from "../core/recorded.ts";
+import { counted, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { memberProblem } from "./standing.ts";
 
@@ -15,17 +16,23 @@ export const etcdHealthy = defineAssertion({
     const view = await target.look(signal);
     const voters = view.members.filter((member) => !member.learner);
     const problems = voters.flatMap((member) => memberProblem(member, view.leader) ?? []);
-    const unlisted = voters.filter((member) => member.id === null).map(({ name }) => ({ code: "member.unlisted", name }) as const);
+    const unlisted = voters.filter((member) => member.id === null).map(({ name }) => say`${name} is in no member list`);
     const [problem, ...others] = [...problems, ...unlisted];
-    if (voters.length === 0) return { ok: false, ...recorded("observed", { code: "member.none" }) };
+    if (voters.length === 0) return { ok: false, ...recorded("observed", say`there is no voting member`) };
     if (problem !== undefined) return { ok: false, ...recorded("observed", inOne(problem, ...others)) };
     try {
       const tookMs = await target.etcd.canary(signal);
       const time = formatDuration(tookMs);
-      return { ok: true, ...recorded("observed", { code: "etcd.healthy", voters: voters.length, leader: view.leader ?? "?", time }) };
+      return {
+        ok: true,
+        ...recorded(
+          "observed",
+          say`${counted(voters.length, "voting member follows", "voting members follow")} ${view.leader ?? "?"}, no alarms, a write took ${time}`,
+        ),
+      };
     } catch (error) {
       signal.throwIfAborted();
-      return { ok: false, ...recorded("observed", { code: "etcd.writeFailed", why: errorText(error) }) };
+      return { ok: false, ...recorded("observed", say`the members answer, but a write failed: ${errorText(error)}`) };
     }
   },
 });

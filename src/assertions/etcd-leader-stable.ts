@@ -3,6 +3,7 @@ import { defineAssertion } from "../core/assertion.ts";
 import { duration } from "../core/fields.ts";
 import { recorded } from "../core/recorded.ts";
 import type { ClusterView } from "../core/view.ts";
+import { counted, say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 
@@ -22,7 +23,7 @@ export const etcdLeaderStable = defineAssertion({
     const startedMs = monoMs();
     const first = await target.look(signal);
     const term = highestTerm(first);
-    if (first.leader === null) return { ok: false, ...recorded("observed", { code: "leader.none" }) };
+    if (first.leader === null) return { ok: false, ...recorded("observed", say`no leader that a quorum agrees on`) };
     let looks = 1;
     for (let last = first; last.leader === null || monoMs() - startedMs < windowMs; ) {
       await sleep(LOOK_EVERY_MS, signal);
@@ -35,20 +36,19 @@ export const etcdLeaderStable = defineAssertion({
         return {
           ok: false,
           certain: true,
-          ...recorded("observed", {
-            code: "leader.changed",
-            from: first.leader,
-            to: last.leader,
-            term,
-            now,
-            time: formatDuration(monoMs() - startedMs),
-          }),
+          ...recorded(
+            "observed",
+            say`leader ${first.leader} to ${last.leader}, term ${term} to ${now} within ${formatDuration(monoMs() - startedMs)}`,
+          ),
         };
       }
     }
     return {
       ok: true,
-      ...recorded("observed", { code: "leader.stayed", leader: first.leader, term, time: formatDuration(windowMs), looks }),
+      ...recorded(
+        "observed",
+        say`${first.leader} led in term ${term} throughout ${formatDuration(windowMs)}, seen ${counted(looks, "time")}`,
+      ),
     };
   },
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { inOne, recorded } from "../core/recorded.ts";
-import type { Message } from "../text/message.ts";
+import { counted, type Message, say } from "../text/say.ts";
 import { listedVoters, memberProblem } from "./standing.ts";
 
 /** As many members as there should be, in the roles they should have. */
@@ -28,11 +28,13 @@ export const etcdMembers = defineAssertion({
     const well = listed.length - problems.length;
     const enough = healthy === "all" ? listed.length : healthy;
     const ok = listed.length > 0 && well === enough && (voting === undefined || voters.length === voting) && learning.length === learners;
-    const seen: Message = { code: "etcd.members", well, listed: listed.length, voting: voters.length, learners: learning.length };
+    const seen: Message = say`${well} of ${counted(listed.length, "member")} healthy, ${voters.length} voting, ${counted(learning.length, "learner")}`;
     if (ok) return { ok, ...recorded("observed", seen) };
-    const asked = { seen, healthy: healthy === "all" ? ({ code: "all" } as const) : String(healthy), learners };
+    const asked = { seen, healthy: healthy === "all" ? say`all` : String(healthy), learners };
     const expected: Message =
-      voting === undefined ? { code: "etcd.expected", ...asked } : { code: "etcd.expectedVoting", ...asked, voting };
+      voting === undefined
+        ? say`${asked.seen}; expected ${asked.healthy} healthy, ${counted(asked.learners, "learner")}`
+        : say`${asked.seen}; expected ${asked.healthy} healthy, ${voting} voting, ${counted(asked.learners, "learner")}`;
     return { ok, ...recorded("observed", inOne(expected, ...problems)) };
   },
 });

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { duration } from "../core/fields.ts";
 import { errorText, recorded } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 
 /** Clients can write, quickly enough. */
@@ -17,11 +18,11 @@ export const etcdWritable = defineAssertion({
     try {
       const tookMs = await target.etcd.canary(signal);
       const time = formatDuration(tookMs);
-      if (tookMs <= under) return { ok: true, ...recorded("observed", { code: "write.took", time }) };
-      return { ok: false, ...recorded("observed", { code: "write.tookTooLong", time, limit: formatDuration(under) }) };
+      if (tookMs <= under) return { ok: true, ...recorded("observed", say`a write took ${time}`) };
+      return { ok: false, ...recorded("observed", say`a write took ${time}, at most ${formatDuration(under)} allowed`) };
     } catch (error) {
       signal.throwIfAborted();
-      return { ok: false, ...recorded("observed", { code: "write.unacknowledged", why: errorText(error) }) };
+      return { ok: false, ...recorded("observed", say`a write was not acknowledged: ${errorText(error)}`) };
     }
   },
 });

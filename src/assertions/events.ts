@@ -4,7 +4,8 @@ import type { KubeClient } from "../core/kube.ts";
 import type { KubeEvent } from "../core/kube-objects.ts";
 import { recorded } from "../core/recorded.ts";
 import { isOurs } from "../core/run-namespace.ts";
-import { type Message, some, type Text } from "../text/message.ts";
+import { some } from "../text/lists.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { withKube } from "./kube-look.ts";
@@ -45,9 +46,10 @@ export const events = defineAssertion({
     withKube(context, async (kube) => {
       const found = await listEvents(kube, params, context.signal);
       const what = told(params);
-      if (context.baseline === null) return { ok: true, ...recorded("observed", { code: "events.readable", events: what }) };
+      if (context.baseline === null)
+        return { ok: true, ...recorded("observed", say`${what} can be read; counted from the start of the run`) };
       const before = remembered(context.baseline, ID, params);
-      if (!isObject(before)) return { ok: false, ...recorded("observed", { code: "events.notReadBefore", events: what }) };
+      if (!isObject(before)) return { ok: false, ...recorded("observed", say`${what} were not read when the run began`) };
       const fresh = found.flatMap((event) => {
         const known = before[uidOf(event)];
         const times = timesOf(event) - (typeof known === "number" ? known : 0);
@@ -58,12 +60,12 @@ export const events = defineAssertion({
       const atMost = params.atMost ?? (atLeast === undefined ? 0 : undefined);
       const tooFew = atLeast !== undefined && count < atLeast;
       const tooMany = atMost !== undefined && count > atMost;
-      const counted: Message = { code: "events.since", count, events: what };
-      const low: Message = tooFew ? { code: "limit.atLeast", seen: counted, least: atLeast } : counted;
-      const seen: Message = tooMany ? { code: "limit.atMost", seen: low, most: String(atMost) } : low;
+      const counted: Message = say`${count} ${what} since the run began`;
+      const low: Message = tooFew ? say`${counted}, at least ${atLeast} expected` : counted;
+      const seen: Message = tooMany ? say`${low}, at most ${String(atMost)} allowed` : low;
       return {
         ok: !tooFew && !tooMany,
-        ...recorded("observed", fresh.length === 0 ? seen : { code: "list.of", what: seen, items: examples(fresh) }),
+        ...recorded("observed", fresh.length === 0 ? seen : say`${seen}: ${examples(fresh)}`),
       };
     }),
 });
@@ -95,9 +97,9 @@ function uidOf(event: KubeEvent): string {
 function told({ reason, type, involvedKind, involvedName, namespace }: Filter): Message {
   const kind = [type, reason].filter((part) => part !== undefined).join(" ");
   const about = [involvedKind, involvedName].filter((part) => part !== undefined).join(" ");
-  const ofKind: Message = kind === "" ? { code: "events.any" } : { code: "events.kind", kind };
-  const events: Message = about === "" ? ofKind : { code: "events.about", events: ofKind, about };
-  return namespace === undefined ? events : { code: "events.inNamespace", events, namespace };
+  const ofKind: Message = kind === "" ? say`events` : say`${kind} events`;
+  const events: Message = about === "" ? ofKind : say`${ofKind} about ${about}`;
+  return namespace === undefined ? events : say`${events} in namespace "${namespace}"`;
 }
 
 function examples(fresh: readonly { readonly event: KubeEvent; readonly times: number }[]): Text {

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { duration } from "../core/fields.ts";
 import { recorded } from "../core/recorded.ts";
-import { type Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 
@@ -23,14 +23,14 @@ export const http = defineAssertion({
     try {
       const response = await fetch(url, { signal: limit.signal, redirect: "manual" });
       await response.body?.cancel();
-      const seen: Message = { code: "http.status", status: String(response.status), time: formatDuration(monoMs() - startedMs) };
+      const seen: Message = say`status ${String(response.status)} after ${formatDuration(monoMs() - startedMs)}`;
       const ok = response.status === status;
-      return { ok, ...recorded("observed", ok ? seen : { code: "limit.expected", seen, wanted: String(status) }) };
+      return { ok, ...recorded("observed", ok ? seen : say`${seen}, ${String(status)} expected`) };
     } catch (error) {
       signal.throwIfAborted();
       return {
         ok: false,
-        ...recorded("observed", error instanceof DeadlineError ? error.message : { code: "http.silent", why: reason(error) }),
+        ...recorded("observed", error instanceof DeadlineError ? error.message : say`no answer: ${reason(error)}`),
       };
     }
   },

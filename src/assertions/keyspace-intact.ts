@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion, remembered } from "../core/assertion.ts";
 import { recorded } from "../core/recorded.ts";
-import type { Message } from "../text/message.ts";
+import { counted, type Message, say } from "../text/say.ts";
 import { asKeyspace, readKeyspace } from "./keyspace.ts";
 
 const ID = "keyspace-intact";
@@ -26,15 +26,19 @@ export const keyspaceIntact = defineAssertion({
   check: async ({ target, baseline, signal }, params) => {
     const { prefix, atLeast, unchanged } = params;
     const now = await readKeyspace(target.etcd, prefix, signal);
-    const where: Message = prefix === "" ? { code: "keys.inEtcd" } : { code: "keys.under", prefix };
+    const where: Message = prefix === "" ? say`in etcd` : say`under "${prefix}"`;
     const count = now.keys;
-    if (count < atLeast) return { ok: false, ...recorded("observed", { code: "keys.tooFew", count, where, least: atLeast }) };
-    if (!unchanged || baseline === null) return { ok: true, ...recorded("observed", { code: "keys.count", count, where }) };
+    if (count < atLeast)
+      return { ok: false, ...recorded("observed", say`${counted(count, "key")} ${where}, at least ${atLeast} expected`) };
+    if (!unchanged || baseline === null) return { ok: true, ...recorded("observed", say`${counted(count, "key")} ${where}`) };
     const before = asKeyspace(remembered(baseline, ID, params));
-    if (before === undefined) return { ok: false, ...recorded("observed", { code: "keys.notRead", where }) };
-    const counts: Message = { code: "keys.before", count, where, before: before.keys };
+    if (before === undefined) return { ok: false, ...recorded("observed", say`the keys ${where} were not read when the run began`) };
+    const counts: Message = say`${counted(count, "key")} ${where}, ${before.keys} when the run began`;
     if (count !== before.keys) return { ok: false, ...recorded("observed", counts) };
     const same = now.digest === before.digest;
-    return { ok: same, ...recorded("observed", { code: same ? "keys.same" : "keys.differ", counts }) };
+    return {
+      ok: same,
+      ...recorded("observed", same ? say`${counts}, all with the same values` : say`${counts}, but not the same keys and values`),
+    };
   },
 });

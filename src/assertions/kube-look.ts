@@ -2,21 +2,21 @@ import type { CheckContext, Finding } from "../core/assertion.ts";
 import { FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
 import { errorText, recorded } from "../core/recorded.ts";
-import { type Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 
 /** Looks at Kubernetes; an API that is not there or refuses is a finding, not an error. */
 export async function withKube(
   { target, signal }: Pick<CheckContext, "target" | "signal">,
   look: (kube: KubeClient) => Promise<Finding>,
 ): Promise<Finding> {
-  if (target.kube === null) return { ok: false, ...recorded("observed", { code: "kube.none", target: target.name }) };
+  if (target.kube === null) return { ok: false, ...recorded("observed", say`target "${target.name}" has no Kubernetes`) };
   try {
     return await look(target.kube);
   } catch (error) {
     signal.throwIfAborted();
     // The cluster's rules say nothing of its health.
     if (!(error instanceof FiredrillError) || error.code === "CANARY_REFUSED") throw error;
-    return { ok: false, ...recorded("observed", { code: "kube.unseen", why: errorText(error) }) };
+    return { ok: false, ...recorded("observed", say`could not be seen: ${errorText(error)}`) };
   }
 }
 
@@ -26,7 +26,7 @@ export function serversFor(kube: KubeClient, through: string): readonly (string 
   if (through === "servers") return kube.servers;
   return kube.servers.includes(through)
     ? [through]
-    : { unknown: { code: "apiserver.unknown", name: through, names: kube.servers.join(", ") } };
+    : { unknown: say`there is no API server "${through}"; there are ${kube.servers.join(", ")}` };
 }
 
 /** Where a check looked: "in namespace "shop" with app=web". */
@@ -36,7 +36,7 @@ export function placeText(picked: {
   readonly name?: string | undefined;
 }): Message {
   const { namespace, selector, name } = picked;
-  const where: Message = namespace === undefined ? { code: "where.any" } : { code: "where.namespace", namespace };
-  const selected: Message = selector === undefined ? where : { code: "where.selected", where, selector };
-  return name === undefined ? selected : { code: "where.named", where: selected, name };
+  const where: Message = namespace === undefined ? say`in any namespace` : say`in namespace "${namespace}"`;
+  const selected: Message = selector === undefined ? where : say`${where} with ${selector}`;
+  return name === undefined ? selected : say`${selected} named "${name}"`;
 }

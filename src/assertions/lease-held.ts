@@ -3,7 +3,8 @@ import { type CheckContext, defineAssertion, type Finding, remembered } from "..
 import type { KubeClient } from "../core/kube.ts";
 import type { Lease } from "../core/kube-objects.ts";
 import { recorded } from "../core/recorded.ts";
-import { joinTexts } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { isObject, type Json } from "../util/json.ts";
@@ -56,7 +57,7 @@ export const leaseHeld = defineAssertion({
       );
       const told = joinTexts(
         findings.map(({ message, observed }) => message ?? observed),
-        "list.both",
+        ";",
       );
       return { ok: findings.every(({ ok }) => ok), ...recorded("observed", told) };
     }),
@@ -73,7 +74,7 @@ async function identityOf(kube: KubeClient, id: string, signal: AbortSignal): Pr
 }
 
 function lostBy(identity: string, name: string): Finding {
-  return { ok: false, certain: true, ...recorded("observed", { code: "lease.lost", holder: `"${identity}"`, name }) };
+  return { ok: false, certain: true, ...recorded("observed", say`${`"${identity}"`} held ${name} when the run began, and has lost it`) };
 }
 
 function placeOf(id: string): { readonly namespace: string; readonly name: string } {
@@ -85,21 +86,21 @@ async function lookAt(kube: KubeClient, id: string, { target, signal }: CheckCon
   const { namespace, name } = placeOf(id);
   const startedMs = monoMs();
   const first = await kube.get<Lease>("leases", name, { namespace }, signal);
-  if (first === null) return { ok: false, ...recorded("observed", { code: "lease.missing", name: `${namespace}/${name}` }) };
-  if (isFree(first)) return { ok: false, ...recorded("observed", { code: "lease.unheld", name }) };
+  if (first === null) return { ok: false, ...recorded("observed", say`there is no lease ${`${namespace}/${name}`}`) };
+  if (isFree(first)) return { ok: false, ...recorded("observed", say`nobody holds the lease ${name}`) };
   const waitMs = Math.min((first.spec?.leaseDurationSeconds ?? DEFAULT_DURATION_S) * 1000, LONGEST_MS);
   for (;;) {
     await sleep(LOOK_EVERY_MS, signal);
     const now = await kube.get<Lease>("leases", name, { namespace }, signal);
-    if (now === null || isFree(now)) return { ok: false, ...recorded("observed", { code: "lease.givenUp", name }) };
+    if (now === null || isFree(now)) return { ok: false, ...recorded("observed", say`the lease ${name} was given up while we looked`) };
     const afterMs = monoMs() - startedMs;
     if (now.spec?.renewTime !== first.spec?.renewTime) {
       const holder = await holderOf(name, now, target, signal);
-      return { ok: true, ...recorded("observed", { code: "lease.renewed", holder, name, time: formatDuration(afterMs) }) };
+      return { ok: true, ...recorded("observed", say`${holder} holds ${name} and renewed it within ${formatDuration(afterMs)}`) };
     }
     if (afterMs >= waitMs) {
       const holder = await holderOf(name, now, target, signal);
-      return { ok: false, ...recorded("observed", { code: "lease.stale", holder, name, time: formatDuration(afterMs) }) };
+      return { ok: false, ...recorded("observed", say`${holder} holds ${name}, but did not renew it for ${formatDuration(afterMs)}`) };
     }
   }
 }

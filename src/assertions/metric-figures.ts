@@ -1,6 +1,6 @@
 // The figures that a judgement rests on: what a process had counted when it was looked at, and what follows from two such looks. Pure.
 import { z } from "zod";
-import { type Message, type Text } from "../text/message.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { sumOf } from "../util/metrics/increase.ts";
 import { otherNames } from "../util/metrics/names.ts";
@@ -56,7 +56,7 @@ export function figuresOf(
     );
   }
   if (taken.kind !== "share") {
-    if (found.length === 0) return { why: { code: "metric.noSeries", name: selector.name } };
+    if (found.length === 0) return { why: say`no series of ${selector.name} has these labels` };
     return look({ value: sumOf(found) });
   }
   const whole = find(page, taken.outOf, suffix);
@@ -80,21 +80,18 @@ function find(page: Scrape, selector: Selector, suffix: string): readonly Sample
     const labels = [...new Set(all.flatMap((sample) => [...sample.labels.keys()]))].filter((label) => label !== "le");
     const { label } = unknown;
     return {
-      why:
-        labels.length === 0
-          ? { code: "metric.noLabel", name, label }
-          : { code: "metric.noLabelOnly", name, label, labels: labels.join(", ") },
+      why: labels.length === 0 ? say`${name} has no label "${label}"` : say`${name} has no label "${label}", only ${labels.join(", ")}`,
     };
   }
   return selectSamples(page, { ...selector, name }, suffix);
 }
 
 function missing(page: Scrape, name: string, suffix: string): Message {
-  if (suffix !== "" && page.names.has(name)) return { code: "metric.noHistogram", name };
-  if (suffix === "" && page.names.has(`${name}_bucket`)) return { code: "metric.histogram", name };
+  if (suffix !== "" && page.names.has(name)) return say`${name} is not a histogram, so it has no quantiles`;
+  if (suffix === "" && page.names.has(`${name}_bucket`)) return say`${name} is a histogram: give a quantile, such as 0.99`;
   const known = [...new Set([...page.names].map((each) => each.replace(/_(bucket|sum|count)$/, "")))];
   const near = nearest(name, known);
-  return near === undefined ? { code: "metric.none", name } : { code: "metric.noneNear", name, near };
+  return near === undefined ? say`there is no metric "${name}"` : say`there is no metric "${name}"; did you mean ${near}?`;
 }
 
 /** A typing mistake, or the name that shares most of its words: versions change a word of a name, or add one. */

@@ -1,7 +1,8 @@
 // Holds what was counted against its limit, and says so with the figures that it rests on. Pure.
 import type { Finding } from "../core/assertion.ts";
 import { inOne, recorded } from "../core/recorded.ts";
-import { type Message, some, type Text } from "../text/message.ts";
+import { some } from "../text/lists.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import { formatMetric } from "../util/metrics/limits.ts";
 import { type Answer, answerOf, type Figures, spansOf } from "./metric-figures.ts";
@@ -28,40 +29,46 @@ export function judgeMetric(
   { inRun, stopping }: { readonly inRun: boolean; readonly stopping: boolean },
 ): Finding {
   const silent = [...now].flatMap(([name, found]) => ("why" in found ? [{ name, why: found.why }] : []));
-  const why = some(silent.map(({ name, why: items }) => ({ code: "list.of", what: name, items }) as const));
+  const why = some(silent.map(({ name, why: items }) => say`${name}: ${items}`));
   const { taken, source, what } = question;
   if (now.size === 0 && looks.size === 0) {
     const who = source.kind === "component" ? (source.process ?? source.component) : source.url;
-    return unclear({ code: "metric.noProcess", what, process: who });
+    return unclear(say`${what} cannot be read: this cluster has no ${who}, or Firedrill does not get to it`);
   }
-  const isMissing = silent.some(
-    ({ why: each }) => typeof each === "object" && (each.code === "metric.none" || each.code === "metric.noneNear"),
-  );
+  const isMissing = silent.some(({ why: each }) => typeof each === "object" && each.say.startsWith("there is no metric "));
   if (looks.size === 0)
-    return unclear(inOne({ code: "metric.unread", what, why }, ...(isMissing ? [{ code: "metric.absentIsZero" } as const] : [])));
+    return unclear(
+      inOne(
+        say`${what} cannot be read: ${why}`,
+        ...(isMissing ? [say`if it appears only with its first count, say absentIsZero: true`] : []),
+      ),
+    );
   if (!inRun && taken.kind !== "value") {
-    if (silent.length > 0) return unclear({ code: "metric.unreadSome", what, why });
-    return { ok: true, ...recorded("observed", { code: "metric.readable", what, processes: some([...looks.keys()], 5) }) };
+    if (silent.length > 0) return unclear(say`${what} cannot be read everywhere: ${why}`);
+    return {
+      ok: true,
+      ...recorded("observed", say`${what} can be read (${some([...looks.keys()], 5)}); judged from the start of the run`),
+    };
   }
   const judged = [...looks].flatMap(([name, each]): readonly Judged[] => {
     const answer = answerOf(each, taken);
     return answer === null ? [] : [{ name, answer, verdict: verdictOf(answer, question.limit) }];
   });
   const evidence: Json = Object.fromEntries([...looks].map(([name, each]) => [name, evidenceOf(each, taken)]));
-  const notes: readonly Message[] = silent.length === 0 ? [] : [{ code: "metric.unreadAtEnd", why }];
-  if (judged.length === 0) return { ...unclear(inOne({ code: "metric.uncounted", what }, ...notes)), evidence };
+  const notes: readonly Message[] = silent.length === 0 ? [] : [say`not read at the end: ${why}`];
+  if (judged.length === 0) return { ...unclear(inOne(say`${what}: nothing was counted during the drill`, ...notes)), evidence };
   return { ...decide(judged, question, { notes, stopping }), evidence };
 }
 
 /** Null `seconds`: outside of a run, where a query over its time has no answer yet. */
 export function judgeQuery(question: MetricQuestion, query: string, found: Queried, seconds: number | null, stopping: boolean): Finding {
-  if ("why" in found) return unclear({ code: "query.unjudged", why: found.why });
+  if ("why" in found) return unclear(say`the query cannot be judged: ${found.why}`);
   if (seconds === null && query.includes(WINDOW)) {
-    return { ok: true, ...recorded("observed", { code: "query.readable" }) };
+    return { ok: true, ...recorded("observed", say`Prometheus answers the query; judged from the start of the run`) };
   }
   const evidence: Json = found.map(({ series, value }) => ({ series, value: String(value) }));
   if (found.length === 0) {
-    return { ...unclear({ code: "query.empty" }), evidence };
+    return { ...unclear(say`the query found nothing, which shows nothing; where that means 0, add "or vector(0)" to it`), evidence };
   }
   const judged = found.map(({ series, value }): Judged => {
     const answer = { value, beyond: false, count: null };
@@ -77,18 +84,16 @@ function decide(judged: readonly Judged[], { limit, unit, what }: MetricQuestion
   const [worst] = judged.toSorted(
     (a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict) || sign * (a.answer.value - b.answer.value) || 0,
   );
-  if (worst === undefined) return unclear({ code: "metric.nothing", what });
+  if (worst === undefined) return unclear(say`${what} shows nothing`);
   const { value, beyond, count } = worst.answer;
   const figure = formatMetric(value, unit);
-  const said: Text = Number.isNaN(value) ? { code: "metric.notNumber" } : beyond ? { code: "metric.moreThan", value: figure } : figure;
-  const placed: Text = worst.name === "" ? said : { code: "metric.on", value: said, name: worst.name };
-  const seen: Text = count === null ? placed : { code: "metric.counted", value: placed, count: Math.round(count) };
-  const judgement: Message = {
-    code: limit.is === "below" ? "metric.below" : "metric.above",
-    what,
-    seen,
-    limit: formatMetric(limit.value, unit),
-  };
+  const said: Text = Number.isNaN(value) ? say`not a number` : beyond ? say`more than ${figure}{@value}` : figure;
+  const placed: Text = worst.name === "" ? said : say`${said} on ${worst.name}{@value}`;
+  const seen: Text = count === null ? placed : say`${placed} (${Math.round(count)} counted)`;
+  const judgement: Message =
+    limit.is === "below"
+      ? say`${what}: ${seen}; limit: below ${formatMetric(limit.value, unit)}`
+      : say`${what}: ${seen}; limit: above ${formatMetric(limit.value, unit)}`;
   return {
     ok: worst.verdict === "holds",
     ...recorded("observed", inOne(judgement, ...notes)),

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { duration, hasPassword, webUrl } from "../core/fields.ts";
 import { METRIC_RULES, type MetricRule, type MetricRuleName } from "../core/metric-rules.ts";
 import { METRIC_COMPONENTS, type MetricComponent } from "../core/metrics.ts";
-import { type Text } from "../text/message.ts";
+import { say, type Text } from "../text/say.ts";
 import { formatMetric, type MetricUnit, parseLimit, unitOf } from "../util/metrics/limits.ts";
 import { parseSelector, type Selector } from "../util/metrics/selector.ts";
 
@@ -131,9 +131,8 @@ export function questionOf(params: Given): MetricQuestion | readonly Problem[] {
   if (problems.length > 0 || source === null || selector === null || limit === null) return problems;
   const what = nameOf(source, selector, taken);
   const rule = given.use === undefined ? null : METRIC_RULES[given.use];
-  const titleCode = limit.is === "below" ? "metric.titleBelow" : "metric.titleAbove";
-  const title: Text =
-    rule !== null && limit.is === "below" ? rule.title : { code: titleCode, what, limit: formatMetric(limit.value, unit) };
+  const bound = formatMetric(limit.value, unit);
+  const title: Text = limit.is === "below" ? (rule?.title ?? say`${what} below ${bound}`) : say`${what} above ${bound}`;
   return { title, what, source, selector, taken, unit, limit, overMs: given.over ?? null, absentIsZero: given.absentIsZero };
 }
 
@@ -143,10 +142,9 @@ export function isProblems(read: MetricQuestion | readonly Problem[]): read is r
 
 function nameOf(source: MetricSource, selector: Selector, taken: Taken): Text {
   if (source.kind === "promql") return source.query.length > LONGEST_QUERY ? `${source.query.slice(0, LONGEST_QUERY)}…` : source.query;
-  if (taken.kind === "quantile")
-    return { code: "metric.quantile", quantile: `p${Number((taken.quantile * 100).toFixed(3))}`, metric: selector.name };
-  if (taken.kind === "share") return { code: "metric.share", part: selector.text, whole: taken.outOf.text };
-  return taken.kind === "rate" ? { code: "metric.rate", metric: selector.text } : selector.text;
+  if (taken.kind === "quantile") return say`${`p${Number((taken.quantile * 100).toFixed(3))}`} of ${selector.name}`;
+  if (taken.kind === "share") return say`${selector.text} out of ${taken.outOf.text}`;
+  return taken.kind === "rate" ? say`${selector.text} a second` : selector.text;
 }
 
 /** Every ready-made question with its limit and where that is from. */

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { errorLine } from "../core/errors.ts";
 import type { MetricsPage } from "../core/metrics.ts";
 import type { Target } from "../core/target.ts";
+import { say } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { getText } from "../util/http-page.ts";
 import { parseJson } from "../util/json.ts";
@@ -78,13 +79,13 @@ export async function queryPrometheus(
     return { why: errorLine(error) };
   }
   const parsed = reply.safeParse(parseJson(text));
-  if (!parsed.success) return { why: { code: "query.notPrometheus" } };
+  if (!parsed.success) return { why: say`what answers there is not Prometheus` };
   const { data, error = "no reason given" } = parsed.data;
-  if (data === undefined || parsed.data.status !== "success") return { why: { code: "query.refused", why: error } };
+  if (data === undefined || parsed.data.status !== "success") return { why: say`Prometheus refuses the query: ${error}` };
   const scalar = point.safeParse(data.result);
   if (scalar.success) return [{ series: "", value: valueOf(scalar.data[1]) }];
   const series = vector.safeParse(data.result);
-  if (!series.success) return { why: { code: "query.noSeries", type: data.resultType } };
+  if (!series.success) return { why: say`the query gives a ${data.resultType}: make one value a series of it, with rate() or the like` };
   return series.data.map(({ metric, value }) => ({ series: seriesName(metric), value: valueOf(value[1]) }));
 }
 

@@ -2,7 +2,8 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { conditionOf, isNodeReady, type Node } from "../core/kube-objects.ts";
 import { recorded } from "../core/recorded.ts";
-import { type Message, some } from "../text/message.ts";
+import { some } from "../text/lists.ts";
+import { type Message, say } from "../text/say.ts";
 import { withKube } from "./kube-look.ts";
 
 /** The nodes can take pods. */
@@ -22,29 +23,38 @@ export const nodesReady = defineAssertion({
   check: (context, { atLeast, unschedulable }) =>
     withKube(context, async (kube) => {
       const { items } = await kube.list<Node>("nodes", {}, context.signal);
-      if (items.length === 0) return { ok: false, ...recorded("observed", { code: "ready.noNode" }) };
+      if (items.length === 0) return { ok: false, ...recorded("observed", say`there is no node`) };
       const problems = items.flatMap((node) => problemOf(node, unschedulable) ?? []);
       const ready = items.length - problems.length;
       const needed = atLeast === "all" ? items.length : atLeast;
       const counts: Message =
         ready === items.length
-          ? { code: unschedulable ? "ready.nodes" : "ready.schedulable", count: ready }
-          : { code: unschedulable ? "ready.someNodes" : "ready.someSchedulable", ready, count: items.length };
-      const what: Message = ready >= needed || atLeast === "all" ? counts : { code: "limit.needed", seen: counts, least: needed };
+          ? unschedulable
+            ? say`${ready} of ${ready} nodes are ready{@all}`
+            : say`${ready} of ${ready} nodes are ready and schedulable{@all}`
+          : unschedulable
+            ? say`${ready} of ${items.length} nodes are ready`
+            : say`${ready} of ${items.length} nodes are ready and schedulable`;
+      const what: Message = ready >= needed || atLeast === "all" ? counts : say`${counts}, ${needed} needed`;
       return {
         ok: ready >= needed,
-        ...recorded("observed", problems.length === 0 ? what : { code: "list.of", what, items: some(problems, 5) }),
+        ...recorded("observed", problems.length === 0 ? what : say`${what}: ${some(problems, 5)}`),
       };
     }),
 });
 
 function problemOf(node: Node, unschedulable: boolean): Message | null {
   const { name } = node.metadata;
-  if (isNodeReady(node)) return !unschedulable && node.spec?.unschedulable === true ? { code: "node.cordoned", name } : null;
+  if (isNodeReady(node)) return !unschedulable && node.spec?.unschedulable === true ? say`${name} is cordoned` : null;
   const condition = conditionOf(node, "Ready");
-  const code = condition === undefined ? "node.unstated" : condition.status === "Unknown" ? "node.unheard" : "node.notReady";
+  const state =
+    condition === undefined
+      ? say`${name} says nothing of being ready`
+      : condition.status === "Unknown"
+        ? say`${name} is not heard of`
+        : say`${name} is not ready`;
   const time = condition?.lastTransitionTime;
-  const what: Message = time === undefined ? { code, name } : { code: "node.since", what: { code, name }, time };
+  const what: Message = time === undefined ? state : say`${state} since ${time}`;
   const taints = (node.spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`);
-  return taints.length === 0 ? what : { code: "list.aside", what, aside: [...new Set(taints)].join(" ") };
+  return taints.length === 0 ? what : say`${what} (${[...new Set(taints)].join(" ")})`;
 }

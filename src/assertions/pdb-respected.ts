@@ -5,7 +5,8 @@ import type { KubeClient } from "../core/kube.ts";
 import type { Pod, PodDisruptionBudget, Workload } from "../core/kube-objects.ts";
 import { FOLLOW } from "../core/permission.ts";
 import { recorded } from "../core/recorded.ts";
-import { joinTexts, type Message, some } from "../text/message.ts";
+import { joinTexts, some } from "../text/lists.ts";
+import { type Message, oneOrMany, say } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { type FollowedFeeds, followFeeds } from "./followed-feeds.ts";
@@ -65,13 +66,10 @@ function picks({ namespace, name }: Picked): (budget: PodDisruptionBudget) => bo
 async function once(kube: KubeClient, picked: Picked, { signal }: CheckContext): Promise<Finding> {
   const tracker = trackBudgets(picks(picked));
   await listInto(kube, tracker, picked.namespace, signal);
-  return judge(tracker.seen(monoMs()), ({ budget, healthy, expected, needed }) => ({
-    code: "budget.now",
-    budget,
-    healthy,
-    expected,
-    needed,
-  }));
+  return judge(
+    tracker.seen(monoMs()),
+    ({ budget, healthy, expected, needed }) => say`${budget}: ${healthy} of ${expected} healthy now, ${needed} needed`,
+  );
 }
 
 async function listInto(kube: KubeClient, tracker: BudgetTracker, namespace: string | undefined, signal: AbortSignal): Promise<void> {
@@ -91,37 +89,33 @@ async function listInto(kube: KubeClient, tracker: BudgetTracker, namespace: str
 
 function throughout({ followed }: CheckContext): Finding {
   const parsed = followedSeen.safeParse(followed);
-  if (!parsed.success) return { ok: false, ...recorded("observed", { code: "budget.notKept" }) };
+  if (!parsed.success) return { ok: false, ...recorded("observed", say`what was seen of the budgets during the run was not kept`) };
   const { synced, blindMs, forMs, budgets } = parsed.data;
-  if (!synced) return { ok: false, ...recorded("observed", { code: "budget.unlisted", time: formatDuration(forMs) }) };
+  if (!synced) return { ok: false, ...recorded("observed", say`pods and budgets could not be listed in ${formatDuration(forMs)}`) };
   const finding = judge(budgets, kept);
   if (blindMs === 0) return finding;
   const seen = finding.message ?? finding.observed;
-  const blind: Message = { code: "budget.unwatched", time: formatDuration(blindMs) };
-  if (blindMs <= MOST_BLIND_MS) return { ...finding, ...recorded("observed", joinTexts([seen, blind], "list.both")) };
-  const so: Message = { code: finding.ok ? "budget.notShown" : "budget.maybeMore" };
-  return { ok: false, ...recorded("observed", joinTexts([seen, joinTexts([blind, so])], "list.both")) };
+  const blind: Message = say`could not be watched for ${formatDuration(blindMs)}`;
+  if (blindMs <= MOST_BLIND_MS) return { ...finding, ...recorded("observed", joinTexts([seen, blind], ";")) };
+  const so: Message = finding.ok ? say`so that it is not shown` : say`so that there may have been more`;
+  return { ok: false, ...recorded("observed", joinTexts([seen, joinTexts([blind, so])], ";")) };
 }
 
 function judge(budgets: readonly BudgetSeen[], sentence: (seen: BudgetSeen) => Message): Finding {
-  if (budgets.length === 0) return { ok: false, ...recorded("observed", { code: "budget.none" }) };
+  if (budgets.length === 0) return { ok: false, ...recorded("observed", say`there is no such PodDisruptionBudget`) };
   const broken = budgets.filter(({ healthy, needed }) => healthy < needed);
   return { ok: broken.length === 0, ...recorded("observed", some((broken.length > 0 ? broken : budgets).map(sentence), 5)) };
 }
 
 function kept(seen: BudgetSeen): Message {
   const { budget, healthy, expected, needed } = seen;
-  if (healthy >= needed) return { code: "budget.kept", budget, healthy, expected, needed };
+  if (healthy >= needed) return say`${budget}: at least ${healthy} of ${expected} healthy throughout, ${needed} needed`;
   const more = seen.goneCount - seen.gone.length;
   const names = some([...seen.gone, ...Array.from({ length: more }, () => "")], 5);
   const below = joinTexts([
-    { code: "budget.broken", budget, healthy, expected, needed, dips: seen.dips, time: formatDuration(seen.belowMs) },
-    ...(seen.belowAtStart ? [{ code: "budget.belowBefore" } as const] : []),
-    ...(seen.belowNow ? [{ code: "budget.belowStill" } as const] : []),
+    say`${budget}: down to ${healthy} of ${expected} healthy, ${needed} needed; below ${oneOrMany(seen.dips, "once", "# times")} for ${formatDuration(seen.belowMs)} in all`,
+    ...(seen.belowAtStart ? [say`already when the run began`] : []),
+    ...(seen.belowNow ? [say`and still is`] : []),
   ]);
-  return {
-    code: "list.both",
-    one: below,
-    other: seen.goneCount === 0 ? { code: "budget.noneDeleted" } : { code: "budget.deleted", names },
-  };
+  return say`${below}; ${seen.goneCount === 0 ? say`no pod of it was deleted then` : say`deleted or terminating then: ${names}`}`;
 }

@@ -6,7 +6,7 @@ import { conditionOf, type Pod } from "../core/kube-objects.ts";
 import { CANARY_NAMESPACE } from "../core/permission.ts";
 import { recorded } from "../core/recorded.ts";
 import { namespaceForPods, refusedByRules } from "../core/run-namespace.ts";
-import { type Text } from "../text/message.ts";
+import { say, type Text } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { holdsWithin } from "../util/holds-within.ts";
@@ -33,7 +33,10 @@ export const podSchedulable = defineAssertion({
       const { signal, runId } = context;
       const namespace = await ready(namespaceForPods, kube, runId, signal);
       if (namespace === null)
-        return { ok: false, ...recorded("observed", { code: "pod.noAccount", time: formatDuration(NAMESPACE_BUDGET_MS) }) };
+        return {
+          ok: false,
+          ...recorded("observed", say`the run's namespace had no default ServiceAccount within ${formatDuration(NAMESPACE_BUDGET_MS)}`),
+        };
       const name = `canary-${randomHex(4)}`;
       let pod: Pod | null = null;
       const startedMs = monoMs();
@@ -58,12 +61,12 @@ export const podSchedulable = defineAssertion({
         if (!assigned) pod = await kube.get<Pod>("pods", name, { namespace }, signal);
         const node = pod?.spec?.nodeName;
         if (node !== undefined && assigned)
-          return { ok: true, ...recorded("observed", { code: "pod.scheduled", node, time: formatDuration(nodeAtMs - startedMs) }) };
+          return { ok: true, ...recorded("observed", say`${node} got a new pod after ${formatDuration(nodeAtMs - startedMs)}`) };
         const time = formatDuration(monoMs() - startedMs);
-        if (node !== undefined) return { ok: true, ...recorded("observed", { code: "pod.scheduledUnwatched", node, time }) };
+        if (node !== undefined) return { ok: true, ...recorded("observed", say`${node} got a new pod within ${time}; no watch told`) };
         const why: Text =
-          pod === null ? { code: "pod.canaryGone" } : (conditionOf(pod, "PodScheduled")?.message ?? { code: "pod.ignored" });
-        return { ok: false, ...recorded("observed", { code: "pod.unscheduled", time, why }) };
+          pod === null ? say`it is gone` : (conditionOf(pod, "PodScheduled")?.message ?? say`no scheduler has looked at it`);
+        return { ok: false, ...recorded("observed", say`a new pod got no node within ${time}: ${why}`) };
       } finally {
         using budget = deadline("removing the canary", REMOVE_BUDGET_MS);
         await kube.remove("pods", name, { namespace, gracePeriodSeconds: 0 }, budget.signal).catch(() => false);

@@ -4,7 +4,8 @@ import type { KubeClient } from "../core/kube.ts";
 import { conditionOf, isPodHealthy, objectName, type Pod } from "../core/kube-objects.ts";
 import { recorded } from "../core/recorded.ts";
 import { isOurs } from "../core/run-namespace.ts";
-import { joinTexts, type Message, some, type Text } from "../text/message.ts";
+import { joinTexts, some } from "../text/lists.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { placeText, withKube } from "./kube-look.ts";
 
@@ -37,22 +38,25 @@ export const podsReady = defineAssertion({
       const picked = await pick(kube, params, context.signal);
       const staying = picked.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
       const where = placeText({ namespace, selector });
-      if (staying.length === 0) return { ok: false, ...recorded("observed", { code: "pods.none", where }) };
+      if (staying.length === 0) return { ok: false, ...recorded("observed", say`there are no pods ${where}`) };
       const lacking = staying.filter((pod) => !isPodHealthy(pod));
       const ready = staying.length - lacking.length;
       const needed = atLeast ?? staying.length;
       const leaving = picked.length - staying.length;
-      const seen: Message = { code: "pods.ready", ready, count: staying.length, where };
+      const seen =
+        ready === staying.length
+          ? say`${ready} of ${ready} pods ${where} are ready{@all}`
+          : say`${ready} of ${staying.length} pods ${where} are ready`;
       const told: Message[] = [
-        ready < needed && atLeast !== undefined ? { code: "limit.needed", seen, least: atLeast } : seen,
-        ...(lacking.length === 0 ? [] : [{ code: "pods.notReady", names: some(lacking.map(stateOf), 5) } as const]),
-        ...(leaving === 0 ? [] : [{ code: "pods.leaving", count: leaving } as const]),
+        ready < needed && atLeast !== undefined ? say`${seen}, ${atLeast} needed` : seen,
+        ...(lacking.length === 0 ? [] : [say`not ready: ${some(lacking.map(stateOf), 5)}`]),
+        ...(leaving === 0 ? [] : [say`${leaving} terminating`]),
       ];
       const changed = params.unchanged ? changedSince(remembered(context.baseline, ID, params), staying) : [];
-      if (params.unchanged && changed.length === 0) told.push({ code: "pods.same" });
+      if (params.unchanged && changed.length === 0) told.push(say`each is the one it was, and was not restarted`);
       // What is wrong comes first: all that are left may well be ready.
       const findings = changed.length === 0 ? told : [some(changed), ...told];
-      return { ok: ready >= needed && changed.length === 0, ...recorded("observed", joinTexts(findings, "list.both")) };
+      return { ok: ready >= needed && changed.length === 0, ...recorded("observed", joinTexts(findings, ";")) };
     }),
 });
 
@@ -74,21 +78,19 @@ function identityOf(pod: Pod): string {
 
 function identityText(identity: string): Text {
   const [uid = "", restarts] = identity.split(" restarts ");
-  return restarts === undefined ? uid : { code: "pod.restarts", uid, restarts: Number(restarts) };
+  return restarts === undefined ? uid : say`${uid} restarts ${Number(restarts)}`;
 }
 
 function changedSince(before: Json | undefined, pods: readonly Pod[]): readonly Message[] {
-  if (!isObject(before)) return [{ code: "pods.notRemembered" }];
+  if (!isObject(before)) return [say`what they were at the start of the run is not known`];
   const now = new Map(pods.map((pod) => [objectName(pod), identityOf(pod)]));
   const gone = Object.entries(before).flatMap(([name, was]): readonly Message[] => {
     const is = now.get(name);
-    if (is === undefined) return [{ code: "pod.gone", name }];
-    return is === was
-      ? []
-      : [{ code: "pod.other", name, was: identityText(typeof was === "string" ? was : "unknown"), is: identityText(is) }];
+    if (is === undefined) return [say`${name} is gone`];
+    return is === was ? [] : [say`${name} was ${identityText(typeof was === "string" ? was : "unknown")} and is ${identityText(is)}`];
   });
   const added = [...now.keys()].filter((name) => !Object.hasOwn(before, name));
-  return [...gone, ...added.map((name) => ({ code: "pod.new", name }) as const)];
+  return [...gone, ...added.map((name) => say`${name} is new`)];
 }
 
 function stateOf(pod: Pod): string {

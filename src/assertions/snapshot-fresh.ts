@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { duration, snapshotSources } from "../core/fields.ts";
 import { recorded } from "../core/recorded.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { isObject, type Json } from "../util/json.ts";
@@ -20,13 +20,13 @@ export const snapshotFresh = defineAssertion({
   }),
   check: async ({ output }, { from, maxAge }) => {
     const snapshot = snapshotOf(output(from));
-    if (snapshot === null) return { ok: false, ...recorded("observed", { code: "snapshot.none", step: from }) };
+    if (snapshot === null) return { ok: false, ...recorded("observed", say`step "${from}" has taken no snapshot`) };
     const ageMs = monoMs() - snapshot.takenAtMonoMs - snapshot.provedInMs;
     const told = { file: snapshot.file, age: formatDuration(ageMs), limit: formatDuration(maxAge) };
     const message: Message =
       snapshot.provedInMs < SHOWN_PROOF_MS
-        ? { code: "snapshot.age", ...told }
-        : { code: "snapshot.ageWithout", ...told, proof: formatDuration(snapshot.provedInMs) };
+        ? say`"${told.file}" is ${told.age} old, at most ${told.limit} allowed`
+        : say`"${told.file}" is ${told.age} old, not counting ${formatDuration(snapshot.provedInMs)} of proving it, at most ${told.limit} allowed`;
     return { ok: ageMs <= maxAge, ...recorded("observed", message) };
   },
 });

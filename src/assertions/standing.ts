@@ -1,16 +1,16 @@
 import type { ClusterView, MemberView } from "../core/view.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 
 /** Why a member cannot be called healthy; null when it can. */
 export function memberProblem(member: MemberView, leader: string | null): Message | null {
   const { name } = member;
-  if (!member.running) return { code: "member.down", name };
-  if (member.paused) return { code: "member.frozen", name };
-  if (!member.answers) return { code: "member.silent", name };
-  if (member.believesLeader === null) return { code: "member.leaderless", name };
+  if (!member.running) return say`${name} is down`;
+  if (member.paused) return say`${name} is frozen`;
+  if (!member.answers) return say`${name} does not answer`;
+  if (member.believesLeader === null) return say`${name} knows no leader`;
   if (member.believesLeader !== leader)
-    return { code: "member.astray", name, follows: member.believesLeader, leader: leader ?? { code: "member.nobody" } };
-  return member.alarms.length === 0 ? null : { code: "member.alarm", name, alarms: member.alarms.join(", ") };
+    return say`${name} follows ${member.believesLeader}, not ${leader ?? say`anybody a quorum agrees on`}`;
+  return member.alarms.length === 0 ? null : say`${name} has alarm ${member.alarms.join(", ")}`;
 }
 
 /** Members that are in the member list and vote. */

@@ -4,6 +4,7 @@ import { canaryNamespace } from "../core/canaries.ts";
 import type { KubeClient } from "../core/kube.ts";
 import { recorded } from "../core/recorded.ts";
 import { followLedger, LEDGER_FILE, LEDGER_POD, type LedgerLine, ledgerLine, READ_LEDGER } from "../core/volume-ledger.ts";
+import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { withKube } from "./kube-look.ts";
 import { ledgerFate, type Synced } from "./volume-lines.ts";
@@ -40,18 +41,26 @@ export const volumeIntact = defineAssertion({
       } catch (error) {
         context.signal.throwIfAborted();
         const why = error instanceof Error ? error.message : String(error);
-        return { ok: false, ...recorded("observed", { code: "volume.unread", why }) };
+        return { ok: false, ...recorded("observed", say`no pod can read the volume: ${why}`) };
       }
       const { nodes, lost, together, disordered } = ledgerFate(lines, synced);
       const ok = lost + together + disordered === 0;
       const evidence = { lines: lines.length, nodes: [...nodes], lost, together, disordered };
-      if (ok) return { ok, evidence, ...recorded("observed", { code: "volume.intact", lines: lines.length, nodes: nodes.join(", ") }) };
+      if (ok)
+        return {
+          ok,
+          evidence,
+          ...recorded("observed", say`all ${lines.length} lines are there, written one pod at a time, on ${nodes.join(", ")}`),
+        };
       // What is not there now does not come back.
       return {
         ok,
         certain: true,
         evidence,
-        ...recorded("observed", { code: "volume.broken", lines: lines.length, lost, together, disordered }),
+        ...recorded(
+          "observed",
+          say`${lines.length} lines: ${lost} lost, ${together} written by two pods at once, ${disordered} out of order`,
+        ),
       };
     }),
 });

@@ -4,7 +4,8 @@ import { DELIVER_CONFIGMAPS } from "../core/canary-permissions.ts";
 import { KUBE_RESOURCES, type KubeResource } from "../core/kube-objects.ts";
 import { recorded } from "../core/recorded.ts";
 import { checkWatchCaches } from "../core/watch-fresh.ts";
-import { joinTexts, type Message } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { type Message, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { beatSeen, followCanary } from "./canary-beat.ts";
 import { withKube } from "./kube-look.ts";
@@ -41,7 +42,7 @@ export const watchFresh = defineAssertion({
       const now = await checkWatchCaches(kube, { resources, canary: true, runId, etcd }, signal);
       const open = openSinceStart(context);
       const told = [now, open].flatMap(({ message, observed }) => (observed === "" ? [] : [message ?? observed]));
-      return { ok: now.ok && open.ok, ...recorded("observed", joinTexts(told, "list.both")) };
+      return { ok: now.ok && open.ok, ...recorded("observed", joinTexts(told, ";")) };
     }),
 });
 
@@ -49,20 +50,19 @@ export const watchFresh = defineAssertion({
 function openSinceStart({ followed }: CheckContext): Finding {
   if (followed === undefined) return { ok: true, observed: "" };
   const seen = beatSeen.safeParse(followed);
-  if (!seen.success) return { ok: false, ...recorded("observed", { code: "watch.notKept" }) };
+  if (!seen.success) return { ok: false, ...recorded("observed", say`what the watches saw since the run began was not kept`) };
   const { written, lastWrittenMs, behindMs } = seen.data;
-  if (written === 0 || lastWrittenMs === null) return { ok: false, ...recorded("observed", { code: "watch.neverWritten" }) };
+  if (written === 0 || lastWrittenMs === null)
+    return { ok: false, ...recorded("observed", say`no ConfigMap could be written since the run began`) };
   if (lastWrittenMs > BEHIND_MS)
-    return { ok: false, ...recorded("observed", { code: "watch.notWrittenFor", time: formatDuration(lastWrittenMs) }) };
+    return { ok: false, ...recorded("observed", say`no ConfigMap could be written for ${formatDuration(lastWrittenMs)}`) };
   const servers = Object.entries(behindMs);
   const never = servers.filter(([, ms]) => ms === null).map(([name]) => name);
-  const behind = servers.flatMap(([name, ms]) =>
-    ms !== null && ms > BEHIND_MS ? [{ code: "watch.behindFor", name, time: formatDuration(ms) } as const] : [],
-  );
+  const behind = servers.flatMap(([name, ms]) => (ms !== null && ms > BEHIND_MS ? [say`${name} for ${formatDuration(ms)}`] : []));
   const problems: readonly Message[] = [
-    ...(behind.length === 0 ? [] : [{ code: "watch.behind", servers: joinTexts(behind) } as const]),
-    ...(never.length === 0 ? [] : [{ code: "watch.neverOpened", servers: never.join(", ") } as const]),
+    ...(behind.length === 0 ? [] : [say`a watch open since the run began is told nothing: ${joinTexts(behind)}`]),
+    ...(never.length === 0 ? [] : [say`no watch could be opened since the run began: ${never.join(", ")}`]),
   ];
-  if (problems.length > 0) return { ok: false, ...recorded("observed", joinTexts(problems, "list.both")) };
-  return { ok: true, ...recorded("observed", { code: "watch.told", written }) };
+  if (problems.length > 0) return { ok: false, ...recorded("observed", joinTexts(problems, ";")) };
+  return { ok: true, ...recorded("observed", say`watches open since the run began were told the last of ${written} writes`) };
 }

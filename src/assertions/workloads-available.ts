@@ -5,7 +5,8 @@ import { type KubeObject, objectName } from "../core/kube-objects.ts";
 import { recorded } from "../core/recorded.ts";
 import { isOurs } from "../core/run-namespace.ts";
 import { isWhole, standingOf, WORKLOAD_KINDS, type WorkloadKind, type WorkloadStanding } from "../core/workload-standing.ts";
-import { type Message, some } from "../text/message.ts";
+import { some } from "../text/lists.ts";
+import { type Message, say } from "../text/say.ts";
 import { placeText, withKube } from "./kube-look.ts";
 
 interface Named extends WorkloadStanding {
@@ -37,15 +38,15 @@ export const workloadsAvailable = defineAssertion({
       if (all.length === 0)
         return {
           ok: false,
-          ...recorded("observed", { code: "workloads.none", kinds: kinds.join(", "), where: placeText({ namespace, name }) }),
+          ...recorded("observed", say`there are no ${kinds.join(", ")} ${placeText({ namespace, name })}`),
         };
       const lacking = all.filter((one) => !isWhole(one));
       if (lacking.length === 0) {
         const pods = all.reduce((sum, { desired }) => sum + desired, 0);
-        return { ok: true, ...recorded("observed", { code: "ready.workloads", count: all.length, pods }) };
+        return { ok: true, ...recorded("observed", say`${all.length} workloads have all of their ${pods} pods available`) };
       }
-      const what: Message = { code: "workloads.lacking", lacking: lacking.length, count: all.length };
-      return { ok: false, ...recorded("observed", { code: "list.of", what, items: some(lacking.map(standingText), 5) }) };
+      const what: Message = say`${lacking.length} of ${all.length} workloads are not available`;
+      return { ok: false, ...recorded("observed", say`${what}: ${some(lacking.map(standingText), 5)}`) };
     }),
 });
 
@@ -60,6 +61,6 @@ async function standings(
 }
 
 function standingText({ name, available, desired, observed }: Named): Message {
-  const what: Message = { code: "workload.available", name, available, desired };
-  return observed ? what : { code: "list.aside", what, aside: { code: "workload.unobserved" } };
+  const what: Message = say`${name} ${available} of ${desired}`;
+  return observed ? what : say`${what} (${say`not yet looked at by its controller`})`;
 }

@@ -2,7 +2,7 @@
 import type { Target } from "../core/target.ts";
 import type { OpenRequest, TargetHost, TargetName } from "../core/target-type.ts";
 import { targetTypes, typeOf } from "../targets/index.ts";
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
 /** What types of target may use of this process. */

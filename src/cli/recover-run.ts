@@ -7,8 +7,8 @@ import type { Signer } from "../evidence/keys.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import type { Recovered, RecoverOptions } from "../runner/sweep.ts";
 import { targetText } from "../targets/index.ts";
-import { type Message, messageText, type Text } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { type Message, messageText, say, type Text } from "../text/say.ts";
 import type { Io } from "./io.ts";
 import { destroyTarget } from "./open-target.ts";
 import { openTargetOf } from "./run-target.ts";
@@ -20,11 +20,11 @@ export async function recoverInAnyCase(
   io: Io,
   active: ActiveRun,
   signer: Signer | null,
-  say: (line: Text) => void,
+  print: (line: Text) => void,
   text: Messages,
 ): Promise<Recovered> {
   try {
-    return await recoverOne(io, active, signer, say, text);
+    return await recoverOne(io, active, signer, print, text);
   } catch (error) {
     io.interrupted.throwIfAborted();
     const why = error instanceof FiredrillError ? errorAndCure(error) : errorText(error);
@@ -32,13 +32,19 @@ export async function recoverInAnyCase(
       run: active.run,
       target: targetText(active.target),
       restored: [],
-      left: [{ code: "list.of", what: active.run, items: why }],
+      left: [say`${active.run}: ${why}`],
       dir: null,
     };
   }
 }
 
-async function recoverOne(io: Io, active: ActiveRun, signer: Signer | null, say: (line: Text) => void, text: Messages): Promise<Recovered> {
+async function recoverOne(
+  io: Io,
+  active: ActiveRun,
+  signer: Signer | null,
+  print: (line: Text) => void,
+  text: Messages,
+): Promise<Recovered> {
   const told = text.terminal.recover;
   const { pendingOf, recoverRun } = await import("../runner/recover.ts");
   const mended: string[] = [];
@@ -47,24 +53,19 @@ async function recoverOne(io: Io, active: ActiveRun, signer: Signer | null, say:
   if ("gone" in target && target.gone) {
     const { undoCommands } = await import("./undo-commands.ts");
     const { restored, left } = await undoCommands(io, active);
-    await closeLost(io, active, { code: "recover.gone", why: target.why }, signer, text);
-    say(told.targetGone(active.run, where));
-    const gone: Message = { code: "recover.targetGone" };
+    await closeLost(io, active, say`the target is gone: ${target.why}`, signer, text);
+    print(told.targetGone(active.run, where));
+    const gone: Message = say`the target no longer exists, and nothing of it is left`;
     return { run: active.run, target: where, restored: [gone, ...restored], left, dir: null };
   }
   if ("gone" in target) {
     const pending = pendingOf(active).map((what) => messageText(what, text));
-    const left: Message = {
-      code: "recover.targetUnknown",
-      why: target.why,
-      run: active.run,
-      pending: pending.join(text.fold.semicolon) || { code: "recover.nothingPending" },
-    };
+    const left: Message = say`${target.why}; not done: ${pending.join(text.fold.semicolon) || say`nothing to undo`}; if its machines are gone for good: firedrill recover --forget ${active.run}`;
     return { run: active.run, target: where, restored: [], left: [left], dir: null };
   }
   await using opened = target;
   const webhooks = webhooksFor(io, opened, text);
-  const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: say, webhooks };
+  const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print, webhooks };
   const first = await recoverRun(active, opened, options);
   const recovered = first.left.length === 0 ? first : ((await withMoreInReach(io, active, opened, options)) ?? first);
   if (recovered.dir !== null) {
@@ -73,11 +74,11 @@ async function recoverOne(io: Io, active: ActiveRun, signer: Signer | null, say:
     writeReports(dir);
     sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
     writeTranslated(dir, text);
-    say(text.terminal.summary.report(`${dir}/${reportPage(text)}`));
+    print(text.terminal.summary.report(`${dir}/${reportPage(text)}`));
   }
   if (active.target.throwAway && recovered.left.length === 0) {
     await destroyTarget(io, { ...active.target, force: false }, io.interrupted);
-    say(told.takenDown(active.target.name));
+    print(told.takenDown(active.target.name));
   }
   return { ...recovered, restored: [...mended, ...recovered.restored] };
 }
@@ -91,7 +92,7 @@ async function withMoreInReach(io: Io, active: ActiveRun, before: Target, option
   if ("gone" in again) return null;
   await using opened = again;
   if ([...opened.capabilities].every((each) => before.capabilities.has(each))) return null;
-  options.onProgress({ code: "recover.again" });
+  options.onProgress(say`machines that were off are back; once more, with what is on them`);
   const { recoverRun } = await import("../runner/recover.ts");
   return await recoverRun(active, opened, options);
 }

@@ -7,6 +7,7 @@ import type { Fate } from "../core/target-type.ts";
 import { readJournal } from "../runner/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import { targetText, typeOf } from "../targets/index.ts";
+import { say } from "../text/say.ts";
 import type { Io } from "./io.ts";
 import { hostOf, openTarget } from "./open-target.ts";
 
@@ -19,12 +20,14 @@ export async function openTargetOf(io: Io, run: ActiveRun, repair: (mended: stri
     if (target.fingerprint === fingerprint) return target;
     await target[Symbol.asyncDispose]();
     const fate = await fateOf(io, run);
-    return fate.gone ? fate : { gone: false, why: { code: "fate.otherCluster", where: targetText(run.target), why: fate.why } };
+    return fate.gone
+      ? fate
+      : { gone: false, why: say`${targetText(run.target)} is now another cluster than the one of this run, and ${fate.why}` };
   } catch (error) {
     io.interrupted.throwIfAborted();
     if (!(error instanceof FiredrillError) || error.code !== "TARGET_UNKNOWN") return { gone: false, why: errorText(error) };
     const fate = await fateOf(io, run);
-    return fate.gone ? fate : { gone: false, why: { code: "fate.and", what: errorWhat(error), why: fate.why } };
+    return fate.gone ? fate : { gone: false, why: say`${errorWhat(error)}, and ${fate.why}` };
   }
 }
 

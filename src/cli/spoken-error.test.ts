@@ -1,13 +1,18 @@
 import { expect, test } from "vitest";
 import { EXIT } from "../core/outcome.ts";
 import { errorOf } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
 import type { CommandHelp } from "./command.ts";
 import { LANG_OPTION } from "./lang.ts";
 import { renderError } from "./render-error.ts";
 import { spokenError } from "./spoken-error.ts";
 
 const HELP: CommandHelp = { name: "run", summary: "", usage: "", options: [LANG_OPTION], examples: [], exitCodes: [] };
-const inUse = errorOf("LOCKED", { code: "run.clusterInUse", run: "a", pid: "7" }, { code: "run.waitOrStop", run: "a" });
+const inUse = errorOf(
+  "LOCKED",
+  say`run "${"a"}" (pid ${"7"}) is using this cluster`,
+  say`wait for it, or end it with: firedrill stop ${"a"}`,
+);
 
 async function printed(help: CommandHelp, args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<string> {
   let out = "";

@@ -1,8 +1,9 @@
 // An expected error in the language that its command was asked for, where it has messages.
+
 import { type ErrorOptions_, FiredrillError } from "../core/errors.ts";
 import { errorText } from "../core/recorded.ts";
-import { messageText } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
 import { type CommandHelp, parseOptions } from "./command.ts";
 import type { Io } from "./io.ts";

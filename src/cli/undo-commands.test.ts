@@ -6,7 +6,7 @@ import type { StepIntent } from "../core/event.ts";
 import type { Op } from "../core/op.ts";
 import { createJournal } from "../runner/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import type { Io } from "./io.ts";
 import { undoCommands } from "./undo-commands.ts";
 

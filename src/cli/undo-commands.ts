@@ -6,7 +6,7 @@ import { readJournal } from "../runner/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import { openIntents } from "../runner/undo.ts";
 import { describeHatchOp, performHatchOp } from "../targets/tools/hatch-ops.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
 const GONE = { members: [], tls: null, kube: null };
@@ -25,10 +25,10 @@ export async function undoCommands(
       if (op.op !== "command.run" || op.surroundings === undefined) continue;
       try {
         await performHatchOp(op, { prompt: null, connection: () => GONE, dir: io.home }, io.interrupted);
-        restored.push({ code: "recover.undoneBy", step: name, what: describeHatchOp(op) });
+        restored.push(say`"${name}" undone: ${describeHatchOp(op)}`);
       } catch (error) {
         io.interrupted.throwIfAborted();
-        left.push({ code: "recover.undoFailed", step: name, why: errorText(error) });
+        left.push(say`"${name}": the target is gone and the undo failed; check whether anything is left of it: ${errorText(error)}`);
       }
     }
   }

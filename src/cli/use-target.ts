@@ -1,10 +1,11 @@
 // From `--target` to an open target: an existing one by name, or a throw-away one that goes when the command is done.
+
 import { FiredrillError } from "../core/errors.ts";
 import type { TargetSpec } from "../core/playbook.ts";
 import type { Target } from "../core/target.ts";
 import type { TargetName } from "../core/target-type.ts";
 import { findType, targetTypes, typeOf } from "../targets/index.ts";
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import type { ParsedOptions } from "./command.ts";
 import type { Io } from "./io.ts";

@@ -9,6 +9,7 @@ import { webhookBody } from "../report/webhook-body.ts";
 import { agentThrough } from "../targets/kube/agents.ts";
 import { proxyFor } from "../targets/kube/proxy.ts";
 import type { Messages } from "../text/messages.ts";
+import { say } from "../text/say.ts";
 import { systemCode } from "../util/write-error.ts";
 import type { Io } from "./io.ts";
 
@@ -33,7 +34,7 @@ function ownWebhook(env: Io["env"]): readonly { readonly url: WebhookSource["url
 function knownFormat(asked: string): WebhookFormat {
   const format = WEBHOOK_FORMATS.find((each) => each === asked);
   if (format !== undefined) return format;
-  throw new Undelivered({ code: "notice.format", format: asked, formats: WEBHOOK_FORMATS.join(", ") });
+  throw new Undelivered(say`FIREDRILL_WEBHOOK_FORMAT "${asked}" is not a format; use ${WEBHOOK_FORMATS.join(", ")}`);
 }
 
 function urlOf(source: WebhookSource["url"], { cwd, env }: Surroundings): URL {
@@ -42,11 +43,11 @@ function urlOf(source: WebhookSource["url"], { cwd, env }: Surroundings): URL {
   try {
     text = "variable" in source ? env[source.variable] : readFileSync(resolve(cwd, source.file), "utf8");
   } catch (error) {
-    throw new Undelivered({ code: "notice.urlUnread", where, why: systemCode(error) ?? "unknown" }, error);
+    throw new Undelivered(say`${where} cannot be read (${systemCode(error) ?? "unknown"})`, error);
   }
-  if (text === undefined) throw new Undelivered({ code: "notice.noUrl", where });
+  if (text === undefined) throw new Undelivered(say`${where} is not set`);
   const url = URL.parse(text.trim());
-  if (url === null || !/^https?:$/.test(url.protocol)) throw new Undelivered({ code: "notice.notUrl", where });
+  if (url === null || !/^https?:$/.test(url.protocol)) throw new Undelivered(say`${where} has no URL that begins with https://`);
   return url;
 }
 
@@ -57,12 +58,12 @@ async function post(url: URL, body: string, signal: AbortSignal): Promise<void> 
   const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
   await new Promise<void>((done, fail) => {
     const request = (isSecure ? secure : plain)(url, { method: "POST", headers, signal, ...(agent === undefined ? {} : { agent }) });
-    request.on("error", (error) => fail(new Undelivered({ code: "notice.unreachable", why: systemCode(error) ?? "no connection" }, error)));
+    request.on("error", (error) => fail(new Undelivered(say`it cannot be reached (${systemCode(error) ?? "no connection"})`, error)));
     request.on("response", (response) => {
       response.resume();
       const { statusCode: status = 0 } = response;
       if (status >= 200 && status < 300) done();
-      else fail(new Undelivered({ code: "notice.status", status: String(status) }));
+      else fail(new Undelivered(say`it answered ${String(status)}`));
     });
     request.end(body);
   });

@@ -1,5 +1,5 @@
 // Two people for what is dangerous: one approves a plan with an SSH key, another one runs it with theirs.
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 
 /** What is signed. Times are ISO 8601 in UTC. */
 export interface ApprovedPlan {

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { type Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 import { isObject, type Json, stableStringify } from "../util/json.ts";
 import type { Permission } from "./permission.ts";
 import type { FromMessage } from "./recorded.ts";

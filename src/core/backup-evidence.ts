@@ -1,10 +1,11 @@
 // What a rehearsal found out about a backup, as `backup.rehearse` gives it and reports read it.
 import { z } from "zod";
-import { isMessage, type Message } from "../text/message.ts";
+import { isMessage, type Message } from "../text/say.ts";
+import { storedMessage } from "../text/stored.ts";
 import type { Json } from "../util/json.ts";
 
 /** What the sentence beside it was made from. Null in journals of version 0.1, where the words are somebody else's, and where a later version knows more. */
-const message = z.custom<Message>(isMessage).nullable().catch(null);
+const message = z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null);
 const dated = z.object({ where: z.string(), notAfter: z.string() });
 
 const contents = z.object({

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { say } from "../text/say.ts";
 import { type DrainFilterOptions, drainFilter } from "./drain-filter.ts";
 import { RUN_LABEL } from "./kube.ts";
 import type { KubeMeta, Pod } from "./kube-objects.ts";
@@ -36,7 +37,7 @@ test("a pod without a controller needs force, and nothing else helps", () => {
 test("an emptyDir needs its consent, which is asked before that for having no controller", () => {
   expect(drainFilter(pod("ReplicaSet", { emptyDir: true }), { ...all, deleteEmptyDirData: false })).toEqual({
     action: "refuse",
-    why: { code: "drain.keepsData", name: "scratch" },
+    why: say`keeps data in the emptyDir volume "${"scratch"}"`,
     consent: "deleteEmptyDirData",
   });
   expect(drainFilter(pod(null, { emptyDir: true }), none)).toMatchObject({ consent: "deleteEmptyDirData" });

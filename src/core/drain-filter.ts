@@ -1,5 +1,6 @@
 // Which pods of a node a drain evicts, leaves alone, or may not touch: the rules of kubectl drain, in its order (kubectl/pkg/drain/filters.go).
-import type { Message } from "../text/message.ts";
+
+import { type Message, say } from "../text/say.ts";
 import { RUN_LABEL } from "./kube.ts";
 import { isMirrorPod, type OwnerReference, type Pod } from "./kube-objects.ts";
 
@@ -32,18 +33,18 @@ export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict
   const finished = pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed";
   if (owner?.kind === "DaemonSet" && !finished) {
     const exists = options.daemonSetExists?.(pod.metadata.namespace ?? "", owner.name) ?? true;
-    if (exists && options.ignoreDaemonSets) return { action: "skip", why: { code: "drain.daemonSet", name: owner.name } };
-    if (exists) return { action: "refuse", why: { code: "drain.daemonSet", name: owner.name }, consent: "ignoreDaemonSets" };
-    if (!options.force) return { action: "refuse", why: { code: "drain.daemonSetGone", name: owner.name }, consent: "force" };
+    if (exists && options.ignoreDaemonSets) return { action: "skip", why: say`belongs to DaemonSet ${owner.name}` };
+    if (exists) return { action: "refuse", why: say`belongs to DaemonSet ${owner.name}`, consent: "ignoreDaemonSets" };
+    if (!options.force) return { action: "refuse", why: say`belongs to DaemonSet ${owner.name}, which is gone`, consent: "force" };
   }
-  if (isMirrorPod(pod)) return { action: "skip", why: { code: "drain.static" } };
+  if (isMirrorPod(pod)) return { action: "skip", why: say`is a static pod of the node` };
   if (finished || pod.metadata.labels?.[RUN_LABEL] !== undefined) return EVICT;
   const scratch = pod.spec?.volumes?.find((volume) => volume.emptyDir !== undefined);
   if (scratch !== undefined && !options.deleteEmptyDirData) {
-    return { action: "refuse", why: { code: "drain.keepsData", name: scratch.name }, consent: "deleteEmptyDirData" };
+    return { action: "refuse", why: say`keeps data in the emptyDir volume "${scratch.name}"`, consent: "deleteEmptyDirData" };
   }
   if (owner === undefined && !options.force) {
-    return { action: "refuse", why: { code: "drain.alone" }, consent: "force" };
+    return { action: "refuse", why: say`has no controller that would recreate it`, consent: "force" };
   }
   return EVICT;
 }

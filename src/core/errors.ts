@@ -1,4 +1,4 @@
-import type { Message } from "../text/message.ts";
+import type { Message } from "../text/say.ts";
 
 /** Every expected failure's code. Documented in docs/errors.md; never reused for something else. */
 export const ERROR_CODES = {

@@ -1,6 +1,6 @@
 // One journal line is one event. The journal is the truth: a fact that is not an event did not happen.
 
-import { type Message } from "../text/message.ts";
+import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";

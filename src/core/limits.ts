@@ -1,7 +1,8 @@
 // What cannot be done with the programs and machines that were found, one sentence each. The English words are the record; what they were made from is
 // kept beside them, for readers of other languages.
-import { isMessage, messageText, type Text } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText, type Text } from "../text/say.ts";
+import { storedMessage } from "../text/stored.ts";
 
 export interface Limits {
   readonly limits: readonly string[];
@@ -23,7 +24,6 @@ export function joinLimits(...all: readonly Partial<Limits>[]): Limits {
 export function limitsIn({ limits, limitTexts = limits }: Limits, text: Messages): readonly string[] {
   if (text.lang === "en" || limitTexts.length !== limits.length) return limits;
   return limits.map((recorded, index) => {
-    const each = limitTexts[index];
-    return isMessage(each) ? messageText(each, text) : recorded;
+    return messageText(storedMessage(limitTexts[index]) ?? recorded, text);
   });
 }

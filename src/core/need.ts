@@ -1,4 +1,4 @@
-import { messageText, type Text } from "../text/message.ts";
+import { messageText, type Text } from "../text/say.ts";
 
 /** Something that operations take besides the target itself: a program, a version, a file, free space. What a look for it gave. */
 export interface Need {

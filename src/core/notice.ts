@@ -1,5 +1,6 @@
 // What others are told of a run while it goes on.
-import { type Message, messageText } from "../text/message.ts";
+
+import { type Message, messageText } from "../text/say.ts";
 import type { Environment } from "./environment.ts";
 import type { Outcome } from "./outcome.ts";
 

@@ -1,6 +1,7 @@
 // What is asked of the Kubernetes API, as data: each part of a run says it where the part is defined. Roles are printed from it, and a run asks for all of it
 // before its first fault.
-import { type Message, messageText } from "../text/message.ts";
+
+import { type Message, messageText, say } from "../text/say.ts";
 import { KUBE_RESOURCES, type KubeResource } from "./kube-objects.ts";
 
 export type KubeVerb = "get" | "list" | "watch" | "create" | "patch" | "delete" | "impersonate";
@@ -89,8 +90,8 @@ export function accessText({ verb, on, namespace, name }: KubeAccess): Message {
   const what = name === undefined ? on : `${on} "${name}"`;
   const isNamespaced =
     !on.startsWith("/") && verb !== "impersonate" && KUBE_RESOURCES[on.split("/")[0] as KubeResource]?.namespaced !== false;
-  if (namespace !== undefined) return { code: "access.inNamespace", verb, what, namespace };
-  return { code: isNamespaced ? "access.everywhere" : "access.toCluster", verb, what };
+  if (namespace !== undefined) return say`${verb} ${what} in namespace ${namespace}`;
+  return isNamespaced ? say`${verb} ${what} in every namespace` : say`${verb} ${what}`;
 }
 
 /** The same in English. */

@@ -1,5 +1,5 @@
 // What is asked of a cluster that others use and work on, before its first fault.
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 import type { FromMessage } from "./recorded.ts";
 
 /** A controller that acts on what a drill does. */

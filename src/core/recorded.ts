@@ -1,6 +1,7 @@
 // Sentences for the journal. The English words are the record and never change; the message they were made from serves readers of other languages.
-import { isMessage, type Message, messageText, type Text } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { isMessage, type Message, messageText, say, type Text } from "../text/say.ts";
+import { storedMessage } from "../text/stored.ts";
 import { DeadlineError, type Waited } from "../util/clock.ts";
 import { type ErrorCode, type ErrorOptions_, errorLine, FiredrillError } from "./errors.ts";
 
@@ -40,9 +41,9 @@ export function errorAs(code: ErrorCode, error: FiredrillError, cure?: Message):
 
 /** What `errorLine` says, as a message where its words are our own. */
 export function errorText(error: unknown): Text {
-  if (error instanceof FiredrillError && error.said !== undefined) return { code: "error.coded", what: error.said, name: error.code };
+  if (error instanceof FiredrillError && error.said !== undefined) return say`${error.said} (${error.code})`;
   if (error instanceof DeadlineError) {
-    return { code: "error.late", what: isMessage(error.said) ? error.said : error.what, time: error.budget };
+    return say`${isMessage(error.said) ? error.said : error.what} took longer than ${error.budget}`;
   }
   return errorLine(error);
 }
@@ -62,12 +63,12 @@ export function errorWhat(error: unknown): Text {
 export function errorAndCure({ message, hint, said, cure }: FiredrillError): Text {
   const what = said ?? message;
   const todo = cure ?? hint;
-  return todo === undefined ? what : { code: "list.both", one: what, other: todo };
+  return todo === undefined ? what : say`${what}; ${todo}`;
 }
 
 /** Several findings in a row. */
 export function inOne(first: Message, ...others: readonly Text[]): Message {
-  return others.reduce<Message>((one, other) => ({ code: "list.both", one, other }), first);
+  return others.reduce<Message>((one, other) => say`${one}; ${other}`, first);
 }
 
 /** The recorded sentence in the words of a language. English is what was recorded, whatever the catalogue says by now. */
@@ -76,7 +77,7 @@ export function sentenceIn<Field extends string>(
   field: Field,
   text: Messages,
 ): string {
-  return text.lang === "en" || !isMessage(data.message) ? data[field] : messageText(data.message, text);
+  return text.lang === "en" ? data[field] : messageText(storedMessage(data.message) ?? data[field], text);
 }
 
 /** The same data with its sentence in the words of a language, and without what that was made from. */

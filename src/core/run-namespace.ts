@@ -1,6 +1,6 @@
 // The namespace that a run's canaries live in. The runner removes it at the end of the run, unless the playbook names one of its own.
 
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { poll } from "../util/poll.ts";
 import { canaryMeta, canaryNamespace } from "./canaries.ts";
 import { FiredrillError } from "./errors.ts";
@@ -21,7 +21,11 @@ export async function ensureNamespace(kube: KubeClient, runId: string, signal: A
   const name = canaryNamespace(kube, runId);
   if ((await kube.get("namespaces", name, {}, signal)) !== null) return name;
   if (kube.canaries?.namespace === name) {
-    throw errorOf("CANARY_REFUSED", { code: "refusal.noNamespace", name }, { code: "refusal.makeNamespace", name });
+    throw errorOf(
+      "CANARY_REFUSED",
+      say`there is no namespace "${name}", which spec.canaries names`,
+      say`create it (kubectl create namespace ${name}), or leave spec.canaries.namespace out`,
+    );
   }
   try {
     await kube.create("namespaces", { metadata: canaryMeta(kube, name, runId) }, {}, signal);
@@ -41,8 +45,13 @@ export function refusedByRules(what: string, error: unknown): FiredrillError | n
   if (status === undefined || !(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN") return null;
   // A webhook chooses its own status, and a policy answers 422.
   if (![400, 403, 422].includes(status.code) && !/denied (the )?request/.test(status.message)) return null;
-  const refused: Message = { code: "canary.refused", kind: what, why: status.message };
-  return errorOf("CANARY_REFUSED", inOne(refused, { code: "canary.adapt" }), undefined, error);
+  const refused: Message = say`the cluster's rules refuse Firedrill's ${what}: ${status.message}`;
+  return errorOf(
+    "CANARY_REFUSED",
+    inOne(refused, say`set the labels, annotations, resources, image or namespace that it asks for in spec.canaries`),
+    undefined,
+    error,
+  );
 }
 
 /** A namespace of this run that can take pods: admission refuses them until the default ServiceAccount is there. Bounded by the signal. */

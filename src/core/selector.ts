@@ -1,3 +1,4 @@
+import { say } from "../text/say.ts";
 import { errorOf } from "./recorded.ts";
 import type { ClusterView, MemberView } from "./view.ts";
 
@@ -40,13 +41,8 @@ export function pickMembers(view: ClusterView, selector: string, random: () => n
     const names = view.members.map((member) => member.name).join(", ");
     throw errorOf(
       "NOTHING_PICKED",
-      { code: "pick.noMember", selector },
-      {
-        code: "pick.members",
-        members: names === "" ? { code: "pick.none" } : names,
-        leader: view.leader ?? { code: "pick.noLeader" },
-        roles: ROLES.join(", "),
-      },
+      say`"${selector}" fits no member now`,
+      say`members are ${names === "" ? say`none` : names}; the leader is ${view.leader ?? say`not elected`}. Use a role (${ROLES.join(", ")}) or one of the names`,
     );
   }
   return picked.toSorted((a, b) => (a.name < b.name ? -1 : 1));

@@ -1,4 +1,4 @@
-import type { Message, Text } from "../text/message.ts";
+import type { Message, Text } from "../text/say.ts";
 
 /** Something that a cluster has only, or mostly, on the nodes that a step takes away. */
 export type StandsThere = {

@@ -1,5 +1,6 @@
 // What the command line knows of a type of target: how targets of it are made, opened, listed and taken away, and what shows that one is gone.
-import type { Text } from "../text/message.ts";
+
+import type { Text } from "../text/say.ts";
 import type { Permission } from "./permission.ts";
 import type { LocalKubernetesSpec, TargetSpec } from "./playbook.ts";
 import type { Target } from "./target.ts";

@@ -1,4 +1,4 @@
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { Approvers, FreezeWindows } from "./approval.ts";
 import type { ClusterIdentity, Environment } from "./environment.ts";

@@ -1,3 +1,4 @@
+import { type Message, say } from "../text/say.ts";
 import type { KubeView } from "./kube.ts";
 
 /** One etcd member as seen from outside just now: its process, its ports, and what it says of itself. */
@@ -106,3 +107,12 @@ export function processIdentity(process: Pick<MemberView, "pid" | "startTime"> |
  * (DefaultSnapshotCatchUpEntries), beyond which one needs a whole snapshot.
  */
 export const CAUGHT_UP_ENTRIES = 1000;
+
+/** A machine's power, as in "the machine of cp-1 is …". */
+export const POWER_TEXT: Readonly<Record<MachineView["power"], Message>> = {
+  running: say`running`,
+  paused: say`paused`,
+  stopped: say`stopped`,
+  gone: say`gone`,
+  silent: say`silent`,
+};

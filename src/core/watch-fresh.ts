@@ -1,7 +1,8 @@
 // Whether every API server's watch cache is what etcd holds, and delivers what is written now. Controllers, schedulers and kubelets live on
 // these caches: after a restore to an older revision they can be wrong for ever while /readyz says ok.
 
-import { joinTexts, type Message, messageText, some, type Text } from "../text/message.ts";
+import { joinTexts, some } from "../text/lists.ts";
+import { counted, type Message, messageText, say, type Text } from "../text/say.ts";
 import { deadline, monoMs, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { groupBy } from "../util/group-by.ts";
@@ -48,29 +49,32 @@ export async function checkWatchCaches(
   options: WatchFreshOptions,
   signal: AbortSignal,
 ): Promise<{ readonly ok: boolean; readonly observed: string } & FromMessage> {
-  if (kube.servers.length === 0) return { ok: false, ...recorded("observed", { code: "watch.noServers" }) };
+  if (kube.servers.length === 0) return { ok: false, ...recorded("observed", say`no API server is known by name, so none can be asked`) };
   const compared = await compareAll(kube, options, signal);
   const canary = options.canary ? await deliver(kube, options, compared.versions, signal) : { problems: [], tookMs: 0 };
   const problems = [...compared.problems, ...canary.problems];
   if (problems.length > 0) return { ok: false, ...recorded("observed", problemsText(problems)) };
   const [servers, resources] = [kube.servers.join(", "), options.resources.join(", ")];
-  const seen: Message = { code: "watch.fresh", servers, resources, objects: compared.objects };
+  const seen: Message = say`the caches of ${servers} hold the ${resources} (${compared.objects} objects) that are stored`;
   return {
     ok: true,
-    ...recorded("observed", options.canary ? { code: "watch.delivered", seen, time: formatDuration(canary.tookMs) } : seen),
+    ...recorded(
+      "observed",
+      options.canary ? say`${seen}, and a ConfigMap written now reached a watch on each within ${formatDuration(canary.tookMs)}` : seen,
+    ),
   };
 }
 
 /** Who has the same problems is named once. */
 function problemsText(problems: readonly Problem[]): Text {
   const byServer = [...groupBy(problems, ({ server }) => server)].map(([server, of]) => ({
-    server: server ?? ({ code: "watch.anyServer" } as const),
+    server: server ?? say`the API`,
     items: joinTexts(of.map(({ text }) => text)),
   }));
   const alike = [...groupBy(byServer, ({ items }) => messageText(items)).values()].map(
-    (of) => ({ code: "list.of", what: joinTexts(of.map(({ server }) => server)), items: of[0]?.items ?? "" }) as const,
+    (of) => say`${joinTexts(of.map(({ server }) => server))}: ${of[0]?.items ?? ""}`,
   );
-  return joinTexts(alike, "list.both");
+  return joinTexts(alike, ";");
 }
 
 interface Compared {
@@ -98,8 +102,7 @@ async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: 
         })),
       );
       const answered = caches.flatMap(({ server, list }) => (list.ok ? [{ server, ...list.value }] : []));
-      for (const { server, list } of caches)
-        if (!list.ok) problems.push({ server, text: { code: "watch.unlisted", resource, why: list.why } });
+      for (const { server, list } of caches) if (!list.ok) problems.push({ server, text: say`does not give its ${resource}: ${list.why}` });
       for (const { server, resourceVersion } of answered)
         versions.set(server, Math.max(versions.get(server) ?? 0, versionNumber(resourceVersion)));
       const all = answered.map(({ items }) => items);
@@ -128,7 +131,12 @@ function sameIn(found: ReadonlyMap<string, Difference>, before: ReadonlyMap<stri
 function differencesText(server: string, differences: readonly Difference[]): readonly Problem[] {
   return (["phantom", "missing", "outdated"] as const).flatMap((kind) => {
     const names = differences.filter((each) => each.kind === kind).map(({ what }) => what);
-    const text: Message = { code: `watch.${kind}`, count: names.length, names: some(names.toSorted()) };
+    const listed = some(names.toSorted());
+    const text = {
+      phantom: say`${counted(names.length, "object is", "objects are")} in the cache but not stored: ${listed}`,
+      missing: say`${counted(names.length, "object is", "objects are")} stored but not in the cache: ${listed}`,
+      outdated: say`${counted(names.length, "object is", "objects are")} in the cache in an outdated version: ${listed}`,
+    }[kind];
     return names.length === 0 ? [] : [{ server, text }];
   });
 }
@@ -144,7 +152,7 @@ async function deliver(
   const opened = new Set<string>();
   const delivered = new Map<string, number>();
   const ready = await attempt(ensureNamespace(kube, runId, signal), signal);
-  if (!ready.ok) return { problems: [{ server: null, text: { code: "watch.noNamespace", why: ready.why } }], tookMs: 0 };
+  if (!ready.ok) return { problems: [{ server: null, text: say`there is no namespace for a ConfigMap: ${ready.why}` }], tookMs: 0 };
   const namespace = ready.value;
   using _watches = together(
     kube.servers.map((server) =>
@@ -164,7 +172,7 @@ async function deliver(
     kube.create<KubeObject>("configmaps", { metadata: canaryMeta(kube, name, runId) }, { namespace }, signal),
     signal,
   );
-  if (!created.ok) return { problems: [{ server: null, text: { code: "watch.notWritten", why: created.why } }], tookMs: 0 };
+  if (!created.ok) return { problems: [{ server: null, text: say`no ConfigMap can be written: ${created.why}` }], tookMs: 0 };
   try {
     for (let written = 1; written <= CANARY_WRITES; written += 1) {
       if (await holdsWithin(CANARY_WAIT_MS, () => [...opened].every((server) => delivered.has(server)), signal)) break;
@@ -181,10 +189,15 @@ async function deliver(
   const problems = kube.servers.flatMap((server): readonly Problem[] => {
     const version = versions.get(server) ?? 0;
     const ahead: readonly Problem[] =
-      storedAt > 0 && version > storedAt ? [{ server, text: { code: "watch.ahead", cache: version, stored: storedAt } }] : [];
-    if (!opened.has(server)) return [...ahead, { server, text: { code: "watch.notOpened", time: formatDuration(WATCH_OPEN_MS) } }];
+      storedAt > 0 && version > storedAt
+        ? [{ server, text: say`its cache is at version ${version}, which is after ${storedAt} that etcd has only now reached` }]
+        : [];
+    if (!opened.has(server)) return [...ahead, { server, text: say`no watch opened within ${formatDuration(WATCH_OPEN_MS)}` }];
     if (delivered.has(server)) return ahead;
-    return [...ahead, { server, text: { code: "watch.undelivered", time: formatDuration(CANARY_WRITES * CANARY_WAIT_MS) } }];
+    return [
+      ...ahead,
+      { server, text: say`a watch does not deliver a ConfigMap written ${formatDuration(CANARY_WRITES * CANARY_WAIT_MS)} ago` },
+    ];
   });
   return { problems, tookMs: Math.max(0, ...[...delivered.values()].map((atMs) => atMs - startedMs)) };
 }

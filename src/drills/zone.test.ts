@@ -5,7 +5,7 @@ import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import type { KubeObject } from "../core/kube-objects.ts";
 import type { Op } from "../core/op.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 
 // cp-1 and w-1 are in zone a.
 const zone = { selector: "zone=a", how: "poweroff" };

@@ -1,5 +1,6 @@
 // A DSSE envelope in a Sigstore bundle v0.3: cosign and policy engines read it, openssl can check its signature.
-import type { Message } from "../text/message.ts";
+
+import { type Message, say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { Signer } from "./keys.ts";
 
@@ -46,26 +47,26 @@ export interface OpenedBundle {
  */
 export function openBundle(text: string): OpenedBundle | Message {
   const bundle = parseJson(text);
-  if (!isObject(bundle)) return { code: "bundle.notJson" };
-  if (bundle["mediaType"] !== MEDIA_TYPE) return { code: "bundle.field", name: "mediaType", wanted: MEDIA_TYPE };
+  if (!isObject(bundle)) return say`not a JSON object`;
+  if (bundle["mediaType"] !== MEDIA_TYPE) return say`${"mediaType"} is not ${MEDIA_TYPE}`;
   const envelope = bundle["dsseEnvelope"];
-  if (!isObject(envelope)) return { code: "bundle.lacks", name: "dsseEnvelope" };
-  if (envelope["payloadType"] !== PAYLOAD_TYPE) return { code: "bundle.field", name: "payloadType", wanted: PAYLOAD_TYPE };
+  if (!isObject(envelope)) return say`${"dsseEnvelope"} is missing or malformed`;
+  if (envelope["payloadType"] !== PAYLOAD_TYPE) return say`${"payloadType"} is not ${PAYLOAD_TYPE}`;
   const signatures: unknown = envelope["signatures"];
   const first: unknown = Array.isArray(signatures) && signatures.length === 1 ? signatures[0] : null;
-  if (!isObject(first)) return { code: "bundle.lacks", name: "signatures" };
+  if (!isObject(first)) return say`${"signatures"} is missing or malformed`;
   const { sig } = first;
   const { payload } = envelope;
   if (typeof sig !== "string" || typeof payload !== "string")
-    return { code: "bundle.lacks", name: typeof sig === "string" ? "payload" : "sig" };
+    return say`${typeof sig === "string" ? "payload" : "sig"} is missing or malformed`;
   const keyId = hintOf(bundle["verificationMaterial"]);
-  if (keyId === null) return { code: "bundle.lacks", name: "hint" };
+  if (keyId === null) return say`${"hint"} is missing or malformed`;
   const opened = { keyId, payload: Buffer.from(payload, "base64"), signature: Buffer.from(sig, "base64") };
   const written = renderBundle(opened.payload, opened.signature, keyId);
   if (written === text) return opened;
   let at = 0;
   while (written[at] === text[at]) at += 1;
-  return { code: "bundle.edited", byte: at };
+  return say`edited after it was written, from byte ${at} (SHA256SUMS does not cover it)`;
 }
 
 /** The key's id; null when there is none of ours. */

@@ -1,5 +1,5 @@
-import type { Text } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import type { Text } from "../text/say.ts";
 
 /** One thing that was looked at. */
 export interface Check {

@@ -1,5 +1,5 @@
 // Why a chain does not hold at the first place where it breaks: the digests say that it does, the rest of the file hints at the reason.
-import type { Message, Text } from "../text/message.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 
 export interface ChainLine {
   /** First byte, and the byte after the last without the newline. */
@@ -21,24 +21,26 @@ export function breakAt(lines: readonly ChainLine[], index: number, head: string
   const found = lines[index];
   if (found === undefined) return null;
   const line = index + 1;
-  if (!found.whole) return { code: "journal.cut", line, byte: found.to };
+  if (!found.whole) return say`line ${line} is cut off at byte ${found.to}`;
   const { event } = found;
-  if (event === null) return { code: "journal.notJson", line, byte: found.from };
+  if (event === null) return say`line ${line} was edited: it is not a JSON object (from byte ${found.from})`;
   const { seq, prev } = event;
   if (prev === head && seq === index) return null;
   const says = String(seq);
-  if (prev === head) return { code: "journal.renumbered", line, says, number: index };
+  if (prev === head) return say`line ${line} was edited: it says number ${says} instead of ${index}`;
   const twin = lines.findIndex((other, position) => position < index && other.digest === found.digest);
-  if (twin >= 0) return { code: "journal.repeated", line, of: twin + 1 };
+  if (twin >= 0) return say`line ${line} repeats line ${twin + 1}`;
   const follows = lines.findIndex((other) => other.digest === prev);
-  if (follows >= 0) return { code: "journal.moved", line, after: follows + 1 };
+  if (follows >= 0) return say`line ${line} is out of order: it belongs after line ${follows + 1}`;
   const [first, before] = [lines[0], lines[index - 1]];
   // Unlike both: a clock that was set during the run changes the one, an edited time in the line before the other.
   if (first !== undefined && before !== undefined && startsApart(first, found) && startsApart(before, found))
-    return { code: "journal.otherRun", line, started: startText(found), here: startText(first) };
-  if (typeof seq === "number" && seq > index) return { code: "journal.removed", line, count: seq - index };
-  if (seq !== index) return { code: "journal.misplaced", line, says, number: index };
-  return index === 0 ? { code: "journal.noBeginning" } : { code: "journal.edited", line, before: index };
+    return say`line ${line} comes from another run, which started at ${startText(found)}; this one started at ${startText(first)}`;
+  if (typeof seq === "number" && seq > index) return say`${counted(seq - index, "line was", "lines were")} removed before line ${line}`;
+  if (seq !== index) return say`line ${line} is out of order: it says number ${says} instead of ${index}`;
+  return index === 0
+    ? say`line 1 was edited: it does not begin a hash chain`
+    : say`line ${index} was edited or line ${line} was replaced: the hash chain breaks between them`;
 }
 
 function startsApart(one: ChainLine, other: ChainLine): boolean {
@@ -57,5 +59,5 @@ function startOf({ event }: ChainLine): number | null {
 
 function startText(line: ChainLine): Text {
   const ms = startOf(line);
-  return ms === null ? { code: "unknown" } : new Date(ms).toISOString();
+  return ms === null ? say`unknown` : new Date(ms).toISOString();
 }

@@ -1,6 +1,6 @@
 // Reads a journal as a stranger would: bytes, digests, numbers. It shares no code with the writer on purpose; docs/verify.py is the same again.
 import { createHash } from "node:crypto";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { breakAt, type ChainLine } from "./journal-break.ts";
@@ -33,7 +33,7 @@ export function checkJournal(bytes: Buffer): JournalCheck {
   const whole = createHash("sha256");
   const seals: { line: number; digest: string }[] = [];
   let head = START;
-  let problem: Message | null = lines.length === 0 ? { code: "journal.empty" } : null;
+  let problem: Message | null = lines.length === 0 ? say`the journal is empty` : null;
   let held = 0;
   for (const [index, line] of lines.entries()) {
     problem = breakAt(lines, index, head) ?? outOfPlace(lines, index);
@@ -43,7 +43,7 @@ export function checkJournal(bytes: Buffer): JournalCheck {
     held = index + 1;
     if (typeOf(line) !== "run.sealed") continue;
     if (dataOf(line)["events"] !== index) {
-      problem = { code: "journal.sealCount", line: index + 1, counted: String(dataOf(line)["events"]), before: index };
+      problem = say`line ${index + 1} seals ${String(dataOf(line)["events"])} lines, but ${index} come before it`;
       break;
     }
     seals.push({ line: index + 1, digest: whole.copy().digest("hex") });
@@ -82,11 +82,11 @@ function outOfPlace(lines: readonly ChainLine[], index: number): Message | null 
   const line = lines[index];
   const before = lines[index - 1];
   if (line === undefined) return null;
-  if (index === 0 && typeOf(line) !== "run.started") return { code: "journal.noStart" };
+  if (index === 0 && typeOf(line) !== "run.started") return say`line 1 does not start a run`;
   if (index > 0 && typeOf(line) === "run.started")
-    return { code: "journal.otherStart", line: index + 1, run: textIn(dataOf(line), "run") ?? { code: "unknown" } };
+    return say`line ${index + 1} starts another run (${textIn(dataOf(line), "run") ?? say`unknown`})`;
   if (before !== undefined && typeOf(before) === "run.sealed" && typeOf(line) !== "recover.started")
-    return { code: "journal.afterSeal", line: index + 1, seal: index };
+    return say`line ${index + 1} comes after the seal in line ${index}`;
   return null;
 }
 

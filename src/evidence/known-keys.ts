@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import { z } from "zod";
 import { FiredrillError } from "../core/errors.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { parseJson } from "../util/json.ts";
 import { readKeyFile } from "./find-signer.ts";
 import { type PublicKey, parsePublicKey } from "./keys.ts";
@@ -76,12 +76,22 @@ export function readKnownKeys(file: string, cwd: string): readonly KnownKey[] {
 /** Whether a key counts for a role at a time (Unix, ms; null when it is not known). The time is what the signed thing says of itself. */
 export function judgeKey(keys: readonly KnownKey[], keyId: string, role: KeyRole, atMs: number | null): KeyJudgement {
   const key = keys.find((candidate) => candidate.keyId === keyId) ?? null;
-  if (key === null) return { key, problem: { code: "key.foreign", key: keyId } };
+  if (key === null) return { key, problem: say`key ${keyId} is not among the keys given` };
   const { name, notBefore, notAfter } = key;
-  if (!key.roles.includes(role)) return { key, problem: { code: role === "run" ? "key.onlyReviews" : "key.onlyRuns", name } };
-  if (atMs === null) return { key, problem: notBefore === null && notAfter === null ? null : { code: "key.noTime", name } };
-  if (notBefore !== null && atMs < notBefore) return { key, problem: { code: "key.early", name, from: iso(notBefore), at: iso(atMs) } };
-  if (notAfter !== null && atMs > notAfter) return { key, problem: { code: "key.late", name, until: iso(notAfter), at: iso(atMs) } };
+  if (!key.roles.includes(role))
+    return { key, problem: role === "run" ? say`key "${name}" may sign reviews, not runs` : say`key "${name}" may sign runs, not reviews` };
+  if (atMs === null)
+    return {
+      key,
+      problem:
+        notBefore === null && notAfter === null
+          ? null
+          : say`key "${name}" is valid for a limited time, but the run does not say when it ended`,
+    };
+  if (notBefore !== null && atMs < notBefore)
+    return { key, problem: say`key "${name}" was not valid yet at ${iso(atMs)}: it is valid from ${iso(notBefore)}` };
+  if (notAfter !== null && atMs > notAfter)
+    return { key, problem: say`key "${name}" had expired at ${iso(atMs)}: it was valid until ${iso(notAfter)}` };
   return { key, problem: null };
 }
 

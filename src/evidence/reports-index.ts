@@ -10,8 +10,8 @@ import { indexJson } from "../report/index-json.ts";
 import { type IndexInput, indexModel } from "../report/index-model.ts";
 import { renderIndex } from "../report/index-page.ts";
 import { en } from "../text/en.ts";
-import type { Message } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { type Message, say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { isFolder } from "../util/is-folder.ts";
 import { isObject, parseJson } from "../util/json.ts";
@@ -48,14 +48,14 @@ export function buildIndex(reportsDir: string, options: IndexOptions): BuiltInde
     try {
       const { summary: record, problem: unlisted } = readSummary(join(reportsDir, dir));
       if (record === null) {
-        runProblems.push({ code: "in.file", file: dir, what: unlisted });
+        runProblems.push(say`${dir}: ${unlisted}`);
         return [];
       }
       const { findings, problem } = findingsOf(join(reportsDir, dir));
-      if (problem !== null) runProblems.push({ code: "in.file", file: dir, what: problem });
+      if (problem !== null) runProblems.push(say`${dir}: ${problem}`);
       return [{ dir, record, ...(findings.length === 0 ? {} : { findings }) }];
     } catch (error) {
-      runProblems.push({ code: "in.file", file: dir, what: errorLine(error) });
+      runProblems.push(say`${dir}: ${errorLine(error)}`);
       return [];
     }
   });
@@ -63,7 +63,7 @@ export function buildIndex(reportsDir: string, options: IndexOptions): BuiltInde
   const file = options.ledger ?? ledgerToRead(reportsDir);
   const ledger = readLedgerFile(file);
   if (existsSync(file)) problems.push(...ledger.problems, ...checkAgainstRuns(ledger, anchorsOf(runs)).problems);
-  else if (runs.length > 0) problems.push({ code: "ledger.none" });
+  else if (runs.length > 0) problems.push(say`there is no ledger: attempts without a folder are not known`);
   const { asOf, drills, planned } = options;
   return {
     runs,

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { digestOfReview, type Review, renderReview, reviewAt, reviewSchema } from "../core/review.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { fsyncFolder, writeFileAtomic } from "../util/atomic-file.ts";
 import { sha256 } from "../util/digest.ts";
 import { parseJson } from "../util/json.ts";
@@ -29,21 +29,23 @@ export interface ReadReview {
 export function readReview(dir: string): ReadReview {
   const file = join(dir, REVIEW_FILE);
   const signature = bytesOf(join(dir, SIGNATURE_FILE));
-  if (!existsSync(file)) return { review: null, signature, problem: signature === null ? null : { code: "review.missing" } };
+  if (!existsSync(file))
+    return { review: null, signature, problem: signature === null ? null : say`review.json is missing, although its signature is here` };
   const bytes = bytesOf(file);
-  if (bytes === null) return { review: null, signature, problem: { code: "review.unreadable" } };
+  if (bytes === null) return { review: null, signature, problem: say`review.json cannot be read, or is larger than 4 MiB` };
   const text = bytes.toString("utf8");
   const parsed = reviewSchema.safeParse(parseJson(text));
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const at = issue === undefined || issue.path.length === 0 ? "" : `${issue.path.join(".")}: `;
-    return { review: null, signature, problem: { code: "review.invalid", why: `${at}${issue?.message ?? "not JSON"}` } };
+    return { review: null, signature, problem: say`review.json is not a valid review: ${`${at}${issue?.message ?? "not JSON"}`}` };
   }
   const review = parsed.data;
   // A byte order mark and bytes that are not UTF-8 are no part of what we write, either.
-  if (!Buffer.from(renderReview(review)).equals(bytes)) return { review, signature, problem: { code: "review.layout" } };
+  if (!Buffer.from(renderReview(review)).equals(bytes))
+    return { review, signature, problem: say`review.json was edited: its layout changed` };
   const chain = chainProblem(review);
-  return { review, signature, problem: chain === null ? null : { code: "in.file", file: REVIEW_FILE, what: chain } };
+  return { review, signature, problem: chain === null ? null : say`${REVIEW_FILE}: ${chain}` };
 }
 
 /** What is wrong with the chain of revisions, naming the first that does not hold; null when nothing is. */
@@ -51,12 +53,12 @@ function chainProblem(review: Review): Message | null {
   let before: Review | null = null;
   for (let revision = 1; revision <= review.history.length + 1; revision++) {
     const { review: now } = reviewAt(review, revision);
-    if (now.revision !== revision) return { code: "review.number", revision, says: now.revision };
-    if (now.previous !== digestOfReview(before)) return { code: "review.chain", revision };
+    if (now.revision !== revision) return say`revision ${revision} calls itself ${now.revision}`;
+    if (now.previous !== digestOfReview(before)) return say`revision ${revision} does not follow the one before it`;
     const ids = now.findings.map(({ id }) => id);
-    if (new Set(ids).size !== ids.length) return { code: "review.twice", revision };
+    if (new Set(ids).size !== ids.length) return say`revision ${revision} has two findings with the same id`;
     const gone = before?.findings.find(({ id, openedAt }) => !now.findings.some((one) => one.id === id && one.openedAt === openedAt));
-    if (gone !== undefined) return { code: "review.gone", revision, finding: gone.id };
+    if (gone !== undefined) return say`revision ${revision} lacks finding ${gone.id}`;
     before = now;
   }
   return null;

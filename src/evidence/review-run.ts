@@ -5,7 +5,7 @@ import { FiredrillError } from "../core/errors.ts";
 import type { RunRecord } from "../core/record.ts";
 import { type Review, renderReview } from "../core/review.ts";
 import { withFileLock } from "../runner/file-lock.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { systemCode, writeHint } from "../util/write-error.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Review, renderReview, reviewAt } from "../core/review.ts";
-import type { Message, Text } from "../text/message.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { Check, Checked } from "./check.ts";
@@ -14,13 +14,14 @@ import { BUNDLE_FILE, SUMS_FILE, SUMS_SIGNATURE_FILE } from "./sums.ts";
 /** Checks review.json of a run's folder. Of `keys` those count that may sign reviews; without one, who signed is not checked. Never throws for content. */
 export function verifyReview(dir: string, keys: readonly KnownKey[]): Checked {
   const read = readReview(dir);
-  if (read.review === null && read.problem === null) return { checks: [], notChecked: [{ code: "review.none" }] };
+  if (read.review === null && read.problem === null)
+    return { checks: [], notChecked: [say`whether anybody reviewed the run (there is no review.json)`] };
   if (read.review === null || read.problem !== null)
     return { checks: [{ name: "review", ok: false, detail: read.problem ?? "" }], notChecked: [] };
   const { review } = read;
-  const notChecked: Text[] = [{ code: "review.laterRevisions" }];
+  const notChecked: Text[] = [say`whether later revisions of review.json were removed together with their signature`];
   const checks: Check[] = [
-    { name: "review", ok: true, detail: { code: "review.holds", count: review.revision } },
+    { name: "review", ok: true, detail: say`review.json: ${counted(review.revision, "revision")}, hash chain intact` },
     subject(dir, review, notChecked),
   ];
   if (!keys.some(({ roles }) => roles.includes("review"))) notChecked.push(unknownSigner(read));
@@ -33,22 +34,23 @@ function subject(dir: string, review: Review, notChecked: Text[]): Check {
   const name = "reviewed run";
   const record = textOf(dir, "run.json");
   if (record === null || sha256(record) !== review.runDigest)
-    return { name, ok: false, detail: { code: "review.changed", file: "run.json" } };
+    return { name, ok: false, detail: say`${"run.json"} changed after the review` };
   const parsed = parseJson(record.toString("utf8"));
   const run = isObject(parsed) && isObject(parsed["run"]) ? parsed["run"]["run"] : undefined;
-  if (run !== review.run) return { name, ok: false, detail: { code: "review.otherRun" } };
+  if (run !== review.run) return { name, ok: false, detail: say`review.json is about another run` };
   if (review.sums === null) {
-    notChecked.push({ code: "review.otherFiles" });
-    return { name, ok: true, detail: { code: "review.sameRecord" } };
+    notChecked.push(say`whether other files than run.json changed since the review (there was no SHA256SUMS yet)`);
+    return { name, ok: true, detail: say`run.json has not changed since the review` };
   }
   const sums = textOf(dir, SUMS_FILE);
-  if (sums === null || sha256(sums) !== review.sums) return { name, ok: false, detail: { code: "review.changed", file: SUMS_FILE } };
-  return { name, ok: true, detail: { code: "review.same" } };
+  if (sums === null || sha256(sums) !== review.sums) return { name, ok: false, detail: say`${SUMS_FILE} changed after the review` };
+  return { name, ok: true, detail: say`run.json and SHA256SUMS have not changed since the review` };
 }
 
 function unknownSigner({ review, signature }: ReadReview): Message {
-  if (review?.keyId == null || signature === null) return { code: "review.unsigned" };
-  return { code: "review.noKey", key: review.keyId };
+  if (review?.keyId == null || signature === null)
+    return say`who wrote review.json, and whether its latest revision was edited (it is not signed)`;
+  return say`who signed review.json, and whether its latest revision was edited (it names key ${review.keyId}, but no public key for reviews was given)`;
 }
 
 function signatures(read: ReadReview, review: Review, keys: readonly KnownKey[]): Check {
@@ -57,15 +59,16 @@ function signatures(read: ReadReview, review: Review, keys: readonly KnownKey[])
   for (let revision = 1; revision <= review.revision; revision++) {
     const { review: then, signature: kept } = reviewAt(review, revision);
     const signature = revision === review.revision ? read.signature : kept === null ? null : Buffer.from(kept, "base64");
-    const bad = (what: Message): Check => ({ name, ok: false, detail: { code: "review.revision", revision, what } });
-    if (then.keyId === null || signature === null) return bad({ code: "review.notSigned" });
+    const bad = (what: Message): Check => ({ name, ok: false, detail: say`review.json, revision ${revision}: ${what}` });
+    if (then.keyId === null || signature === null) return bad(say`not signed`);
     const { key, problem } = judgeKey(keys, then.keyId, "review", Date.parse(then.reviewedAt));
     // What was changed is named before when it was signed: an edited time is no expiry.
-    if (key !== null && !key.publicKey.verify(Buffer.from(renderReview(then)), signature)) return bad({ code: "review.edited" });
+    if (key !== null && !key.publicKey.verify(Buffer.from(renderReview(then)), signature))
+      return bad(say`edited, or signed with another key than it names`);
     if (problem !== null) return bad(problem);
     signer = key?.name ?? "";
   }
-  return { name, ok: true, detail: { code: "review.signed", name: signer, key: review.keyId ?? "", at: review.reviewedAt } };
+  return { name, ok: true, detail: say`"${signer}" signed it at ${review.reviewedAt} by the reviewer's clock (key ${review.keyId ?? ""})` };
 }
 
 function secondKey(dir: string, review: Review, keys: readonly KnownKey[]): Check {
@@ -74,11 +77,12 @@ function secondKey(dir: string, review: Review, keys: readonly KnownKey[]): Chec
   for (const { keyId, sameKey, revision } of revisions) {
     if (keyId === null || (sameKey && isDisposable(dir))) continue;
     if (signedRun(dir, keyId, keys.find((key) => key.keyId === keyId)?.publicKey.pem ?? null))
-      return { name, ok: false, detail: { code: "review.revision", revision, what: { code: "review.ownKey" } } };
+      return { name, ok: false, detail: say`review.json, revision ${revision}: ${say`the run's own key signed the review`}` };
   }
   const same = revisions.filter(({ sameKey }) => sameKey).map(({ revision }) => revision);
-  if (same.length > 0) return { name, ok: true, detail: { code: "review.ownKeyAllowed", revisions: same.join(", ") } };
-  return { name, ok: true, detail: { code: "review.secondKey" } };
+  if (same.length > 0)
+    return { name, ok: true, detail: say`the run's own key signed revision ${same.join(", ")}, which a disposable target allows` };
+  return { name, ok: true, detail: say`not the run's own key, as far as the keys given show` };
 }
 
 /**

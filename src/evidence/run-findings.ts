@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { IndexFinding } from "../report/index-findings.ts";
-import type { Message } from "../text/message.ts";
+import type { Message } from "../text/say.ts";
 import { readReview } from "./review-file.ts";
 
 /** Findings in review.json of a run's folder, and what is wrong with the file. Whether its signature holds is for `report verify`. */

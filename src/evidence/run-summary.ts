@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { RunRecord } from "../core/record.ts";
 import { type RunSummary, SUMMARY_KEYS, type SummarySource, summaryOf } from "../report/index-summary.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { recordOf } from "./reports.ts";
@@ -51,7 +51,7 @@ function unlisted(dir: string, text: Buffer): Message | null {
   const sums = readIfThere(join(dir, SUMS_FILE));
   if (sums === null) return null;
   const listed = `\n${sums.toString("utf8")}`.includes(`\n${sha256(text)}  ${RECORD_FILE}\n`);
-  return listed ? null : { code: "record.unlisted", run: basename(dir) };
+  return listed ? null : say`run.json does not match SHA256SUMS (see: firedrill report verify ${basename(dir)})`;
 }
 
 function textOf(dir: string): Buffer | null {

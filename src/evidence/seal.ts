@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { RunRecord } from "../core/record.ts";
-import { messageText } from "../text/message.ts";
+import { isMessage, messageText } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { openBundle, PAYLOAD_TYPE, preAuthEncoding, signBundle } from "./bundle.ts";
 import { checkJournal } from "./journal-check.ts";
@@ -79,7 +79,7 @@ function holds(dir: string, sums: string, signer: Signer): boolean {
   const key = parsePublicKey(signer.publicPem, "the signing key");
   const signature = existsSync(join(dir, SUMS_SIGNATURE_FILE)) ? readFileSync(join(dir, SUMS_SIGNATURE_FILE)) : null;
   const bundle = openBundle(read(join(dir, BUNDLE_FILE)) ?? "");
-  if (signature === null || "code" in bundle) return false;
+  if (signature === null || isMessage(bundle)) return false;
   return (
     key.verify(Buffer.from(sums), signature) &&
     bundle.keyId === signer.keyId &&
@@ -91,7 +91,7 @@ function holds(dir: string, sums: string, signer: Signer): boolean {
 /** Which key the bundle says that it is signed by; nothing was verified. */
 function hintOf(dir: string): string | null {
   const bundle = openBundle(read(join(dir, BUNDLE_FILE)) ?? "");
-  return "code" in bundle ? null : bundle.keyId;
+  return isMessage(bundle) ? null : bundle.keyId;
 }
 
 function changed(before: string | null, now: string): string {

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 
 export const SUMS_FILE = "SHA256SUMS";
 export const SUMS_SIGNATURE_FILE = "SHA256SUMS.sig";
@@ -81,11 +81,11 @@ export function parseSums(text: string, file: string = SUMS_FILE): ReadSums {
     const match = /^(\\?)([0-9a-f]{64}) {2}(.+)$/.exec(line);
     const name = match === null ? "" : match[1] === "" ? (match[3] ?? "") : unescape(match[3] ?? "");
     if (match === null || name.startsWith("/") || name.split("/").includes(".."))
-      return { digests, problem: { code: "sums.line", file, line: index + 1 } };
+      return { digests, problem: say`${file}, line ${index + 1}: expected "digest  name"` };
     digests.set(name, match[2] ?? "");
   }
   const canonical = renderSums(new Map([...digests].toSorted(([a], [b]) => (a < b ? -1 : 1))));
-  return { digests, problem: canonical === text ? null : { code: "sums.edited", file } };
+  return { digests, problem: canonical === text ? null : say`${file} was edited: check its order, line endings and repeated names` };
 }
 
 function unescape(text: string): string {

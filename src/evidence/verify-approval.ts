@@ -2,7 +2,7 @@
 import { isOnePerson, type UsedApproval } from "../core/approval.ts";
 import type { RunRecord } from "../core/record.ts";
 import { planDigest } from "../runner/plan.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import type { SignerRole } from "./approval/open-signature.ts";
 import type { ApprovalSignatures, SignedThen } from "./approval/signed-then.ts";
 import type { Check, Checked } from "./check.ts";
@@ -21,17 +21,29 @@ export function checkApproval(record: RunRecord, { signatures, allowedSigners } 
   const { approval, run } = record;
   if (approval === undefined) {
     const wanted = allowedSigners !== null && run.target.environment === "production" && firstFaultAt(record) !== null;
-    return { checks: wanted ? [{ name: "approval", ok: false, detail: { code: "approval.none" } }] : [], notChecked: [] };
+    return {
+      checks: wanted
+        ? [{ name: "approval", ok: false, detail: say`nobody approved this run, although it broke something in production` }]
+        : [],
+      notChecked: [],
+    };
   }
   const problem = problemOf(record, approval);
-  const holds: Message = { code: "approval.holds", approver: approval.approver.name, operator: approval.operator.name };
+  const holds: Message = say`${approval.approver.name} approved this plan for this cluster, and ${approval.operator.name} ran it`;
   const plan: Check = { name: "approval", ok: problem === null, detail: problem ?? holds };
-  const unread: readonly Message[] = problem === null && planHolds(record) === null ? [{ code: "approval.secretPlan" }] : [];
-  if (signatures === null) return { checks: [plan], notChecked: [...unread, { code: "approval.notRead" }] };
+  const unread: readonly Message[] =
+    problem === null && planHolds(record) === null
+      ? [say`whether the journal's plan is the approved one, word for word (secrets were taken out of it)`]
+      : [];
+  if (signatures === null)
+    return { checks: [plan], notChecked: [...unread, say`the approval's signatures (this takes ssh-keygen and: firedrill report verify)`] };
   const signed = (role: SignerRole): Check => signerCheck(role, approval, signatures[role], allowedSigners);
   return {
     checks: [plan, signed("approver"), signed("operator")],
-    notChecked: [...unread, ...(allowedSigners === null ? [{ code: "approval.noSigners" } as const] : [])],
+    notChecked: [
+      ...unread,
+      ...(allowedSigners === null ? [say`whose keys approved the run (no allowed signers were given: use --allowed-signers)`] : []),
+    ],
   };
 }
 
@@ -42,13 +54,14 @@ function planHolds({ plan, planDigest: digest }: RunRecord): boolean | null {
 }
 
 function problemOf(record: RunRecord, { approved, approver, operator }: UsedApproval): Message | null {
-  if (record.planDigest !== approved.plan || planHolds(record) === false) return { code: "approval.otherPlan" };
-  if (record.run.target.fingerprint !== approved.cluster) return { code: "approval.otherCluster" };
-  if (isOnePerson(approver, operator)) return { code: "approval.onePerson", name: approver.name };
+  if (record.planDigest !== approved.plan || planHolds(record) === false)
+    return say`the approval is for another plan than the one that ran`;
+  if (record.run.target.fingerprint !== approved.cluster) return say`the approval is for another cluster`;
+  if (isOnePerson(approver, operator)) return say`${approver.name} approved this run and ran it`;
   const { notBefore, notAfter } = approved;
   const at = firstFaultAt(record);
   if (at === null || (at >= Date.parse(notBefore) && at <= Date.parse(notAfter))) return null;
-  return { code: "approval.outOfTime", from: notBefore, until: notAfter, at: new Date(at).toISOString() };
+  return say`the approval was valid from ${notBefore} until ${notAfter}, but the first fault was at ${new Date(at).toISOString()}`;
 }
 
 /** Unix ms by the runner's clock; null: nothing was broken. */
@@ -60,8 +73,13 @@ function firstFaultAt({ startedAt, steps }: RunRecord): number | null {
 function signerCheck(role: SignerRole, approval: UsedApproval, { key, allowed }: SignedThen, file: string | null): Check {
   const { name, key: named } = approval[role];
   const check = (ok: boolean, detail: Message): Check => ({ name: role, ok, detail });
-  if (key === null) return check(false, { code: "approval.badSignature" });
-  if (key !== named) return check(false, { code: "approval.otherKey", key, named });
-  if (file === null) return check(true, { code: "approval.signedWith", key });
-  return check(allowed === true, { code: allowed === true ? "approval.signedBy" : "approval.notAllowed", name, key, file });
+  if (key === null) return check(false, say`the signature does not fit what was approved: one of them was changed`);
+  if (key !== named) return check(false, say`signed with key ${key}, but the run names ${named}`);
+  if (file === null) return check(true, say`signed with key ${key}`);
+  return check(
+    allowed === true,
+    allowed === true
+      ? say`${name} signed it (key ${key}, allowed by ${file})`
+      : say`${file} did not allow ${name} to sign this with key ${key} when the run began`,
+  );
 }

@@ -1,7 +1,8 @@
 // Files: all there, as listed, nothing beside them, and the derived ones as the journal gives them.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Message, some, type Text } from "../text/message.ts";
+import { some } from "../text/lists.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import type { Check, Checked } from "./check.ts";
 import { digestFile, filesOf, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } from "./sums.ts";
 
@@ -15,8 +16,14 @@ export interface FilesChecked {
 /** SHA256SUMS against the folder. `rebuilt` are the files that the journal gives; a file beside SHA256SUMS may be there when it is one of them. */
 export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | null, sealed: boolean): FilesChecked {
   if (!existsSync(join(dir, SUMS_FILE))) {
-    const detail: Message = { code: sealed ? "files.noSums" : "files.unfinished" };
-    return { checks: [{ name: "complete", ok: false, detail }], notChecked: [{ code: "files.noDigests" }], listed: new Map() };
+    const detail: Message = sealed
+      ? say`SHA256SUMS is missing`
+      : say`SHA256SUMS is missing and the journal has no seal: the run is still going, or its runner was killed (see: firedrill status)`;
+    return {
+      checks: [{ name: "complete", ok: false, detail }],
+      notChecked: [say`whether files changed (there is no SHA256SUMS)`],
+      listed: new Map(),
+    };
   }
   const { digests, problem } = parseSums(readFileSync(join(dir, SUMS_FILE), "utf8"));
   const files = filesOf(dir);
@@ -29,25 +36,27 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
   ];
   return {
     checks: [
-      { name: "complete", ok: problem === null, detail: problem ?? { code: "files.listed", count: digests.size } },
+      { name: "complete", ok: problem === null, detail: problem ?? say`SHA256SUMS lists ${counted(digests.size, "file")}` },
       {
         name: "files present",
         ok: missing.length === 0,
-        detail: missing.length === 0 ? { code: "files.present" } : { code: "files.missing", names: some(missing) },
+        detail: missing.length === 0 ? say`all listed files are here` : say`SHA256SUMS lists files that are missing: ${some(missing)}`,
       },
       {
         name: "files unchanged",
         ok: differing.length === 0,
         detail:
-          differing.length === 0 ? { code: "files.unchanged" } : { code: "files.changed", names: some(differing.map(([name]) => name)) },
+          differing.length === 0
+            ? say`all listed files match their digests`
+            : say`files changed after SHA256SUMS was written: ${some(differing.map(([name]) => name))}`,
       },
       {
         name: "nothing added",
         ok: added.length === 0,
-        detail: added.length === 0 ? { code: "files.noneAdded" } : { code: "files.added", names: some(added) },
+        detail: added.length === 0 ? say`no other files` : say`files that SHA256SUMS does not list: ${some(added)}`,
       },
     ],
-    notChecked: files.ignored.map((name) => ({ code: "files.hidden", name })),
+    notChecked: files.ignored.map((name) => say`${name} (SHA256SUMS leaves out hidden, lock and partial files)`),
     listed: digests,
   };
 }
@@ -68,21 +77,28 @@ export function checkRebuilt(
 ): Checked {
   const differences = [...rebuilt].flatMap(([name, text]) => {
     const there = existsSync(join(dir, name));
-    const place: Message | null = there ? firstDifference(readFileSync(join(dir, name)), Buffer.from(text)) : { code: "at.missing" };
+    const place: Message | null = there ? firstDifference(readFileSync(join(dir, name)), Buffer.from(text)) : say`missing`;
     return place === null ? [] : [{ name, place }];
   });
   const record = differences.filter(({ name }) => name === "run.json");
   const others = differences.filter(({ name }) => name !== "run.json");
   const compared: readonly Check[] = [
-    { name: "run.json", ok: record.length === 0, detail: differing(record) ?? { code: "rebuilt.same" } },
-    { name: "reports", ok: others.length === 0, detail: differing(others) ?? { code: "rebuilt.reports", count: rebuilt.size - 1 } },
+    { name: "run.json", ok: record.length === 0, detail: differing(record) ?? say`matches the journal` },
+    {
+      name: "reports",
+      ok: others.length === 0,
+      detail: differing(others) ?? say`${counted(rebuilt.size - 1, "file")} made from the journal again, all the same`,
+    },
   ];
   const same = versions.ran === versions.now;
   return {
     checks: compared.filter(({ ok }) => ok || same),
     notChecked: compared
       .filter(({ ok }) => !ok && !same)
-      .map(({ detail }) => ({ code: "rebuilt.otherVersion", what: detail, ran: versions.ran ?? { code: "unknown" }, now: versions.now })),
+      .map(
+        ({ detail }) =>
+          say`whether anybody edited it: ${detail}, but version ${versions.ran ?? say`unknown`} made the run and this is version ${versions.now}`,
+      ),
   };
 }
 
@@ -90,8 +106,8 @@ export function checkRebuilt(
 function differing(found: readonly { readonly name: string; readonly place: Message }[]): Message | null {
   const [first, ...others] = found;
   if (first === undefined) return null;
-  const names: Message = { code: "rebuilt.differs", ...first };
-  return others.length === 0 ? names : { code: "list.more", names, more: others.length };
+  const names: Message = say`${first.name} does not match the journal (${first.place})`;
+  return others.length === 0 ? names : say`${names} and ${others.length} more`;
 }
 
 /** Where the first byte differs; null when none does. */
@@ -101,5 +117,5 @@ function firstDifference(is: Buffer, wanted: Buffer): Message | null {
   let at = 0;
   while (at < shorter && is[at] === wanted[at]) at += 1;
   const line = is.subarray(0, at).filter((byte) => byte === 0x0a).length + 1;
-  return at === shorter ? { code: "at.length", bytes: is.length, wanted: wanted.length } : { code: "at.byte", line, byte: at };
+  return at === shorter ? say`${is.length} bytes instead of ${wanted.length}` : say`line ${line}, byte ${at}`;
 }

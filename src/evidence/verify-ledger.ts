@@ -1,5 +1,6 @@
 // The run in the ledger of attempts: announced before it began, closed with the journal that is here.
-import type { Message, Text } from "../text/message.ts";
+
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import type { Checked } from "./check.ts";
 import type { JournalCheck } from "./journal-check.ts";
 
@@ -22,29 +23,33 @@ export type LedgerClaim = Pick<JournalCheck, "run" | "ledgerHead" | "head">;
 
 /** The original text of redacted lines, which nobody can check here; none when no line of the file is redacted. */
 export function notShown(file: string, redactedLines: number): readonly Message[] {
-  return redactedLines === 0 ? [] : [{ code: "redacted.lines", file, count: redactedLines }];
+  return redactedLines === 0
+    ? []
+    : [say`the original text of ${counted(redactedLines, "redacted line")} in ${file} (only digests are known)`];
 }
 
 /** The run's lines in the ledger. Without a ledger that is told as not checked. */
 export function checkLedger(ledger: LedgerView | null, journal: LedgerClaim): Checked {
-  if (ledger === null) return { checks: [], notChecked: [{ code: "attempt.noLedger" }] };
+  if (ledger === null)
+    return { checks: [], notChecked: [say`the ledger of attempts (none was given, and none lies beside the run's folder)`] };
   const problem = ledgerProblem(ledger, journal);
   return {
-    checks: [{ name: "ledger", ok: problem === null, detail: problem ?? { code: "attempt.holds" } }],
+    checks: [{ name: "ledger", ok: problem === null, detail: problem ?? say`lists the run from its start to its end` }],
     notChecked: notShown(ledger.file, ledger.redactedLines),
   };
 }
 
-const UNKNOWN: Message = { code: "unknown" };
+const UNKNOWN: Message = say`unknown`;
 
 function ledgerProblem({ file, problem, lines }: LedgerView, { run, ledgerHead, head }: LedgerClaim): Message | null {
-  if (problem !== null) return { code: "in.file", file, what: problem };
+  if (problem !== null) return say`${file}: ${problem}`;
   const mine = lines.filter(({ entry }) => entry.run === run);
   const opened = mine.find(({ entry }) => entry.event === "opened");
-  if (opened === undefined) return { code: "attempt.noOpening", file, run: run ?? UNKNOWN };
-  if (opened.digest !== ledgerHead) return { code: "attempt.otherOpening", file, digest: opened.digest, named: ledgerHead ?? UNKNOWN };
+  if (opened === undefined) return say`${file} does not list the start of run ${run ?? UNKNOWN}`;
+  if (opened.digest !== ledgerHead)
+    return say`the journal names ledger line ${ledgerHead ?? UNKNOWN}, but ${file} lists the run's start in line ${opened.digest}`;
   const closed = mine.findLast(({ entry }) => entry.event === "closed");
-  if (closed === undefined) return { code: "attempt.noClosing", file, run: run ?? UNKNOWN };
+  if (closed === undefined) return say`${file} does not list the end of run ${run ?? UNKNOWN}: its runner died, or the line was removed`;
   if (closed.entry.journalHead === head) return null;
-  return { code: "attempt.otherEnd", file, head: closed.entry.journalHead ?? UNKNOWN, here: head };
+  return say`${file} lists the run's end with journal digest ${closed.entry.journalHead ?? UNKNOWN}, but this journal has ${head}`;
 }

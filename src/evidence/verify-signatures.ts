@@ -1,7 +1,8 @@
 // Who signed: SHA256SUMS.sig and the attestation, by a key that whoever verifies brought along.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Message, some } from "../text/message.ts";
+import { some } from "../text/lists.ts";
+import { isMessage, type Message, say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { type OpenedBundle, openBundle, PAYLOAD_TYPE, preAuthEncoding } from "./bundle.ts";
 import type { Check, Checked } from "./check.ts";
@@ -24,26 +25,28 @@ export interface SignatureRequest {
 export function checkSignatures(dir: string, request: SignatureRequest): Checked {
   const there = [SUMS_SIGNATURE_FILE, BUNDLE_FILE].filter((name) => existsSync(join(dir, name)));
   if (there.length === 0) {
-    if (request.keys.length === 0) return { checks: [], notChecked: [{ code: "signature.none" }] };
+    if (request.keys.length === 0) return { checks: [], notChecked: [say`who signed the run (it is not signed)`] };
     return {
-      checks: [{ name: "signature", ok: false, detail: { code: "signature.missing", file: SUMS_SIGNATURE_FILE } }],
-      notChecked: [{ code: "signature.incomplete", file: BUNDLE_FILE }],
+      checks: [{ name: "signature", ok: false, detail: say`${SUMS_SIGNATURE_FILE} is missing: the run is not signed` }],
+      notChecked: [say`the key, the envelope and the attestation (${BUNDLE_FILE} is missing)`],
     };
   }
   if (there.length === 1) {
     const missing = there[0] === BUNDLE_FILE ? SUMS_SIGNATURE_FILE : BUNDLE_FILE;
     return {
-      checks: [{ name: "signature", ok: false, detail: { code: "signature.half", missing, here: there[0] ?? "" } }],
-      notChecked: [{ code: "signature.incomplete", file: missing }],
+      checks: [{ name: "signature", ok: false, detail: say`${missing} is missing, although ${there[0] ?? ""} is here` }],
+      notChecked: [say`the key, the envelope and the attestation (${missing} is missing)`],
     };
   }
   const opened = openBundle(readFileSync(join(dir, BUNDLE_FILE), "utf8"));
   const attested: Check = {
     name: "attestation",
-    ...verdict("code" in opened ? inBundle(opened) : contentProblem(opened, request), { code: "attestation.fits" }),
+    ...verdict(isMessage(opened) ? inBundle(opened) : contentProblem(opened, request), say`describes these files and this result`),
   };
   if (request.keys.length === 0) {
-    const unknown: Message = "code" in opened ? { code: "signature.noKey" } : { code: "signature.noKeyFor", key: opened.keyId };
+    const unknown: Message = isMessage(opened)
+      ? say`who signed the run (no public key was given: use --key or --keys)`
+      : say`who signed the run (it names key ${opened.keyId}, but no public key was given: use --key or --keys)`;
     return { checks: [attested], notChecked: [unknown] };
   }
   const signed = keyChecks(dir, opened, request);
@@ -55,57 +58,59 @@ function verdict(problem: Message | null, fine: Message): Pick<Check, "ok" | "de
 }
 
 function inBundle(what: Message): Message {
-  return { code: "in.file", file: BUNDLE_FILE, what };
+  return say`${BUNDLE_FILE}: ${what}`;
 }
 
 function keyChecks(dir: string, opened: OpenedBundle | Message, request: SignatureRequest): Checked {
   const sums = existsSync(join(dir, SUMS_FILE)) ? readFileSync(join(dir, SUMS_FILE)) : Buffer.alloc(0);
   const signature = readFileSync(join(dir, SUMS_SIGNATURE_FILE));
   const signedBy = request.keys.find(({ publicKey }) => publicKey.verify(sums, signature));
-  const claimed = "code" in opened ? null : opened.keyId;
+  const claimed = isMessage(opened) ? null : opened.keyId;
   if (signedBy === undefined) {
     const known = claimed !== null && request.keys.some(({ keyId }) => keyId === claimed);
     const detail: Message =
       claimed === null || known
-        ? { code: "signature.bad", file: SUMS_SIGNATURE_FILE, sums: SUMS_FILE }
-        : { code: "signature.foreign", file: SUMS_SIGNATURE_FILE, key: claimed };
+        ? say`${SUMS_SIGNATURE_FILE} does not fit ${SUMS_FILE}: one of them was changed, or another key than those given signed it`
+        : say`${SUMS_SIGNATURE_FILE} names key ${claimed}, which is not among the keys given`;
     return {
       checks: [{ name: "signature", ok: false, detail }],
-      notChecked: [{ code: "key.unchecked" }, { code: "envelope.unchecked", file: BUNDLE_FILE }],
+      notChecked: [
+        say`whether the key was valid when the run ended (none of the keys given made the signature)`,
+        say`who signed ${BUNDLE_FILE} (none of the keys given made the signature)`,
+      ],
     };
   }
   const { problem } = judgeKey(request.keys, signedBy.keyId, "run", request.finishedAt);
   const checks: readonly Check[] = [
-    { name: "signature", ok: true, detail: { code: "signature.signed", file: SUMS_FILE, name: signedBy.name, key: signedBy.keyId } },
-    { name: "key", ...verdict(problem, { code: "key.valid" }) },
-    { name: "envelope", ...verdict(envelopeProblem(opened, signedBy), { code: "envelope.same" }) },
+    { name: "signature", ok: true, detail: say`"${signedBy.name}" signed ${SUMS_FILE} (key ${signedBy.keyId})` },
+    { name: "key", ...verdict(problem, say`may sign runs, and was valid when this one ended by the runner's clock`) },
+    { name: "envelope", ...verdict(envelopeProblem(opened, signedBy), say`signed with the same key`) },
   ];
   return { checks, notChecked: [] };
 }
 
 function envelopeProblem(opened: OpenedBundle | Message, key: KnownKey): Message | null {
-  if ("code" in opened) return inBundle(opened);
-  if (opened.keyId !== key.keyId)
-    return { code: "envelope.otherKey", file: BUNDLE_FILE, key: opened.keyId, signature: SUMS_SIGNATURE_FILE };
+  if (isMessage(opened)) return inBundle(opened);
+  if (opened.keyId !== key.keyId) return say`${BUNDLE_FILE} names key ${opened.keyId}, but another key made ${SUMS_SIGNATURE_FILE}`;
   const holds = key.publicKey.verify(preAuthEncoding(PAYLOAD_TYPE, opened.payload), opened.signature);
-  return holds ? null : { code: "envelope.bad", file: BUNDLE_FILE };
+  return holds ? null : say`${BUNDLE_FILE}: the signature does not fit its payload`;
 }
 
 /** What the statement says, against what is here. cosign does not look at the predicate's type on every path, so it is done here. */
 function contentProblem({ payload, keyId }: OpenedBundle, { listed, statement, result }: SignatureRequest): Message | null {
   const stated = parseJson(payload.toString("utf8"));
-  if (!isObject(stated)) return inBundle({ code: "bundle.lacks", name: "payload" });
-  if (stated["_type"] !== STATEMENT_TYPE) return inBundle({ code: "bundle.field", name: "_type", wanted: STATEMENT_TYPE });
-  if (stated["predicateType"] !== PREDICATE_TYPE) return inBundle({ code: "bundle.field", name: "predicateType", wanted: PREDICATE_TYPE });
+  if (!isObject(stated)) return inBundle(say`${"payload"} is missing or malformed`);
+  if (stated["_type"] !== STATEMENT_TYPE) return inBundle(say`${"_type"} is not ${STATEMENT_TYPE}`);
+  if (stated["predicateType"] !== PREDICATE_TYPE) return inBundle(say`${"predicateType"} is not ${PREDICATE_TYPE}`);
   const subjects = subjectsOf(stated["subject"]);
-  if (subjects === null) return inBundle({ code: "bundle.lacks", name: "subject" });
+  if (subjects === null) return inBundle(say`${"subject"} is missing or malformed`);
   const differing = [...new Set([...subjects.keys(), ...listed.keys()])].filter((name) => subjects.get(name) !== listed.get(name));
-  if (differing.length > 0) return { code: "attestation.otherFiles", file: BUNDLE_FILE, names: some(differing) };
+  if (differing.length > 0) return say`${BUNDLE_FILE} and SHA256SUMS disagree about ${some(differing)}`;
   const predicate = stated["predicate"];
   const says = isObject(predicate) ? predicate["result"] : undefined;
-  if (result !== null && says !== result) return { code: "attestation.otherResult", file: BUNDLE_FILE, says: String(says), gives: result };
+  if (result !== null && says !== result) return say`${BUNDLE_FILE} says ${String(says)}, but run.json says ${result}`;
   if (statement !== null && JSON.stringify(statement(keyId)) !== payload.toString("utf8"))
-    return { code: "attestation.otherRun", file: BUNDLE_FILE };
+    return say`${BUNDLE_FILE} does not describe this run`;
   return null;
 }
 

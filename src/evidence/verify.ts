@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorLine } from "../core/errors.ts";
 import type { RunRecord } from "../core/record.ts";
-import type { Message, Text } from "../text/message.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import type { Check, Checked } from "./check.ts";
 import { checkJournal, type JournalCheck } from "./journal-check.ts";
 import type { KnownKey } from "./known-keys.ts";
@@ -38,14 +38,17 @@ export interface VerifyResult {
 }
 
 /** What no file can show, whoever signs it. */
-export const LIMITS: readonly Message[] = [{ code: "run.clock" }, { code: "run.person" }];
+export const LIMITS: readonly Message[] = [
+  say`the times (they come from the runner's own clock)`,
+  say`who ran the drill (whoever holds the key can write and sign a run)`,
+];
 
 /** Checks a run's folder. Throws only when the folder itself cannot be read. */
 export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
   const journalFile = join(dir, "events.jsonl");
   const journal: JournalCheck = existsSync(journalFile)
     ? checkJournal(readFileSync(journalFile))
-    : { ...checkJournal(Buffer.alloc(0)), problem: { code: "journal.missing" } };
+    : { ...checkJournal(Buffer.alloc(0)), problem: say`missing` };
   const made = journal.problem === null ? rebuiltOf(dir, options) : null;
   const rebuilt = made !== null && typeof made !== "string" ? made : null;
   const files = checkFiles(dir, rebuilt, journal.sealed || !existsSync(journalFile));
@@ -83,7 +86,7 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
     firstProblem: failed?.detail ?? null,
     notChecked: [
       ...files.notChecked,
-      ...(rebuilt === null ? [{ code: "rebuilt.damaged" } as const] : []),
+      ...(rebuilt === null ? [say`whether the reports match the journal (the journal is damaged)`] : []),
       ...compared.notChecked,
       ...identity.notChecked,
       ...ledger.notChecked,
@@ -105,7 +108,7 @@ function rebuiltOf(dir: string, { rebuild }: VerifyOptions): ReadonlyMap<string,
 }
 
 function notRebuilt(why: string): Check {
-  return { name: "run.json", ok: false, detail: { code: "rebuilt.impossible", why } };
+  return { name: "run.json", ok: false, detail: say`the journal cannot be turned into a report: ${why}` };
 }
 
 function recordIn(rebuilt: ReadonlyMap<string, string>): RunRecord | null {
@@ -115,28 +118,38 @@ function recordIn(rebuilt: ReadonlyMap<string, string>): RunRecord | null {
 }
 
 function journalChecks({ problem, lines, sealed, seals }: JournalCheck): readonly Check[] {
-  if (problem !== null) return [{ name: "journal", ok: false, detail: { code: "in.file", file: "events.jsonl", what: problem } }];
+  if (problem !== null) return [{ name: "journal", ok: false, detail: say`${"events.jsonl"}: ${problem}` }];
   const earlier = seals.slice(0, -1).map(({ line }) => line);
   return [
-    { name: "journal", ok: true, detail: { code: "journal.holds", lines } },
-    { name: "sealed", ok: sealed, detail: sealed ? sealText(lines - 1, earlier) : { code: "journal.noSeal", line: lines } },
+    { name: "journal", ok: true, detail: say`events.jsonl: ${counted(lines, "line")}, hash chain intact` },
+    {
+      name: "sealed",
+      ok: sealed,
+      detail: sealed
+        ? sealText(lines - 1, earlier)
+        : say`events.jsonl ends at line ${lines} without a seal: it was cut off, or the run never finished`,
+    },
   ];
 }
 
 function sealText(lines: number, earlier: readonly number[]): Message {
-  return earlier.length === 0 ? { code: "journal.sealed", lines } : { code: "journal.continued", lines, after: earlier.join(", ") };
+  return earlier.length === 0
+    ? say`sealed after ${counted(lines, "line")}`
+    : say`sealed after ${counted(lines, "line")}; a recovery continued it after line ${earlier.join(", ")}`;
 }
 
 /** The run's id in the journal against the folder's name, where that is an id. */
 function identityOf(dir: string, { run }: JournalCheck): Checked {
   const folder = basename(dir);
   if (run === null) return { checks: [], notChecked: [] };
-  if (!/^\d{8}T\d{6}Z-/.test(folder)) return { checks: [], notChecked: [{ code: "run.folderName", name: folder }] };
-  const detail: Message = folder === run ? { code: "run.sameFolder", run } : { code: "run.otherFolder", folder, run };
+  if (!/^\d{8}T\d{6}Z-/.test(folder))
+    return { checks: [], notChecked: [say`which run this is (the folder's name "${folder}" is not a run's id)`] };
+  const detail: Message =
+    folder === run ? say`folder and journal are of run ${run}` : say`the folder is named ${folder}, but its journal is of run ${run}`;
   return { checks: [{ name: "identity", ok: folder === run, detail }], notChecked: [] };
 }
 
 function reviewOf(dir: string, { keys }: VerifyOptions): Checked {
   if (existsSync(join(dir, "review.json")) || !existsSync(join(dir, "review.json.sig"))) return verifyReview(dir, keys);
-  return { checks: [{ name: "review", ok: false, detail: { code: "review.missing" } }], notChecked: [] };
+  return { checks: [{ name: "review", ok: false, detail: say`review.json is missing, although its signature is here` }], notChecked: [] };
 }

@@ -5,6 +5,7 @@ import type { RunRecord } from "../core/record.ts";
 import { errorText, inOne, recorded } from "../core/recorded.ts";
 import { en } from "../text/en.ts";
 import type { Messages } from "../text/messages.ts";
+import { say } from "../text/say.ts";
 import { zhCn } from "../text/zh-cn.ts";
 import { DeadlineError } from "../util/clock.ts";
 import { foldRun } from "./fold.ts";
@@ -18,7 +19,7 @@ function folded(text: Messages, data: object, name = "Kill the leader"): RunReco
   return foldRun(events, { head: "", problem: null, text });
 }
 
-const gone = recorded("because", { code: "effect.gone", names: "m1 (7@8)" });
+const gone = recorded("because", say`gone: ${"m1 (7@8)"}`);
 
 test("what came from a message is said in the reader's language, and recorded in English", () => {
   const [english, chinese] = [en, zhCn].map((text) => folded(text, gone).steps[0]?.effect);
@@ -50,7 +51,7 @@ test("why an operation failed is said in the reader's language, and no code of i
 });
 
 test.each([en, zhCn])("only the first reason why an undo failed is in the headline, whatever stands between them: $lang", (text) => {
-  const why = recorded("because", inOne({ code: "undo.memberDown", name: "m8" }, { code: "undo.memberDown", name: "m9" }));
+  const why = recorded("because", inOne(say`member ${"m8"} is down`, say`member ${"m9"} is down`));
   const events = crashRun({ undoVerified: false }).map((event) =>
     event.type === "step.undone" ? { ...event, data: { ...event.data, ...why } } : event,
   );

@@ -3,8 +3,8 @@ import type { SentinelCheck } from "../core/event.ts";
 import type { RecoveryKind } from "../core/fields.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Measured } from "../core/record.ts";
-import type { Message } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { type Message, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 
 /** "1.24 s ± 20 ms"; where not sampled time widened one side: "1.35 s (1.07 s to 1.37 s)". */
@@ -73,8 +73,8 @@ export function quotedList(names: readonly string[], { fold }: Messages): string
 /** What "the revision went backwards" means here, without a full stop. A cluster that was restored without a bump soon passes the old revision again. */
 export function wentBackwards({ highestAckedRevision: highest, revisionNow: now }: Revisions): Message {
   return now < highest
-    ? { code: "data.wentBack", highest: String(highest), now: String(now) }
-    : { code: "data.givenAgain", now: String(now) };
+    ? say`the revision went back: ${String(highest)} had been acknowledged, the cluster is at ${String(now)}; watchers cannot notice what they missed`
+    : say`the revision went back, and numbers that had been acknowledged were given a second time (the cluster is at ${String(now)}); watchers cannot notice what they missed`;
 }
 
 type Revisions = Pick<SentinelCheck, "highestAckedRevision" | "revisionNow">;

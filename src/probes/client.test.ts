@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { startProbes } from "./client.ts";
 

@@ -1,9 +1,9 @@
 // The run's side of the probe worker.
 import { Worker } from "node:worker_threads";
-import type { FiredrillError } from "../core/errors.ts";
+import { FiredrillError } from "../core/errors.ts";
 import type { ProbeRow, SentinelWrite, Shot } from "../core/event.ts";
 import { errorOf, errorText } from "../core/recorded.ts";
-import type { Text } from "../text/message.ts";
+import { say, type Text } from "../text/say.ts";
 import { deferred } from "../util/deferred.ts";
 import { programFile } from "../util/package-files.ts";
 import { type FromWorker, type ProbeSetup, sentinelPrefix, type ToWorker } from "./protocol.ts";
@@ -72,9 +72,9 @@ export async function startProbes(options: ProbeSetup, events: ProbeEvents, sign
     events.onError(errorText(error));
   });
   worker.on("exit", () => {
-    ready.reject(startFailure({ code: "probes.workerEnded" }));
+    ready.reject(startFailure(say`the worker ended early`));
     ended.resolve();
-    if (!stopping) events.onError({ code: "probes.notSampled" });
+    if (!stopping) events.onError(say`the probe worker ended early; nothing was sampled after that`);
   });
   const abandon = (): void => {
     ready.reject(signal.reason instanceof Error ? signal.reason : new Error(String(signal.reason)));
@@ -110,5 +110,5 @@ export async function startProbes(options: ProbeSetup, events: ProbeEvents, sign
 }
 
 function startFailure(why: Text): FiredrillError {
-  return errorOf("TARGET_UNREACHABLE", { code: "probes.notStarted", why }, { code: "probes.seeTarget" });
+  return errorOf("TARGET_UNREACHABLE", say`the probes could not start: ${why}`, say`see whether the target is up; nothing was broken yet`);
 }

@@ -7,7 +7,7 @@ import { errorOf, waiting } from "../core/recorded.ts";
 import { ensureNamespace, namespaceForPods, refusedByRules } from "../core/run-namespace.ts";
 import type { Connection } from "../core/target.ts";
 import { openKube } from "../targets/kube/client.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { randomHex } from "../util/random.ts";
 import { probes } from "./index.ts";
@@ -49,15 +49,15 @@ export async function prepareKube(rows: readonly PlannedRow[], options: PrepareO
     return;
   }
   const name = canaryNamespace(kube, runId);
-  using limit = deadline(waiting({ code: "wait.namespace", name }), withinMs, signal);
+  using limit = deadline(waiting(say`preparing namespace "${name}"`), withinMs, signal);
   try {
     if (trials.has("pods")) await namespaceForPods(kube, runId, limit.signal);
     else await ensureNamespace(kube, runId, limit.signal);
     await Promise.all([...trials.values()].map(async (trial) => tryOut(kube, name, trial, limit.signal)));
   } catch (error) {
     if (!limit.expired()) throw error;
-    const missing: Message = { code: "probes.noAccount", namespace: name, time: `${withinMs / 1000} s` };
-    throw errorOf("TIMED_OUT", missing, { code: "probes.seeControllers" }, error);
+    const missing: Message = say`namespace "${name}" was not there with its service account within ${`${withinMs / 1000} s`}`;
+    throw errorOf("TIMED_OUT", missing, say`see whether a controller manager runs and holds its lease`, error);
   }
 }
 

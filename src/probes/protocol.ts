@@ -2,7 +2,7 @@
 import type { ProbeRow, SentinelWrite, Shot } from "../core/event.ts";
 import type { ProbeSpec } from "../core/probe.ts";
 import type { Connection } from "../core/target.ts";
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 
 export interface ProbeSetup {
   readonly connection: Connection;

@@ -1,6 +1,7 @@
 import type { SentinelCheck, SentinelWrite } from "../core/event.ts";
 import { errorText, type FromMessage, recorded } from "../core/recorded.ts";
 import type { EtcdReader } from "../core/target.ts";
+import { say } from "../text/say.ts";
 import { compareSentinel } from "./compare-sentinel.ts";
 import { sentinelKey } from "./protocol.ts";
 
@@ -48,7 +49,7 @@ export async function checkSentinel(
 }
 
 async function hashMembers(etcd: EtcdReader, members: readonly string[], signal: AbortSignal): Promise<Hashes> {
-  let last: Hashes = { hashes: {}, agree: false, ...recorded("problem", { code: "data.noHash" }) };
+  let last: Hashes = { hashes: {}, agree: false, ...recorded("problem", say`no member was hashed`) };
   for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
     try {
       const revision = await etcd.revision(signal);
@@ -62,7 +63,11 @@ async function hashMembers(etcd: EtcdReader, members: readonly string[], signal:
       const compactions = new Set(seen.map(([, { compactRevision }]) => compactRevision));
       // Hashes leave out what is compacted away: they can only be compared at equal compaction.
       if (compactions.size <= 1) return { hashes, agree: new Set(Object.values(hashes)).size <= 1, problem: null };
-      last = { hashes, agree: false, ...recorded("problem", { code: "data.compactedApart" }) };
+      last = {
+        hashes,
+        agree: false,
+        ...recorded("problem", say`the members are compacted to different revisions, so that their hashes cannot be compared`),
+      };
     } catch (error) {
       signal.throwIfAborted();
       last = { hashes: {}, agree: false, ...recorded("problem", errorText(error)) };

@@ -4,6 +4,7 @@ import type { SentinelWrite, Shot } from "../core/event.ts";
 import { SHOT, type ShotCode } from "../core/probe.ts";
 import { errorText } from "../core/recorded.ts";
 import { classifyEtcdError } from "../targets/etcd/client.ts";
+import { counted, say } from "../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
 import { probes as kinds } from "./index.ts";
 import { runLoop } from "./loop.ts";
@@ -107,7 +108,8 @@ export async function runSession(
   });
   await Promise.race([Promise.allSettled(inFlight), givenUp]);
   flush();
-  if (settling.expired()) send({ type: "error", line: { code: "probes.unsettled", count: inFlight.size } });
+  if (settling.expired())
+    send({ type: "error", line: say`${counted(inFlight.size, "shot")} did not settle after the probes were stopped` });
 }
 
 function codeOf(failed: { readonly error: unknown } | null | undefined): ShotCode {

@@ -2,7 +2,7 @@
 import { type BackupEvidence, backupEvidence, type Comparison, comparisonSchema, differences } from "../core/backup-evidence.ts";
 import type { RunRecord } from "../core/record.ts";
 import type { Messages } from "../text/messages.ts";
-import { formatCount } from "../util/count.ts";
+import { formatCount } from "../text/count.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatSize } from "../util/size.ts";
 import { formatInstant } from "./format.ts";

@@ -1,5 +1,6 @@
 // When one measured value is worse than another: only when what each of them could be does not overlap.
-import type { Message } from "../text/message.ts";
+
+import { type Message, say } from "../text/say.ts";
 import type { ObjectiveSummary } from "./index-summary.ts";
 import { badness } from "./objective-value.ts";
 
@@ -24,17 +25,15 @@ function badRange(kind: ObjectiveSummary["kind"], { low, high }: Range): Range {
 }
 
 const WORDS: Readonly<Record<ObjectiveSummary["kind"], Readonly<Record<Change, Message>>>> = {
-  rto: words("compare.faster", "compare.slower"),
-  "rpo-time": words("compare.lessLost", "compare.moreLost"),
-  "rpo-writes": words("compare.lessLost", "compare.moreLost"),
-  detection: words("compare.faster", "compare.slower"),
-  availability: words("compare.higher", "compare.lower"),
+  rto: words(say`faster`, say`slower`),
+  "rpo-time": words(say`less lost`, say`more lost`),
+  "rpo-writes": words(say`less lost`, say`more lost`),
+  detection: words(say`faster`, say`slower`),
+  availability: words(say`higher`, say`lower`),
 };
 
-type Word = "compare.faster" | "compare.slower" | "compare.lessLost" | "compare.moreLost" | "compare.higher" | "compare.lower";
-
-function words(better: Word, worse: Word): Readonly<Record<Change, Message>> {
-  return { better: { code: better }, worse: { code: worse }, within: { code: "compare.within" }, unknown: { code: "compare.noRange" } };
+function words(better: Message, worse: Message): Readonly<Record<Change, Message>> {
+  return { better, worse, within: say`within the resolution`, unknown: say`no range to compare` };
 }
 
 /** "slower", "more lost", "within the resolution". */

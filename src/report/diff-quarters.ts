@@ -1,6 +1,7 @@
 // Two quarters side by side. A quarter has few runs: no averages, but the range of all its values, and worse only where the ranges do
 // not touch.
-import type { Message } from "../text/message.ts";
+
+import { type Message, say } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import { type Change, changeWord, compareRanges } from "./compare-values.ts";
 import { groupRuns, type IndexAttempt, type IndexEntry, type IndexGroup, type IndexRow } from "./index-attempts.ts";
@@ -105,8 +106,8 @@ function objectiveDiff({ objective, environment }: Measured, left: readonly Meas
   const { id, kind } = objective;
   const [a, b] = [sideOf(left), sideOf(right)];
   const base = { id, kind, environment, a, b };
-  if (a.runs === 0 && b.runs > 0) return { ...base, change: "only-b", word: { code: "compare.noValueInFirst" } };
-  if (b.runs === 0 && a.runs > 0) return { ...base, change: "only-a", word: { code: "compare.noValueInSecond" } };
+  if (a.runs === 0 && b.runs > 0) return { ...base, change: "only-b", word: say`no value in the first` };
+  if (b.runs === 0 && a.runs > 0) return { ...base, change: "only-a", word: say`no value in the second` };
   const change = compareRanges(kind, rangeOf(a), rangeOf(b));
   return { ...base, change, word: changeWord(kind, change) };
 }

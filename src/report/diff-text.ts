@@ -1,7 +1,7 @@
 // Two runs, or two quarters, for a terminal.
 import { en } from "../text/en.ts";
-import { messageText } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText } from "../text/say.ts";
 import { wordOf } from "../text/word-of.ts";
 import type { RunDiff } from "./diff.ts";
 import type { QuarterDiff, QuarterObjective, QuarterSide } from "./diff-quarters.ts";

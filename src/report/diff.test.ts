@@ -3,7 +3,7 @@ import { failedRecord, hostileRecord, passedRecord } from "../../test/fixtures/r
 import { entry, promising, restoredAfter, startedAs } from "../../test/support/index-entries.ts";
 import { unsafeCharacters } from "../../test/support/markup-check.ts";
 import type { RunRecord } from "../core/record.ts";
-import { messageText } from "../text/message.ts";
+import { messageText, say } from "../text/say.ts";
 import { compareRanges } from "./compare-values.ts";
 import { diffRuns, type ObjectiveDiff } from "./diff.ts";
 import { diffQuarters, type QuarterObjective } from "./diff-quarters.ts";
@@ -32,18 +32,18 @@ describe("two runs", () => {
   const base = passedRecord();
 
   test("slower, faster, and within the resolution", () => {
-    expect(of(restoredAfter(base, 1000), restoredAfter(base, 1041))).toMatchObject({ change: "worse", word: { code: "compare.slower" } });
-    expect(of(restoredAfter(base, 1000), restoredAfter(base, 1040))).toMatchObject({ change: "within", word: { code: "compare.within" } });
-    expect(of(restoredAfter(base, 1041), restoredAfter(base, 1000))).toMatchObject({ change: "better", word: { code: "compare.faster" } });
+    expect(of(restoredAfter(base, 1000), restoredAfter(base, 1041))).toMatchObject({ change: "worse", word: say`slower` });
+    expect(of(restoredAfter(base, 1000), restoredAfter(base, 1040))).toMatchObject({ change: "within", word: say`within the resolution` });
+    expect(of(restoredAfter(base, 1041), restoredAfter(base, 1000))).toMatchObject({ change: "better", word: say`faster` });
   });
 
   test("writes are counted, a share is known to its sampling", () => {
-    expect(of(base, failedRecord(), "nothing-lost")).toMatchObject({ change: "worse", word: { code: "compare.moreLost" } });
+    expect(of(base, failedRecord(), "nothing-lost")).toMatchObject({ change: "worse", word: say`more lost` });
     const share = (value: number): RunRecord => ({
       ...base,
       objectives: base.objectives.map((each) => (each.spec.id === "mostly-up" ? { ...each, measuredValue: value } : each)),
     });
-    expect(of(share(0.98), share(0.5), "mostly-up")).toMatchObject({ change: "worse", word: { code: "compare.lower" } });
+    expect(of(share(0.98), share(0.5), "mostly-up")).toMatchObject({ change: "worse", word: say`lower` });
     expect(of(share(0.98), share(0.980_1), "mostly-up")).toMatchObject({ change: "within" });
   });
 
@@ -66,14 +66,14 @@ describe("two runs", () => {
 
   test("not compared: another playbook, another class of environment, another definition; it says which", () => {
     const playbook = diffRuns(base, startedAs(base, { playbook: { name: "other" } }));
-    expect(playbook.notComparable).toEqual([{ code: "compare.playbooks", a: "etcd-leader-crash", b: "other" }]);
+    expect(playbook.notComparable).toEqual([say`different playbooks: ${"etcd-leader-crash"} and ${"other"}`]);
     const place = diffRuns(base, startedAs(base, { target: { disposable: false } }));
     expect(place.notComparable.map((why) => messageText(why))).toEqual([
       "different environments: local, disposable and local, not disposable",
     ]);
     expect(place.objectives.map(({ change }) => change)).toEqual(["not-comparable", "not-comparable", "not-comparable"]);
     const defined = of(base, promising(base, "writes-back", { probes: ["etcd-read"] }));
-    expect(defined).toMatchObject({ change: "not-comparable", word: { code: "compare.redefined" } });
+    expect(defined).toMatchObject({ change: "not-comparable", word: say`the objective's definition changed (kind, probes or step)` });
   });
 
   test("another limit is compared all the same, and told", () => {
@@ -83,7 +83,7 @@ describe("two runs", () => {
 
   test("only in one, or without a value", () => {
     const unmeasured = { ...base, objectives: base.objectives.map((each) => ({ ...each, measuredValue: null })) };
-    expect(of(base, unmeasured)).toMatchObject({ change: "unknown", word: { code: "compare.notMeasured" } });
+    expect(of(base, unmeasured)).toMatchObject({ change: "unknown", word: say`not measured in both` });
     const fewer = { ...base, objectives: base.objectives.slice(1) };
     expect(of(base, fewer)).toMatchObject({ change: "only-a", b: null });
     expect(of(fewer, base)).toMatchObject({ change: "only-b", a: null });
@@ -173,18 +173,18 @@ describe("two quarters", () => {
   test("worse only where all of one lies beyond all of the other", () => {
     expect(writes([...third, ...fourth(1141, 1200)])).toMatchObject({
       change: "worse",
-      word: { code: "compare.slower" },
+      word: say`slower`,
       a: { runs: 3, low: 880, high: 1120 },
     });
     expect(writes([...third, ...fourth(1140, 1200)])).toMatchObject({ change: "within" });
-    expect(writes([...third, ...fourth(500)])).toMatchObject({ change: "better", word: { code: "compare.faster" } });
+    expect(writes([...third, ...fourth(500)])).toMatchObject({ change: "better", word: say`faster` });
   });
 
   test("a quarter without a value, and one of another environment, are not compared", () => {
     expect(writes(third)).toMatchObject({ change: "only-a", b: { runs: 0, values: [] } });
     const elsewhere = entry(startedAs(base, { target: { disposable: false } }), "b9", "2026-10-15T09:00:00.000Z");
     expect(writes([...third, elsewhere])).toMatchObject({
-      environment: { code: "environment.disposable", type: "local" },
+      environment: say`${"local"}, disposable`,
       change: "only-a",
     });
   });

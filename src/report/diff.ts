@@ -1,6 +1,6 @@
 // Two runs side by side: what became slower or faster beyond the resolution, and what else was different.
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
-import { type Message, messageText } from "../text/message.ts";
+import { type Message, messageText, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { stableStringify } from "../util/json.ts";
 import { type Change, changeWord, compareRanges } from "./compare-values.ts";
@@ -73,8 +73,8 @@ export function diffRuns(a: RunRecord, b: RunRecord): RunDiff {
 function unlike(one: RunSummary, other: RunSummary): readonly Message[] {
   const [a, b] = [environmentOf(one.target), environmentOf(other.target)];
   const found: Message[] = [];
-  if (one.playbook.name !== other.playbook.name) found.push({ code: "compare.playbooks", a: one.playbook.name, b: other.playbook.name });
-  if (messageText(a) !== messageText(b)) found.push({ code: "compare.environments", a, b });
+  if (one.playbook.name !== other.playbook.name) found.push(say`different playbooks: ${one.playbook.name} and ${other.playbook.name}`);
+  if (messageText(a) !== messageText(b)) found.push(say`different environments: ${a} and ${b}`);
   return found;
 }
 
@@ -91,14 +91,13 @@ function objectiveDiffs(a: RunRecord, b: RunRecord, notComparable: readonly Mess
     const kind = (other ?? one)?.spec.promise.kind ?? "rto";
     const [left, right] = [one === undefined ? null : sideOf(one, a), other === undefined ? null : sideOf(other, b)];
     const both = { id, kind, a: left, b: right };
-    if (one === undefined || left === null) return { ...both, change: "only-b", word: { code: "compare.onlySecond" } };
-    if (other === undefined || right === null) return { ...both, change: "only-a", word: { code: "compare.onlyFirst" } };
-    if (unlike !== undefined)
-      return { ...both, change: "not-comparable", word: more === undefined ? unlike : { code: "list.both", one: unlike, other: more } };
+    if (one === undefined || left === null) return { ...both, change: "only-b", word: say`not an objective of the first` };
+    if (other === undefined || right === null) return { ...both, change: "only-a", word: say`not an objective of the second` };
+    if (unlike !== undefined) return { ...both, change: "not-comparable", word: more === undefined ? unlike : say`${unlike}; ${more}` };
     if (definitionOf(one.spec) !== definitionOf(other.spec)) {
-      return { ...both, change: "not-comparable", word: { code: "compare.redefined" } };
+      return { ...both, change: "not-comparable", word: say`the objective's definition changed (kind, probes or step)` };
     }
-    if (left.value === null || right.value === null) return { ...both, change: "unknown", word: { code: "compare.notMeasured" } };
+    if (left.value === null || right.value === null) return { ...both, change: "unknown", word: say`not measured in both` };
     const change = compareRanges(kind, rangeOf(left), rangeOf(right));
     return { ...both, change, word: changeWord(kind, change) };
   });

@@ -3,7 +3,7 @@ import { differences } from "../core/backup-evidence.ts";
 import type { RunRecord } from "../core/record.ts";
 import { sentenceIn } from "../core/recorded.ts";
 import type { Messages } from "../text/messages.ts";
-import { formatCount } from "../util/count.ts";
+import { formatCount } from "../text/count.ts";
 import { backupFacts, type Rehearsed, rehearsedIn } from "./backup-facts.ts";
 import { formatInstant, NO_VALUE } from "./format.ts";
 import { code, facts, holdsBadge, type Part, table, unfold } from "./html-parts.ts";

@@ -2,7 +2,7 @@
 import type { SentinelCheck } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
 import type { Messages } from "../text/messages.ts";
-import { formatCount } from "../util/count.ts";
+import { formatCount } from "../text/count.ts";
 import { dataFinding } from "./data-finding.ts";
 import { type Cell, code, facts, holdsBadge, type Part, paragraph, table } from "./html-parts.ts";
 import { fill, type Markup, markup } from "./markup.ts";

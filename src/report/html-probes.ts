@@ -3,7 +3,7 @@ import type { ProbeSummary, RunRecord } from "../core/record.ts";
 import { measuredText } from "../measure/words.ts";
 import type { Messages } from "../text/messages.ts";
 import { wordOf } from "../text/word-of.ts";
-import { formatCount } from "../util/count.ts";
+import { formatCount } from "../text/count.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatMoment, formatShare, NO_VALUE, probeLabel } from "./format.ts";
 import { type Cell, code, type Part, paragraph, table, withNote } from "./html-parts.ts";

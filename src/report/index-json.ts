@@ -1,5 +1,6 @@
 // index.json: what the page says, for programs. Derived like the page, and rebuilt with it.
-import { messageText } from "../text/message.ts";
+
+import { messageText } from "../text/say.ts";
 import type { PlaybookHistory } from "./index-history.ts";
 import type { IndexModel } from "./index-model.ts";
 

@@ -1,6 +1,7 @@
 // Everything the index says, before it is written as a page or as JSON.
-import type { Text } from "../text/message.ts";
-import { countText } from "../util/count.ts";
+
+import { countText } from "../text/count.ts";
+import type { Text } from "../text/say.ts";
 import { type Coverage, coverageOf, type KnownDrill } from "./coverage.ts";
 import { type OpenFinding, openFindings } from "./index-findings.ts";
 import { type HistoryInput, historiesOf, type PlaybookHistory } from "./index-history.ts";

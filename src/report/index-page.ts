@@ -1,7 +1,7 @@
 // Many runs on one page: what is due, what was found and is open, what was never drilled, and how each playbook fared over time.
 import { en } from "../text/en.ts";
-import { messageText, type Text } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText, type Text } from "../text/say.ts";
 import { wordOf } from "../text/word-of.ts";
 import { cadenceText, formatInstant, NO_VALUE } from "./format.ts";
 import { htmlPage } from "./html-page.ts";

@@ -5,7 +5,7 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
 import { en } from "../text/en.ts";
-import { type Message, messageText } from "../text/message.ts";
+import { type Message, messageText, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { stableStringify } from "../util/json.ts";
 import { componentOf } from "./coverage-components.ts";
@@ -163,5 +163,5 @@ export function basisOf(run: RunSummary, objective: ObjectiveSummary | undefined
 
 /** What kind of place the values come from. */
 export function environmentOf({ type, disposable }: RunRecord["run"]["target"]): Message {
-  return { code: disposable ? "environment.disposable" : "environment.lasting", type };
+  return disposable ? say`${type}, disposable` : say`${type}, not disposable`;
 }

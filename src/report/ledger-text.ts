@@ -1,7 +1,7 @@
 // What a check of the ledger found, for a terminal.
 import { en } from "../text/en.ts";
-import { messageText, type Text } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText, type Text } from "../text/say.ts";
 import { oneLine } from "./escape.ts";
 
 export interface LedgerChecked {

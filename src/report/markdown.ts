@@ -3,7 +3,7 @@ import type { ObjectiveResult, RunRecord, StepResult } from "../core/record.ts";
 import { measuredText } from "../measure/words.ts";
 import { en } from "../text/en.ts";
 import type { Messages } from "../text/messages.ts";
-import { formatCount } from "../util/count.ts";
+import { formatCount } from "../text/count.ts";
 import { formatDuration } from "../util/duration.ts";
 import { backupFacts, rehearsedIn } from "./backup-facts.ts";
 import { dataFinding } from "./data-finding.ts";

@@ -2,7 +2,7 @@ import type { Need } from "../core/need.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { StandsThere } from "../core/stands-there.ts";
 import type { TargetFacts } from "../core/target.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { shortCommand } from "./columns.ts";
 import { plainText } from "./escape.ts";

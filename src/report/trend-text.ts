@@ -1,8 +1,8 @@
 // The trend for a terminal: each run with its own value. No averages, no line through them.
 
 import { en } from "../text/en.ts";
-import { messageText } from "../text/message.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText } from "../text/say.ts";
 import { wordOf } from "../text/word-of.ts";
 import { groupBy } from "../util/group-by.ts";
 import { oneLine } from "./escape.ts";

@@ -1,6 +1,6 @@
 // Every measured objective over time as flat points: one for a run and an objective. Documented in docs/history.md, and stable.
 
-import type { Message, Text } from "../text/message.ts";
+import type { Message, Text } from "../text/say.ts";
 import type { PlaybookHistory } from "./index-history.ts";
 import type { ObjectiveSummary } from "./index-summary.ts";
 import { environmentOf } from "./index-summary.ts";

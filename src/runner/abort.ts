@@ -1,4 +1,4 @@
-import { messageText, type Text } from "../text/message.ts";
+import { messageText, type Text } from "../text/say.ts";
 
 /** Why a run was ended before its method was done. Travels as the reason of the run's abort signal. */
 export class RunAborted extends Error {

@@ -2,7 +2,7 @@ import type { ActPhase, EventBody } from "../core/event.ts";
 import type { Op } from "../core/op.ts";
 import { errorText, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import type { Journal } from "./journal.ts";
@@ -93,8 +93,7 @@ async function stubbornly(
     const tried = await attempt(context, numbered.op, signal);
     appendIfPossible(context.journal, actLine(context, step, phase, numbered, tried));
     if (!("error" in tried)) return null;
-    if (tries === UNDO_TRIES || signal.aborted)
-      return { code: "list.aside", what: errorText(tried.error), aside: context.target.describe(numbered.op) };
+    if (tries === UNDO_TRIES || signal.aborted) return say`${errorText(tried.error)} (${context.target.describe(numbered.op)})`;
     await sleep(RETRY_AFTER_MS * tries, signal).catch(() => undefined);
   }
 }

@@ -7,7 +7,7 @@ import { webhooksFor } from "../cli/webhooks.ts";
 import type { EventBody, RunEvent } from "../core/event.ts";
 import type { WebhookFormat } from "../core/notice.ts";
 import { en } from "../text/en.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import { type Announcer, announcer } from "./announce.ts";
 
 let server: Server;

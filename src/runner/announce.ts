@@ -2,7 +2,7 @@
 import type { RunEvent, RunStarted } from "../core/event.ts";
 import { type Notice, Undelivered, type Webhook } from "../core/notice.ts";
 import type { Outcome } from "../core/outcome.ts";
-import type { Message, Text } from "../text/message.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import { deadline, wallNow } from "../util/clock.ts";
 import { redactDeep } from "../util/redact.ts";
 
@@ -75,12 +75,12 @@ function openLine(webhook: Webhook, withinMs: number) {
   let skipBefore = 0;
   const failures: Text[] = [];
   const deliver = async (notice: Notice, number: number): Promise<void> => {
-    if (number < skipBefore) return void failures.push({ code: "notice.runEnded" });
+    if (number < skipBefore) return void failures.push(say`the run ended first`);
     using budget = deadline("the webhook", withinMs);
     try {
       await webhook.send(notice, budget.signal);
     } catch (error) {
-      failures.push(budget.expired() ? { code: "notice.noAnswer" } : error instanceof Undelivered ? error.said : String(error));
+      failures.push(budget.expired() ? say`it did not answer in time` : error instanceof Undelivered ? error.said : String(error));
     }
   };
   return {
@@ -93,7 +93,7 @@ function openLine(webhook: Webhook, withinMs: number) {
     problem: async (): Promise<Message | null> => {
       await sending;
       const [why] = failures;
-      return why === undefined ? null : { code: "notice.undelivered", webhook: webhook.name, failed: failures.length, sent, why };
+      return why === undefined ? null : say`${webhook.name}: ${failures.length} of ${counted(sent, "message")} not delivered: ${why}`;
     },
   };
 }

@@ -3,7 +3,7 @@ import type { KubeComponentView } from "../core/kube.ts";
 import { errorText } from "../core/recorded.ts";
 import type { Residue, Target } from "../core/target.ts";
 import { type ClusterView, memberOf } from "../core/view.ts";
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 
 /** Those that are down or frozen while the etcd under them answers, each with the operations that mend it. One without its etcd is never ready. */
 export async function silentApiServers(target: Target, signal: AbortSignal): Promise<readonly Residue[]> {

@@ -2,7 +2,7 @@
 import { type Approval, isOnePerson, type KnownSigner, type SignatureProblem, type UsedApproval } from "../core/approval.ts";
 import { inOne, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { GuardFinding } from "./guards.ts";
 
@@ -35,7 +35,7 @@ export function checkApproval(target: Cluster, facts: ApprovalFacts): readonly G
     {
       guard: "approval",
       ok: true,
-      ...recorded("detail", { code: "guard.approved", approver: approver?.name ?? "", operator: operator?.name ?? "" }),
+      ...recorded("detail", say`${approver?.name ?? ""} approved this plan, and ${operator?.name ?? ""} runs it`),
     },
   ];
 }
@@ -50,24 +50,27 @@ function isKnown(signer: KnownSigner | SignatureProblem): signer is KnownSigner 
   return "name" in signer;
 }
 
-const AGAIN: Message = { code: "guard.approveAgain" };
+const AGAIN: Message = say`ask for a new one: firedrill approve plan.json`;
 
 function refusalOf({ type, name, fingerprint }: Cluster, approval: Approval | null, facts: ApprovalFacts): Message | null {
   const where = `${type}:${name}`;
-  if (approval === null) return { code: "guard.notApproved", where };
+  if (approval === null)
+    return say`nobody has approved this run, and ${where} asks for a second person; let somebody else run: firedrill approve plan.json`;
   const { approved, approver, operator } = approval;
   const { digest, longestMs, now, usedBy } = facts;
-  if (!isKnown(approver)) return { code: "guard.approverUnknown", why: approver.problem };
-  if (!isKnown(operator)) return { code: "guard.operatorUnknown", why: operator.problem };
-  if (isOnePerson(approver, operator)) return { code: "guard.onePerson", name: approver.name };
-  if (approved.cluster !== fingerprint) return inOne({ code: "guard.approvedElsewhere", where }, AGAIN);
-  if (approved.plan !== digest) return inOne({ code: "guard.approvedOtherPlan" }, AGAIN);
-  if (usedBy !== null) return inOne({ code: "guard.approvalUsed", run: usedBy }, AGAIN);
+  if (!isKnown(approver)) return say`the approval does not count: ${approver.problem}`;
+  if (!isKnown(operator)) return say`the operator has to sign as well: ${operator.problem}`;
+  if (isOnePerson(approver, operator))
+    return say`${approver.name} approved this plan and runs it; ask somebody else to approve or to run it`;
+  if (approved.cluster !== fingerprint) return inOne(say`the approval is for another cluster than ${where}`, AGAIN);
+  if (approved.plan !== digest)
+    return inOne(say`the approval is for another plan: this one, its playbook or the cluster has changed since`, AGAIN);
+  if (usedBy !== null) return inOne(say`the approval was used by run "${usedBy}", and counts once`, AGAIN);
   const until = approved.notAfter;
   if (now.getTime() < Date.parse(approved.notBefore))
-    return { code: "guard.approvalEarly", from: approved.notBefore, now: now.toISOString() };
-  if (now.getTime() > Date.parse(until)) return inOne({ code: "guard.approvalEnded", until }, AGAIN);
+    return say`the approval counts from ${approved.notBefore}, and now it is ${now.toISOString()}; wait until then`;
+  if (now.getTime() > Date.parse(until)) return inOne(say`the approval ended at ${until}`, AGAIN);
   if (now.getTime() + longestMs > Date.parse(until))
-    return inOne({ code: "guard.approvalTooShort", until, time: formatDuration(longestMs) }, AGAIN);
+    return inOne(say`the approval ends at ${until}, and the run with its undo may take ${formatDuration(longestMs)}`, AGAIN);
   return null;
 }

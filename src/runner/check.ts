@@ -4,7 +4,7 @@ import type { AssertionChecked } from "../core/event.ts";
 import type { Expectation, Registry } from "../core/playbook.ts";
 import { errorOf, errorText, recorded, waiting } from "../core/recorded.ts";
 import { databaseBytes } from "../core/view.ts";
-import { messageText, type Text } from "../text/message.ts";
+import { messageText, say, type Text } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { slowestPassMs } from "../util/size.ts";
@@ -35,7 +35,7 @@ export async function checkExpectation(
   for (let looks = 1; ; looks += 1) {
     const lookStartedMs = monoMs();
     using budget = deadline(
-      waiting({ code: "wait.check", id: assertion.id }),
+      waiting(say`assertion ${assertion.id}`),
       Math.max(startedMs + expectation.withinMs - lookStartedMs, lookMs),
       signal,
     );
@@ -46,7 +46,7 @@ export async function checkExpectation(
       // Before the drill that is no finding about the cluster, and asking again changes nothing.
       if (phase === "before" && error instanceof FiredrillError && error.code === "CANARY_REFUSED") throw error;
       const isLate = error instanceof DeadlineError && error === budget.signal.reason;
-      const why: Text = isLate ? { code: "check.tooLate", check: assertion.id, time: error.budget } : errorText(error);
+      const why: Text = isLate ? say`assertion ${assertion.id} took longer than ${error.budget}` : errorText(error);
       finding = { ok: false, ...recorded("observed", why) };
     }
     if (finding.ok) {
@@ -83,6 +83,6 @@ async function passMs({ target }: Omit<CheckContext, "signal">, signal: AbortSig
 
 function assertionOf(registry: Registry, id: string): Assertion {
   const assertion = registry.assertions.find((candidate) => candidate.id === id);
-  if (assertion === undefined) throw errorOf("PLAYBOOK_INVALID", { code: "run.noAssertion", id }, { code: "run.listAssertions" });
+  if (assertion === undefined) throw errorOf("PLAYBOOK_INVALID", say`there is no assertion "${id}"`, say`see: firedrill list assertions`);
   return assertion;
 }

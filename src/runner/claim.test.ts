@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { FiredrillError } from "../core/errors.ts";
 import type { Claim, Precautions } from "../core/precautions.ts";
 import { errorOf, recorded, sentenceIn } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
 import { zhCn } from "../text/zh-cn.ts";
 import { opened } from "../util/opened.ts";
 import { claimFor } from "./claim.ts";
@@ -16,8 +17,11 @@ async function guardOf(claim: () => Promise<Claim>): Promise<readonly [ok: boole
 }
 
 test("a cluster that was taken says where that is written down", async () => {
-  const places = { code: "guard.claimLease", name: "kube-system/firedrill" } as const;
-  const claim = { ...recorded("detail", { code: "guard.claimed", places }), [Symbol.asyncDispose]: async () => undefined };
+  const places = say`lease ${"kube-system/firedrill"}`;
+  const claim = {
+    ...recorded("detail", say`no other run has the cluster; taken for this one (${places})`),
+    [Symbol.asyncDispose]: async () => undefined,
+  };
   expect(await guardOf(async () => claim)).toEqual([
     true,
     "no other run has the cluster; taken for this one (lease kube-system/firedrill)",
@@ -26,8 +30,12 @@ test("a cluster that was taken says where that is written down", async () => {
 });
 
 test("a cluster that another run has is refused with the cure, and an error without a message as it is", async () => {
-  const holder = { code: "guard.claimHolder", run: "r1", operator: "bob", host: "laptop" } as const;
-  const inUse = errorOf("LOCKED", { code: "guard.claimInUse", holder }, { code: "guard.claimWait", run: "r1" });
+  const holder = say`run "${"r1"}" (by ${"bob"} on ${"laptop"})`;
+  const inUse = errorOf(
+    "LOCKED",
+    say`${holder} is using this cluster`,
+    say`wait for it, or end it there with: firedrill stop ${"r1"}; a runner that died is noticed after a minute`,
+  );
   expect(await guardOf(() => Promise.reject(inUse))).toEqual([
     false,
     'run "r1" (by bob on laptop) is using this cluster; wait for it, or end it there with: firedrill stop r1; a runner that died is noticed after a minute',

@@ -1,6 +1,8 @@
 // Why a run ended before its method was done, and what that makes of it.
+
 import { FiredrillError } from "../core/errors.ts";
 import { errorAndCure, errorText, errorWhat, recorded } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
 import { RunAborted } from "./abort.ts";
 import { appendIfPossible } from "./acts.ts";
 import type { Journal } from "./journal.ts";
@@ -29,7 +31,7 @@ export function noteEarlyEnd(journal: Journal, error: unknown): boolean {
     return true;
   }
   if (isFinding(error)) {
-    const ended = recorded("text", { code: "deviation.methodEnded", why: errorWhat(error) });
+    const ended = recorded("text", say`the method ended here, and what was begun is put back: ${errorWhat(error)}`);
     appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...ended } });
     return false;
   }

@@ -10,7 +10,7 @@ import type { Playbook, Registry } from "../core/playbook.ts";
 import { errorText, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { judge } from "../measure/fold.ts";
-import { messageText, type Text } from "../text/message.ts";
+import { messageText, say, type Text } from "../text/say.ts";
 import { monoMs, sleep, wallNow } from "../util/clock.ts";
 import { opened } from "../util/opened.ts";
 import { bootId, processStartTime } from "../util/process-identity.ts";
@@ -144,7 +144,7 @@ export async function runPlaybook(request: RunOptions, userSignal: AbortSignal):
     if (journal === null) closeActive(options.home, runId);
     const outcome: Outcome = expected && (error.code === "LOCKED" || error.code === "GUARD_REFUSED") ? "refused" : "error";
     const cure = expected ? (error.cure ?? error.hint) : undefined;
-    const why: Text = cure === undefined ? errorText(error) : { code: "list.aside", what: errorText(error), aside: cure };
+    const why: Text = cure === undefined ? errorText(error) : say`${errorText(error)} (${cure})`;
     const result: RunResult = {
       runId,
       dir: journal === null ? null : dir,

@@ -1,5 +1,6 @@
 import { closeSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { errorOf } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
 import { processStartTime } from "../util/process-identity.ts";
 
 const ATTEMPTS = 200;
@@ -25,7 +26,7 @@ export function withFileLock<T>(file: string, work: () => T): T {
       rmSync(file, { force: true });
     }
   }
-  throw errorOf("LOCKED", { code: "run.fileHeld", file }, { code: "run.removeLock" });
+  throw errorOf("LOCKED", say`"${file}" is held by another process`, say`remove it if no firedrill runs`);
 }
 
 function isStale(file: string): boolean {

@@ -4,7 +4,7 @@ import { runLabel, runNamespace } from "../core/kube.ts";
 import type { Op } from "../core/op.ts";
 import { errorText, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
-import type { Message, Text } from "../text/message.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { appendIfPossible, performOpsStubbornly } from "./acts.ts";
@@ -60,10 +60,10 @@ export async function checkAfter(
   const unasked = leftBroken && options.playbook.after.expect.length === 0;
   const ok = failed.length === 0 && !unasked;
   const seen: Message = ok
-    ? { code: "back.normal" }
+    ? say`the steady state holds after the soak`
     : unasked
-      ? { code: "back.notUndone" }
-      : { code: "back.checksFail", checks: failed.join(", ") };
+      ? say`what was broken could not all be put back`
+      : say`not as before: ${failed.join(", ")}`;
   const data = { what: "normalRestored", ok, ...recorded("detail", seen), resolutionMs: 200, atMs: startedMs } as const;
   appendIfPossible(journal, { type: "observed", data });
 }
@@ -89,7 +89,7 @@ export async function lastDataCheck(
   }
   if (last !== null) appendIfPossible(context.journal, { type: "data.checked", data: last });
   else {
-    const failed = recorded("text", { code: "note.dataNotChecked", why: problem });
+    const failed = recorded("text", say`the last data check failed: ${problem}`);
     appendIfPossible(context.journal, { type: "note", data: { kind: "warning", ...failed } });
   }
   return last;
@@ -146,7 +146,7 @@ export async function cleanUp(
   try {
     appendIfPossible(journal, { type: "residue.scanned", data: { found: await lookForResidue(options.target, looking.signal) } });
   } catch (error) {
-    const unseen = recorded("text", { code: "note.leftoversUnseen", why: errorText(error) });
+    const unseen = recorded("text", say`could not look for leftovers: ${errorText(error)}`);
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...unseen } });
   }
 }

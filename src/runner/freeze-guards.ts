@@ -3,7 +3,7 @@ import type { FreezeWindow } from "../core/approval.ts";
 import { FiredrillError } from "../core/errors.ts";
 import { errorAndCure, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { GuardFinding } from "./guards.ts";
 
@@ -13,16 +13,23 @@ export function checkFreeze({ freeze }: Pick<Target, "freeze">, now: Date, longe
   const took = formatDuration(longestMs);
   try {
     const [first] = freeze(now, new Date(now.getTime() + longestMs)).toSorted((a, b) => a.from.getTime() - b.from.getTime());
-    if (first === undefined) return [{ guard: "freeze", ok: true, ...recorded("detail", { code: "guard.noFreeze", time: took }) }];
+    if (first === undefined)
+      return [
+        {
+          guard: "freeze",
+          ok: true,
+          ...recorded("detail", say`no freeze begins within ${took}, the longest the run and its undo may take`),
+        },
+      ];
     return [{ guard: "freeze", ok: false, ...recorded("detail", refusalOf(first, now, took)) }];
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    return [{ guard: "freeze", ok: false, ...recorded("detail", { code: "guard.freezeUnread", why: errorAndCure(error) }) }];
+    return [{ guard: "freeze", ok: false, ...recorded("detail", say`the freeze windows cannot be read: ${errorAndCure(error)}`) }];
   }
 }
 
 function refusalOf({ from, until, reason }: FreezeWindow, now: Date, took: string): Message {
   const end = until.toISOString();
-  if (from.getTime() <= now.getTime()) return { code: "guard.frozen", until: end, reason };
-  return { code: "guard.freezeSoon", from: from.toISOString(), reason, time: took, until: end };
+  if (from.getTime() <= now.getTime()) return say`nothing may be broken until ${end} (${reason}); wait until then`;
+  return say`a freeze begins at ${from.toISOString()} (${reason}), and the run with its undo may take ${took}; run it after ${end}`;
 }

@@ -11,7 +11,8 @@ import { quorumOf } from "../core/selector.ts";
 import type { Target } from "../core/target.ts";
 import { CAPABILITIES } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
-import { joinTexts, type Message, type Text } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import { drillOf } from "./plan.ts";
 
 export interface GuardFinding extends FromMessage {
@@ -29,9 +30,14 @@ export function checkCapabilities(
   const missing = new Map<string, Message>();
   for (const { part, id, needs } of needsOf(playbook, registry)) {
     for (const capability of needs.filter((each) => !target.capabilities.has(each))) {
-      const lack: Message = { code: `needs.${part}`, id, what: CAPABILITIES[capability] };
+      const what = CAPABILITIES[capability];
+      const lack = {
+        drill: say`drill "${id}" needs to ${what}`,
+        assertion: say`assertion "${id}" needs to ${what}`,
+        probe: say`probe "${id}" needs to ${what}`,
+      }[part];
       const why = target.lacks?.get(capability);
-      missing.set(`${part} ${id} ${capability}`, why === undefined ? lack : { code: "needs.because", what: lack, why });
+      missing.set(`${part} ${id} ${capability}`, why === undefined ? lack : say`${lack} (${why}){@lack}`);
     }
   }
   return {
@@ -40,8 +46,8 @@ export function checkCapabilities(
     ...recorded(
       "detail",
       missing.size === 0
-        ? { code: "guard.capable", type: target.type }
-        : { code: "guard.incapable", type: target.type, what: joinTexts([...missing.values()], "list.both") },
+        ? say`the ${target.type} target can do all that is asked`
+        : say`the ${target.type} target cannot: ${joinTexts([...missing.values()], ";")}`,
     ),
   };
 }
@@ -60,34 +66,36 @@ export function checkRequires(
     findings.push({
       guard: "requires.etcd.members",
       ok: members.op === "=" ? voters === members.count : voters >= members.count,
-      ...recorded("detail", { code: "guard.members", have: voters, wanted: ruleText(members) }),
+      ...recorded("detail", say`${counted(voters, "voting member")}, ${ruleText(members)} required`),
     });
   }
   if (wanted !== null) {
     findings.push({
       guard: "requires.etcd.version",
       ok: etcdVersion !== undefined && versionFits(etcdVersion, wanted),
-      ...recorded("detail", { code: "guard.version", version: etcdVersion ?? { code: "guard.noVersion" }, wanted }),
+      ...recorded("detail", say`etcd ${etcdVersion ?? say`of unknown version`}, ${wanted} required`),
     });
   }
   const { apiServers, nodes } = playbook.requires;
-  const count = (guard: string, have: number, rule: Rule, code: "guard.servers" | "guard.nodes"): void => {
+  const count = (guard: string, have: number, rule: Rule, detail: (wanted: Text) => Message): void => {
     findings.push({
       guard,
       ok: rule.op === "=" ? have === rule.count : have >= rule.count,
-      ...recorded("detail", { code, have, wanted: ruleText(rule) }),
+      ...recorded("detail", detail(ruleText(rule))),
     });
   };
   const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver").length;
-  if (apiServers !== null) count("requires.kubernetes.apiServers", servers, apiServers, "guard.servers");
-  if (nodes !== null) count("requires.kubernetes.nodes", nodeCount, nodes, "guard.nodes");
+  if (apiServers !== null)
+    count("requires.kubernetes.apiServers", servers, apiServers, (wanted) => say`${counted(servers, "API server")}, ${wanted} required`);
+  if (nodes !== null)
+    count("requires.kubernetes.nodes", nodeCount, nodes, (wanted) => say`${counted(nodeCount, "node")}, ${wanted} required`);
   return findings;
 }
 
 type Rule = NonNullable<Playbook["requires"]["members"]>;
 
 function ruleText({ op, count }: Rule): Message {
-  return { code: op === "=" ? "guard.exactly" : "guard.atLeast", count };
+  return op === "=" ? say`exactly ${count}` : say`at least ${count}{@count}`;
 }
 
 /** True when `version` is at least the one in a requirement such as ">=3.5.10". */
@@ -124,8 +132,14 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
       ...recorded(
         "detail",
         inOne(
-          { code: "guard.quorum", down: worst.length, voters: voters.length, quorum },
-          ...(losesQuorum ? [{ code: playbook.guards.allowQuorumLoss ? "guard.quorumAllowed" : "guard.quorumRefused" } as const] : []),
+          say`the drill takes down up to ${worst.length} of ${counted(voters.length, "voting member")}; a quorum needs ${quorum}`,
+          ...(losesQuorum
+            ? [
+                playbook.guards.allowQuorumLoss
+                  ? say`the playbook allows losing it`
+                  : say`to lose it on purpose, set spec.guards.allowQuorumLoss: true`,
+              ]
+            : []),
         ),
       ),
     },
@@ -135,7 +149,7 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
           {
             guard: "maxUnavailableMembers",
             ok: worst.length <= limit,
-            ...recorded("detail", { code: "guard.limit", down: worst.length, limit }),
+            ...recorded("detail", say`the drill takes down up to ${counted(worst.length, "member")}; the playbook allows ${limit}`),
           },
         ]),
     ...(destroysData
@@ -143,7 +157,12 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
           {
             guard: "dataLoss",
             ok: playbook.guards.allowDataLoss,
-            ...recorded("detail", { code: playbook.guards.allowDataLoss ? "guard.lossAllowed" : "guard.lossRefused" }),
+            ...recorded(
+              "detail",
+              playbook.guards.allowDataLoss
+                ? say`a step gives up writes; the playbook allows it`
+                : say`a step discards writes that are newer than its snapshot, or that only other members have; to lose them on purpose, set spec.guards.allowDataLoss: true`,
+            ),
           },
         ]
       : []),
@@ -166,8 +185,10 @@ function checkApiServers(playbook: Playbook, plan: Plan, view: ClusterView): rea
       ...recorded(
         "detail",
         inOne(
-          { code: "guard.apiServers", down: worst.length, servers: names.length },
-          ...(none ? [{ code: allowed ? "guard.outageAllowed" : "guard.outageRefused" } as const] : []),
+          say`the drill takes down up to ${worst.length} of ${counted(names.length, "API server")}`,
+          ...(none
+            ? [allowed ? say`the playbook allows losing all` : say`to lose all on purpose, set spec.guards.allowApiOutage: true`]
+            : []),
         ),
       ),
     },
@@ -211,15 +232,18 @@ export function checkNeeds({ needs = [] }: Plan): GuardFinding {
   return {
     guard: "tools and space",
     ok: missing.length === 0,
-    ...recorded("detail", missing.length === 0 ? { code: "guard.needs" } : joinTexts(missing.map(lackText), "list.sentences")),
+    ...recorded(
+      "detail",
+      missing.length === 0 ? say`everything that the drill and its undo need is there` : joinTexts(missing.map(lackText), "."),
+    ),
   };
 }
 
 function lackText({ on, texts, ...words }: Need): Message {
   const { what, purpose, found, cure } = texts ?? words;
-  const where: Text = on === THIS_MACHINE ? { code: "guard.thisMachine" } : on;
-  const lack: Message = { code: "guard.lacks", on: where, what, purpose, found };
-  return cure === undefined ? lack : inOne(lack, { code: "guard.lacksCure", cure });
+  const where: Text = on === THIS_MACHINE ? say`this machine` : on;
+  const lack: Message = say`${where} needs ${what} to ${purpose}: ${found}`;
+  return cure === undefined ? lack : inOne(lack, say`${cure}{@cure}`);
 }
 
 /** Turns the first failed guard into the refusal it stands for. */
@@ -227,6 +251,6 @@ export function refuse(findings: readonly GuardFinding[]): void {
   const failed = findings.find((finding) => !finding.ok);
   if (failed === undefined) return;
   const code = failed.guard === "capabilities" ? "TARGET_LACKS_CAPABILITY" : "GUARD_REFUSED";
-  const said = { code: "end.refused", guard: failed.guard, why: failed.message ?? failed.detail } as const;
-  throw errorOf(code, said, { code: "run.nothingTouched" });
+  const said = say`refused by guard "${failed.guard}": ${failed.message ?? failed.detail}`;
+  throw errorOf(code, said, say`nothing was touched`);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import { provedHealthy } from "./health.ts";
 
 const never = new AbortController().signal;

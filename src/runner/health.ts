@@ -3,7 +3,9 @@ import { isComponentUp } from "../core/kube.ts";
 import { isNodeReady, type Node } from "../core/kube-objects.ts";
 import { errorText } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";
-import { joinTexts, type Text } from "../text/message.ts";
+import { POWER_TEXT } from "../core/view.ts";
+import { joinTexts } from "../text/lists.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { deadline, monoMs } from "../util/clock.ts";
 import { poll } from "../util/poll.ts";
 import { removeLateKeys } from "./late-keys.ts";
@@ -37,7 +39,7 @@ export async function provedHealthy(target: Target, signal: AbortSignal, withinM
     return { healthy: true, because, tookMs: monoMs() - startMs };
   } catch (error) {
     signal.throwIfAborted();
-    return { healthy: false, because: wrong.length === 0 ? errorText(error) : joinTexts(wrong, "list.both"), tookMs: monoMs() - startMs };
+    return { healthy: false, because: wrong.length === 0 ? errorText(error) : joinTexts(wrong, ";"), tookMs: monoMs() - startMs };
   }
 }
 
@@ -47,27 +49,27 @@ async function look(target: Target, signal: AbortSignal): Promise<{ readonly wro
   const residue = view.leader === null ? found : await removeLateKeys(target, found, () => undefined, signal);
   const components = view.kube?.components ?? [];
   const wrong: readonly Text[] = [
-    ...(view.members.length > 0 && view.leader === null ? [{ code: "well.noLeader" } as const] : []),
+    ...(view.members.length > 0 && view.leader === null ? [say`etcd has no leader`] : []),
     ...view.members.flatMap(({ name, answers, learner, alarms }) => [
-      ...(answers ? [] : [{ code: "well.silent", name } as const]),
-      ...(learner ? [{ code: "well.learner", name } as const] : []),
-      ...alarms.map((alarm) => ({ code: "left.alarm", alarm, names: name }) as const),
+      ...(answers ? [] : [say`etcd member ${name} does not answer`]),
+      ...(learner ? [say`etcd member ${name} is a learner`] : []),
+      ...alarms.map((alarm) => say`${alarm} is raised for ${name}`),
     ]),
-    ...components.filter((each) => !isComponentUp(each)).map(({ name }) => ({ code: "undo.notUp", name }) as const),
-    ...(view.kube === null || view.kube.leases.every(({ holder }) => holder !== null) ? [] : [{ code: "well.lease" } as const]),
+    ...components.filter((each) => !isComponentUp(each)).map(({ name }) => say`${name} is not up`),
+    ...(view.kube === null || view.kube.leases.every(({ holder }) => holder !== null) ? [] : [say`a leader lease has no known holder`]),
     ...(view.machines ?? [])
       .filter(({ power }) => power !== "running")
-      .map(({ name, power }) => ({ code: "undo.machineIs", node: name, power: { code: `power.${power}` } }) as const),
-    ...(nodes ?? []).filter((node) => !isNodeReady(node)).map(({ metadata }) => ({ code: "well.node", node: metadata.name }) as const),
-    ...(nodes === null ? [{ code: "well.unlisted" } as const] : []),
+      .map(({ name, power }) => say`the machine of ${name} is ${POWER_TEXT[power]}`),
+    ...(nodes ?? []).filter((node) => !isNodeReady(node)).map(({ metadata }) => say`node ${metadata.name} is not ready`),
+    ...(nodes === null ? [say`the API does not list the nodes`] : []),
     ...damageIn(residue).map(({ message, what }) => message ?? what),
   ];
   const counts = [
-    { code: "well.members", count: view.members.length },
-    { code: "well.components", count: components.length },
-    { code: "well.nodes", count: nodes?.length ?? 0 },
+    say`${counted(view.members.length, "member")}`,
+    say`${counted(components.length, "component")}`,
+    say`${counted(nodes?.length ?? 0, "node")}`,
   ] as const;
-  return { wrong, well: { code: "well.all", what: joinTexts(counts.filter(({ count }) => count > 0)) } };
+  return { wrong, well: say`${joinTexts(counts.filter((count) => count.with?.[0] !== 0))} well, nothing left behind` };
 }
 
 /** Null when the API does not answer; empty where there is none. */

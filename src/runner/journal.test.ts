@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { EventBody } from "../core/event.ts";
+import { say } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { CHAIN_START, continueJournal, createJournal, readJournal } from "./journal.ts";
 
@@ -40,7 +41,7 @@ test("an edited line is named by the line after it", () => {
   const file = written();
   writeFileSync(file, readFileSync(file, "utf8").replace("one", "eno"));
   const read = readJournal(file);
-  expect(read.problem).toEqual({ code: "record.chainBroken", line: 2 });
+  expect(read.problem).toEqual(say`line ${2} does not follow from the line before it`);
   expect(read.sealed).toBe(false);
   expect(read.events).toHaveLength(1);
 });
@@ -59,14 +60,14 @@ test("a removed line breaks the chain", () => {
   const file = written();
   const lines = readFileSync(file, "utf8").split("\n");
   writeFileSync(file, [lines[0], ...lines.slice(2)].join("\n"));
-  expect(readJournal(file).problem).toEqual({ code: "record.chainBroken", line: 2 });
+  expect(readJournal(file).problem).toEqual(say`line ${2} does not follow from the line before it`);
 });
 
 test("a half-written last line is left out and said; going on cuts it off and the chain holds", () => {
   const file = written();
   truncateSync(file, statSync(file).size - 5);
   const read = readJournal(file);
-  expect(read.problem).toEqual({ code: "record.halfWritten", line: 3 });
+  expect(read.problem).toEqual(say`line ${3} is half-written`);
   expect(read.events).toHaveLength(2);
   const again = continueJournal(file, monoMs(), () => undefined);
   again.append(note("three"));
@@ -79,7 +80,7 @@ test("a half-written last line is left out and said; going on cuts it off and th
 test("lines behind the seal that do not chain are found", () => {
   const file = written();
   appendFileSync(file, `${JSON.stringify({ seq: 3, type: "note", prev: "0", data: {} })}\n`);
-  expect(readJournal(file).problem).toEqual({ code: "record.chainBroken", line: 4 });
+  expect(readJournal(file).problem).toEqual(say`line ${4} does not follow from the line before it`);
 });
 
 test("what looks like a secret never reaches the file", () => {

@@ -17,7 +17,7 @@ import { dirname, join } from "node:path";
 import { FiredrillError } from "../core/errors.ts";
 import type { EventBody, RunEvent } from "../core/event.ts";
 import { errorOf } from "../core/recorded.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { fsyncFolder } from "../util/atomic-file.ts";
 import { monoMs, wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
@@ -152,7 +152,12 @@ function open(start: JournalState, flags: "ax" | "r+", onEvent: (event: RunEvent
 
 function unwritable(file: string, cause: unknown): FiredrillError {
   const why = cause instanceof Error ? cause.message : String(cause);
-  return errorOf("JOURNAL_UNWRITABLE", { code: "record.journalUnwritten", file, why }, { code: "record.noneBroken" }, cause);
+  return errorOf(
+    "JOURNAL_UNWRITABLE",
+    say`the journal "${file}" cannot be written: ${why}`,
+    say`free some space or choose another folder with --reports; nothing is broken without a journal`,
+    cause,
+  );
 }
 
 function round(ms: number): number {
@@ -177,7 +182,7 @@ export function readJournal(file: string): JournalRead {
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw errorOf("RUN_UNKNOWN", { code: "record.noJournal", file }, { code: "record.nameFolder" }, error);
+    throw errorOf("RUN_UNKNOWN", say`no journal at "${file}"`, say`name a run's folder under reports/`, error);
   }
   const events: RunEvent[] = [];
   let head = CHAIN_START;
@@ -186,17 +191,17 @@ export function readJournal(file: string): JournalRead {
   while (offset < bytes.length) {
     const end = bytes.indexOf(0x0a, offset);
     if (end < 0) {
-      problem = { code: "record.halfWritten", line: events.length + 1 };
+      problem = say`line ${events.length + 1} is half-written`;
       break;
     }
     const text = bytes.toString("utf8", offset, end);
     const event = parseJson(text);
     if (!isObject(event) || typeof event["type"] !== "string") {
-      problem = { code: "record.noEvent", line: events.length + 1 };
+      problem = say`line ${events.length + 1} is not an event`;
       break;
     }
     if (event["seq"] !== events.length || event["prev"] !== head) {
-      problem = { code: "record.chainBroken", line: events.length + 1 };
+      problem = say`line ${events.length + 1} does not follow from the line before it`;
       break;
     }
     events.push(event as unknown as RunEvent);

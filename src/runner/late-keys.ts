@@ -1,5 +1,5 @@
 import type { Residue, Target } from "../core/target.ts";
-import type { Text } from "../text/message.ts";
+import type { Text } from "../text/say.ts";
 
 /**
  * Takes away keys of runs that are over, and gives what else is left. They can come after their run cleaned up: what a follower had passed on to a

@@ -2,7 +2,7 @@
 // Every whole line is returned, also those around the damage: one changed line must not hide the rest.
 import type { Outcome } from "../core/outcome.ts";
 import { isMarked, markOf } from "../core/redaction-mark.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { CHAIN_START } from "./journal.ts";
@@ -57,15 +57,18 @@ export interface Linked<T> {
 export interface LineMark {
   /** Digest of the line that this one stands for; null when it is whole. */
   readonly stated: string | null;
-  readonly problem: "ledger.marked" | "redacted.badMark" | null;
+  readonly problem: ((line: number) => Message) | null;
 }
 
 /** Reads a line's mark. `redacted`: the file is a redacted copy; in any other a mark would make a changed line look right. */
 export function lineMark(line: Readonly<Record<string, unknown>>, redacted: boolean): LineMark {
   if (!isMarked(line)) return { stated: null, problem: null };
-  if (!redacted) return { stated: null, problem: "ledger.marked" };
+  if (!redacted)
+    return { stated: null, problem: (line) => say`line ${line} is marked as redacted, but this ledger is not a redacted copy` };
   const stated = markOf(line)?.line ?? "";
-  return /^[0-9a-f]{64}$/.test(stated) ? { stated, problem: null } : { stated: null, problem: "redacted.badMark" };
+  return /^[0-9a-f]{64}$/.test(stated)
+    ? { stated, problem: null }
+    : { stated: null, problem: (line) => say`line ${line} has an invalid redaction mark` };
 }
 
 export interface Followed<T> {
@@ -95,11 +98,11 @@ export function followChain<T>(texts: readonly string[], parse: (text: string) =
     const linked = parse(text);
     const digest = linked?.mark.stated ?? sha256(text);
     if (linked === undefined) {
-      problems.push({ code: "ledger.notAnEntry", line });
+      problems.push(say`line ${line} is not a ledger entry`);
       unreadable = true;
     } else {
       const broken = breakAt(line, linked, { seq, head, first: index === 0, unreadable });
-      if (linked.mark.problem !== null) problems.push({ code: linked.mark.problem, line });
+      if (linked.mark.problem !== null) problems.push(linked.mark.problem(line));
       if (broken !== null) problems.push(broken);
       if (linked.mark.stated !== null) redactedLines += 1;
       lines.push({ value: linked.value, digest });
@@ -120,10 +123,13 @@ interface Expected {
 }
 
 function breakAt(line: number, { seq, prev }: Linked<unknown>, expected: Expected): Message | null {
-  if (seq > expected.seq) return { code: "ledger.missing", line, from: expected.seq, to: seq - 1 };
-  if (seq < expected.seq) return { code: "ledger.moved", line, number: seq, due: expected.seq };
+  if (seq === expected.seq + 1) return say`entry ${expected.seq} is missing before line ${line}`;
+  if (seq > expected.seq) return say`entries ${expected.seq} to ${seq - 1} are missing before line ${line}`;
+  if (seq < expected.seq) return say`line ${line} holds entry ${seq} instead of ${expected.seq}: it was moved or inserted`;
   if (prev === expected.head || expected.unreadable) return null;
-  return { code: expected.first ? "ledger.noBeginning" : "ledger.chain", line };
+  return expected.first
+    ? say`line ${line} does not begin a hash chain: earlier lines are missing`
+    : say`line ${line} does not follow the line before it: one of them was edited or replaced`;
 }
 
 /** Reads a ledger's text. `redacted`: the ledger is a redacted copy. */
@@ -138,7 +144,7 @@ export function readChain(text: string, redacted = false): Chain {
     return { seq: entry.seq, prev: entry.prev, value: entry, mark: lineMark(value, redacted) };
   });
   const lines = followed.lines.map(({ value, digest }) => ({ entry: value, digest }));
-  const half: readonly Message[] = torn === "" ? [] : [{ code: "ledger.cut", line: texts.length + 1 }];
+  const half: readonly Message[] = torn === "" ? [] : [say`line ${texts.length + 1} is cut off`];
   const problems = [...followed.problems, ...half, ...pairProblems(lines)];
   return { lines, head: followed.head, nextSeq: followed.nextSeq, problems, torn, redactedLines: followed.redactedLines };
 }
@@ -151,12 +157,12 @@ function pairProblems(lines: readonly ReadLine[]): readonly Message[] {
     const { run } = entry;
     const before = opened.get(run);
     if (entry.event === "opened") {
-      if (before !== undefined) problems.push({ code: "ledger.startedTwice", run, one: before.seq, other: entry.seq });
+      if (before !== undefined) problems.push(say`run ${run} starts twice, in entries ${before.seq} and ${entry.seq}`);
       opened.set(run, entry);
     } else if (before === undefined) {
-      problems.push({ code: "ledger.neverStarted", run, number: entry.seq });
+      problems.push(say`entry ${entry.seq} ends run ${run}, but no entry starts it: a line is missing`);
     } else if (before.playbook !== entry.playbook || before.target !== entry.target) {
-      problems.push({ code: "ledger.endedOtherwise", run });
+      problems.push(say`run ${run} ends with another playbook or target than it started with`);
     }
   }
   return problems;

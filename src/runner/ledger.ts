@@ -4,6 +4,7 @@
 import { closeSync, existsSync, fsyncSync, ftruncateSync, mkdirSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
 import { withFileLock } from "./file-lock.ts";
@@ -26,7 +27,11 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
   return withFileLock(`${file}.lock`, () => {
     const before = existsSync(file) ? readFileSync(file, "utf8") : "";
     if (isMerged(before)) {
-      throw errorOf("JOURNAL_UNWRITABLE", { code: "record.ledgerMerged", file }, { code: "record.mergeAfterwards" });
+      throw errorOf(
+        "JOURNAL_UNWRITABLE",
+        say`the ledger "${file}" is one merged from several: no run writes to it`,
+        say`choose another folder with --reports, and merge afterwards`,
+      );
     }
     const { head, nextSeq, torn } = readChain(before);
     const text = JSON.stringify({ seq: nextSeq, ts: wallNow().toISOString(), ...entry, prev: head } satisfies LedgerEntry);
@@ -35,7 +40,12 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
       writeLine(file, whole, `${text}\n`);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      throw errorOf("JOURNAL_UNWRITABLE", { code: "record.ledgerUnwritten", file, why }, { code: "record.otherFolder" }, error);
+      throw errorOf(
+        "JOURNAL_UNWRITABLE",
+        say`the ledger "${file}" cannot be written: ${why}`,
+        say`free some space or choose another folder with --reports`,
+        error,
+      );
     }
     return sha256(text);
   });

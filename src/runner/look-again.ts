@@ -6,7 +6,7 @@ import { type ErrorCode, FiredrillError } from "../core/errors.ts";
 import { errorOf } from "../core/recorded.ts";
 import { damageIn, type Residue, type Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 
 /** Between a bad look and the one that confirms it, ms: longer than any one answer is waited for. */
@@ -78,8 +78,13 @@ export async function lookUntilPicked<T>(target: Target, look: (target: Target) 
 function withSilent(error: FiredrillError, silent: readonly string[]): FiredrillError {
   const what = error.said ?? error.message;
   const names = silent.join(", ");
-  const said: Message = silent.length === 1 ? { code: "member.silent", name: names } : { code: "pick.membersSilent", names };
-  return errorOf(error.code, { code: "pick.becauseSilent", what, silent: said }, { code: "pick.seeEtcd" }, error);
+  const said: Message = silent.length === 1 ? say`${names} does not answer` : say`${names} do not answer`;
+  return errorOf(
+    error.code,
+    say`${what}: ${said}`,
+    say`see whether etcd runs there. On a machine that is too busy, answers come too late: close other programs and run it again`,
+    error,
+  );
 }
 
 function mayPass(error: unknown): error is FiredrillError {

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { FiredrillError } from "../core/errors.ts";
 import type { ClusterView, MachineView } from "../core/view.ts";
+import { say } from "../text/say.ts";
 import { lostBy, lostTarget } from "./lost-target.ts";
 
 const machine = (name: string, power: MachineView["power"], why?: string): MachineView => ({
@@ -21,11 +22,11 @@ test("a target is lost when none of its machines can be asked, and gone when non
   expect(by()).toBeNull();
   expect(by(machine("a", "gone"), machine("b", "gone"))).toEqual({
     gone: true,
-    why: { code: "end.targetGone", where: "kind:lab" },
+    why: say`${"kind:lab"} is gone: somebody deleted all of its machines; firedrill recover closes the run`,
   });
   expect(by(machine("a", "silent", AWAY), machine("b", "silent", AWAY))).toEqual({
     gone: false,
-    why: { code: "end.targetSilent", why: AWAY },
+    why: say`${AWAY}; when it can be reached again: firedrill recover`,
   });
 });
 
@@ -47,6 +48,6 @@ test("a target that cannot be looked at at all says so", async () => {
   };
   expect(await lostTarget({ type: "local", name: "lab", look })).toEqual({
     gone: false,
-    why: { code: "end.targetSilent", why: "its supervisor does not answer (TARGET_UNREACHABLE)" },
+    why: say`${"its supervisor does not answer (TARGET_UNREACHABLE)"}; when it can be reached again: firedrill recover`,
   });
 });

@@ -1,8 +1,9 @@
 // Whether there is still anybody to put things back for, asked when an undo did not work.
+
 import { errorText } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { poll } from "../util/poll.ts";
 
@@ -28,7 +29,7 @@ export async function lostTarget(target: Pick<Target, "look" | "type" | "name">)
   } catch (error) {
     // Machines that say nothing, and nobody who says why: that is a fault like others.
     if (budget.expired()) return null;
-    return { gone: false, why: { code: "end.targetSilent", why: errorText(error) } };
+    return { gone: false, why: say`${errorText(error)}; when it can be reached again: firedrill recover` };
   }
 }
 
@@ -36,8 +37,9 @@ export async function lostTarget(target: Pick<Target, "look" | "type" | "name">)
 export function lostBy({ machines = [] }: Pick<ClusterView, "machines">, where: string): LostTarget | null | undefined {
   if (machines.some(({ power }) => power === "running" || power === "paused" || power === "stopped")) return null;
   if (machines.length === 0) return null;
-  if (machines.every(({ power }) => power === "gone")) return { gone: true, why: { code: "end.targetGone", where } };
+  if (machines.every(({ power }) => power === "gone"))
+    return { gone: true, why: say`${where} is gone: somebody deleted all of its machines; firedrill recover closes the run` };
   const whys = new Set(machines.flatMap(({ why }) => (why === undefined ? [] : [why])));
   const said = machines.every(({ power, why }) => power === "gone" || why !== undefined);
-  return said ? { gone: false, why: { code: "end.targetSilent", why: [...whys].join("; ") } } : undefined;
+  return said ? { gone: false, why: say`${[...whys].join("; ")}; when it can be reached again: firedrill recover` } : undefined;
 }

@@ -7,6 +7,7 @@ import { lifelineType, type ProbeSpec, WRITE } from "../core/probe.ts";
 import { errorWhat, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { startProbes } from "../probes/client.ts";
+import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { appendIfPossible } from "./acts.ts";
@@ -106,7 +107,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
       },
       onChange: options.onChange,
       onError: (why) =>
-        appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", { code: "note.probeWorker", why }) } }),
+        appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", say`probe worker: ${why}`) } }),
     },
     signal,
   ).catch(async (error: unknown) => {
@@ -136,7 +137,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
           type: "note",
           data: {
             kind: "warning",
-            ...recorded("text", { code: "note.probesNotStopped", why: errorWhat(error) }),
+            ...recorded("text", say`stopping the probes: ${errorWhat(error)}`),
           },
         }),
       );

@@ -1,6 +1,6 @@
 import type { MethodStep } from "../core/playbook.ts";
 import { errorOf, recorded } from "../core/recorded.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { seeded } from "../util/random.ts";
 import { checkExpectation } from "./check.ts";
@@ -36,7 +36,7 @@ export async function runMethod(context: StepContext, signal: AbortSignal): Prom
 function whyKept({ settled, target }: StepContext, name: string): Message | null {
   const movesData = settled.some((intent) => intent.name === name && intent.undo.some(({ op }) => op === "data.bringBack"));
   if (!movesData || target.kube === null) return null;
-  return { code: "deviation.notUndone", step: name };
+  return say`"${name}" has completed and stays: with older data below them, API servers, kubelets and controllers would miss changes`;
 }
 
 /** Undoes an earlier step, also one whose procedure has completed: what it set aside is kept until the end of the run. Null: it changed nothing. */
@@ -76,7 +76,7 @@ async function runPlainStep(
     const undone = kept === null ? await undoByName(context, step.of, signal) : null;
     if (undone === null) {
       // A node that was cordoned before stays so.
-      const why = kept ?? ({ code: "deviation.nothingToUndo", step: step.of } as const);
+      const why = kept ?? say`there was nothing to undo of "${step.of}"`;
       journal.append({ type: "note", data: { kind: "deviation", ...recorded("text", why) } });
       journal.append({ type: "step.finished", data: { step: id, ok: true, problem: null } });
       return;
@@ -84,8 +84,8 @@ async function runPlainStep(
     if (!undone.verified) {
       const why = undone.message ?? undone.because;
       journal.append({ type: "step.finished", data: { step: id, ok: false, ...recorded("problem", why) } });
-      const said = { code: "end.notUndone", step: step.of, why } as const;
-      throw errorOf("LEFT_BROKEN", said, { code: "run.mendByHand" });
+      const said = say`"${step.of}" could not be undone: ${why}`;
+      throw errorOf("LEFT_BROKEN", said, say`mend it by hand, or try: firedrill recover`);
     }
   } else {
     for (const expectation of step.expect) {

@@ -6,7 +6,7 @@ import type { Connection, Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { probes } from "../probes/index.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import { gentleLooks, gentlePace } from "./pace.ts";
 
 const registry = { ...smallRegistry, probes };

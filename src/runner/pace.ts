@@ -3,7 +3,7 @@ import type { Playbook, Registry } from "../core/playbook.ts";
 import type { ProbeSpec } from "../core/probe.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 import { unlessAborted } from "../util/deferred.ts";
 
@@ -26,7 +26,7 @@ export interface Pace {
 /** The playbook with the intervals that it is measured with. */
 export function gentlePace(playbook: Playbook, registry: Registry, target: Pick<Target, "environment" | "connection">): Pace {
   if (target.environment === "disposable") return { playbook, told: null };
-  if (!playbook.gentle) return { playbook, told: { code: "note.measuredAsWritten", environment: target.environment } };
+  if (!playbook.gentle) return { playbook, told: say`measured as the playbook says (gentle: false), on a ${target.environment} cluster` };
   const { members, kube } = target.connection();
   const writesOf = (probe: ProbeSpec): number => {
     const kind = registry.probes.find(({ id }) => id === probe.type);
@@ -47,7 +47,7 @@ export function gentlePace(playbook: Playbook, registry: Registry, target: Pick<
       probes: probes.map(slower),
       sentinel: sentinel === null ? null : { ...sentinel, everyMs: Math.max(sentinel.everyMs, writeMs) },
     },
-    told: { code: "note.measuredGently", environment: target.environment, writes: WRITES_A_SECOND },
+    told: say`measured gently on a ${target.environment} cluster: at most ${WRITES_A_SECOND} writes a second, one look a second at each node; an interruption shorter than a probe's interval may go unseen, and \`gentle: false\` in the playbook's spec measures as finely as it says`,
   };
 }
 

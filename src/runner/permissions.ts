@@ -5,7 +5,8 @@ import { accessText, CANARY_NAMESPACE, mergeAccesses, type Permission } from "..
 import type { Expectation, Playbook, Registry } from "../core/playbook.ts";
 import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
-import { joinTexts, type Message } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { type Message, say } from "../text/say.ts";
 import type { GuardFinding } from "./guards.ts";
 
 /** A permission, and which part of a run it is for: `drill "node-drain"`. */
@@ -102,10 +103,10 @@ export async function checkPermissions(
   );
   const told = asked
     .filter(({ access }) => missing.has(access))
-    .map(({ access, reasons }): Message => ({ code: "guard.access", access: accessText(access), purpose: reasons[0]?.purpose ?? "" }));
+    .map(({ access, reasons }): Message => say`${accessText(access)} (to ${reasons[0]?.purpose ?? ""})`);
   const detail: Message =
     told.length === 0
-      ? { code: "guard.allowed", count: asked.length }
-      : { code: "guard.notAllowed", what: joinTexts(told, "list.both"), command: `firedrill rbac${etcd ? " --ssh" : ""} PLAYBOOK` };
+      ? say`the API allows all that the run, its proof and its undo ask for (${asked.length} permissions)`
+      : say`the kubeconfig's user may not ${joinTexts(told, ";")}. \`${`firedrill rbac${etcd ? " --ssh" : ""} PLAYBOOK`}\` prints the roles that this playbook needs`;
   return [{ guard: "permissions", ok: told.length === 0, ...recorded("detail", detail) }];
 }

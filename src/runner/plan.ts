@@ -7,6 +7,7 @@ import { errorOf } from "../core/recorded.ts";
 import { quorumOf } from "../core/selector.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
+import { say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { type Json, stableStringify } from "../util/json.ts";
 import { seeded } from "../util/random.ts";
@@ -54,7 +55,7 @@ export function lookContext(
 
 export function drillOf(registry: Registry, id: string): Drill {
   const drill = registry.drills.find((candidate) => candidate.id === id);
-  if (drill === undefined) throw errorOf("PLAYBOOK_INVALID", { code: "run.noDrill", id }, { code: "run.listDrills" });
+  if (drill === undefined) throw errorOf("PLAYBOOK_INVALID", say`there is no drill "${id}"`, say`see: firedrill list drills`);
   return drill;
 }
 

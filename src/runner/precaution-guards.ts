@@ -3,7 +3,8 @@ import type { Plan } from "../core/plan.ts";
 import type { Circumstances, ClockOffset, Healer } from "../core/precautions.ts";
 import { recorded } from "../core/recorded.ts";
 import type { ClusterView } from "../core/view.ts";
-import { joinTexts, type Message, type Text } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { GuardFinding } from "./guards.ts";
 
@@ -24,7 +25,9 @@ export function checkCircumstances(plan: Plan, view: ClusterView, found: Circums
       ok: found.underWay.length === 0,
       ...recorded(
         "detail",
-        found.underWay.length === 0 ? { code: "guard.noChanges" } : { code: "guard.changes", what: some(found.underWay) },
+        found.underWay.length === 0
+          ? say`nothing is being rolled out or upgraded`
+          : say`${some(found.underWay)}; wait until that is done, or pause it`,
       ),
     },
     checkHealers(plan, found.healers),
@@ -38,17 +41,17 @@ function checkMembers({ members }: ClusterView): readonly GuardFinding[] {
   if (members.length === 0) return [];
   const newest = Math.max(...members.map(({ raftIndex }) => raftIndex ?? 0));
   const troubles = members.flatMap(({ name, answers, learner, alarms, raftIndex }): readonly Message[] => {
-    if (!answers) return [{ code: "member.silent", name }];
+    if (!answers) return [say`${name} does not answer`];
     return [
-      ...(learner ? [{ code: "guard.learner", name } as const] : []),
-      ...alarms.map((alarm) => ({ code: "guard.alarm", name, alarm }) as const),
-      ...(newest - (raftIndex ?? newest) > BEHIND_ENTRIES
-        ? [{ code: "guard.behind", name, entries: newest - (raftIndex ?? 0) } as const]
-        : []),
+      ...(learner ? [say`${name} is a learner`] : []),
+      ...alarms.map((alarm) => say`${name} has the alarm ${alarm}`),
+      ...(newest - (raftIndex ?? newest) > BEHIND_ENTRIES ? [say`${name} is ${newest - (raftIndex ?? 0)} entries behind`] : []),
     ];
   });
   const ok = troubles.length === 0;
-  const seen: Message = ok ? { code: "guard.level", members: members.length } : { code: "guard.mendEtcd", what: some(troubles) };
+  const seen: Message = ok
+    ? say`${members.length} etcd members are healthy and level, without an alarm`
+    : say`${some(troubles)}; mend etcd before you drill it`;
   return [{ guard: "etcd members", ok, ...recorded("detail", seen) }];
 }
 
@@ -58,11 +61,10 @@ function checkClocks(clocks: readonly ClockOffset[]): readonly GuardFinding[] {
   const all = [{ node: THIS_MACHINE, offsetMs: 0, withinMs: 0 }, ...clocks].toSorted((a, b) => a.offsetMs - b.offsetMs);
   const middle = all[Math.floor(all.length / 2)]?.offsetMs ?? 0;
   const wrong = all.filter(({ offsetMs, withinMs }) => Math.abs(offsetMs - middle) - withinMs > CLOCKS_APART_MS);
-  const told = ({ node, offsetMs }: ClockOffset): Message => ({
-    code: offsetMs > middle ? "guard.clockAhead" : "guard.clockBehind",
-    name: node === THIS_MACHINE ? { code: "guard.thisMachine" } : node,
-    time: formatDuration(Math.abs(offsetMs - middle)),
-  });
+  const told = ({ node, offsetMs }: ClockOffset): Message =>
+    offsetMs > middle
+      ? say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} ahead`
+      : say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} behind`;
   const measured = clocks.map(({ node, offsetMs, withinMs }) => `${node} ${signed(offsetMs)} ± ${formatDuration(withinMs)}`).join(", ");
   return [
     {
@@ -71,8 +73,8 @@ function checkClocks(clocks: readonly ClockOffset[]): readonly GuardFinding[] {
       ...recorded(
         "detail",
         wrong.length === 0
-          ? { code: "guard.clocks", clocks: measured }
-          : { code: "guard.setClocks", what: some(wrong.map(told)), clocks: measured },
+          ? say`clocks against this machine's: ${measured}`
+          : say`${some(wrong.map(told))}; set it there (chronyc makestep, or systemctl restart systemd-timesyncd). Against this machine's: ${measured}`,
       ),
     },
   ];
@@ -90,25 +92,17 @@ function checkHealers(plan: Plan, healers: readonly Healer[]): GuardFinding {
       outage !== null && deletes && actsOn !== "changed-workload" && actsAfterMs !== null && actsAfterMs <= outage.ms,
   );
   const when = ({ actsAfterMs }: Healer): Message =>
-    actsAfterMs === null ? { code: "guard.whenUnknown" } : { code: "guard.after", time: formatDuration(actsAfterMs) };
+    actsAfterMs === null ? say`at a time that Firedrill cannot read` : say`after ${formatDuration(actsAfterMs)}`;
   if (outage !== null && deadly.length > 0) {
-    const told = deadly.map(
-      (healer): Message => ({
-        code: "guard.healerInTime",
-        name: healer.name,
-        when: when(healer),
-        pause: healer.pause,
-      }),
-    );
+    const told = deadly.map((healer): Message => say`${healer.name} deletes such a machine ${when(healer)}: ${healer.pause}`);
     const [nodes, time] = [outage.nodes.join(", "), formatDuration(outage.ms)];
-    const healersInTime: Message = { code: "guard.healersInTime", nodes, time, healers: joinTexts(told, "list.sentences") };
+    const healersInTime: Message = say`the plan keeps ${nodes} down for ${time}, and nothing can be undone on a machine that is deleted. ${joinTexts(told, ".")}; or hold for a shorter time`;
     return { guard: "healers", ok: false, ...recorded("detail", healersInTime) };
   }
   const named = healers.map(
-    (healer): Message => ({ code: healer.deletes ? "guard.healerDeletes" : "guard.healerActs", name: healer.name, when: when(healer) }),
+    (healer): Message => (healer.deletes ? say`${healer.name} (deletes ${when(healer)})` : say`${healer.name} (acts ${when(healer)})`),
   );
-  const seen: Message =
-    named.length === 0 ? { code: "guard.noHealers" } : { code: "guard.healers", healers: joinTexts(named, "list.both") };
+  const seen: Message = named.length === 0 ? say`nobody was found who would step in` : say`may step in: ${joinTexts(named, ";")}`;
   return { guard: "healers", ok: true, ...recorded("detail", seen) };
 }
 
@@ -127,6 +121,6 @@ export function longestNodeOutage({ steps }: Plan): { readonly nodes: readonly s
 
 function some(things: readonly Text[]): Text {
   const more = things.length - NAMED;
-  const items = joinTexts(things.slice(0, NAMED), "list.both");
-  return more > 0 ? { code: "guard.andMore", items, more } : items;
+  const items = joinTexts(things.slice(0, NAMED), ";");
+  return more > 0 ? say`${items}; and ${more} more` : items;
 }

@@ -2,7 +2,8 @@ import type { Plan } from "../core/plan.ts";
 import type { Playbook } from "../core/playbook.ts";
 import { errorOf, inOne, recorded } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";
-import { joinTexts } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import type { Opened } from "../util/opened.ts";
 import { checkApproval, usedApproval, wantsApproval } from "./approval-guards.ts";
@@ -61,7 +62,11 @@ export async function prepareRun(
   const residue = await removeLateKeys(
     target,
     await lookForResidue(target, signal),
-    (what) => journal.append({ type: "note", data: { kind: "warning", ...recorded("text", { code: "note.lateKeys", what }) } }),
+    (what) =>
+      journal.append({
+        type: "note",
+        data: { kind: "warning", ...recorded("text", say`${what} came after that run had ended; removed before this one`) },
+      }),
     signal,
   );
   const damage = damageIn(residue);
@@ -72,20 +77,14 @@ export async function prepareRun(
       ...recorded(
         "detail",
         damage.length === 0
-          ? inOne(
-              { code: "guard.clean" },
-              ...residue.map(({ message, what }) => ({ code: "guard.leftover", what: message ?? what }) as const),
-            )
+          ? inOne(say`nothing is left from earlier runs`, ...residue.map(({ message, what }) => say`except that ${message ?? what}`))
           : inOne(
-              {
-                code: "guard.leftBefore",
-                what: joinTexts(
-                  damage.map(({ message, what }) => message ?? what),
-                  "list.both",
-                ),
-              },
+              say`left from before: ${joinTexts(
+                damage.map(({ message, what }) => message ?? what),
+                ";",
+              )}`,
               ...(damage.some(({ fix }) => fix.length > 0)
-                ? [{ code: "guard.sweep", where: `${target.type}:${target.name}` } as const]
+                ? [say`run: firedrill recover --target ${`${target.type}:${target.name}`} --sweep`]
                 : []),
             ),
       ),
@@ -124,8 +123,8 @@ export async function prepareRun(
     );
     journal.append({ type: "assertion.checked", data: checked });
     if (!checked.ok) {
-      const said = { code: "end.notSteady", check: checked.assertion, seen: checked.message ?? checked.observed } as const;
-      throw errorOf("NOT_STEADY", said, { code: "run.mendCluster" });
+      const said = say`the cluster is not in its steady state before the drill: ${checked.assertion}: ${checked.message ?? checked.observed}`;
+      throw errorOf("NOT_STEADY", said, say`nothing was touched; mend the cluster first`);
     }
   }
   const used = wantsApproval(target) ? usedApproval(approval) : null;

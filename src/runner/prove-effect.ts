@@ -1,7 +1,7 @@
 // Whether what a drill broke shows: looked at again and again until it does, or its time is up.
 import type { Proof } from "../core/drill.ts";
 import { errorWhat, recorded } from "../core/recorded.ts";
-import type { Text } from "../text/message.ts";
+import { say, type Text } from "../text/say.ts";
 import { DeadlineError, deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 
@@ -35,6 +35,6 @@ export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<
 }
 
 function reasonOf(error: unknown, budget: AbortSignal): Text {
-  if (error instanceof DeadlineError && error === budget.reason) return { code: "effect.tooLate", time: error.budget };
+  if (error instanceof DeadlineError && error === budget.reason) return say`proving the effect took longer than ${error.budget}`;
   return errorWhat(error);
 }

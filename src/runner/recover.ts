@@ -6,7 +6,8 @@ import { exitCode } from "../core/outcome.ts";
 import { recorded } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";
 import { judge } from "../measure/fold.ts";
-import { joinTexts, type Message, messageText, some, type Text } from "../text/message.ts";
+import { joinTexts, some } from "../text/lists.ts";
+import { type Message, messageText, say, type Text } from "../text/say.ts";
 import { deadline, monoMs } from "../util/clock.ts";
 import { bootId, processStartTime } from "../util/process-identity.ts";
 import { appendIfPossible, performOpsStubbornly } from "./acts.ts";
@@ -25,15 +26,15 @@ const CLEANUP_BUDGET_MS = 300_000;
 /** What recovering a run would do, without doing it: the names of steps that are still in, or whose leftovers remain. */
 export function pendingOf(run: ActiveRun): readonly Message[] {
   const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
-  if (startedOf(events) === null) return [{ code: "recover.wouldSearch" }];
+  if (startedOf(events) === null) return [say`search the target for leftovers (there is no journal to follow)`];
   return [
-    ...openIntents(events).map((intent): Message => ({ code: "recover.undo", ...stepOf(intent) })),
-    ...uncleanedIntents(events).map(({ name }): Message => ({ code: "recover.cleanUp", step: name })),
+    ...openIntents(events).map((intent): Message => say`undo "${intent.name}" (${drillText(intent)})`),
+    ...uncleanedIntents(events).map(({ name }): Message => say`clean up after "${name}"`),
   ];
 }
 
-function stepOf({ name, drill, victims }: StepIntent): { readonly step: string; readonly drill: Text } {
-  return { step: name, drill: victims.length === 0 ? drill : { code: "recover.drillOn", drill, victims: some(victims) } };
+function drillText({ drill, victims }: StepIntent): Text {
+  return victims.length === 0 ? drill : say`${drill} on ${some(victims)}{@victims}`;
 }
 
 /** Restores what a run's journal says is still broken, last first, and seals the journal. Idempotent: a second call finds nothing. */
@@ -41,7 +42,7 @@ export async function recoverRun(run: ActiveRun, target: Target, options: Recove
   const read = existsSync(run.journal) ? readJournal(run.journal) : null;
   if (read === null || startedOf(read.events) === null) {
     // Killed before its first line was on the disk, it has done nothing; but who can say that there never was more in that file?
-    options.onProgress({ code: "recover.noJournal", run: run.run });
+    options.onProgress(say`run ${run.run} left no journal; searching the target for leftovers instead`);
     const swept = await sweepTarget(target, run.run, options);
     if (swept.left.length === 0) closeActive(options.home, run.run);
     return { ...swept, run: run.run };
@@ -54,28 +55,30 @@ export async function recoverRun(run: ActiveRun, target: Target, options: Recove
   const context = { journal, target };
   journal.append({
     type: "recover.started",
-    data: { by: options.operator, ...recorded("reason", read.problem ?? { code: "end.runnerDied" }) },
+    data: { by: options.operator, ...recorded("reason", read.problem ?? say`the runner ended before its run did`) },
   });
   const restored: Text[] = [];
   const left: Text[] = [];
   for (const intent of openIntents(read.events)) {
     const foreign = opsSchema.safeParse(intent.undo);
     if (!foreign.success) {
-      left.push({ code: "recover.unknownUndo", step: intent.name });
+      left.push(
+        say`"${intent.name}": the journal holds undo operations that this version does not know; use the version that made the run`,
+      );
       continue;
     }
-    options.onProgress({ code: "recover.undoing", ...stepOf(intent) });
+    options.onProgress(say`undoing "${intent.name}" (${drillText(intent)})`);
     const undone = await undoStep(context, run.run, intent);
-    if (undone.verified) restored.push({ code: "recover.undone", step: intent.name });
-    else left.push({ code: "end.notUndone", step: intent.name, why: undone.message ?? undone.because });
+    if (undone.verified) restored.push(say`"${intent.name}" undone`);
+    else left.push(say`"${intent.name}" could not be undone: ${undone.message ?? undone.because}`);
   }
   using budget = deadline("cleaning up", CLEANUP_BUDGET_MS);
   for (const intent of uncleanedIntents(read.events)) {
-    options.onProgress({ code: "recover.cleaning", step: intent.name });
+    options.onProgress(say`cleaning up after "${intent.name}"`);
     const failures = await performOpsStubbornly(context, intent.step, "cleanup", intent.cleanup, budget.signal);
     if (failures.length === 0) appendIfPossible(journal, { type: "step.cleaned", data: { step: intent.step } });
-    if (failures.length === 0) restored.push({ code: "recover.cleaned", step: intent.name });
-    else left.push(joinTexts(failures, "list.both"));
+    if (failures.length === 0) restored.push(say`leftovers of "${intent.name}" removed`);
+    else left.push(joinTexts(failures, ";"));
   }
   await performOpsStubbornly(
     context,

@@ -8,7 +8,7 @@ import { collect } from "../measure/fold-collect.ts";
 import { measureRun } from "../measure/fold-steps.ts";
 import { windowOf } from "../measure/objectives.ts";
 import { en } from "../text/en.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { appendIfPossible } from "./acts.ts";
@@ -82,7 +82,7 @@ async function untilQuiet(
   const first = raised();
   if (first === undefined) return;
   const untilMs = journal.nowMs() + waitMs;
-  const waiting: Message = { code: "note.alarmResolving", alert: first, time: formatDuration(waitMs) };
+  const waiting: Message = say`waiting up to ${formatDuration(waitMs)} until alarm "${first}" is resolved`;
   appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
   while (raised() !== undefined && journal.nowMs() < untilMs) await sleep(WAIT_MS, signal);
 }
@@ -99,9 +99,11 @@ async function arrival(
   const leftMs = (): number => faultAtMs + limitMs - journal.nowMs();
   if (leftMs() <= 0 || !isOnItsWay()) return;
   const time = formatDuration(leftMs());
-  const where = alarms.url === null ? "" : ({ code: "note.at", url: alarms.url } as const);
+  const where = alarms.url === null ? "" : say` at ${alarms.url}`;
   const waiting: Message =
-    of === "acknowledged" ? { code: "note.alarmUnanswered", alert, time, where } : { code: "note.alarmComing", alert, time };
+    of === "acknowledged"
+      ? say`waiting up to ${time} for somebody to acknowledge alarm "${alert}"${where}`
+      : say`waiting up to ${time} for alarm "${alert}" to be delivered`;
   appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
   while (leftMs() > 0 && isOnItsWay()) await sleep(Math.min(WAIT_MS, leftMs()), signal);
 }
@@ -115,9 +117,11 @@ function findingOf(alarms: Alarms, alert: string): GuardFinding {
   const why = alarms.seen().findLast((one) => one.alert === alert)?.why ?? en.fold.noReason;
   const found: Message =
     stage === "unread"
-      ? { code: "guard.alarmUnread", why }
+      ? say`Prometheus does not say how its alarms are: ${why}`
       : stage === "noRule"
-        ? { code: "guard.alarmWithoutRule", alert }
-        : { code: stage === "quiet" ? "guard.alarmQuiet" : "guard.alarmRaised", alert };
+        ? say`Prometheus has no alerting rule "${alert}": nobody will be told`
+        : stage === "quiet"
+          ? say`alarm "${alert}" is quiet`
+          : say`alarm "${alert}" has been raised already, so a drill shows nothing about it; resolve it first`;
   return { guard: "alarm", ok: stage === "quiet" || stage === "noRule", ...recorded("detail", found) };
 }

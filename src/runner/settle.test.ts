@@ -4,7 +4,7 @@ import { clock, resetClock } from "../../test/support/waiting-clock.ts";
 import type { EventBody } from "../core/event.ts";
 import type { Playbook } from "../core/playbook.ts";
 import { sentenceIn } from "../core/recorded.ts";
-import type { Text } from "../text/message.ts";
+import { say, type Text } from "../text/say.ts";
 import { zhCn } from "../text/zh-cn.ts";
 import type { Journal } from "./journal.ts";
 import type { Live } from "./live.ts";
@@ -69,7 +69,7 @@ async function settle(cluster: Cluster, options: Options = {}) {
     redundant: () => clock.nowMs >= redundantFromMs,
     dataVerified: () => clock.nowMs >= dataFromMs,
     hopeless: () => hopeless,
-    missing: (): Text => ({ code: "undo.memberUnanswered", name: "m2" }),
+    missing: (): Text => say`member ${"m2"} does not answer`,
   } as unknown as Watch;
   const live = {
     probes: () => Object.keys(probes).map((id) => ({ probe: id, everyMs: 100, lastOkMs: 1, lastOutageEndMs: null })),

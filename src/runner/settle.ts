@@ -2,7 +2,7 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Playbook } from "../core/playbook.ts";
 import { recorded } from "../core/recorded.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { appendIfPossible } from "./acts.ts";
@@ -78,20 +78,20 @@ async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "
   };
   const missing = (): Message | null => {
     if (what === "all") {
-      if (!watch.redundant()) return { code: "missing.redundancy", what: watch.missing() };
+      if (!watch.redundant()) return say`redundancy: ${watch.missing()}`;
       if (aborted) return null;
       // What is lost for good is a finding; waiting for it is not.
-      if (!watch.dataVerified() && watch.hopeless() === null) return { code: "missing.data", what: watch.missing() };
+      if (!watch.dataVerified() && watch.hopeless() === null) return say`data: ${watch.missing()}`;
     }
     if (tooBusy()) return null;
     const nowMs = journal.nowMs();
     const needed = neededProbes(playbook);
     for (const { probe } of options.live.probes().filter((live) => needed.has(live.probe) || (what === "all" && awaited(live)))) {
       const since = options.live.goodSinceMs(probe, nowMs);
-      if (since === null) return { code: "missing.probeDown", probe };
+      if (since === null) return say`probe "${probe}" is down`;
       // A failure is known only when its deadline has passed: hold that much longer.
       if (nowMs - since < playbook.after.recoveredForMs + deadlineOf(playbook, probe))
-        return { code: "missing.probeNotHeld", probe, time: formatDuration(playbook.after.recoveredForMs) };
+        return say`probe "${probe}" has not held for ${formatDuration(playbook.after.recoveredForMs)} yet`;
     }
     return null;
   };
@@ -110,7 +110,7 @@ async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "
         type: "note",
         data: {
           kind: "deviation",
-          ...recorded("text", { code: "deviation.notRecovered", time: formatDuration(waitMs), missing: waitingFor }),
+          ...recorded("text", say`not recovered within ${formatDuration(waitMs)}: ${waitingFor}`),
         },
       });
       return false;

@@ -3,6 +3,7 @@
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { bootId, isAlive } from "../util/process-identity.ts";
@@ -84,7 +85,11 @@ export function lockCluster(home: string, fingerprint: string, holder: Holder): 
         const other = readHolder(file);
         if (other !== null && holderLives(other)) {
           const { run, pid } = other;
-          throw errorOf("LOCKED", { code: "run.clusterInUse", run, pid: String(pid) }, { code: "run.waitOrStop", run });
+          throw errorOf(
+            "LOCKED",
+            say`run "${run}" (pid ${String(pid)}) is using this cluster`,
+            say`wait for it, or end it with: firedrill stop ${run}`,
+          );
         }
         rmSync(file, { force: true });
       }

@@ -8,7 +8,7 @@ import type { Plan } from "../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../core/playbook.ts";
 import { errorWhat, recorded, waiting } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
-import type { Text } from "../text/message.ts";
+import { say, type Text } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { type ActContext, performOps } from "./acts.ts";
@@ -93,7 +93,7 @@ export async function runDrillStep(
   }
 
   // 4. Act.
-  using budget = deadline(waiting({ code: "wait.step", step: step.name }), deadlineMs, signal);
+  using budget = deadline(waiting(say`step "${step.name}"`), deadlineMs, signal);
   context.watch.fault();
   const faultAtMs = journal.nowMs();
   const broke = await performOps(context, id, "break", planned.breaks, budget.signal);
@@ -154,7 +154,7 @@ function outputOf(planned: Json | undefined, evidence: readonly Json[]): Json {
 }
 
 function namesOf(victims: readonly string[]): Text {
-  return victims.length === 0 ? { code: "deviation.nobody" } : victims.join(", ");
+  return victims.length === 0 ? say`nobody` : victims.join(", ");
 }
 
 function noteOtherVictims(context: StepContext, index: number, name: string, victims: readonly string[]): void {
@@ -164,7 +164,10 @@ function noteOtherVictims(context: StepContext, index: number, name: string, vic
     type: "note",
     data: {
       kind: "deviation",
-      ...recorded("text", { code: "deviation.otherVictims", step: name, planned: namesOf(planned), hit: namesOf(victims) }),
+      ...recorded(
+        "text",
+        say`step "${name}" was planned for ${namesOf(planned)} and hits ${namesOf(victims)}: roles had moved when it came to it`,
+      ),
     },
   });
 }

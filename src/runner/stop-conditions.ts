@@ -1,4 +1,6 @@
 // What ends a run early: a signal, `firedrill stop`, the playbook's longest duration, a probe that is down for too long, a full disk.
+
+import { say } from "../text/say.ts";
 import { every } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { RunAborted } from "./abort.ts";
@@ -37,21 +39,19 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
   userSignal.addEventListener("abort", follow, { once: true });
   const look = (): void => {
     const asked = stopRequested(options.home, options.runId);
-    if (asked !== null) return end(new RunAborted("stop", { code: "end.stop", why: asked === "" ? { code: "end.noReason" } : asked }));
-    if (options.journal.diskFull()) return end(new RunAborted("guard", { code: "end.diskFull" }));
+    if (asked !== null) return end(new RunAborted("stop", say`firedrill stop: ${asked === "" ? say`no reason given` : asked}`));
+    if (options.journal.diskFull()) return end(new RunAborted("guard", say`the disk with the journal is full`));
     const nowMs = options.journal.nowMs();
     if (nowMs > options.maxDurationMs)
-      return end(new RunAborted("guard", { code: "end.tooLong", limit: formatDuration(options.maxDurationMs) }));
+      return end(new RunAborted("guard", say`the run took longer than maxDuration (${formatDuration(options.maxDurationMs)})`));
     for (const { probe, downForMs } of options.stopWhen) {
       const downMs = live?.downForMs(probe, nowMs) ?? 0;
       if (downMs > downForMs)
         return end(
-          new RunAborted("guard", {
-            code: "end.probeDown",
-            probe,
-            time: formatDuration(downMs),
-            limit: formatDuration(downForMs),
-          }),
+          new RunAborted(
+            "guard",
+            say`stopWhen: probe "${probe}" has been down for ${formatDuration(downMs)}, more than ${formatDuration(downForMs)}`,
+          ),
         );
     }
     return undefined;

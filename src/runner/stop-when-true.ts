@@ -3,6 +3,7 @@ import { type CheckContext, type Finding, followAll, followedKey } from "../core
 import type { Expectation, Playbook, Registry } from "../core/playbook.ts";
 import { errorWhat, recorded, waiting } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
+import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { RunAborted } from "./abort.ts";
 import { appendIfPossible } from "./acts.ts";
@@ -51,12 +52,12 @@ export async function watchStops(
         const finding = await look(options, condition, followings.get(key)?.seen(), ending.signal);
         if (ending.signal.aborted) return undefined;
         last.set(condition, finding);
-        if (finding.ok) return stop(new RunAborted("guard", { code: "end.conditionHolds", what: finding.message ?? finding.observed }));
+        if (finding.ok) return stop(new RunAborted("guard", say`stopWhen: ${finding.message ?? finding.observed}`));
       }
     }
     return undefined;
   })().catch((error: unknown) => {
-    if (!ending.signal.aborted) stop(new RunAborted("guard", { code: "end.conditionUnseen", why: String(error) }));
+    if (!ending.signal.aborted) stop(new RunAborted("guard", say`stopWhen can no longer be looked at: ${String(error)}`));
   });
   return {
     end: () => ending.abort(),
@@ -79,7 +80,7 @@ async function look(
   followed: CheckContext["followed"],
   signal: AbortSignal,
 ): Promise<Finding> {
-  using limit = deadline(waiting({ code: "wait.stopCondition", id: condition.assertion }), ONE_LOOK_MS, signal);
+  using limit = deadline(waiting(say`stop condition ${condition.assertion}`), ONE_LOOK_MS, signal);
   const check = assertionOf(registry, condition).bind(condition.params);
   const context = { target, runId, baseline: null, output: () => undefined, signal: limit.signal, stopping: true } as const;
   try {

@@ -9,7 +9,7 @@ import { FiredrillError } from "../core/errors.ts";
 import type { Node } from "../core/kube-objects.ts";
 import type { Residue, Target } from "../core/target.ts";
 import { findKubeResidue } from "../targets/kube/residue.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import { startApiServers, sweepTarget } from "./sweep.ts";
 
 const signal = new AbortController().signal;

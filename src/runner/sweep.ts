@@ -4,7 +4,7 @@ import type { Webhook } from "../core/notice.ts";
 import type { Op } from "../core/op.ts";
 import { errorOf, errorText } from "../core/recorded.ts";
 import { damageIn, type Residue, type Target } from "../core/target.ts";
-import type { Message, Text } from "../text/message.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { isObject } from "../util/json.ts";
 import { bootId, processStartTime } from "../util/process-identity.ts";
@@ -49,8 +49,7 @@ export async function sweepTarget(target: Target, run: string | null, options: R
   await mending.apiServers();
   for (const deadMan of (await target.deadMen(budget.signal)).toReversed()) {
     // One that fires just now is waited for by taking it back; what it leaves undone is found by looking.
-    if (deadMan.state === "armed" || deadMan.state === "failed")
-      await mending.perform({ code: "recover.timerUndo", id: deadMan.id }, deadMan.ops);
+    if (deadMan.state === "armed" || deadMan.state === "failed") await mending.perform(say`recorded undo of ${deadMan.id}`, deadMan.ops);
     await target.disarmDeadMan(deadMan.id, budget.signal);
   }
   // What one fix leaves another may need: a second look finds what the first could not see (alarms of a member that was down).
@@ -104,7 +103,7 @@ function startMending(target: Target, options: RecoverOptions, signal: AbortSign
   const restored: Text[] = [];
   const problems: Text[] = [];
   const perform = async (what: Text, ops: readonly Op[]): Promise<void> => {
-    options.onProgress({ code: "recover.mending", what, how: ops.map(target.describe).join("; ") });
+    options.onProgress(say`${what}: ${ops.map(target.describe).join("; ")}`);
     let ok = true;
     for (const op of ops) {
       try {
@@ -113,7 +112,7 @@ function startMending(target: Target, options: RecoverOptions, signal: AbortSign
         if (isObject(seen) && seen["left"] !== undefined) ok = false;
       } catch (error) {
         ok = false;
-        problems.push({ code: "list.of", what: target.describe(op), items: errorText(error) });
+        problems.push(say`${target.describe(op)}: ${errorText(error)}`);
       }
     }
     if (ok) restored.push(what);
@@ -141,7 +140,7 @@ export async function lookForLeftovers(target: Target): Promise<readonly Residue
   try {
     return await lookForResidue(target, budget.signal);
   } catch (error) {
-    const unseen: Message = { code: "run.targetUnseen", where: `${target.type}:${target.name}`, why: errorText(error) };
-    throw errorOf("TARGET_UNREACHABLE", unseen, { code: "run.seeStatus" }, error);
+    const unseen: Message = say`could not look at ${`${target.type}:${target.name}`}: ${errorText(error)}`;
+    throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
   }
 }

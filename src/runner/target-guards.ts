@@ -3,7 +3,7 @@
 import type { Playbook } from "../core/playbook.ts";
 import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
-import type { Message, Text } from "../text/message.ts";
+import { type Message, say, type Text } from "../text/say.ts";
 import type { GuardFinding } from "./guards.ts";
 
 /** The cluster's environment is one that the playbook names, and the cluster is the one that was added. */
@@ -14,14 +14,16 @@ export function checkTarget(
   const { environment, identity } = target;
   const named = playbook.environments.includes(environment);
   const where = `${target.type}:${target.name}`;
-  const environments = playbook.environments.reduce<Text>((one, other) => (one === "" ? other : { code: "guard.both", one, other }), "");
+  const environments = playbook.environments.reduce<Text>((one, other) => (one === "" ? other : say`${one} and ${other}`), "");
   return [
     {
       guard: "environment",
       ok: named,
       ...recorded(
         "detail",
-        named ? { code: "guard.environment", environment } : { code: "guard.otherEnvironment", where, environment, environments },
+        named
+          ? say`the playbook may run on ${environment} clusters`
+          : say`${where} is a ${environment} cluster, and the playbook is for ${environments} clusters; if it is meant for this one, add ${environment} to spec.environments`,
       ),
     },
     // Also on a disposable cluster: what the profile says of one cluster says nothing of another.
@@ -33,16 +35,27 @@ export function checkTarget(
 export function checkConsent(target: Pick<Target, "type" | "name" | "environment">, approvedPlan: string | null): GuardFinding {
   const where = `${target.type}:${target.name}`;
   if (target.environment === "disposable")
-    return { guard: "consent", ok: true, ...recorded("detail", { code: "guard.disposable", where }) };
+    return { guard: "consent", ok: true, ...recorded("detail", say`${where} is a disposable cluster`) };
   const ok = approvedPlan !== null;
   const { environment } = target;
-  return { guard: "consent", ok, ...recorded("detail", { code: ok ? "guard.consented" : "guard.notConsented", where, environment }) };
+  return {
+    guard: "consent",
+    ok,
+    ...recorded(
+      "detail",
+      ok
+        ? say`${where} is a ${environment} cluster, and the plan was approved`
+        : say`${where} is a ${environment} cluster, which only an approved plan may break; write one with: firedrill plan --target ${where} --out plan.json PLAYBOOK, read it, then: firedrill run --target ${where} --plan plan.json PLAYBOOK`,
+    ),
+  };
 }
 
 /** The plan that somebody has seen is the one that is carried out. */
 export function checkApproved(approvedPlan: string | null, digest: string): readonly GuardFinding[] {
   if (approvedPlan === null) return [];
   const ok = approvedPlan === digest;
-  const message: Message = ok ? { code: "guard.plan", digest: digest.slice(0, 12) } : { code: "guard.otherPlan" };
+  const message: Message = ok
+    ? say`the live target matches the plan ${digest.slice(0, 12)}`
+    : say`the live target, the playbook or its parameters no longer match the approved plan; make a new one with: firedrill plan`;
   return [{ guard: "approved plan", ok, ...recorded("detail", message) }];
 }

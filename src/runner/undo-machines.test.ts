@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Op } from "../core/op.ts";
 import type { ClusterView, MachineView } from "../core/view.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import { machineProblems as problemsOf } from "./undo-machines.ts";
 
 const machineProblems = (...looked: Parameters<typeof problemsOf>): readonly string[] =>

@@ -1,8 +1,8 @@
 import { isComponentUp } from "../core/kube.ts";
 import type { Op } from "../core/op.ts";
 import type { Residue } from "../core/target.ts";
-import { type ClusterView, memberOf } from "../core/view.ts";
-import type { Message } from "../text/message.ts";
+import { type ClusterView, memberOf, POWER_TEXT } from "../core/view.ts";
+import { type Message, say } from "../text/say.ts";
 
 /** What of the nodes' machines does not (yet) look as these undo operations should leave it; empty when all does. */
 export function machineProblems(ops: readonly Op[], view: ClusterView, residue: readonly Residue[]): readonly Message[] {
@@ -14,11 +14,12 @@ export function machineProblems(ops: readonly Op[], view: ClusterView, residue: 
     ...[...power].flatMap(([node, how]) => powerProblem(node, how, view)),
     ...ops.flatMap((op): readonly Message[] => {
       if (op.op === "network.heal")
-        return op.nodes.filter((node) => cutOn(view, node, op.tag)).map((node) => ({ code: "undo.rules", tag: op.tag, node }));
+        return op.nodes.filter((node) => cutOn(view, node, op.tag)).map((node) => say`rules of ${op.tag} are still on ${node}`);
       if (op.op === "upgrade.rollBack") return rollBackProblems(op, view, residue);
-      if (op.op === "node.unfence" && left("node-fenced", op.tag, op.node)) return [{ code: "undo.fenced", node: op.node }];
-      if (op.op === "routes.bringBack" && left("routes-kept", op.tag, op.node)) return [{ code: "undo.routes", node: op.node }];
-      if (op.op === "pki.bringBack" && left("pki-aside", op.tag, op.node)) return [{ code: "undo.certificates", node: op.node }];
+      if (op.op === "node.unfence" && left("node-fenced", op.tag, op.node))
+        return [say`node ${op.node} is still tainted as out of service`];
+      if (op.op === "routes.bringBack" && left("routes-kept", op.tag, op.node)) return [say`routes of ${op.node} have not been put back`];
+      if (op.op === "pki.bringBack" && left("pki-aside", op.tag, op.node)) return [say`certificates of ${op.node} are still set aside`];
       return [];
     }),
   ];
@@ -34,9 +35,9 @@ function rollBackProblems(
   const silent = controlPlanes.filter((member) => memberOf(view, member)?.answers !== true);
   const down = (view.kube?.components ?? []).filter(({ role }) => role !== "kubelet").filter((component) => !isComponentUp(component));
   return [
-    ...copies.map(({ what }) => ({ code: "undo.notRolledBack", what }) as const),
-    ...silent.map((member) => ({ code: "undo.memberUnanswered", name: member }) as const),
-    ...down.map(({ name }) => ({ code: "undo.notUp", name }) as const),
+    ...copies.map(({ what }) => say`not rolled back: ${what}`),
+    ...silent.map((member) => say`member ${member} does not answer`),
+    ...down.map(({ name }) => say`${name} is not up`),
   ];
 }
 
@@ -46,9 +47,9 @@ function names(op: Op): readonly string[] {
 
 function powerProblem(node: string, how: Extract<Op, { op: "node.power" }>["how"], view: ClusterView): readonly Message[] {
   const machine = view.machines?.find(({ name }) => name === node);
-  if (machine === undefined) return [{ code: "undo.machineUnseen", node }];
+  if (machine === undefined) return [say`the machine of ${node} is not to be seen`];
   const wanted = how === "pause" ? "paused" : how === "stop" ? "stopped" : "running";
-  return machine.power === wanted ? [] : [{ code: "undo.machineIs", node, power: { code: `power.${machine.power}` } }];
+  return machine.power === wanted ? [] : [say`the machine of ${node} is ${POWER_TEXT[machine.power]}`];
 }
 
 function cutOn(view: ClusterView, node: string, tag: string): boolean {

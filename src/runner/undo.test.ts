@@ -5,7 +5,7 @@ import type { EventBody, RunEvent } from "../core/event.ts";
 import type { KubeComponentView } from "../core/kube.ts";
 import type { Op } from "../core/op.ts";
 import type { ClusterView, MemberView } from "../core/view.ts";
-import { messageText } from "../text/message.ts";
+import { messageText } from "../text/say.ts";
 import type { Journal } from "./journal.ts";
 import { openIntents, undoProblems as problemsOf, uncleanedIntents, undoStep } from "./undo.ts";
 

@@ -9,7 +9,8 @@ import type { DeadManState, Residue } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
 import { memberOf } from "../core/view.ts";
 import { deadWebhookName } from "../core/webhooks.ts";
-import { joinTexts, type Message } from "../text/message.ts";
+import { joinTexts } from "../text/lists.ts";
+import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { stableStringify } from "../util/json.ts";
 import { type ActContext, appendIfPossible, performOpsStubbornly } from "./acts.ts";
@@ -24,7 +25,9 @@ const VERIFY_BUDGET_MS = 45_000;
 /** The same when an operation has failed for good: one look says what is missing. */
 const VERIFY_FAILED_MS = 5_000;
 /** What runs again and has yet to answer, as after a freeze on a busy machine: waited for as long as the undo has time. */
-const COMING: ReadonlySet<Message["code"]> = new Set(["component.notReady", "undo.memberSilent", "undo.notLooked"]);
+const COMING: ReadonlySet<string> = new Set(["{0} is not ready{@yet}", "member {0} is not answering", "could not look: {0}"]);
+
+const TIMER_STATE = { fired: say`fired`, firing: say`firing{@timer}`, failed: say`failed{@timer}` };
 
 export interface Undone extends FromMessage {
   readonly verified: boolean;
@@ -42,7 +45,7 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
   const id = deadManId(run, intent.step);
   const withinMs = intent.undoWithinMs ?? UNDO_BUDGET_MS;
   const fired = await settleTimer(context, intent, id, withinMs);
-  using budget = deadline(waiting({ code: "wait.undo", step: intent.name }), withinMs);
+  using budget = deadline(waiting(say`undoing "${intent.name}"`), withinMs);
   const failures = await performOpsStubbornly(context, intent.step, "undo", intent.undo, budget.signal);
   const problems = [
     ...failures,
@@ -50,8 +53,8 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
   ];
   const undone: Undone =
     problems.length === 0
-      ? { verified: true, ...recorded("because", { code: "back.undone" }) }
-      : { verified: false, ...recorded("because", joinTexts(problems, "list.both")) };
+      ? { verified: true, ...recorded("because", say`looked: everything recorded is as it was`) }
+      : { verified: false, ...recorded("because", joinTexts(problems, ";")) };
   appendIfPossible(context.journal, { type: "step.undone", data: { step: intent.step, ...undone, startedAtMs } });
   if (undone.verified) await disarm(context, run, intent.step, fired, budget.signal);
   return undone;
@@ -59,9 +62,9 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
 
 /** The timer must not fire into the middle of an undo, but stay in case this process dies now. Gives whether it had fired. */
 async function settleTimer(context: ActContext, { name, undo }: StepIntent, id: string, withinMs: number): Promise<boolean> {
-  using looking = deadline(waiting({ code: "wait.timer", step: name }), withinMs);
+  using looking = deadline(waiting(say`the auto-undo timer of "${name}"`), withinMs);
   const fired = await noteIfFired(context, name, id, looking.signal);
-  using arming = deadline(waiting({ code: "wait.arming", step: name }), ARM_MS);
+  using arming = deadline(waiting(say`arming the auto-undo timer of "${name}"`), ARM_MS);
   await context.target.armDeadMan({ id, afterMs: withinMs + ARM_MS, ops: undo }, arming.signal).catch(() => undefined);
   return fired;
 }
@@ -87,7 +90,10 @@ async function noteIfFired(context: ActContext, name: string, id: string, signal
     type: "note",
     data: {
       kind: "deviation",
-      ...recorded("text", { code: "deviation.timerFired", step: name, state: { code: `timer.${fired.state}` }, did: fired.detail }),
+      ...recorded(
+        "text",
+        say`the auto-undo timer of "${name}" fired on the target before anybody undid it (${TIMER_STATE[fired.state]}): ${fired.detail}`,
+      ),
     },
   });
   return true;
@@ -99,7 +105,7 @@ async function verifyUndone(context: ActContext, ops: readonly Op[], budgetMs: n
   const isPatient = budgetMs === VERIFY_BUDGET_MS;
   for (;;) {
     const problems = await lookForProblems(context, ops, budgetMs, signal);
-    const isComing = isPatient && problems.every(({ code }) => COMING.has(code));
+    const isComing = isPatient && problems.every((problem) => COMING.has(problem.say));
     if (problems.length === 0 || (isComing ? signal : budget.signal).aborted) return problems;
     await sleep(250, signal).catch(() => undefined);
   }
@@ -116,7 +122,7 @@ async function lookForProblems(
     const [view, residue] = await Promise.all([target.look(limit.signal), target.residue([], limit.signal)]);
     return undoProblems(ops, view, residue);
   } catch (error) {
-    return [{ code: "undo.notLooked", why: errorText(error) }];
+    return [say`could not look: ${errorText(error)}`];
   }
 }
 
@@ -139,12 +145,15 @@ export function undoProblems(ops: readonly Op[], view: ClusterView, residue: rea
     const member = memberOf(view, name);
     const up = member?.running === true && !member.paused && member.answers;
     if (last === "member.stop" ? member?.running === true : last === "member.pause" ? member?.paused !== true : !up) {
-      problems.push({
-        code: member?.running !== true ? "undo.memberDown" : member.paused ? "undo.memberPaused" : "undo.memberSilent",
-        name,
-      });
+      problems.push(
+        member?.running !== true
+          ? say`member ${name} is down`
+          : member.paused
+            ? say`member ${name} is paused`
+            : say`member ${name} is not answering`,
+      );
     }
-    if (last === "etcd.reinstate" && (member?.id == null || member.learner)) problems.push({ code: "undo.notVoting", name });
+    if (last === "etcd.reinstate" && (member?.id == null || member.learner)) problems.push(say`member ${name} is not a voting member`);
   }
   problems.push(...componentProblems(ops, view), ...kubeProblems(ops, residue), ...machineProblems(ops, view, residue));
   for (const op of ops) {
@@ -152,7 +161,7 @@ export function undoProblems(ops: readonly Op[], view: ClusterView, residue: rea
       for (const wanted of op.links) {
         const link = view.links.find(({ from, to }) => from === wanted.from && to === wanted.to);
         if (link === undefined || link.cut !== wanted.cut || link.delayMs !== wanted.delayMs || link.rateBytes !== wanted.rateBytes) {
-          problems.push({ code: "undo.link", from: wanted.from, to: wanted.to });
+          problems.push(say`link ${wanted.from}→${wanted.to} is not as it was`);
         }
       }
     }
@@ -160,10 +169,10 @@ export function undoProblems(ops: readonly Op[], view: ClusterView, residue: rea
       op.op === "data.bringBack" &&
       residue.some((left) => left.kind === "data-aside" && left.what.includes(op.tag) && left.what.includes(op.member))
     ) {
-      problems.push({ code: "undo.dataAside", name: op.member });
+      problems.push(say`data of ${op.member} is still set aside`);
     }
     if (op.op === "etcd.disarm" && view.members.some((member) => member.alarms.includes(op.alarm)))
-      problems.push({ code: "undo.alarm", alarm: op.alarm });
+      problems.push(say`alarm ${op.alarm} is still raised`);
   }
   return problems;
 }
@@ -174,13 +183,13 @@ function componentProblems(ops: readonly Op[], view: ClusterView): readonly Mess
   for (const op of ops) if ("component" in op) last.set(op.component, op.op);
   return [...last].flatMap(([name, op]): readonly Message[] => {
     const component = componentOf(view.kube, name);
-    if (op === "component.stop") return component?.running === true ? [{ code: "undo.runs", name }] : [];
-    if (op === "component.pause") return component?.paused === true ? [] : [{ code: "undo.notPaused", name }];
-    if (component === undefined || !component.running) return [{ code: "member.down", name }];
-    if (component.paused) return [{ code: "undo.paused", name }];
+    if (op === "component.stop") return component?.running === true ? [say`${name} still runs`] : [];
+    if (op === "component.pause") return component?.paused === true ? [] : [say`${name} is not paused`];
+    if (component === undefined || !component.running) return [say`${name} is down`];
+    if (component.paused) return [say`${name} is paused`];
     // An API server whose etcd is down cannot be ready, and that is not this step's to mend.
     const etcdUp = component.etcd.length === 0 || component.etcd.some((member) => memberOf(view, member)?.answers === true);
-    return component.ready === false && etcdUp ? [{ code: "component.notReady", name }] : [];
+    return component.ready === false && etcdUp ? [say`${name} is not ready{@yet}`] : [];
   });
 }
 
@@ -199,11 +208,11 @@ function kubeProblems(ops: readonly Op[], residue: readonly Residue[]): readonly
   const added = residue.filter(({ kind }) => kind === "webhook" || kind === "flood");
   const held = (wanted: Op): boolean => added.some(({ fix }) => fix.some((op) => stableStringify(op) === stableStringify(wanted)));
   return ops.flatMap((op): readonly Message[] => {
-    if (op.op === "kube.cordon" && !op.unschedulable && marked(op)) return [{ code: "undo.cordoned", node: op.node }];
-    if (op.op === "kube.scale" && op.tag === null && marked(op)) return [{ code: "undo.scaled", name: `${op.namespace}/${op.name}` }];
-    if (op.op === "kube.removeWebhook" && held(op)) return [{ code: "undo.webhook", name: deadWebhookName(op.tag) }];
-    if (op.op === "kube.endFlood" && held(op)) return [{ code: "undo.flood", name: floodName(op.tag) }];
-    if (op.op === "kube.closeWebhooks" && held(op)) return [{ code: "undo.webhooksOpen", name: op.name }];
+    if (op.op === "kube.cordon" && !op.unschedulable && marked(op)) return [say`node ${op.node} is still cordoned`];
+    if (op.op === "kube.scale" && op.tag === null && marked(op)) return [say`${`${op.namespace}/${op.name}`} is still scaled`];
+    if (op.op === "kube.removeWebhook" && held(op)) return [say`webhook ${deadWebhookName(op.tag)} still refuses every new pod`];
+    if (op.op === "kube.endFlood" && held(op)) return [say`simulated clients still have their rights: ${floodName(op.tag)}`];
+    if (op.op === "kube.closeWebhooks" && held(op)) return [say`webhooks of ${op.name} still let everything pass`];
     return [];
   });
 }

@@ -3,7 +3,7 @@
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/recorded.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { fsyncFolder } from "../util/atomic-file.ts";
 import { makeFolder } from "../util/make-folder.ts";
 import { systemCode } from "../util/write-error.ts";
@@ -31,11 +31,16 @@ export function useApproval(home: string, nonce: string, run: string): void {
   } catch (error) {
     const code = systemCode(error);
     if (code === "EEXIST") {
-      const used: Message = { code: "guard.approvalUsed", run: approvalUsedBy(home, nonce) ?? "" };
-      throw errorOf("GUARD_REFUSED", used, { code: "guard.approveAgain" });
+      const used: Message = say`the approval was used by run "${approvalUsedBy(home, nonce) ?? ""}", and counts once`;
+      throw errorOf("GUARD_REFUSED", used, say`ask for a new one: firedrill approve plan.json`);
     }
     if (code === null) throw error;
-    throw errorOf("JOURNAL_UNWRITABLE", { code: "record.approvalUnwritten", folder, why: code }, { code: "record.makeWritable" }, error);
+    throw errorOf(
+      "JOURNAL_UNWRITABLE",
+      say`the use of the approval cannot be recorded in "${folder}" (${code})`,
+      say`free some space there, or allow Firedrill to write to it`,
+      error,
+    );
   }
 }
 

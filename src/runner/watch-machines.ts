@@ -1,7 +1,8 @@
 // What was not seen of the nodes' machines, and why: a reader of the report has to know that nobody could look.
+
 import { recorded } from "../core/recorded.ts";
 import type { ClusterView } from "../core/view.ts";
-import type { Message } from "../text/message.ts";
+import { type Message, say } from "../text/say.ts";
 import { appendIfPossible } from "./acts.ts";
 import type { Journal } from "./journal.ts";
 
@@ -22,7 +23,7 @@ interface Outage {
 export function machineOutages(journal: Journal): MachineOutages {
   const outages = new Map<string, Outage>();
   const note = (why: string, { fromMs, names }: Outage, until: Message): void => {
-    const unseen = recorded("text", { code: "note.machinesUnseen", why, from: seconds(fromMs), until, names: [...names].join(", ") });
+    const unseen = recorded("text", say`${why}: from ${seconds(fromMs)} ${until} nobody could look at ${[...names].join(", ")}`);
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...unseen } });
   };
   return {
@@ -38,11 +39,11 @@ export function machineOutages(journal: Journal): MachineOutages {
         // One that only took longer to say why is as silent as before.
         if ([...outage.names].some((name) => silent.has(name))) continue;
         outages.delete(why);
-        note(why, outage, { code: "note.until", time: seconds(atMs) });
+        note(why, outage, say`to ${seconds(atMs)}`);
       }
     },
     end: () => {
-      for (const [why, outage] of outages) note(why, outage, { code: "note.untilTheEnd" });
+      for (const [why, outage] of outages) note(why, outage, say`to the end`);
       outages.clear();
     },
   };

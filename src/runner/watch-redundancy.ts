@@ -4,7 +4,7 @@ import type { EventBody } from "../core/event.ts";
 import { componentOf, isComponentUp } from "../core/kube.ts";
 import { inOne, recorded } from "../core/recorded.ts";
 import { CAUGHT_UP_ENTRIES, type ClusterView } from "../core/view.ts";
-import type { Message } from "../text/message.ts";
+import { counted, type Message, say } from "../text/say.ts";
 import { appendIfPossible } from "./acts.ts";
 import type { Journal } from "./journal.ts";
 import { AGAIN_AFTER_MS } from "./look-again.ts";
@@ -60,18 +60,18 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
     },
     see: (view, atMs, everyMs) => {
       // What could not be read is neither lost nor back.
-      if (nobodyAnswers(view)) return { code: "missing.answers" };
+      if (nobodyAnswers(view)) return say`no member could be asked`;
       const problem = redundancyProblem(view, expectedVoters, expectedComponents);
       if (problem !== null) {
         miss(problem, { atMs, everyMs });
         return problem;
       }
       const expected = view.kube?.components.filter(({ name }) => expectedComponents.includes(name)) ?? [];
-      if (view.kube !== null && !leasesRead(view.kube, expected)) return { code: "missing.leases" };
+      if (view.kube !== null && !leasesRead(view.kube, expected)) return say`the leader leases could not be read`;
       doubt = null;
       if (!redundant) {
-        const etcd: Message = { code: "back.voters", voters: expectedVoters, leader: view.leader ?? "?" };
-        const kube: Message = { code: "back.components", count: expectedComponents.length };
+        const etcd: Message = say`${counted(expectedVoters, "voter answers", "voters answer")}, agree on leader ${view.leader ?? "?"} and are caught up`;
+        const kube: Message = say`${counted(expectedComponents.length, "Kubernetes process is", "Kubernetes processes are")} up, leases are held`;
         const seen = expectedVoters === 0 ? kube : expectedComponents.length === 0 ? etcd : inOne(etcd, kube);
         observed("redundancyRestored", recorded("detail", seen), { atMs, everyMs });
         [lost, redundant] = [false, true];
@@ -95,15 +95,16 @@ function nobodyAnswers({ members }: ClusterView): boolean {
 function kubeProblem(view: ClusterView, expected: readonly string[]): Message | null {
   for (const name of expected) {
     const component = componentOf(view.kube, name);
-    if (component === undefined || !component.running) return { code: "member.down", name };
-    if (component.paused) return { code: "member.frozen", name };
-    if (component.ready === false) return { code: "component.notReady", name };
+    if (component === undefined || !component.running) return say`${name} is down`;
+    if (component.paused) return say`${name} is frozen`;
+    if (component.ready === false) return say`${name} is not ready{@yet}`;
   }
   for (const { name, role, holder, holderIdentity } of view.kube?.leases ?? []) {
     if (!expected.some((each) => componentOf(view.kube, each)?.role === role)) continue;
-    if (holderIdentity === "") return { code: "lease.free", role };
+    if (holderIdentity === "") return say`nobody holds the ${role}'s lease`;
     const component = holder === null ? undefined : componentOf(view.kube, holder);
-    if (holder !== null && (component === undefined || !isComponentUp(component))) return { code: "lease.heldByDead", name, holder };
+    if (holder !== null && (component === undefined || !isComponentUp(component)))
+      return say`the lease ${name} is held by ${holder}, which is down`;
   }
   return null;
 }
@@ -113,16 +114,16 @@ function redundancyProblem(view: ClusterView, expectedVoters: number, expectedCo
   // Nobody gets to the etcd of a managed cluster.
   if (expectedVoters === 0 && view.members.length === 0) return kubeProblem(view, expectedComponents);
   const voters = view.members.filter((member) => !member.learner && member.id !== null);
-  if (voters.length !== expectedVoters) return { code: "lost.voters", have: voters.length, voters: expectedVoters };
+  if (voters.length !== expectedVoters) return say`${voters.length} of ${counted(expectedVoters, "voting member")}{@only}`;
   const silent = voters.find((member) => !member.answers);
-  if (silent !== undefined) return { code: "member.silent", name: silent.name };
-  if (view.leader === null) return { code: "lost.leader" };
+  if (silent !== undefined) return say`${silent.name} does not answer`;
+  if (view.leader === null) return say`no leader that all agree on`;
   const astray = voters.find((member) => member.believesLeader !== view.leader);
-  if (astray !== undefined) return { code: "lost.astray", name: astray.name, leader: view.leader };
+  if (astray !== undefined) return say`${astray.name} does not follow leader ${view.leader}`;
   const newest = Math.max(...voters.map((member) => member.raftIndex ?? 0));
   const behind = voters.find((member) => newest - (member.raftIndex ?? 0) > CAUGHT_UP_ENTRIES);
-  if (behind !== undefined) return { code: "lost.behind", name: behind.name, entries: newest - (behind.raftIndex ?? 0) };
+  if (behind !== undefined) return say`${behind.name} is ${counted(newest - (behind.raftIndex ?? 0), "raft entry", "raft entries")} behind`;
   const alarmed = voters.find((member) => member.alarms.length > 0);
-  if (alarmed !== undefined) return { code: "member.alarm", name: alarmed.name, alarms: alarmed.alarms.join(", ") };
+  if (alarmed !== undefined) return say`${alarmed.name} has alarm ${alarmed.alarms.join(", ")}`;
   return kubeProblem(view, expectedComponents);
 }

@@ -8,7 +8,7 @@ import { checkWatchCaches } from "../core/watch-fresh.ts";
 import { wentBackwards } from "../measure/words.ts";
 import { joinChecks } from "../probes/compare-sentinel.ts";
 import { checkSentinel } from "../probes/sentinel-check.ts";
-import type { Message, Text } from "../text/message.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { holdsWithin } from "../util/holds-within.ts";
 import { appendIfPossible } from "./acts.ts";
@@ -73,7 +73,7 @@ export function watchCluster(options: WatchOptions): Watch {
   const redundancy = watchRedundancy(options);
   let verified = true;
   let hopeless: Text | null = null;
-  let missing: Text = { code: "missing.nothing" };
+  let missing: Text = say`nothing`;
   let stale = 0;
   let nextCheckMs = 0;
   let checking: Promise<void> | null = null;
@@ -135,7 +135,7 @@ export function watchCluster(options: WatchOptions): Watch {
     appendIfPossible(options.journal, { type: "data.checked", data: result });
     // Known only at the end of the check, and it may have waited for a leader in between: the end counts.
     const endedMs = options.journal.nowMs();
-    const seen: Message = { code: "back.data", acked: result.acked, lost: result.lost };
+    const seen: Message = say`${counted(result.acked, "acknowledged write")} checked, ${result.lost} lost; key spaces agree`;
     const detail = recorded("detail", caches === null ? seen : inOne(seen, caches.message ?? caches.observed));
     const data = { what: "dataVerified", ok: true, ...detail, atMs: endedMs, resolutionMs: endedMs - startedMs } as const;
     appendIfPossible(options.journal, { type: "observed", data });
@@ -223,8 +223,8 @@ export async function checkData(
 
 /** Why data cannot be called verified; lost writes are counted, not a reason. */
 export function dataProblem(check: SentinelCheck): Text | null {
-  if (!check.complete) return check.problem ?? { code: "data.unfinished" };
+  if (!check.complete) return check.problem ?? say`the data check did not finish`;
   if (check.wentBackwards) return wentBackwards(check);
-  if (check.mismatched > 0) return { code: "data.mismatched", writes: check.mismatched };
-  return check.hashesAgree ? null : { code: "data.membersDiffer" };
+  if (check.mismatched > 0) return say`${check.mismatched} writes are present with another value or revision`;
+  return check.hashesAgree ? null : say`the members' key spaces differ`;
 }

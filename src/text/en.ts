@@ -9,7 +9,6 @@ import { page } from "./en/page.ts";
 import { picture } from "./en/picture.ts";
 import { readiness } from "./en/readiness.ts";
 import { rules } from "./en/rules.ts";
-import { sentences } from "./en/sentences.ts";
 import { terminal } from "./en/terminal.ts";
 import { terms } from "./en/terms.ts";
 import type { Messages } from "./messages.ts";
@@ -28,8 +27,8 @@ export const en: Messages = {
   compare,
   evidence,
   backup,
-  sentences,
   readiness,
   rules,
   shipped: {},
+  words: {},
 };

@@ -10,7 +10,6 @@ import type { page } from "./en/page.ts";
 import type { picture } from "./en/picture.ts";
 import type { readiness } from "./en/readiness.ts";
 import type { rules } from "./en/rules.ts";
-import type { sentences } from "./en/sentences.ts";
 import type { terminal } from "./en/terminal.ts";
 import type { terms } from "./en/terms.ts";
 
@@ -29,10 +28,9 @@ export interface Messages {
   readonly index: typeof index;
   readonly compare: typeof compare;
   readonly evidence: typeof evidence;
-  /** What checks find and what is told meanwhile, by code; message.ts makes the words. */
-  readonly sentences: typeof sentences;
   readonly readiness: typeof readiness;
   readonly rules: typeof rules;
   /** What shipped playbooks and checks say, by its exact English text; empty in English. */
   readonly shipped: Readonly<Record<string, string>>;
+  readonly words: Readonly<Record<string, string>>;
 }

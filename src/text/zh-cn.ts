@@ -10,12 +10,9 @@ import { page } from "./zh-cn/page.ts";
 import { picture } from "./zh-cn/picture.ts";
 import { readiness } from "./zh-cn/readiness.ts";
 import { rules } from "./zh-cn/rules.ts";
-import { sentences } from "./zh-cn/sentences.ts";
-import { shippedDescriptions } from "./zh-cn/shipped-descriptions.ts";
-import { shippedNames } from "./zh-cn/shipped-names.ts";
-import { shippedTexts } from "./zh-cn/shipped-texts.ts";
 import { terminal } from "./zh-cn/terminal.ts";
 import { terms } from "./zh-cn/terms.ts";
+import words from "./zh-cn.json" with { type: "json" };
 
 /** Simplified Chinese. docs/languages.md has the glossary. */
 export const zhCn: Messages = {
@@ -31,8 +28,8 @@ export const zhCn: Messages = {
   compare,
   evidence,
   backup,
-  sentences,
   readiness,
   rules,
-  shipped: { ...shippedNames, ...shippedDescriptions, ...shippedTexts },
+  shipped: words,
+  words,
 };

@@ -9,7 +9,7 @@ import type { Target } from "../../src/core/target.ts";
 import { type ProbeRun, startProbes } from "../../src/probes/client.ts";
 import { FRONT_CHECK } from "../../src/targets/local/front.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
-import type { Text } from "../../src/text/message.ts";
+import type { Text } from "../../src/text/say.ts";
 import { deadline, monoMs, sleep } from "../../src/util/clock.ts";
 import { poll } from "../../src/util/poll.ts";
 import { needs } from "../support/needs.ts";

@@ -11,7 +11,7 @@ import { type ProbeRun, startProbes } from "../../src/probes/client.ts";
 import { checkSentinel } from "../../src/probes/sentinel-check.ts";
 import { connectEtcd } from "../../src/targets/etcd/client.ts";
 import { etcdReader } from "../../src/targets/etcd/reader.ts";
-import type { Text } from "../../src/text/message.ts";
+import type { Text } from "../../src/text/say.ts";
 import { deadline, monoMs, sleep } from "../../src/util/clock.ts";
 import { poll } from "../../src/util/poll.ts";
 import { type PlainEtcd, startPlainEtcd } from "./support/plain-etcd.ts";

@@ -12,7 +12,7 @@ import { kubePaths } from "../../src/targets/local/target-kubernetes.ts";
 import type { EtcdTools } from "../../src/targets/tools/assets.ts";
 import { runTool } from "../../src/targets/tools/exec.ts";
 import { findKubernetes, type KubeTools } from "../../src/targets/tools/kube-assets.ts";
-import { messageText } from "../../src/text/message.ts";
+import { messageText } from "../../src/text/say.ts";
 import { skipBecause } from "../support/needs.ts";
 import { toolsOnPath } from "../support/one-etcd.ts";
 import { processesNaming, tempCli } from "./support/cli.ts";

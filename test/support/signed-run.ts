@@ -9,7 +9,7 @@ import { writeReports } from "../../src/evidence/reports.ts";
 import { sealRun } from "../../src/evidence/seal.ts";
 import type { VerifyResult } from "../../src/evidence/verify.ts";
 import { verifyFolder } from "../../src/evidence/verify-folder.ts";
-import { messageJson } from "../../src/text/message.ts";
+import { messageJson } from "../../src/text/say.ts";
 
 const samples = fileURLToPath(new URL("../fixtures/runs/", import.meta.url));
 export const sampleRuns: readonly string[] = readdirSync(samples).filter((name) => /^\d{8}T/.test(name));

@@ -54,7 +54,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     for (const active of runs) {
       // A runner that still lives undoes its own.
       if (!holderLives(active)) {
-        const [{ undoCommands }, { messageText }] = await Promise.all([import("../undo-commands.ts"), import("../../text/message.ts")]);
+        const [{ undoCommands }, { messageText }] = await Promise.all([import("../undo-commands.ts"), import("../../text/say.ts")]);
         const { restored, left } = await undoCommands(io, active);
         for (const line of [...restored, ...left]) io.stdout.write(`${oneLine(messageText(line))}\n`);
       }

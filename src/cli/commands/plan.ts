@@ -59,7 +59,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const say = (line: string): void => io.stderr.write(`${line}\n`);
   const request = targetRequest(options);
   const spec = specFor(playbook, registry, targetWishes(options), request.type);
-  const { messageText } = await import("../../text/message.ts");
+  const { messageText } = await import("../../text/say.ts");
   const used = await useTarget(io, request, spec, (what) => say(messageText(what)), io.interrupted);
   try {
     const [

@@ -5,8 +5,8 @@ import type { TargetName } from "../../core/target-type.ts";
 import { type ActiveRun, holderLives, listActive } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/sweep.ts";
 import { targetText } from "../../targets/index.ts";
-import { type Message, messageJson, messageText, type Text } from "../../text/message.ts";
 import type { Messages } from "../../text/messages.ts";
+import { type Message, messageJson, messageText, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
@@ -71,38 +71,38 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const dead = all.filter((active) => !holderLives(active));
   const text = await textFor(io, help, options);
   const told = text.terminal.recover;
-  const say = (line: Text): void => {
+  const print = (line: Text): void => {
     if (!options.on("json")) io.stdout.write(`${messageText(line, text)}\n`);
   };
-  for (const active of all.filter(holderLives)) say(told.running(active.run, active.pid));
+  for (const active of all.filter(holderLives)) print(told.running(active.run, active.pid));
   if (options.on("dry-run")) return dryRun(io, dead, named, options.on("sweep"), options.on("json"), text);
   const signer = signerIfUsable(io, options.text("key"));
   if (options.on("forget")) {
     if (wanted === undefined) throw new FiredrillError("USAGE", "--forget needs a run", { hint: "see: firedrill status" });
     for (const active of dead) {
-      await closeLost(io, active, { code: "recover.forgotten", by: io.user }, signer, text);
-      say(told.forgotten(active.run, targetText(active.target)));
+      await closeLost(io, active, say`forgotten by ${io.user}`, signer, text);
+      print(told.forgotten(active.run, targetText(active.target)));
     }
     return EXIT.passed;
   }
   const sweeping = options.on("sweep") ? named : null;
   const recoverRuns = async (runs: readonly ActiveRun[]): Promise<readonly Recovered[]> => {
     const done: Recovered[] = [];
-    for (const active of runs) done.push(await recoverInAnyCase(io, active, signer, say, text));
+    for (const active of runs) done.push(await recoverInAnyCase(io, active, signer, print, text));
     return done;
   };
-  const results = sweeping === null ? await recoverRuns(dead) : await recoverAndSweep(io, sweeping, dead, recoverRuns, say);
+  const results = sweeping === null ? await recoverRuns(dead) : await recoverAndSweep(io, sweeping, dead, recoverRuns, print);
   for (const result of results) {
     if (options.on("json")) io.stdout.write(`${messageJson({ type: "recovered", ...result })}\n`);
-    for (const line of result.restored) say(told.restored(messageText(line, text)));
-    for (const line of result.left) say(told.stillBroken(messageText(line, text)));
+    for (const line of result.restored) print(told.restored(messageText(line, text)));
+    for (const line of result.left) print(told.stillBroken(messageText(line, text)));
   }
-  if (results.length === 0) say(told.nothing);
+  if (results.length === 0) print(told.nothing);
   const left = results.some((result) => result.left.length > 0);
-  if (left) say(told.leftBroken);
+  if (left) print(told.leftBroken);
   if (sweeping === null)
     for (const target of new Set(results.filter((result) => result.left.length > 0).map((result) => result.target)))
-      say(told.sweepNext(target));
+      print(told.sweepNext(target));
   return left ? EXIT.leftBroken : EXIT.passed;
 }
 
@@ -115,10 +115,10 @@ async function recoverAndSweep(
   name: TargetName,
   dead: readonly ActiveRun[],
   recoverRuns: (runs: readonly ActiveRun[]) => Promise<readonly Recovered[]>,
-  say: (line: Text) => void,
+  print: (line: Text) => void,
 ): Promise<readonly Recovered[]> {
   const { startApiServers, sweepTarget } = await import("../../runner/sweep.ts");
-  const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: say };
+  const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print };
   const mended: string[] = [];
   const repair = (what: string): void => void mended.push(what);
   const begin = async (): Promise<readonly Text[]> => {
@@ -159,7 +159,7 @@ async function dryRun(
   const told = text.terminal.recover;
   const { pendingOf } = await import("../../runner/recover.ts");
   let found = 0;
-  const say = (line: string, object: object | null): void => {
+  const print = (line: string, object: object | null): void => {
     if (!json) io.stdout.write(`${line}\n`);
     else if (object !== null) io.stdout.write(`${messageJson(object)}\n`);
   };
@@ -167,7 +167,7 @@ async function dryRun(
     const pending = pendingOf(active);
     found += 1;
     const where = targetText(active.target);
-    say(
+    print(
       told.pending(
         active.run,
         where,
@@ -183,14 +183,14 @@ async function dryRun(
   }
   if (sweeping && name !== null) {
     await using opened = await openTarget(io, { ...name, inAnyState: true }, io.interrupted).catch((error: unknown) => {
-      const unseen: Message = { code: "run.targetUnseen", where: targetText(name), why: errorText(error) };
-      throw errorOf("TARGET_UNREACHABLE", unseen, { code: "run.seeStatus" }, error);
+      const unseen: Message = say`could not look at ${targetText(name)}: ${errorText(error)}`;
+      throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
     });
     using budget = deadline("looking for leftovers", 60_000, io.interrupted);
     for (const residue of await opened.residue([], budget.signal)) {
       found += 1;
       const fix = residue.fix.map(opened.describe);
-      say(told.residue(sentenceIn(residue, "what", text), fix.join(text.fold.semicolon) || told.byHand), {
+      print(told.residue(sentenceIn(residue, "what", text), fix.join(text.fold.semicolon) || told.byHand), {
         type: "residue",
         kind: residue.kind,
         what: residue.what,
@@ -198,6 +198,6 @@ async function dryRun(
       });
     }
   }
-  if (found === 0) say(told.nothing, null);
+  if (found === 0) print(told.nothing, null);
   return found === 0 ? EXIT.passed : EXIT.leftBroken;
 }

@@ -3,7 +3,7 @@ import { FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { StartRequest } from "../../core/target-type.ts";
 import { targetTypes, typeOf } from "../../targets/index.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { parseSize } from "../../util/size.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";

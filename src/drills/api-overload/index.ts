@@ -5,7 +5,7 @@ import { type FloodEvidence, floodEvidenceOf } from "../../core/flood.ts";
 import { MOST_CLIENTS } from "../../core/op-kube.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { kubeOf } from "../shared/kube.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -53,10 +53,18 @@ export const apiOverload = defineDrill({
   prepare: async (context, { exempt }) => {
     const { target, tag, signal } = context;
     if (target.environment !== "disposable") {
-      throw errorOf("GUARD_REFUSED", { code: "refusal.floodDisposable", name: target.name }, { code: "refusal.useDisposable" });
+      throw errorOf(
+        "GUARD_REFUSED",
+        say`"${target.name}" is not disposable, and this drill overloads its API on purpose`,
+        say`run it on a cluster that you can lose: --target local or --target kind`,
+      );
     }
     if (exempt && (await kubeOf(context).get("flowschemas", "exempt", {}, signal)) === null) {
-      throw errorOf("NOTHING_PICKED", { code: "refusal.noFlowSchema" }, { code: "refusal.withoutExempt" });
+      throw errorOf(
+        "NOTHING_PICKED",
+        say`the API has no FlowSchema "exempt" (flowcontrol.apiserver.k8s.io/v1)`,
+        say`leave exempt out, or use Kubernetes 1.29 or newer with API Priority and Fairness on`,
+      );
     }
     return { tag };
   },
@@ -70,22 +78,15 @@ export const apiOverload = defineDrill({
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence) => {
     const flood = floodEvidenceOf(evidence);
-    if (flood === undefined) return unproved({ code: "effect.noFlood" });
+    if (flood === undefined) return unproved(say`nobody sent any requests`);
     const figures = figuresOf(flood);
     return flood.felt
-      ? { proved: true, ...recorded("because", { code: "effect.flood", ...figures }) }
-      : unproved({ code: "effect.floodNotFelt", ...figures });
+      ? { proved: true, ...recorded("because", figures) }
+      : unproved(say`an ordinary client is served as before: ${figures}`);
   },
 });
 
-function figuresOf({ before, during }: FloodEvidence): Omit<Extract<Message, { code: "effect.flood" }>, "code"> {
+function figuresOf({ before, during }: FloodEvidence): Message {
   const { ordinary, leader, clients, requestsPerS, rejectedPercent } = during;
-  return {
-    clients,
-    requests: requestsPerS,
-    rejected: String(rejectedPercent),
-    ordinary: formatDuration(ordinary.p99Ms),
-    before: formatDuration(before.ordinary.p99Ms),
-    leader: formatDuration(leader.p99Ms),
-  };
+  return say`${counted(clients, "client")} sent ${counted(requestsPerS, "request")} a second, ${rejectedPercent} % rejected; p99 of an ordinary client's list ${formatDuration(before.ordinary.p99Ms)} to ${formatDuration(ordinary.p99Ms)}, of a leader's read of its lease ${formatDuration(leader.p99Ms)}`;
 }

@@ -4,6 +4,7 @@ import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
+import { say } from "../../text/say.ts";
 import { unproved } from "../shared/unproved.ts";
 import { proveRestored } from "./prove.ts";
 
@@ -66,6 +67,6 @@ export const backupRehearsal = defineDrill({
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence, params) => {
     const found = backupEvidence(evidence[0]);
-    return found === null ? unproved({ code: "rehearsal.missing" }) : proveRestored(found, params);
+    return found === null ? unproved(say`the backup was not rehearsed`) : proveRestored(found, params);
   },
 });

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { chooseControlPlane, controlPlaneNode, type RenewalState } from "../shared/certified-node.ts";
 import { own } from "../shared/own.ts";
 import { restart, waitServed } from "../shared/restart-certified.ts";
@@ -34,7 +35,11 @@ export const certificateExpiry = defineDrill({
     const state = await chooseControlPlane(context, wanted);
     const [server] = state.servers;
     if (server === undefined) {
-      throw errorOf("NOTHING_PICKED", { code: "pick.noServerOn", node: state.node }, { code: "pick.useServerUp" });
+      throw errorOf(
+        "NOTHING_PICKED",
+        say`no API server runs on "${state.node}": nobody would present the certificate`,
+        say`name a node whose API server is up`,
+      );
     }
     return { ...state, server, serial: serialBy(context.random) };
   },

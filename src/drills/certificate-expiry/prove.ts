@@ -2,6 +2,7 @@ import type { LookContext, Proof } from "../../core/drill.ts";
 import { errorLine } from "../../core/errors.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import { recorded } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { machinesOf } from "../shared/certified-node.ts";
 import { kubeOf } from "../shared/kube.ts";
@@ -38,11 +39,14 @@ async function refusalOf(context: LookContext, server: string): Promise<string |
 
 /** Good before, over now, and refused for it. */
 export function proveExpired(was: ExpirySeen, is: ExpirySeen, server: string): Proof {
-  if (is.until === null) return unproved({ code: "effect.presentsNone", server });
-  if (!is.over) return unproved({ code: "effect.presentsGood", server, until: is.until });
-  if (was.over) return unproved({ code: "effect.expiredBefore", server, until: was.until ?? "" });
-  if (is.refused === null) return unproved({ code: "effect.expiredAccepted", server });
+  if (is.until === null) return unproved(say`${server} presents no certificate`);
+  if (!is.over) return unproved(say`${server} presents a certificate that is good until ${is.until}`);
+  if (was.over) return unproved(say`the certificate of ${server} had expired before, at ${was.until ?? ""}, so nothing changed`);
+  if (is.refused === null) return unproved(say`${server} presents an expired certificate, and clients accept it`);
   // A server that is only about to start refuses everybody.
-  if (!/expired/i.test(is.refused)) return unproved({ code: "effect.refusedOtherwise", server, why: is.refused });
-  return { proved: true, ...recorded("because", { code: "effect.expired", server, at: is.until, why: is.refused }) };
+  if (!/expired/i.test(is.refused)) return unproved(say`${server} is not refused for its certificate: ${is.refused}`);
+  return {
+    proved: true,
+    ...recorded("because", say`${server} presents a certificate that expired at ${is.until}, and clients refuse it: ${is.refused}`),
+  };
 }

@@ -2,7 +2,8 @@ import type { LookContext, Proof } from "../../core/drill.ts";
 import { componentOf } from "../../core/kube.ts";
 import { recorded } from "../../core/recorded.ts";
 import { memberOf, processIdentity } from "../../core/view.ts";
-import { joinTexts, type Message, some } from "../../text/message.ts";
+import { joinTexts, some } from "../../text/lists.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { machinesOf, type RenewalState } from "../shared/certified-node.ts";
 import { unproved } from "../shared/unproved.ts";
 
@@ -51,33 +52,29 @@ export async function seeRenewal(context: LookContext, { node, etcd, servers, co
 /** New on the disk, presented at the ports, and by processes that are new as well. */
 export function proveRenewed(was: RenewalSeen, is: RenewalSeen, { node, etcd, servers }: RenewalState): Proof {
   const names = Object.keys(was.certificates);
-  if (names.length === 0) return unproved({ code: "effect.noCertificates", node });
+  if (names.length === 0) return unproved(say`${node} has no certificate that kubeadm would renew`);
   const old = names.filter((name) => is.certificates[name]?.serial === was.certificates[name]?.serial);
-  if (old.length > 0) return unproved({ code: "effect.notRenewed", node, certificates: some(old, 5) });
+  if (old.length > 0) return unproved(say`not renewed on ${node}: ${some(old, 5)}`);
   const lost = names.filter((name) => is.certificates[name] === undefined);
-  if (lost.length > 0) return unproved({ code: "effect.certificatesLost", node, certificates: some(lost, 5) });
+  if (lost.length > 0) return unproved(say`not found on ${node} any more: ${some(lost, 5)}`);
   const ports = [...(servers.length === 0 ? [] : ["apiserver"]), ...(etcd === null ? [] : ["etcd-server", "etcd-peer"])];
   const presented = ports.filter((name) => is.certificates[name] !== undefined);
   const other = presented.filter((name) => is.certificates[name]?.servedSerial !== is.certificates[name]?.serial);
   if (other.length > 0) {
     const certificates = other.map((name): Message => {
-      const serial = is.certificates[name]?.servedSerial ?? ({ code: "effect.presentsNothing" } as const);
-      return { code: "effect.presents", name, serial };
+      const serial = is.certificates[name]?.servedSerial ?? say`nothing`;
+      return say`${name} (presented ${serial})`;
     });
-    return unproved({ code: "effect.notPresented", certificates: joinTexts(certificates) });
+    return unproved(say`renewed, and not presented: ${joinTexts(certificates)}`);
   }
   const same = Object.keys(was.processes).filter((name) => is.processes[name] === was.processes[name] || is.processes[name] === "down");
-  if (same.length > 0) return unproved({ code: "effect.notRestarted", names: some(same, 5) });
+  if (same.length > 0) return unproved(say`not restarted: ${some(same, 5)}`);
   const ends = (seen: RenewalSeen): string => names.map((name) => seen.certificates[name]?.notAfter ?? "").toSorted()[0] ?? "?";
   return {
     proved: true,
-    ...recorded("because", {
-      code: "effect.renewed",
-      count: names.length,
-      node,
-      ends: ends(is),
-      before: ends(was),
-      by: presented.join(", "),
-    }),
+    ...recorded(
+      "because",
+      say`${counted(names.length, "certificate")} renewed on ${node}, the first to end at ${ends(is)} (before ${ends(was)}); presented by ${presented.join(", ")}`,
+    ),
   };
 }

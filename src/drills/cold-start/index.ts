@@ -10,7 +10,8 @@ import { ownerOf } from "../../core/pod-owner.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/webhooks.ts";
-import { joinTexts, type Message, some, type Text } from "../../text/message.ts";
+import { joinTexts, some } from "../../text/lists.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { isObject, type Json } from "../../util/json.ts";
@@ -102,8 +103,11 @@ export const coldStart = defineDrill({
   prove: (before, after, { machines }, evidence) => {
     const [was, is] = [own<Boots>(before), own<Boots>(after)];
     const same = machines.filter((name) => is[name] == null || is[name] === was[name]);
-    if (same.length > 0) return unproved({ code: "cold.notOff", names: some(same) });
-    return { proved: true, ...recorded("because", { code: "cold.back", count: machines.length, order: orderIn(evidence) }) };
+    if (same.length > 0) return unproved(say`not started anew: ${some(same)}`);
+    return {
+      proved: true,
+      ...recorded("because", say`${counted(machines.length, "machine")} off together, and back in this order: ${orderIn(evidence)}`),
+    };
   },
 });
 
@@ -113,7 +117,8 @@ const UNDO_MS = 900_000;
 /** A start from cold mends what somebody broke before, and nothing could put that back. */
 function refuseBroken({ members, kube }: ClusterView): void {
   const broken = [...members, ...(kube?.components ?? [])].filter(({ running, paused }) => !running || paused).map(({ name }) => name);
-  if (broken.length > 0) throw errorOf("NOT_STEADY", { code: "cold.broken", names: some(broken) }, { code: "pick.mendFirst" });
+  if (broken.length > 0)
+    throw errorOf("NOT_STEADY", say`not everything runs before the drill: ${some(broken)}`, say`mend them first, or choose others`);
 }
 
 type Returning = {
@@ -164,12 +169,12 @@ function orderIn(evidence: readonly Json[]): Text {
   const order = isObject(waited) && Array.isArray(waited["order"]) ? waited["order"].filter((each) => isObject(each)) : [];
   const last = (what: string) => order.findLast((each) => each["what"] === what);
   const part = (what: Text, found: ReturnType<typeof last>): readonly Message[] =>
-    found === undefined ? [] : [{ code: "cold.part", what, time: formatDuration(Number(found["afterMs"])) }];
+    found === undefined ? [] : [say`${what} after ${formatDuration(Number(found["afterMs"]))}`];
   const workload = last("workload");
   return joinTexts([
     ...part("etcd", last("etcd")),
-    ...part({ code: "cold.apiServers" }, last("apiservers")),
-    ...part({ code: "cold.nodes" }, last("node")),
-    ...part({ code: "cold.last", name: String(workload?.["name"]) }, workload),
+    ...part(say`API servers`, last("apiservers")),
+    ...part(say`nodes`, last("node")),
+    ...part(say`the last workload, ${String(workload?.["name"])},`, workload),
   ]);
 }

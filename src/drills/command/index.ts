@@ -4,6 +4,7 @@ import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { recorded } from "../../core/recorded.ts";
 import { inherited, inheritKubeconfig } from "../../core/surroundings.ts";
+import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
@@ -58,16 +59,12 @@ export const command = defineDrill({
         : await commandExit(context.target, { argv: effect.argv, timeoutMs: timeout, ...inherited(inherit) }, context.signal),
   }),
   prove: (before, after, _state, _evidence, { effect }) => {
-    if (effect === undefined) return unproved({ code: "effect.undeclared" });
+    if (effect === undefined) return unproved(say`the playbook declares no effect check for this command`);
     const was = own<Seen>(before).exitCode;
     const is = own<Seen>(after).exitCode;
     if (is !== effect.exitCode)
-      return unproved({
-        code: "effect.commandOther",
-        is: is === null ? { code: "effect.commandNoCode" } : String(is),
-        wanted: String(effect.exitCode),
-      });
-    if (was === is) return unproved({ code: "effect.commandSame", is: String(is) });
-    return { proved: true, ...recorded("because", { code: "effect.command", is: String(is), was: String(was ?? "?") }) };
+      return unproved(say`the effect check ended with ${is === null ? say`no exit code` : String(is)}, not ${String(effect.exitCode)}`);
+    if (was === is) return unproved(say`the effect check ended with ${String(is)} before as well, so nothing changed`);
+    return { proved: true, ...recorded("because", say`the effect check ended with ${String(is)}, before with ${String(was ?? "?")}`) };
   },
 });

@@ -3,7 +3,8 @@ import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { objectName, type Pod } from "../../core/kube-objects.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import type { NodeContainer } from "../../core/target.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
 import { machinesOf } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
@@ -62,8 +63,10 @@ export const containerKill = defineDrill({
     const names = mine.map((each) => each.container);
     throw errorOf(
       "NOTHING_PICKED",
-      container === undefined ? { code: "pick.noContainer", ...where } : { code: "pick.noContainerNamed", container, ...where },
-      { code: "pick.containers", names: some(names, 5) || { code: "pick.none" } },
+      container === undefined
+        ? say`no container of ${where.pod} runs on ${where.node}`
+        : say`no container "${container}" of ${where.pod} runs on ${where.node}`,
+      say`its containers that run: ${some(names, 5) || say`none`}`,
     );
   },
   plan: ({ node, victim }) => ({
@@ -86,26 +89,17 @@ export const containerKill = defineDrill({
     const was = own<Seen>(before);
     const is = own<Seen>(after);
     const what = `${victim.namespace}/${victim.pod}/${victim.container}`;
-    if (is.ids.includes(victim.id)) return unproved({ code: "effect.containerRuns", name: what, id: short(victim.id) });
+    if (is.ids.includes(victim.id)) return unproved(say`${what} still runs (${short(victim.id)})`);
     const [anew] = is.ids;
-    if (anew === undefined) return unproved({ code: "effect.containerEnded", name: what });
-    if (!was.ids.includes(victim.id)) return unproved({ code: "effect.otherBefore", name: what });
+    if (anew === undefined) return unproved(say`${what} has ended, and has not been started again`);
+    if (!was.ids.includes(victim.id)) return unproved(say`${what} was another container before, so nothing changed`);
     if (is.restarts === null || was.restarts === null || is.restarts <= was.restarts)
-      return unproved({
-        code: "effect.restartUncounted",
-        name: what,
-        restarts: is.restarts === null ? { code: "effect.noCount" } : String(is.restarts),
-      });
+      return unproved(
+        say`${what} is another container, and its pod still counts ${is.restarts === null ? say`no{@count}` : String(is.restarts)} restarts`,
+      );
     return {
       proved: true,
-      ...recorded("because", {
-        code: "effect.restarted",
-        name: what,
-        was: short(victim.id),
-        is: short(anew),
-        from: was.restarts,
-        to: is.restarts,
-      }),
+      ...recorded("because", say`${what}: ${short(victim.id)} to ${short(anew)}, restarts ${was.restarts} to ${is.restarts}`),
     };
   },
 });
@@ -117,7 +111,7 @@ async function pickPod(
   selector: string | undefined,
 ): Promise<{ readonly node: string; readonly name: string }> {
   if ((pod === undefined) === (selector === undefined)) {
-    throw errorOf("PLAYBOOK_INVALID", { code: "pick.podOrSelector" }, { code: "pick.giveOne" });
+    throw errorOf("PLAYBOOK_INVALID", say`container-kill takes either pod or selector`, say`give one of the two`);
   }
   const query = { namespace, deadlineMs: LIST_WITHIN_MS, ...(selector === undefined ? {} : { labelSelector: selector }) };
   const { items } = await kubeOf(context).list<Pod>("pods", query, context.signal);
@@ -128,10 +122,10 @@ async function pickPod(
   const [picked] = sample(running, 1, context.random);
   const node = picked?.spec?.nodeName;
   if (picked !== undefined && node !== undefined) return { node, name: picked.metadata.name };
-  const names = some(items.map(objectName), 5) || ({ code: "pick.none" } as const);
+  const names = some(items.map(objectName), 5) || say`none`;
   const command = `kubectl get pods -n ${namespace} --show-labels`;
-  const noPod = { code: "pick.noPod", wanted: pod ?? selector ?? "", namespace } as const;
-  throw errorOf("NOTHING_PICKED", noPod, { code: "pick.pods", names, command });
+  const noPod = say`"${pod ?? selector ?? ""}" fits no pod that runs in namespace "${namespace}"`;
+  throw errorOf("NOTHING_PICKED", noPod, say`pods that run there: ${names}; see: ${command}`);
 }
 
 /** A static pod is a part of the control plane, whatever it is killed as. */

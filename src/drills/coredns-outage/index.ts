@@ -5,7 +5,7 @@ import { type EndpointSlice, isPodHealthy, objectName, type Pod, type Workload }
 import type { Op } from "../../core/op.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
-import { type Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -40,13 +40,22 @@ export const corednsOutage = defineDrill({
     const held = items.find(({ metadata }) => metadata.labels?.[STEP_LABEL] !== undefined);
     if (held !== undefined) {
       const step = held.metadata.labels?.[STEP_LABEL] ?? "";
-      throw errorOf("NOT_STEADY", { code: "pick.stillScaled", name: objectName(held), step }, { code: "step.undoFirst" });
+      throw errorOf(
+        "NOT_STEADY",
+        say`Deployment "${objectName(held)}" is still scaled by a drill (${step})`,
+        say`undo that step first: \`firedrill status\` names the command`,
+      );
     }
     const deployments = items.map(({ metadata, spec }) => ({ name: metadata.name, replicas: spec?.replicas ?? 1 }));
     const up = deployments.filter(({ replicas }) => replicas > 0);
     if (up.length > 0) return { deployments: up, tag: context.tag };
-    const code = deployments.length > 0 ? "pick.dnsDown" : "pick.noDns";
-    throw errorOf("NOTHING_PICKED", { code, selector, namespace }, { code: "pick.useDns" });
+    throw errorOf(
+      "NOTHING_PICKED",
+      deployments.length > 0
+        ? say`no DNS deployment to take down: "${selector}" in namespace "${namespace}": is scaled to 0 already`
+        : say`no DNS deployment to take down: "${selector}" in namespace "${namespace}": there is none`,
+      say`name the namespace and the selector of your DNS deployment in the step's with`,
+    );
   },
   plan: ({ deployments, tag }, { namespace }) => {
     const scale = (name: string, replicas: number, mark: string | null): Op => ({
@@ -81,9 +90,9 @@ export const corednsOutage = defineDrill({
     const is = own<Seen>(after);
     const byService = was.endpoints > 0;
     const [had, has] = byService ? [was.endpoints, is.endpoints] : [was.pods, is.pods];
-    const what: Message = { code: byService ? "effect.endpoints" : "effect.dnsPods" };
-    if (has > 0) return unproved({ code: "effect.dnsLeft", count: has, what });
-    if (had === 0) return unproved({ code: "effect.dnsGoneBefore", what });
-    return { proved: true, ...recorded("because", { code: "effect.dnsGone", what, count: had }) };
+    const what: Message = byService ? say`ready endpoints of the DNS Service` : say`ready DNS pods`;
+    if (has > 0) return unproved(say`${has} ${what} are left`);
+    if (had === 0) return unproved(say`there were no ${what} before, so nothing changed`);
+    return { proved: true, ...recorded("because", say`${what}: ${had} to 0`) };
   },
 });

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { recorded } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { pickUp } from "../shared/pick.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -48,12 +49,12 @@ export const etcdCompact = defineDrill({
     if (is.compactRevision > was.compactRevision) {
       return {
         proved: true,
-        ...recorded("because", { code: "effect.compacted", to: is.compactRevision, from: Math.max(0, was.compactRevision) }),
+        ...recorded("because", say`compacted up to ${is.compactRevision}, before ${Math.max(0, was.compactRevision)}`),
       };
     }
     if (was.hasHistory && !is.hasHistory) {
-      return { proved: true, ...recorded("because", { code: "effect.historyGone", revision: state.revision }) };
+      return { proved: true, ...recorded("because", say`history from before revision ${state.revision} is gone and was there before`) };
     }
-    return unproved({ code: "effect.notCompacted", revision: Math.max(0, is.compactRevision) });
+    return unproved(say`the compacted revision is still ${Math.max(0, is.compactRevision)}`);
   },
 });

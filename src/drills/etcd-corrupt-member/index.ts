@@ -4,7 +4,8 @@ import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { memberOf, processIdentity } from "../../core/view.ts";
-import { joinTexts, type Message } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { serversWithout } from "../shared/component-view.ts";
 import { type Hashes, hashesAt } from "../shared/hashes.ts";
@@ -37,8 +38,8 @@ export const etcdCorruptMember = defineDrill({
     const picked = pickOne(view, member, context.random);
     const others = namesOf(votersOf(view).filter((voter) => isUp(voter) && voter.name !== picked.name));
     if (spareVoters(view) < 1 || others.length < 2) {
-      const needsOthers = { code: "refusal.needsTwoRight", member: picked.name, up: others.length } as const;
-      throw errorOf("GUARD_REFUSED", needsOthers, { code: "refusal.everyMemberUp" });
+      const needsOthers = say`corrupting "${picked.name}" needs two other members that are right, ${others.length} are up`;
+      throw errorOf("GUARD_REFUSED", needsOthers, say`use a cluster of three or more with every member up`);
     }
     const corrupted = corruptedMember(`/firedrill/${context.runId}/`, context.tag, picked.name);
     const servers = serversWithout(view, [picked.name]);
@@ -71,20 +72,23 @@ export const etcdCorruptMember = defineDrill({
     const hashes = joinTexts(
       [state.member, ...state.others].map((name) => {
         const hash = is.hashes[name];
-        return hash === undefined ? { code: "effect.noHash", name } : `${name} ${hash}`;
+        return hash === undefined ? say`${name} unknown` : `${name} ${hash}`;
       }),
     );
     const wrong = is.hashes[state.member];
     const right = new Set(state.others.map((name) => is.hashes[name] ?? "unknown"));
-    if (new Set(Object.values(was.hashes)).size > 1) return unproved({ code: "effect.differedBefore" });
+    if (new Set(Object.values(was.hashes)).size > 1) return unproved(say`the members differed before, so nothing changed`);
     const ended = endedByItself(evidence, is);
     if (wrong === undefined && ended !== null && right.size === 1 && !right.has("unknown")) {
-      return { proved: true, ...recorded("because", { code: "effect.refusesToStart", name: state.member, ended, hashes }) };
+      return {
+        proved: true,
+        ...recorded("because", say`${state.member} refuses to start with the changed database: ${ended}; the others agree: ${hashes}`),
+      };
     }
-    if (wrong === undefined || right.has("unknown")) return unproved({ code: "effect.hashesMissing", hashes });
-    if (right.size > 1) return unproved({ code: "effect.othersDiffer", hashes });
-    if (right.has(wrong)) return unproved({ code: "effect.sameHash", name: state.member, revision: is.revision });
-    return { proved: true, ...recorded("because", { code: "effect.hashes", revision: is.revision, hashes }) };
+    if (wrong === undefined || right.has("unknown")) return unproved(say`not every member gave a hash: ${hashes}`);
+    if (right.size > 1) return unproved(say`the other members differ among themselves: ${hashes}`);
+    if (right.has(wrong)) return unproved(say`${state.member} has the same hash as the others at revision ${is.revision}`);
+    return { proved: true, ...recorded("because", say`HashKV at revision ${is.revision}: ${hashes}`) };
   },
 });
 
@@ -94,5 +98,5 @@ function endedByItself(evidence: readonly Json[], is: Seen): Message | null {
   const start = evidence.at(-1);
   const started = isObject(start) ? start["process"] : undefined;
   if (!flipped || typeof started !== "string" || is.answers || is.process === started) return null;
-  return { code: "effect.endedAs", started, now: processText(is.process) };
+  return say`started as ${started}, now ${processText(is.process)}`;
 }

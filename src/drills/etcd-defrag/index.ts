@@ -3,7 +3,8 @@ import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
-import { joinTexts, type Text } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { leaderLast } from "../shared/leader-last.ts";
 import { own } from "../shared/own.ts";
@@ -48,20 +49,18 @@ export const etcdDefrag = defineDrill({
   },
   prove: (before, after, state, evidence) => {
     if (evidence.length < state.members.length) {
-      return unproved({ code: "effect.membersConfirmed", confirmed: evidence.length, members: state.members.length });
+      return unproved(say`${evidence.length} of ${state.members.length} members confirmed the rewrite`);
     }
     const was = own<Seen>(before);
     const is = own<Seen>(after);
-    const members = joinTexts(
-      state.members.map((name) => ({ code: "effect.changed", name, was: sizeText(was[name]), is: sizeText(is[name]) })),
-    );
+    const members = joinTexts(state.members.map((name) => say`${name} ${sizeText(was[name])} to ${sizeText(is[name])}`));
     const grown = state.members.filter((name) => (is[name] ?? Infinity) > (was[name] ?? 0) + GROWTH_ALLOWED_BYTES);
     return grown.length > 0
-      ? unproved({ code: "effect.larger", members })
-      : { proved: true, ...recorded("because", { code: "effect.rewritten", members }) };
+      ? unproved(say`larger than before: ${members}`)
+      : { proved: true, ...recorded("because", say`rewritten: ${members}`) };
   },
 });
 
 function sizeText(sizeBytes: number | null | undefined): Text {
-  return typeof sizeBytes === "number" ? formatSize(sizeBytes) : { code: "effect.unknown" };
+  return typeof sizeBytes === "number" ? formatSize(sizeBytes) : say`unknown`;
 }

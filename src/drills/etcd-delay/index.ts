@@ -2,7 +2,8 @@ import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { duration, memberSelector, size } from "../../core/fields.ts";
 import { recorded } from "../../core/recorded.ts";
-import { joinTexts } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { linkName, linksBetween, linkViews, sidesOf } from "../shared/links.ts";
 import { own } from "../shared/own.ts";
 import { pickUp } from "../shared/pick.ts";
@@ -62,13 +63,13 @@ export const etcdDelay = defineDrill({
     const is = own<Seen>(after);
     const wanted = delay * SEEN_SHARE;
     const carrying = state.links.map(linkName).filter((name) => typeof is[name]?.heldMs === "number");
-    if (carrying.length === 0) return unproved({ code: "effect.noTraffic" });
+    if (carrying.length === 0) return unproved(say`no traffic on the slowed links, so no delay was seen`);
     const fast = carrying.filter((name) => (is[name]?.heldMs ?? 0) < wanted);
     const held = (seen: Seen, name: string): string => String(Math.round(seen[name]?.heldMs ?? 0));
-    const links = joinTexts(carrying.map((name) => ({ code: "effect.changed", name, was: held(was, name), is: `${held(is, name)} ms` })));
-    if (fast.length > 0) return unproved({ code: "effect.heldTooShortly", limit: wanted, links });
+    const links = joinTexts(carrying.map((name) => say`${name} ${held(was, name)} to ${`${held(is, name)} ms`}`));
+    if (fast.length > 0) return unproved(say`held for less than ${wanted} ms: ${links}`);
     const unchanged = carrying.every((name) => was[name]?.delayMs === is[name]?.delayMs);
-    if (unchanged) return unproved({ code: "effect.delayedBefore", links });
-    return { proved: true, ...recorded("because", { code: "effect.delayed", links }) };
+    if (unchanged) return unproved(say`the links had this delay before: ${links}`);
+    return { proved: true, ...recorded("because", say`chunks are held: ${links}`) };
   },
 });

@@ -4,7 +4,8 @@ import { memberSelector } from "../../core/fields.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
-import { joinTexts } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { serversWithout } from "../shared/component-view.ts";
 import { own } from "../shared/own.ts";
 import { pickOne, votersOf } from "../shared/pick.ts";
@@ -39,8 +40,8 @@ export const etcdForceNewCluster = defineDrill({
     const voters = namesOf(votersOf(view));
     const others = voters.filter((name) => name !== kept);
     if (others.length === 0 || !voters.includes(kept)) {
-      const code = others.length === 0 ? "pick.onlyVoter" : "pick.isLearner";
-      throw errorOf("GUARD_REFUSED", { code, member: kept }, { code: "pick.useThree" });
+      const why = others.length === 0 ? say`"${kept}" is the only voting member` : say`"${kept}" is a learner`;
+      throw errorOf("GUARD_REFUSED", why, say`use a cluster of three or more and a voting member`);
     }
     return { survivor: kept, others, prior: priorOf(view, voters), servers: serversWithout(view, voters), tag: context.tag };
   },
@@ -97,14 +98,12 @@ export const etcdForceNewCluster = defineDrill({
     const was = own<Seen>(before);
     const is = own<Seen>(after);
     const absent = state.prior.members.filter((name) => is[name]?.voter !== true || !is[name].running);
-    if (absent.length > 0) return unproved({ code: "effect.notVoters", names: absent.join(", ") });
+    if (absent.length > 0) return unproved(say`not running as voters: ${absent.join(", ")}`);
     const same = state.others.filter((name) => is[name]?.id === was[name]?.id);
-    if (same.length > 0) return unproved({ code: "effect.sameMembers", names: same.join(", ") });
-    const members = state.others.map(
-      (name) => ({ code: "effect.changed", name, was: was[name]?.id ?? "none", is: is[name]?.id ?? "none" }) as const,
-    );
+    if (same.length > 0) return unproved(say`still under the old member id: ${same.join(", ")}`);
+    const members = state.others.map((name) => say`${name} ${was[name]?.id ?? "none"} to ${is[name]?.id ?? "none"}`);
     const { survivor } = state;
     const voters = state.prior.members.length;
-    return { proved: true, ...recorded("because", { code: "effect.newCluster", voters, survivor, members: joinTexts(members) }) };
+    return { proved: true, ...recorded("because", say`${voters} voters from survivor ${survivor}; new member ids: ${joinTexts(members)}`) };
   },
 });

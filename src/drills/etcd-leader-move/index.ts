@@ -3,7 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { pickOne } from "../shared/pick.ts";
 
@@ -27,8 +27,8 @@ export const etcdLeaderMove = defineDrill({
     const view = await context.target.look(context.signal);
     const member = pickOne(view, to, context.random);
     if (member.learner || member.name === view.leader) {
-      const code = member.learner ? "pick.learnerCannotLead" : "pick.leadsAlready";
-      throw errorOf("NOTHING_PICKED", { code, member: to }, { code: "pick.useFollower" });
+      const why = member.learner ? say`"${to}" is a learner and cannot lead` : say`"${to}" leads already`;
+      throw errorOf("NOTHING_PICKED", why, say`use follower, or the name of a voting member that does not lead`);
     }
     return { to: member.name };
   },
@@ -40,14 +40,8 @@ export const etcdLeaderMove = defineDrill({
   prove: (before, after, state) => {
     const was = own<Seen>(before);
     const is = own<Seen>(after);
-    const change: Message = {
-      code: "effect.leader",
-      from: was.leader ?? "–",
-      to: is.leader ?? "–",
-      term: String(was.term ?? "?"),
-      now: String(is.term ?? "?"),
-    };
+    const change: Message = say`leader ${was.leader ?? "–"} to ${is.leader ?? "–"}, term ${String(was.term ?? "?")} to ${String(is.term ?? "?")}`;
     const moved = is.leader === state.to && was.leader !== state.to && is.term !== null && was.term !== null && is.term > was.term;
-    return { proved: moved, ...recorded("because", moved ? change : { code: "effect.notMoved", to: state.to, change }) };
+    return { proved: moved, ...recorded("because", moved ? change : say`leadership did not move to ${state.to}: ${change}`) };
   },
 });

@@ -3,6 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { recorded } from "../../core/recorded.ts";
 import { memberOf, processIdentity } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { prepareDown, waitFor } from "../shared/processes.ts";
 
@@ -45,14 +46,14 @@ export const etcdMemberPause = defineDrill({
     const is = own<Seen>(after);
     for (const name of state.members) {
       if (is[name]?.process !== was[name]?.process)
-        return { proved: false, ...recorded("because", { code: "effect.replaced", name, process: is[name]?.process ?? "down" }) };
-      if (is[name]?.paused !== true) return { proved: false, ...recorded("because", { code: "effect.notStopped", name }) };
-      if (is[name].answers) return { proved: false, ...recorded("because", { code: "effect.answers", name }) };
-      if (was[name]?.paused === true) return { proved: false, ...recorded("because", { code: "effect.frozenBefore", name }) };
+        return { proved: false, ...recorded("because", say`${name} is another process now (${is[name]?.process ?? "down"})`) };
+      if (is[name]?.paused !== true) return { proved: false, ...recorded("because", say`${name} is not in the stopped state`) };
+      if (is[name].answers) return { proved: false, ...recorded("because", say`${name} still answers`) };
+      if (was[name]?.paused === true) return { proved: false, ...recorded("because", say`${name} was frozen before, so nothing changed`) };
     }
     return {
       proved: true,
-      ...recorded("because", { code: "effect.stopped", names: state.members.map((name) => `${name} (${is[name]?.process})`).join(", ") }),
+      ...recorded("because", say`stopped and silent: ${state.members.map((name) => `${name} (${is[name]?.process})`).join(", ")}`),
     };
   },
 });

@@ -3,6 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { serversWithout } from "../shared/component-view.ts";
 import { own } from "../shared/own.ts";
 import { pickOne, spareVoters } from "../shared/pick.ts";
@@ -29,11 +30,11 @@ export const etcdMemberReplace = defineDrill({
     const view = await context.target.look(context.signal);
     const picked = pickOne(view, member, context.random);
     if (picked.id === null) {
-      throw errorOf("ETCD_CALL_FAILED", { code: "pick.idUnread", member: picked.name }, { code: "pick.seeLeader" });
+      throw errorOf("ETCD_CALL_FAILED", say`the member id of "${picked.name}" cannot be read`, say`see whether etcd has a leader`);
     }
     if (picked.learner || spareVoters(view) < 1) {
-      const needsQuorum = { code: "refusal.needsQuorum", member: picked.name, spare: spareVoters(view) } as const;
-      throw errorOf("GUARD_REFUSED", needsQuorum, { code: "refusal.othersBack" });
+      const needsQuorum = say`replacing "${picked.name}" needs a quorum without it: ${spareVoters(view)} voting members can be spared`;
+      throw errorOf("GUARD_REFUSED", needsQuorum, say`bring the other members back first, or use a cluster of three or more`);
     }
     return { member: picked.name, id: picked.id, servers: serversWithout(view, [picked.name]), tag: context.tag };
   },
@@ -65,9 +66,9 @@ export const etcdMemberReplace = defineDrill({
   prove: (before, after, state) => {
     const was = own<Seen>(before);
     const is = own<Seen>(after);
-    if (!is.running) return unproved({ code: "effect.notRunning", name: state.member });
-    if (is.id === null || is.id === was.id) return unproved({ code: "effect.sameMember", name: state.member, id: is.id ?? "none" });
-    if (!is.voter) return unproved({ code: "effect.notVoting", name: state.member, id: is.id });
-    return { proved: true, ...recorded("because", { code: "effect.newMember", name: state.member, id: is.id, before: was.id ?? "–" }) };
+    if (!is.running) return unproved(say`${state.member} does not run`);
+    if (is.id === null || is.id === was.id) return unproved(say`${state.member} still has member id ${is.id ?? "none"}`);
+    if (!is.voter) return unproved(say`${state.member} has the new id ${is.id} but does not vote`);
+    return { proved: true, ...recorded("because", say`${state.member} votes under member id ${is.id}, before ${was.id ?? "–"}`) };
   },
 });

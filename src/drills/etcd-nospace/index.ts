@@ -4,6 +4,7 @@ import { size } from "../../core/fields.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import type { Capability } from "../../core/target.ts";
+import { say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { leaderLast } from "../shared/leader-last.ts";
 import { own } from "../shared/own.ts";
@@ -39,7 +40,7 @@ export const etcdNospace = defineDrill({
   prepare: async (context, { maxFill, quota }) => {
     const view = await context.target.look(context.signal);
     const alarmed = view.members.find((member) => member.alarms.includes("NOSPACE"));
-    if (alarmed !== undefined) throw errorOf("NOT_STEADY", { code: "nospace.raised", member: alarmed.name }, { code: "nospace.disarm" });
+    if (alarmed !== undefined) throw errorOf("NOT_STEADY", say`NOSPACE is already raised for "${alarmed.name}"`, say`disarm it first`);
     const members = leaderLast(view, namesOf(view.members.filter(isUp)));
     const [first] = members;
     if (quota !== undefined) requireRestarts(context.target.capabilities, members.length === 1 ? 1 : spareVoters(view));
@@ -48,8 +49,10 @@ export const etcdNospace = defineDrill({
       const most = formatSize(maxFill);
       throw errorOf(
         "GUARD_REFUSED",
-        quotaBytes === null ? { code: "nospace.quotaUnread", most } : { code: "nospace.quotaLarge", quota: formatSize(quotaBytes), most },
-        { code: "nospace.smallQuota" },
+        quotaBytes === null
+          ? say`etcd's quota cannot be read, and at most ${most} may be written`
+          : say`etcd's quota is ${formatSize(quotaBytes)}, and at most ${most} may be written`,
+        say`give a local target a small quota (spec.target: { etcd: { quota: 16MiB } }), have the drill set one (quota: 16MiB), or raise maxFill`,
       );
     }
     return { members, prefix: `/firedrill/${context.runId}/fill/` };
@@ -78,9 +81,9 @@ export const etcdNospace = defineDrill({
   prove: (before, after) => {
     const raised = (seen: Seen): readonly string[] => Object.keys(seen).filter((name) => seen[name]?.includes("NOSPACE") === true);
     const is = raised(own<Seen>(after));
-    if (is.length === 0) return unproved({ code: "effect.noNospace" });
-    if (raised(own<Seen>(before)).length > 0) return unproved({ code: "effect.nospaceBefore" });
-    return { proved: true, ...recorded("because", { code: "effect.nospace", names: is.join(", ") }) };
+    if (is.length === 0) return unproved(say`no member lists the NOSPACE alarm`);
+    if (raised(own<Seen>(before)).length > 0) return unproved(say`NOSPACE was raised before, so nothing changed`);
+    return { proved: true, ...recorded("because", say`NOSPACE raised for ${is.join(", ")}`) };
   },
 });
 
@@ -95,8 +98,16 @@ function restarted(members: readonly string[], extraArgs: string[] | undefined):
 
 function requireRestarts(capabilities: ReadonlySet<Capability>, spare: number): void {
   if (!capabilities.has("etcdProcess")) {
-    throw errorOf("TARGET_LACKS_CAPABILITY", { code: "lacks.restarts" }, { code: "lacks.noQuota" });
+    throw errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`setting a quota takes a restart of every member, which this target cannot do`,
+      say`leave out quota`,
+    );
   }
   if (spare >= 1) return;
-  throw errorOf("NOT_STEADY", { code: "nospace.noSpare" }, { code: "nospace.othersBack" });
+  throw errorOf(
+    "NOT_STEADY",
+    say`no voting member can be spared, so none can be restarted with another quota`,
+    say`bring the other members back first`,
+  );
 }

@@ -3,7 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import { type ClusterView, type LinkView, memberOf } from "../../core/view.ts";
-import type { Message } from "../../text/message.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { serversWithout } from "../shared/component-view.ts";
 import { followWrongly, leaderlessWith } from "../shared/leaderless.ts";
@@ -110,25 +110,26 @@ export const etcdPartition = defineDrill({
     const was = own<Seen>(before);
     const is = own<Seen>(after);
     const open = state.links.map(linkName).filter((name) => !is.cut.includes(name));
-    if (open.length > 0) return unproved({ code: "effect.notCut", links: open.join(", ") });
+    if (open.length > 0) return unproved(say`not cut: ${open.join(", ")}`);
     if (is.movedBytes !== null && is.movedBytes > 0)
-      return unproved({ code: "effect.stillCarried", bytes: is.movedBytes, time: `${WATCHED_MS} ms` });
+      return unproved(say`the cut links still carried ${is.movedBytes} bytes in ${`${WATCHED_MS} ms`}`);
     // Where nobody counts what a link carries, what a rule held back has to show it.
-    if ((was.movedBytes ?? 0) === 0 && is.blocked <= was.blocked) return unproved({ code: "effect.nothingHeldBack" });
+    if ((was.movedBytes ?? 0) === 0 && is.blocked <= was.blocked)
+      return unproved(say`nothing was held back on the cut links, and nothing passed before`);
     const unused = state.eachLink ? is.cut.filter((name) => (is.heldBack[name] ?? 0) <= (was.heldBack[name] ?? 0)) : [];
-    if (unused.length > 0) return unproved({ code: "effect.linksUnused", links: unused.join(", ") });
-    if (state.eachLink && is.cutBesides.length > 0) return unproved({ code: "effect.cutBesides", links: is.cutBesides.join(", ") });
+    if (unused.length > 0) return unproved(say`nothing was held back yet on ${unused.join(", ")}`);
+    if (state.eachLink && is.cutBesides.length > 0) return unproved(say`cut as well: ${is.cutBesides.join(", ")}`);
     const silent = state.losing.filter((name) => is.losing[name]?.answers !== true);
-    if (silent.length > 0) return unproved({ code: "effect.downNotCut", names: silent.join(", ") });
+    if (silent.length > 0) return unproved(say`${silent.join(", ")} does not answer clients, so it is down rather than cut off`);
     const believes = Object.fromEntries(state.losing.map((name) => [name, is.losing[name]?.believesLeader ?? null]));
     const [led, ...others] = followWrongly(believes, is.leader, (from, to) =>
       state.links.some((link) => link.from === from && link.to === to),
-    ).map((name) => ({ code: "effect.stillFollows", name, leader: believes[name] ?? "–" }) as const);
+    ).map((name) => say`${name} still follows ${believes[name] ?? "–"}`);
     if (led !== undefined) return unproved(inOne(led, ...others));
-    if (state.someKeep && is.leader === null) return unproved({ code: "effect.noNewLeader" });
+    if (state.someKeep && is.leader === null) return unproved(say`the side with quorum has no leader yet`);
     const bytes = was.movedBytes ?? 0;
-    const quiet: readonly Message[] = bytes === 0 ? [] : [{ code: "effect.nothingPassed", time: `${WATCHED_MS} ms`, bytes }];
-    const cut: Message = { code: "effect.linksCut", links: state.links.length, blocked: is.blocked - was.blocked };
+    const quiet: readonly Message[] = bytes === 0 ? [] : [say`nothing passed in ${`${WATCHED_MS} ms`} (before: ${counted(bytes, "byte")})`];
+    const cut: Message = say`${counted(state.links.length, "link")} cut, ${counted(is.blocked - was.blocked, "packet or connection", "packets or connections")} held back`;
     const without = state.losing.filter((name) => believes[name] === null);
     const lost = without.length === 0 && state.eachLink ? [] : [leaderlessText(without, was.leader, is.leader)];
     return { proved: true, ...recorded("because", inOne(cut, ...quiet, ...lost)) };

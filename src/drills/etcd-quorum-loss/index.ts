@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { recorded } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { identities, prepareDown, proveDown, undoDown, waitFor } from "../shared/processes.ts";
 import { readsWork } from "../shared/reads.ts";
@@ -40,9 +41,9 @@ export const etcdQuorumLoss = defineDrill({
     const is = own<Seen>(after);
     const down = proveDown(was.processes, is.processes, state);
     if (!down.proved) return down;
-    if (is.leader !== null) return unproved({ code: "effect.leaderRemains", leader: is.leader });
-    if (is.reads) return unproved({ code: "effect.readsWork" });
-    if (!was.reads) return unproved({ code: "effect.readsFailedBefore" });
-    return { proved: true, ...recorded("because", { code: "effect.noLeader", gone: down.message ?? down.because }) };
+    if (is.leader !== null) return unproved(say`${is.leader} is still seen as leader`);
+    if (is.reads) return unproved(say`a linearizable read still works`);
+    if (!was.reads) return unproved(say`linearizable reads failed before as well, so nothing changed`);
+    return { proved: true, ...recorded("because", say`${down.message ?? down.because}; no leader, and a linearizable read fails`) };
   },
 });

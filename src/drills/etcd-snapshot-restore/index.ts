@@ -3,7 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import type { Op } from "../../core/op.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import { databaseBytes } from "../../core/view.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { serversWithout } from "../shared/component-view.ts";
 import { startControlPlane, stopControlPlane } from "../shared/control-plane.ts";
@@ -130,11 +130,20 @@ export const etcdSnapshotRestore = defineDrill({
   prove: (before, after, { lastSeen }) => {
     const was = own<Seen>(before);
     const is = own<Seen>(after);
-    if (is.clusterId === null || is.leader === null) return unproved({ code: "effect.notServing" });
-    if (is.clusterId === was.clusterId) return unproved({ code: "effect.notRestored", id: is.clusterId });
-    if (is.watcherTold === false) return unproved({ code: "effect.watcherUntold", revision: lastSeen?.revision ?? 0 });
-    const seen: Message = { code: "effect.restored", id: is.clusterId, before: was.clusterId ?? { code: "unknown" }, leader: is.leader };
+    if (is.clusterId === null || is.leader === null) return unproved(say`the restored cluster has no id or no leader yet`);
+    if (is.clusterId === was.clusterId) return unproved(say`the cluster id is still ${is.clusterId}: nothing was restored`);
+    if (is.watcherTold === false)
+      return unproved(
+        say`a client that watched the old cluster at revision ${lastSeen?.revision ?? 0} is not told that its history is gone`,
+      );
+    const seen: Message = say`cluster id ${is.clusterId}, before ${was.clusterId ?? say`unknown`}; ${is.leader} leads`;
     if (is.watcherTold === null) return { proved: true, ...recorded("because", seen) };
-    return { proved: true, ...recorded("because", inOne(seen, { code: "effect.watcherTold", revision: lastSeen?.revision ?? 0 })) };
+    return {
+      proved: true,
+      ...recorded(
+        "because",
+        inOne(seen, say`a client that watched the old cluster at revision ${lastSeen?.revision ?? 0} is told that its history is gone`),
+      ),
+    };
   },
 });

@@ -3,7 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { recorded } from "../../core/recorded.ts";
 import { databaseBytes } from "../../core/view.ts";
-import type { Message } from "../../text/message.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import { pickOne } from "../shared/pick.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -54,14 +54,16 @@ export const etcdSnapshot = defineDrill({
   prove: (_before, _after, _state, evidence) => {
     const report = evidence[1];
     const rungs = isObject(report) && Array.isArray(report["steps"]) ? report["steps"].filter((rung) => isObject(rung)) : [];
-    if (!isObject(report) || rungs.length === 0) return unproved({ code: "effect.snapshotUnchecked" });
+    if (!isObject(report) || rungs.length === 0) return unproved(say`the snapshot was not checked`);
     const failed = rungs.find((rung) => rung["ok"] !== true);
-    if (failed !== undefined) return unproved({ code: "effect.snapshotFailed", what: JSON.stringify(failed) });
+    if (failed !== undefined) return unproved(say`a check of the snapshot failed: ${JSON.stringify(failed)}`);
     const { revision, sha256, keys } = report;
-    if (typeof revision !== "number" || typeof sha256 !== "string") return unproved({ code: "effect.snapshotUnread" });
+    if (typeof revision !== "number" || typeof sha256 !== "string") return unproved(say`the check gave no revision or no digest`);
     const seen = { revision, sha256: `${sha256.slice(0, 16)}…`, checks: rungs.length };
     const message: Message =
-      typeof keys === "number" ? { code: "effect.snapshotKeys", ...seen, keys } : { code: "effect.snapshot", ...seen };
+      typeof keys === "number"
+        ? say`revision ${seen.revision}, ${counted(keys, "key")}, SHA-256 ${seen.sha256}, ${counted(seen.checks, "check")} passed`
+        : say`revision ${seen.revision}, SHA-256 ${seen.sha256}, ${counted(seen.checks, "check")} passed`;
     return { proved: true, ...recorded("because", message) };
   },
 });

@@ -2,7 +2,8 @@ import { z } from "zod";
 import { defineDrill, type LookContext, type Proof } from "../../core/drill.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { counted, say } from "../../text/say.ts";
 import { type ComponentSeen, proveGone, seeComponents } from "../shared/components.ts";
 import { machinesOf, NODE_WORDS, PICK_NODE, pickNode } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
@@ -77,10 +78,11 @@ export const kubeletStop = defineDrill({
       proved: true,
       ...recorded(
         "because",
-        inOne(goneText([kubelet]), unheard.message ?? unheard.because, {
-          code: "effect.runOn",
-          count: Object.keys(was.containers).length,
-        }),
+        inOne(
+          goneText([kubelet]),
+          unheard.message ?? unheard.because,
+          say`${counted(Object.keys(was.containers).length, "container runs", "containers run")} on`,
+        ),
       ),
     };
   },
@@ -88,8 +90,8 @@ export const kubeletStop = defineDrill({
 
 function proveRunOn(was: Seen["containers"], is: Seen["containers"], node: string): Proof {
   const names = Object.keys(was);
-  if (names.length === 0) return unproved({ code: "effect.noContainers", node });
+  if (names.length === 0) return unproved(say`no container ran on ${node} before, so none can run on`);
   const ended = names.filter((name) => is[name] !== was[name]);
-  if (ended.length > 0) return unproved({ code: "effect.containersEnded", names: some(ended, 5) });
+  if (ended.length > 0) return unproved(say`ended or replaced with it: ${some(ended, 5)}`);
   return { proved: true, because: "" };
 }

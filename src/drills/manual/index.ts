@@ -2,6 +2,7 @@ import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { recorded } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
 
@@ -36,9 +37,12 @@ export const manual = defineDrill({
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence) => {
     const answer = answerIn(evidence[0]);
-    if (answer === undefined || answer === "") return unproved({ code: "effect.unanswered" });
+    if (answer === undefined || answer === "") return unproved(say`nobody answered`);
     const refused = /^(no?|skip(ped)?|fail(ed)?|abort(ed)?)$/i.test(answer);
-    return { proved: !refused, ...recorded("because", { code: refused ? "effect.answered" : "effect.confirmed", answer }) };
+    return {
+      proved: !refused,
+      ...recorded("because", refused ? say`the person answered "${answer}"` : say`the person confirmed: "${answer}"`),
+    };
   },
 });
 

@@ -6,7 +6,8 @@ import { opPermissions } from "../../core/op-permissions.ts";
 import type { PersistentVolume } from "../../core/persistent-volume.ts";
 import { errorOf, inOne, recorded } from "../../core/recorded.ts";
 import { databaseBytes } from "../../core/view.ts";
-import { type Message, some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
@@ -47,7 +48,12 @@ export const namespaceDelete = defineDrill({
   prepare: async (context, { namespace, from }) => {
     refuseNeeded(context, namespace);
     const found = await find(context, namespace);
-    if (found === null) throw errorOf("NOTHING_PICKED", { code: "namespace.unknown", namespace }, { code: "namespace.see" });
+    if (found === null)
+      throw errorOf(
+        "NOTHING_PICKED",
+        say`there is no namespace "${namespace}"`,
+        say`see the namespaces that there are: kubectl get namespaces`,
+      );
     await refuseLostVolumes(context, namespace);
     const source = await snapshotFile(context, from, { bumpRevision: 0, markCompacted: false });
     const { snapshotDir } = context.target;
@@ -83,8 +89,8 @@ export const namespaceDelete = defineDrill({
     const was = own<Seen>(before);
     const is = own<Seen>(after);
     if (!evidence.some((seen) => isObject(seen) && seen["deleted"] === namespace))
-      return unproved({ code: "namespace.notDeleted", namespace });
-    if (is.uid === null || is.uid !== was.uid) return unproved({ code: "namespace.notBack", namespace });
+      return unproved(say`namespace "${namespace}" was not deleted`);
+    if (is.uid === null || is.uid !== was.uid) return unproved(say`namespace "${namespace}" isn't back, or is another one of that name`);
     const restored = evidence.findLast((seen) => isObject(seen) && typeof seen["restored"] === "number");
     return { proved: true, ...recorded("because", differences(namespace, restored ?? {})) };
   },
@@ -97,9 +103,14 @@ function find(context: LookContext, namespace: string): Promise<Namespace | null
 function refuseNeeded({ target }: LookContext, namespace: string): void {
   if (target.environment !== "disposable") {
     const { name, environment } = target;
-    throw errorOf("GUARD_REFUSED", { code: "namespace.onlyDisposable", name, environment }, { code: "namespace.useKind" });
+    throw errorOf(
+      "GUARD_REFUSED",
+      say`"${name}" is a ${environment} cluster: namespaces are only deleted on disposable ones`,
+      say`restore a copy of the cluster first, or use a kind cluster: --target kind`,
+    );
   }
-  if (NEEDED.has(namespace)) throw errorOf("GUARD_REFUSED", { code: "namespace.needed", namespace }, { code: "namespace.useOther" });
+  if (NEEDED.has(namespace))
+    throw errorOf("GUARD_REFUSED", say`the cluster can't do without namespace "${namespace}"`, say`name one of your own`);
 }
 
 /** A snapshot of etcd has claims, not what is in them. */
@@ -108,7 +119,11 @@ async function refuseLostVolumes(context: LookContext, namespace: string): Promi
   const lost = items.filter(({ spec }) => spec?.claimRef?.namespace === namespace && spec.persistentVolumeReclaimPolicy !== "Retain");
   if (lost.length === 0) return;
   const names = some(lost.map(({ metadata }) => metadata.name));
-  throw errorOf("GUARD_REFUSED", { code: "namespace.losesData", namespace, names }, { code: "namespace.retain" });
+  throw errorOf(
+    "GUARD_REFUSED",
+    say`deleting namespace "${namespace}" deletes the data in its volumes, which no snapshot of etcd has: ${names}`,
+    say`set persistentVolumeReclaimPolicy: Retain on these volumes, or name another namespace`,
+  );
 }
 
 function differences(namespace: string, restored: Json): Message {
@@ -116,8 +131,8 @@ function differences(namespace: string, restored: Json): Message {
   const names = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter((each) => typeof each === "string") : []);
   const [old, gone] = [names(older), names(missing)];
   return inOne(
-    { code: "namespace.back", namespace, same: typeof same === "number" ? same : 0 },
-    ...(old.length === 0 ? [] : [{ code: "namespace.older", count: old.length, names: some(old) } as const]),
-    ...(gone.length === 0 ? [] : [{ code: "namespace.missing", count: gone.length, names: some(gone) } as const]),
+    say`namespace "${namespace}" was deleted and restored: ${counted(typeof same === "number" ? same : 0, "object")} as before`,
+    ...(old.length === 0 ? [] : [say`${old.length} in an older version: ${some(old)}`]),
+    ...(gone.length === 0 ? [] : [say`${gone.length} LOST, made after the backup: ${some(gone)}`]),
   );
 }

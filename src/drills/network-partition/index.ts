@@ -4,7 +4,8 @@ import { isComponentUp } from "../../core/kube.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
-import { type Message, some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { componentsOf, serversWithout } from "../shared/component-view.ts";
 import { waitReady } from "../shared/components.ts";
 import { followWrongly, leaderlessWith } from "../shared/leaderless.ts";
@@ -32,7 +33,11 @@ const REACH_WITHIN_MS = 1_000;
 /** Ways are tried one after the other on a node, each up to its deadline, and an election may lie between. */
 const CUT_WITHIN_MS = 45_000;
 /** Why a cut of these connections cannot be shown: none of them was possible before. */
-const BLIND = { both: "effect.blind", outgoing: "effect.blindOutgoing", incoming: "effect.blindIncoming" } as const;
+const BLIND = {
+  both: (nodes: Text) => say`nothing was reachable both ways between ${nodes} and the others before, so nothing shows that it is cut`,
+  outgoing: (nodes: Text) => say`${nodes} reached none of the others before, so nothing shows that outgoing connections are cut`,
+  incoming: (nodes: Text) => say`none of the others reached ${nodes} before, so nothing shows that incoming connections are cut`,
+};
 
 /** Cuts the network between nodes, by packet filter rules on one side. */
 export const networkPartition = defineDrill({
@@ -153,22 +158,22 @@ export const networkPartition = defineDrill({
     const was = own<Seen>(before);
     const is = own<Seen>(after);
     const bare = isolated.filter((node) => (is.packets[node] ?? -1) < 0);
-    if (bare.length > 0) return unproved({ code: "effect.noRule", nodes: some(bare, 5) });
+    if (bare.length > 0) return unproved(say`no rule with this step's tag on ${some(bare, 5)}`);
     const idle = isolated.filter((node) => (is.packets[node] ?? 0) <= Math.max(0, was.packets[node] ?? 0));
-    if (idle.length > 0) return unproved({ code: "effect.nothingDropped", nodes: some(idle, 5) });
+    if (idle.length > 0) return unproved(say`the rules on ${some(idle, 5)} have dropped no packet`);
     const usable = ways.filter((way) => was.reached[wayName(way)] === true);
     const closing = usable.filter((way) => isCutWay(way, isolated, direction));
     const blind = isolated.filter((node) => !shows(closing, node, direction));
-    if (blind.length > 0) return unproved({ code: BLIND[direction], nodes: some(blind, 5) });
+    if (blind.length > 0) return unproved(BLIND[direction](some(blind, 5)));
     const open = closing.filter((way) => is.reached[wayName(way)] !== false).map(wayName);
-    if (open.length > 0) return unproved({ code: "effect.stillReached", ways: some(open, 5) });
+    if (open.length > 0) return unproved(say`still reached: ${some(open, 5)}`);
     const lost = usable.filter((way) => !closing.includes(way) && is.reached[wayName(way)] !== true).map(wayName);
-    if (lost.length > 0) return unproved({ code: "effect.openWayLost", ways: some(lost, 5) });
-    if (is.led.length > 0) return unproved({ code: "effect.stillLed", names: some(is.led, 5) });
+    if (lost.length > 0) return unproved(say`no longer reached, although this direction is not cut: ${some(lost, 5)}`);
+    if (is.led.length > 0) return unproved(say`${some(is.led, 5)} still follows a leader`);
     if (losing.length > 0 && someKeep && (is.leader === null || losing.includes(is.leader)))
-      return unproved({ code: "effect.noNewLeader" });
+      return unproved(say`the side with quorum has no leader yet`);
     const packets = isolated.map((node) => `${node} ${is.packets[node] ?? 0}`).join(", ");
-    const cut: Message = { code: "effect.cut", packets, ways: some(closing.map(wayName), 5) };
+    const cut: Message = say`packets dropped: ${packets}; reached before and not now: ${some(closing.map(wayName), 5)}`;
     if (is.leaderless.length === 0) return { proved: true, ...recorded("because", cut) };
     return { proved: true, ...recorded("because", inOne(cut, leaderlessText(is.leaderless, was.leader, is.leader))) };
   },

@@ -2,7 +2,8 @@
 import type { Pair } from "../../core/apart.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { type ClusterView, type MachineView, membersOn } from "../../core/view.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import type { Opened } from "../shared/links.ts";
 import { isUp } from "../shared/pick.ts";
 import { sample } from "../shared/sample.ts";
@@ -31,7 +32,11 @@ export function pickSides(view: ClusterView, isolate: string, from: string, rand
   };
   const peers = words[from]?.() ?? others.filter(({ name }) => name === from);
   if (peers.length > 0) return { isolated, peers: peers.map(({ name }) => name) };
-  throw errorOf("NOTHING_PICKED", { code: "pick.noPeer", from, isolated: isolated.join(", ") }, { code: "pick.usePeers" });
+  throw errorOf(
+    "NOTHING_PICKED",
+    say`"${from}" stands for no machine other than ${isolated.join(", ")}`,
+    say`use control-planes, one-control-plane, all, or the name of another node that runs`,
+  );
 }
 
 function pickIsolated(view: ClusterView, machines: readonly MachineView[], isolate: string, random: () => number): readonly string[] {
@@ -49,8 +54,12 @@ function pickIsolated(view: ClusterView, machines: readonly MachineView[], isola
     some(
       machines.map(({ name }) => name),
       5,
-    ) || ({ code: "pick.noneRuns" } as const);
-  throw errorOf("NOTHING_PICKED", { code: "pick.noMachine", isolate }, { code: "pick.useIsolated", names });
+    ) || say`none runs`;
+  throw errorOf(
+    "NOTHING_PICKED",
+    say`"${isolate}" stands for no machine that runs`,
+    say`use etcd-leader, one-control-plane, one-worker, workers, or a node: ${names}`,
+  );
 }
 
 /** Members of etcd that no longer reach each other. None when peer traffic is not cut. */

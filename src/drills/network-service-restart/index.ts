@@ -3,6 +3,7 @@ import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
+import { counted, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { PODS_ON_NODE } from "../shared/kube.ts";
 import { machinesOf, NODE_WORDS, PICK_NODE, pickNode, standingOn, waitBack } from "../shared/nodes.ts";
@@ -88,17 +89,18 @@ export const networkServiceRestart = defineDrill({
     const is = own<Seen>(after);
     const dropped = numberIn(evidence, "dropped");
     if (service !== null && (is.start === null || is.start === was.start))
-      return unproved({ code: "effect.serviceNotRestarted", service, node });
-    if (service === null && dropped === 0) return unproved({ code: "effect.noRouteToDelete", node });
-    if (is.reached.length === 0) return unproved({ code: "effect.noPodReached", node });
+      return unproved(say`${service} has not been restarted on ${node}`);
+    if (service === null && dropped === 0)
+      return unproved(say`${node} had no route to delete: the kernel or a network service made all of them`);
+    if (is.reached.length === 0) return unproved(say`no pod on ${node} is reached`);
     const pods = numberIn(evidence, "reached");
     return {
       proved: true,
       ...recorded(
         "because",
         service === null
-          ? { code: "effect.routesDropped", node, routes: dropped, pods }
-          : { code: "effect.networkRestarted", node, service, pods },
+          ? say`${counted(dropped, "route")} deleted on ${node}; ${counted(pods, "pod")} reached from other nodes again`
+          : say`${service} restarted on ${node}; ${counted(pods, "pod")} reached from other nodes again`,
       ),
     };
   },
@@ -107,7 +109,11 @@ export const networkServiceRestart = defineDrill({
 async function serviceOf(context: LookContext, node: string): Promise<string> {
   const service = await machinesOf(context).networkService(node, context.signal);
   if (service !== null) return service.name;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "pick.noNetworkService", node }, { code: "pick.useRoutes" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`no service that Firedrill knows looks after the network of "${node}"`,
+    say`use how: routes, which deletes the routes to pods without a service`,
+  );
 }
 
 /** What the operations said under this name; 0 when none did. */

@@ -2,6 +2,7 @@
 import type { LookContext } from "../../core/drill.ts";
 import { isPodHealthy, type Pod } from "../../core/kube-objects.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { podsOn } from "../shared/kube.ts";
 import { machinesOf, readyNodes } from "../shared/nodes.ts";
 
@@ -26,7 +27,12 @@ export async function pickReached(context: LookContext, node: string): Promise<R
     address: pod.status?.podIP ?? "",
     port: portOf(pod),
   }));
-  if (candidates.length === 0) throw errorOf("NOTHING_PICKED", { code: "pick.noPods", node }, { code: "pick.startPods" });
+  if (candidates.length === 0)
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`no pod with a network of its own is ready on "${node}"`,
+      say`start a pod on two nodes that no network policy keeps apart, or name another node`,
+    );
   const others = [...(await readyNodes(context))].filter((other) => other !== node).toSorted();
   const observers: ReachedPods["observers"][number][] = [];
   let pods: ReachedPods["pods"] = [];
@@ -43,7 +49,11 @@ export async function pickReached(context: LookContext, node: string): Promise<R
     observers.push(observer);
   }
   if (observers.length > 0) return { pods, observers };
-  throw errorOf("NOTHING_PICKED", { code: "pick.podsUnreached", node }, { code: "pick.startPods" });
+  throw errorOf(
+    "NOTHING_PICKED",
+    say`no pod on another node reaches the pods on "${node}"`,
+    say`start a pod on two nodes that no network policy keeps apart, or name another node`,
+  );
 }
 
 async function ownNetwork(context: LookContext, node: string): Promise<readonly Pod[]> {

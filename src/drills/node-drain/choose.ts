@@ -4,7 +4,8 @@ import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/dr
 import type { LookContext } from "../../core/drill.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube-objects.ts";
 import { errorOf } from "../../core/recorded.ts";
-import { type Message, messageText, some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { daemonSetsThere, kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube.ts";
 import { sample } from "../shared/sample.ts";
@@ -28,8 +29,12 @@ export async function chooseNode(
   const judge: Judge = (pod) => drainFilter(pod, { ...consent, daemonSetExists });
   const node = wanted === "one" ? await busiest(context, nodes, judge) : nodes.find(({ metadata }) => metadata.name === wanted);
   if (node === undefined) {
-    const names = some(nodes.map(objectName), 5) || ({ code: "pick.none" } as const);
-    throw errorOf("NOTHING_PICKED", { code: "pick.noNode", wanted }, { code: "pick.drainable", names });
+    const names = some(nodes.map(objectName), 5) || say`none`;
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`"${wanted}" fits no node now`,
+      say`one stands for a node that is ready and takes pods; there are ${names}`,
+    );
   }
   const load = sorted(await podsOn(context, node.metadata.name), judge);
   if (load.refuse.length > 0) refuse(node.metadata.name, load.refuse);
@@ -63,8 +68,12 @@ function sorted(pods: readonly Pod[], judge: Judge): Load {
 function refuse(node: string, refused: Load["refuse"]): never {
   const parameters = [...new Set(refused.map(({ consent }) => `${consent}: true`))].join(", ");
   const pods = some(
-    refused.map(({ pod, why }) => ({ code: "drain.pod", pod, why })),
+    refused.map(({ pod, why }) => say`${pod} ${why}`),
     5,
   );
-  throw errorOf("DRAIN_REFUSED", { code: "drain.refused", node, pods }, { code: "drain.consentInStep", parameters });
+  throw errorOf(
+    "DRAIN_REFUSED",
+    say`node "${node}" holds pods that may not be evicted without consent: ${pods}`,
+    say`set ${parameters} in the step's with, if that is meant`,
+  );
 }

@@ -4,6 +4,7 @@ import { duration } from "../../core/fields.ts";
 import { type Node, objectName, type PodDisruptionBudget } from "../../core/kube-objects.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
 import { forecast } from "./budgets.ts";
@@ -59,7 +60,11 @@ export const nodeDrain = defineDrill({
     const { node, load } = await chooseNode(context, params.node, params);
     const cordonedBefore = node.spec?.unschedulable === true;
     if (cordonedBefore && load.evict.length === 0) {
-      throw errorOf("NOTHING_PICKED", { code: "pick.cordonedEmpty", node: node.metadata.name }, { code: "pick.uncordon" });
+      throw errorOf(
+        "NOTHING_PICKED",
+        say`node "${node.metadata.name}" is cordoned and has no pod to evict`,
+        say`uncordon it, or name another node`,
+      );
     }
     const budgets = await kubeOf(context).list<PodDisruptionBudget>("poddisruptionbudgets", { deadlineMs: LIST_WITHIN_MS }, context.signal);
     return {

@@ -1,6 +1,7 @@
 import type { Proof } from "../../core/drill.ts";
 import { recorded } from "../../core/recorded.ts";
-import { some, type Text } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -16,20 +17,24 @@ export type DrainSeen = {
 export function proveDrained(node: string, was: DrainSeen, is: DrainSeen, drained: Json | undefined, timeoutMs: number): Proof {
   if (isObject(drained) && drained["complete"] === false) {
     const blocked = blockedBy(drained["blocked"]);
-    const pods: Text = blocked.length === 0 ? { code: "effect.drainUnexplained" } : some(blocked, 5);
-    return { ...unproved({ code: "effect.drainUnfinished", node, time: formatDuration(timeoutMs), pods }), failed: true };
+    const pods: Text = blocked.length === 0 ? say`it does not say why` : some(blocked, 5);
+    return { ...unproved(say`the drain of ${node} was not done within ${formatDuration(timeoutMs)}: ${pods}`), failed: true };
   }
-  if (is.left.length > 0) return unproved({ code: "effect.podsOnNode", node, pods: some(is.left, 5) });
-  if (!is.exists && was.exists) return { proved: true, ...recorded("because", { code: "effect.nodeGone", node, pods: was.left.length }) };
-  if (!is.unschedulable) return unproved({ code: "effect.takesPods", node });
+  if (is.left.length > 0) return unproved(say`still on ${node}: ${some(is.left, 5)}`);
+  if (!is.exists && was.exists)
+    return {
+      proved: true,
+      ...recorded("because", say`${node} itself went away during the drain, and ${counted(was.left.length, "pod")} with it`),
+    };
+  if (!is.unschedulable) return unproved(say`${node} still takes pods`);
   if (was.unschedulable && was.left.length === 0) {
-    return unproved({ code: "effect.drainedBefore", node });
+    return unproved(say`${node} was cordoned and empty before as well, so nothing changed`);
   }
   return {
     proved: true,
     ...recorded(
       "because",
-      was.left.length === 0 ? { code: "effect.drainedEmpty", node } : { code: "effect.drained", node, pods: some(was.left, 5) },
+      was.left.length === 0 ? say`${node} takes no pods; it had none` : say`${node} takes no pods; gone from it: ${some(was.left, 5)}`,
     ),
   };
 }

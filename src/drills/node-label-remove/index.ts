@@ -5,7 +5,8 @@ import type { Op } from "../../core/op.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { errorOf, inOne, recorded } from "../../core/recorded.ts";
 import type { StandsThere } from "../../core/stands-there.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { counted, say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -40,7 +41,12 @@ export const nodeLabelRemove = defineDrill({
   proveAfter: "break",
   prepare: async (context, { label }) => {
     const nodes = await labelled(context, label);
-    if (nodes.length === 0) throw errorOf("NOTHING_PICKED", { code: "label.none", label }, { code: "pick.seeLabels" });
+    if (nodes.length === 0)
+      throw errorOf(
+        "NOTHING_PICKED",
+        say`no node has the label "${label}"`,
+        say`see the labels that there are: kubectl get nodes --show-labels`,
+      );
     const had = nodes.map(({ metadata }) => ({ node: metadata.name, value: metadata.labels?.[label] ?? "" }));
     return { had, tag: context.tag, stands: await choosing(context, label) };
   },
@@ -52,10 +58,13 @@ export const nodeLabelRemove = defineDrill({
   fingerprint: async (context, _state, { label }): Promise<Seen> => (await labelled(context, label)).map(({ metadata }) => metadata.name),
   prove: (before, after, { stands }, _evidence, { label }) => {
     const left = own<Seen>(after);
-    if (left.length > 0) return unproved({ code: "label.stillThere", label, names: some(left) });
+    if (left.length > 0) return unproved(say`label "${label}" is still on ${some(left)}`);
     const names = stands.map(({ name }) => name);
-    const needed = names.length === 0 ? ({ code: "label.unneeded" } as const) : ({ code: "label.neededBy", names: some(names) } as const);
-    return { proved: true, ...recorded("because", inOne({ code: "label.gone", label, count: own<Seen>(before).length }, needed)) };
+    const needed = names.length === 0 ? say`no workload needs it` : say`workloads that need it: ${some(names)}`;
+    return {
+      proved: true,
+      ...recorded("because", inOne(say`label "${label}" is gone from ${counted(own<Seen>(before).length, "node")}`, needed)),
+    };
   },
 });
 
@@ -71,10 +80,10 @@ async function choosing(context: LookContext, label: string): Promise<readonly S
       .filter((workload) => choosesBy(workload, label))
       .map(
         (workload): StandsThere => ({
-          what: { code: "stands.workload" },
+          what: say`workload`,
           name: objectName(workload),
-          there: { code: "label.chooses" },
-          fate: { code: kind === "daemonsets" ? "label.podsGo" : "label.noNewPods" },
+          there: say`chooses nodes by this label`,
+          fate: kind === "daemonsets" ? say`its pods end at once` : say`its pods run on, new ones find no node`,
         }),
       ),
   );

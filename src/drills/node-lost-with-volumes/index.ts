@@ -7,7 +7,8 @@ import { opPermissions } from "../../core/op-permissions.ts";
 import { CANARY_NAMESPACE } from "../../core/permission.ts";
 import { errorOf, inOne, recorded } from "../../core/recorded.ts";
 import { LEDGER_POD } from "../../core/volume-ledger.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS, PODS_ON_NODE, podsOn } from "../shared/kube.ts";
 import { machineOf, NODE_WORDS, PICK_NODE, pickNode, readyNodes, refuseSecondOff, standingOn, waitBack } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
@@ -60,17 +61,35 @@ export const nodeLostWithVolumes = defineDrill({
   prepare: async (context, params) => {
     const { target, ahead } = context;
     if (params.fence === "taint" && !target.capabilities.has("nodeFence"))
-      throw errorOf("TARGET_LACKS_CAPABILITY", { code: "pick.noProofOfOff" }, { code: "pick.nameIsOff" });
+      throw errorOf(
+        "TARGET_LACKS_CAPABILITY",
+        say`nothing proves that a machine is off, and on one that runs the taint would have two machines write to one volume`,
+        say`name a command that tells, power.isOff in the profile, or use fence: none`,
+      );
     const wanted = params.node === "ledger" ? ((await ledgerNode(context)) ?? (await nodeWithVolumes(context)) ?? "one") : params.node;
     const { node, view } = await pickNode(context, wanted);
     refuseSecondOff(view, node);
     const standing = standingOn(view, node);
-    if (standing.lastApi) throw errorOf("GUARD_REFUSED", { code: "pick.lastApi", node }, { code: "pick.useWorker" });
+    if (standing.lastApi)
+      throw errorOf(
+        "GUARD_REFUSED",
+        say`${node} has the only API server that is ready, so nobody could replace its pods`,
+        say`name a worker`,
+      );
     if ((await seeFence(context, node)) !== null)
-      throw errorOf("NOTHING_PICKED", { code: "pick.fencedBefore", node }, { code: "pick.takeTaintOff", node, taint: OUT_OF_SERVICE });
+      throw errorOf(
+        "NOTHING_PICKED",
+        say`${node} is already tainted as out of service`,
+        say`see who did that; if nobody needs it any more: kubectl taint node ${node} ${OUT_OF_SERVICE}-`,
+      );
     const pods = (await podsOn(context, node)).filter(usesVolume).map(objectName).toSorted();
     // The ledger is not there yet while a plan is made.
-    if (pods.length === 0 && !ahead) throw errorOf("NOTHING_PICKED", { code: "pick.noVolumes", node }, { code: "pick.useLedger" });
+    if (pods.length === 0 && !ahead)
+      throw errorOf(
+        "NOTHING_PICKED",
+        say`no pod on ${node} uses a volume claim`,
+        say`add a probe of type volume-ledger, or name a node whose pods use volumes`,
+      );
     return { tag: context.tag, standing, pods };
   },
   plan: ({ tag, standing }, { fence }): StepPlan => {
@@ -99,11 +118,14 @@ export const nodeLostWithVolumes = defineDrill({
     if (!off.proved) return off;
     const unheard = proveUnheard(was, is, node);
     if (!unheard.proved) return unheard;
-    if (fence === "taint" && !is.fenced) return unproved({ code: "effect.notFenced", node });
-    const volumes = { code: fence === "taint" ? "effect.volumesFree" : "effect.volumesHeld", pods: some(pods, 5) } as const;
+    if (fence === "taint" && !is.fenced) return unproved(say`${node} is not tainted as out of service`);
+    const volumes =
+      fence === "taint"
+        ? say`tainted as out of service, so that volumes can move; using some: ${some(pods, 5)}`
+        : say`nobody told Kubernetes that it is off; using volumes there: ${some(pods, 5)}`;
     return {
       proved: true,
-      ...recorded("because", inOne({ code: "effect.machineStopped", node }, unheard.message ?? unheard.because, volumes)),
+      ...recorded("because", inOne(say`the machine of ${node} is stopped`, unheard.message ?? unheard.because, volumes)),
     };
   },
 });

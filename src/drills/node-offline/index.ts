@@ -3,7 +3,8 @@ import { defineDrill, type LookContext, type Proof, type StepPlan } from "../../
 import type { Op } from "../../core/op.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
-import { joinTexts, type Message, type Text } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { type ComponentSeen, proveGone, proveStopped, seeComponents } from "../shared/components.ts";
 import { PODS_ON_NODE, podsOn } from "../shared/kube.ts";
 import {
@@ -72,7 +73,11 @@ export const nodeOffline = defineDrill({
     const whole = how === "freeze" || how === "poweroff";
     if (whole) needPower(context, how);
     if (selector !== undefined && node !== "one") {
-      throw errorOf("PLAYBOOK_INVALID", { code: "pick.nodeOrSelector", node, selector }, { code: "pick.removeOne" });
+      throw errorOf(
+        "PLAYBOOK_INVALID",
+        say`node-offline takes either node or selector, not "${node}" and "${selector}"`,
+        say`remove one of the two`,
+      );
     }
     const { lost, view } = selector === undefined ? await pickOneNode(context, node) : await pickNodes(context, selector);
     const nodes = lost.map((each) => each.node);
@@ -120,12 +125,13 @@ export const nodeOffline = defineDrill({
     const noisy = silent.find(({ proved }) => !proved);
     if (noisy !== undefined) return noisy;
     const off = told(silent);
-    if (machines?.lastApi === true) return { proved: true, ...recorded("because", { code: "effect.lastServer", silent: off }) };
+    if (machines?.lastApi === true)
+      return { proved: true, ...recorded("because", say`${off}, and with it the last API server that was ready`) };
     const unheard = eachNode(was, is, nodes, proveUnheard);
     const heard = unheard.find(({ proved }) => !proved);
     if (heard !== undefined) return heard;
-    const until: readonly Message[] = tolerated === null ? [] : [{ code: "effect.tolerated", time: tolerated }];
-    return { proved: true, ...recorded("because", joinTexts([off, told(unheard), ...until], "list.both")) };
+    const until: readonly Message[] = tolerated === null ? [] : [say`its pods tolerate unreachable: ${tolerated}`];
+    return { proved: true, ...recorded("because", joinTexts([off, told(unheard), ...until], ";")) };
   },
 });
 
@@ -155,7 +161,7 @@ function told(proofs: readonly Proof[]): Text {
   const more = proofs.length - MOST_TOLD;
   const names = joinTexts(
     proofs.slice(0, MOST_TOLD).map(({ message, because }) => message ?? because),
-    "list.both",
+    ";",
   );
-  return more > 0 ? { code: "list.more", names, more } : names;
+  return more > 0 ? say`${names} and ${more} more` : names;
 }

@@ -7,7 +7,7 @@ import { ownerOf } from "../../core/pod-owner.ts";
 import { quorumOf } from "../../core/selector.ts";
 import type { StandsThere } from "../../core/stands-there.ts";
 import type { ClusterView } from "../../core/view.ts";
-import type { Message } from "../../text/message.ts";
+import { counted, type Message, oneOrMany, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { componentsOf } from "../shared/component-view.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
@@ -52,7 +52,7 @@ export function standsOn(
   return [
     ...(machines === null ? [] : controlPlaneRows(machines.view, machines.standing)),
     ...workloadRows(lost, objects),
-    ...atMost("stands.volume", volumeRows(lost, objects)),
+    ...atMost(say`volume`, volumeRows(lost, objects)),
   ];
 }
 
@@ -64,23 +64,17 @@ function controlPlaneRows(view: ClusterView, { members, ready }: StandingTogethe
   const left = servers.filter((server) => server.ready === true && !ready.includes(server.name)).length;
   const kept = voters.length - down >= quorumOf(voters.length);
   return [
-    ...row(there, "stands.etcd", members, { code: "stands.members", there, all: voters.length }, [
-      { code: kept ? "stands.quorumKept" : "stands.quorumLost" },
+    ...row(there, say`etcd`, members, say`${there} of ${counted(voters.length, "voting member")}`, [
+      kept ? say`quorum is kept` : say`quorum is LOST: no writes`,
     ]),
-    ...row(ready.length, "stands.apiServers", ready, { code: "stands.servers", there: ready.length, all: servers.length }, [
-      left === 0 ? { code: "stands.apiLost" } : { code: "stands.apiKept", left },
+    ...row(ready.length, say`API servers`, ready, say`${ready.length} of ${counted(servers.length, "API server")}`, [
+      left === 0 ? say`no Kubernetes API` : say`${left} left`,
     ]),
   ];
 }
 
-function row(
-  count: number,
-  code: "stands.etcd" | "stands.apiServers",
-  names: readonly string[],
-  there: Message,
-  [fate]: readonly [Message],
-): readonly StandsThere[] {
-  return count === 0 ? [] : [{ what: { code }, name: names.join(", "), there, fate }];
+function row(count: number, what: Message, names: readonly string[], there: Message, [fate]: readonly [Message]): readonly StandsThere[] {
+  return count === 0 ? [] : [{ what, name: names.join(", "), there, fate }];
 }
 
 /** Workloads that have all of their ready pods there. A DaemonSet has some everywhere; where it has not, it counts as a way in alone. */
@@ -94,12 +88,17 @@ function workloadRows(lost: readonly string[], { pods, services }: Objects): rea
     if (!mine.every(({ spec }) => lost.includes(spec?.nodeName ?? ""))) return [];
     const isEntry = mine.some((pod) => hasHostPort(pod) || outside.some((service) => sendsTo(service, pod)));
     if (!isEntry && mine[0]?.metadata.ownerReferences?.some(({ kind }) => kind === "DaemonSet") === true) return [];
-    const there: Message = { code: "stands.allPods", count: mine.length };
-    const what: Message = { code: isEntry ? "stands.entry" : "stands.workload" };
-    return [{ isEntry, stands: { what, name, there, fate: { code: isEntry ? "stands.noEntry" : "stands.noPods" } } }];
+    const there: Message = say`${oneOrMany(mine.length, "its only ready pod", "all # ready pods")}`;
+    const what: Message = isEntry ? say`way in for clients` : say`workload`;
+    return [
+      {
+        isEntry,
+        stands: { what, name, there, fate: isEntry ? say`clients outside can't reach it` : say`down until its pods run elsewhere` },
+      },
+    ];
   });
   const of = (wanted: boolean): readonly StandsThere[] => rows.filter(({ isEntry }) => isEntry === wanted).map(({ stands }) => stands);
-  return [...atMost("stands.entry", of(true)), ...atMost("stands.workload", of(false))];
+  return [...atMost(say`way in for clients`, of(true)), ...atMost(say`workload`, of(false))];
 }
 
 /** Claims that pods there use. */
@@ -120,19 +119,19 @@ function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects):
     const terms = volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms;
     const canMove = terms === undefined || others.some(({ metadata }) => terms.some((term) => selectorFits(term, metadata.labels)));
     return {
-      what: { code: "stands.volume" },
+      what: say`volume`,
       name,
-      there: { code: "stands.inUse", count },
-      fate: { code: canMove ? "stands.moves" : "stands.stuck" },
+      there: say`used by ${counted(count, "pod")}`,
+      fate: canMove ? say`moves only after the node is fenced or back` : say`no other node can attach it`,
     };
   });
 }
 
-function atMost(code: "stands.entry" | "stands.workload" | "stands.volume", rows: readonly StandsThere[]): readonly StandsThere[] {
+function atMost(what: Message, rows: readonly StandsThere[]): readonly StandsThere[] {
   const sorted = rows.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const more = rows.length - MOST_ROWS;
   if (more <= 0) return sorted;
-  return [...sorted.slice(0, MOST_ROWS), { what: { code }, name: "…", there: { code: "stands.more", count: more }, fate: "" }];
+  return [...sorted.slice(0, MOST_ROWS), { what, name: "…", there: say`${more} more`, fate: "" }];
 }
 
 function hasHostPort({ spec }: Pod): boolean {

@@ -3,7 +3,8 @@ import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { isPodHealthy, objectName } from "../../core/kube-objects.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { recorded } from "../../core/recorded.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { PODS_ON_NODE, podsOn } from "../shared/kube.ts";
 import { machineOf, machinesOf, NODE_WORDS, PICK_NODE, pickNode, refuseSecondOff, standingOn, waitBack } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
@@ -69,7 +70,7 @@ export const nodeReboot = defineDrill({
   prove: (before, after, { node }) => {
     const was = own<Seen>(before);
     const is = own<Seen>(after);
-    if (is.boot === null || is.boot === was.boot) return unproved({ code: "effect.notRebooted", node });
+    if (is.boot === null || is.boot === was.boot) return unproved(say`${node} has not booted anew`);
     const expected = Object.entries(was.pods).filter(([name, { ready }]) => ready && Object.hasOwn(is.pods, name));
     // A kubelet that has just started has not corrected the statuses from before yet: only new containers count.
     const old = new Set(Object.values(was.pods).flatMap(({ containers }) => containers));
@@ -78,17 +79,18 @@ export const nodeReboot = defineDrill({
       return pod?.ready !== true || pod.containers.length === 0 || pod.containers.some((id) => old.has(id));
     });
     if (waiting.length > 0)
-      return unproved({
-        code: "effect.podsWaiting",
-        node,
-        pods: some(
+      return unproved(
+        say`not ready again on ${node}: ${some(
           waiting.map(([name]) => name),
           5,
-        ),
-      });
+        )}`,
+      );
     return {
       proved: true,
-      ...recorded("because", { code: "effect.rebooted", node, was: was.boot ?? "?", is: is.boot, pods: expected.length }),
+      ...recorded(
+        "because",
+        say`${node} has booted anew (${was.boot ?? "?"} to ${is.boot}), and ${expected.length} of its pods are ready again`,
+      ),
     };
   },
 });

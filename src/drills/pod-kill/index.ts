@@ -3,7 +3,8 @@ import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { isMirrorPod, objectName, type Pod } from "../../core/kube-objects.ts";
 import { opPermissions } from "../../core/op-permissions.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
 import { sample } from "../shared/sample.ts";
@@ -52,8 +53,10 @@ export const podKill = defineDrill({
       const command = `kubectl get pods -n ${namespace} --show-labels`;
       throw errorOf(
         "NOTHING_PICKED",
-        live.length === 0 ? { code: "pick.podsLive", ...found } : { code: "pick.podsFewer", ...found, count },
-        { code: "scale.see", command },
+        live.length === 0
+          ? say`"${found.selector}" fits ${found.live} live pods in namespace "${found.namespace}"`
+          : say`"${found.selector}" fits ${found.live} live pods in namespace "${found.namespace}", ${count} are asked for`,
+        say`see what there is: ${command}`,
       );
     }
     const picked = sample(live, count, context.random);
@@ -76,9 +79,9 @@ export const podKill = defineDrill({
   prove: (before, after, { pods }) => {
     const was = own<Seen>(before).there;
     const is = own<Seen>(after).there;
-    if (is.length > 0) return unproved({ code: "effect.podsLeft", pods: some(is, 5) });
-    if (was.length < pods.length) return unproved({ code: "effect.podsGoneBefore", gone: pods.length - was.length, count: pods.length });
-    return { proved: true, ...recorded("because", { code: "effect.gone", names: some(was, 5) }) };
+    if (is.length > 0) return unproved(say`still there: ${some(is, 5)}`);
+    if (was.length < pods.length) return unproved(say`${pods.length - was.length} of ${pods.length} were gone before`);
+    return { proved: true, ...recorded("because", say`gone: ${some(was, 5)}`) };
   },
 });
 
@@ -86,5 +89,9 @@ export const podKill = defineDrill({
 function refuseMirrors(pods: readonly Pod[]): void {
   const mirrors = pods.filter(isMirrorPod).map(objectName);
   if (mirrors.length === 0) return;
-  throw errorOf("GUARD_REFUSED", { code: "pick.staticPods", names: some(mirrors, 5) }, { code: "pick.useProcessKill" });
+  throw errorOf(
+    "GUARD_REFUSED",
+    say`static pods of their nodes are among those picked: ${some(mirrors, 5)}; deleting their mirrors ends no process`,
+    say`use apiserver-kill or etcd-member-stop, which take the manifest away, or container-kill, which kills the process`,
+  );
 }

@@ -5,7 +5,8 @@ import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { MachineReader } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { componentsOf, runs, serversWithout } from "./component-view.ts";
 import { isUp } from "./pick.ts";
@@ -43,7 +44,11 @@ export type RenewalState = {
 /** The machines of a target. Throws where Firedrill does not get to them. */
 export function machinesOf({ target }: LookContext): MachineReader {
   if (target.machines !== null) return target.machines;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "lacks.machines", target: target.name }, { code: "lacks.useKind" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`the target "${target.name}" has no machines that Firedrill can reach`,
+    say`use a kind target: --target kind`,
+  );
 }
 
 /** The parameter that `chooseControlPlane` takes. */
@@ -70,7 +75,11 @@ export async function chooseControlPlane(context: LookContext, wanted: string): 
     (component) => component.name === `${component.role}-${node}` && runs(component),
   );
   if (etcd === null && servers.length === 0) {
-    throw errorOf("NOTHING_PICKED", { code: "pick.nothingRenewed", node }, { code: "pick.useControlPlaneUp" });
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`neither etcd nor an API server runs on "${node}": nothing would present what is renewed`,
+      say`name a node whose control plane is up`,
+    );
   }
   const restarted = new Set([...(etcd === null ? [] : ["etcd-server", "etcd-peer"]), ...(servers.length === 0 ? [] : ["apiserver"])]);
   const now = wallNow().getTime();
@@ -102,6 +111,6 @@ function pick(view: ClusterView, wanted: string, random: () => number): string {
   const followers = up.filter((name) => name !== view.leader);
   const [node] = wanted === "one" ? sample(followers.length > 0 ? followers : up, 1, random) : up.filter((name) => name === wanted);
   if (node !== undefined) return node;
-  const names = some(up, 5) || ({ code: "pick.noneRuns" } as const);
-  throw errorOf("NOTHING_PICKED", { code: "pick.noControlPlane", wanted }, { code: "pick.oneOrName", names });
+  const names = some(up, 5) || say`none runs`;
+  throw errorOf("NOTHING_PICKED", say`"${wanted}" fits no control plane node that runs`, say`use one, or a name: ${names}`);
 }

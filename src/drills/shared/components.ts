@@ -5,6 +5,7 @@ import type { Op } from "../../core/op.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { quorumOf } from "../../core/selector.ts";
 import { type ClusterView, processIdentity } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { componentsOf, runs } from "./component-view.ts";
 import { own } from "./own.ts";
@@ -35,15 +36,19 @@ export function pickServers(view: ClusterView, selector: string, random: () => n
   const named = all.find((server) => server.name === selector);
   if (named !== undefined) {
     if (runs(named)) return [named];
-    throw errorOf("NOTHING_PICKED", { code: "pick.alreadyDown", name: selector }, { code: "pick.undoOrWord" });
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`"${selector}" is already down`,
+      say`undo the step that took it down first, or say one, minority or all: these pick only servers that run`,
+    );
   }
   const count = selector === "one" ? 1 : selector === "all" ? up.length : selector === "minority" ? up.length - quorumOf(all.length) : 0;
   const picked = sample(up, count, random);
   if (picked.length > 0) return picked;
   throw errorOf(
     "NOTHING_PICKED",
-    { code: "pick.noServer", selector, up: up.length, all: all.length },
-    { code: "pick.servers", names: namesOf(all).join(", ") || { code: "pick.noneThere" } },
+    say`"${selector}" fits no API server now: ${up.length} of ${all.length} run`,
+    say`use one, minority, all, or a name: ${namesOf(all).join(", ") || say`there are none`}`,
   );
 }
 
@@ -68,7 +73,7 @@ export function proveGone(before: Json, after: Json, names: readonly string[]): 
   const is = own<ComponentSeen>(after);
   const down = proveDown(processesIn(own<ComponentSeen>(before)), processesIn(is), { members: names });
   const ready = names.filter((name) => is[name]?.ready === true);
-  return down.proved && ready.length > 0 ? unproved({ code: "effect.answerReady", names: ready.join(", ") }) : down;
+  return down.proved && ready.length > 0 ? unproved(say`still answer that they are ready: ${ready.join(", ")}`) : down;
 }
 
 /** Every victim is the same process as before, stopped, and no API server among them says that it is ready. */
@@ -78,14 +83,14 @@ export function proveStopped(before: Json, after: Json, names: readonly string[]
   for (const name of names) {
     const [seen, first] = [is[name], was[name]];
     if (seen === undefined || seen.process !== first?.process)
-      return unproved({ code: "effect.replaced", name, process: processText(seen?.process) });
-    if (!seen.paused) return unproved({ code: "effect.notStopped", name });
-    if (seen.ready === true) return unproved({ code: "effect.saysReady", name });
-    if (first.paused) return unproved({ code: "effect.frozenBefore", name });
+      return unproved(say`${name} is another process now (${processText(seen?.process)})`);
+    if (!seen.paused) return unproved(say`${name} is not in the stopped state`);
+    if (seen.ready === true) return unproved(say`${name} still says that it is ready`);
+    if (first.paused) return unproved(say`${name} was frozen before, so nothing changed`);
   }
   return {
     proved: true,
-    ...recorded("because", { code: "effect.stopped", names: names.join(", ") }),
+    ...recorded("because", say`stopped and silent: ${names.join(", ")}`),
   };
 }
 

@@ -5,6 +5,7 @@ import { type Drill, defineDrill, type LookContext } from "../../core/drill.ts";
 import type { LeaseView } from "../../core/kube.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { componentsOf, runs } from "./component-view.ts";
 import { type ComponentSeen, proveGone, seeComponents } from "./components.ts";
 import { own } from "./own.ts";
@@ -58,7 +59,7 @@ export function failover(of: {
     fingerprint: async (context: LookContext, { victim }): Promise<Seen> => {
       const lease = leaseOf(await context.target.look(context.signal), role);
       // Not read is not "held by nobody": the next look tells.
-      if (lease === undefined) throw errorOf("KUBE_UNREACHABLE", { code: "lease.unread", what });
+      if (lease === undefined) throw errorOf("KUBE_UNREACHABLE", say`the lease of the ${what} could not be read`);
       return {
         components: await seeComponents(context, [victim]),
         holder: lease.holderIdentity,
@@ -71,18 +72,15 @@ export function failover(of: {
       const is = own<Seen>(after);
       const gone = proveGone(was.components, is.components, [victim]);
       if (!gone.proved) return gone;
-      if (is.holder === "") return unproved({ code: "effect.leaseFree", name: victim });
-      if (is.holder === was.holder) return unproved({ code: "effect.leaseKept", name: victim });
-      if (is.transitions <= was.transitions) return unproved({ code: "effect.leaseUncounted", transitions: is.transitions });
+      if (is.holder === "") return unproved(say`${victim} is gone, and nobody holds the lease yet`);
+      if (is.holder === was.holder) return unproved(say`${victim} is gone, and the lease is still in its name`);
+      if (is.transitions <= was.transitions) return unproved(say`the lease has another holder, and still ${is.transitions} transitions`);
       return {
         proved: true,
-        ...recorded("because", {
-          code: "effect.leaseMoved",
-          gone: gone.message ?? gone.because,
-          holder: is.holderName ?? is.holder,
-          from: was.transitions,
-          to: is.transitions,
-        }),
+        ...recorded(
+          "because",
+          say`${gone.message ?? gone.because}; the lease went to ${is.holderName ?? is.holder}, transitions ${was.transitions} to ${is.transitions}`,
+        ),
       };
     },
   });
@@ -98,12 +96,12 @@ function holderOf(view: ClusterView, role: Role, what: string): string {
   if (up.length < 2) {
     throw errorOf(
       "NOTHING_PICKED",
-      { code: up.length === 0 ? "pick.noneRunning" : "pick.oneRunning", what },
-      { code: "pick.startSecond", what },
+      up.length === 0 ? say`no ${what} runs, so nobody could take over` : say`only one ${what} runs, so nobody could take over`,
+      say`start a second ${what}, or undo the step that took it down`,
     );
   }
   const holder = leaseOf(view, role)?.holder ?? null;
   if (holder !== null && up.includes(holder)) return holder;
-  const noHolder = { code: "pick.noHolder", what, names: up.join(", "), up: up.length } as const;
-  throw errorOf("NOTHING_PICKED", noHolder, { code: "pick.waitForHolder" });
+  const noHolder = say`none of the ${up.length} ${what}s that run (${up.join(", ")}) is known to hold the lease`;
+  throw errorOf("NOTHING_PICKED", noHolder, say`wait until one has it: the assertion lease-held tells`);
 }

@@ -3,6 +3,7 @@ import type { KubeClient } from "../../core/kube.ts";
 import type { Pod } from "../../core/kube-objects.ts";
 import type { Permission } from "../../core/permission.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { readsAnywhere } from "./kube-anywhere.ts";
 
 /** Longest a list of everything may take, ms: 20,000 pods are forty pages. */
@@ -11,7 +12,11 @@ export const LIST_WITHIN_MS = 30_000;
 /** The target's client of the Kubernetes API, which reads from whichever server answers; an error where there is none. */
 export function kubeOf({ target }: LookContext): KubeClient {
   if (target.kube !== null) return readsAnywhere(target.kube);
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "lacks.kubernetes", target: target.name }, { code: "lacks.useKubernetes" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`the target "${target.name}" has no Kubernetes`,
+    say`use a target with the kube capability, for example target: { type: local, kubernetes: {} }`,
+  );
 }
 
 /** What `podsOn` takes. */

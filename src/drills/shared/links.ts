@@ -3,6 +3,7 @@
 import type { LinkState } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { ClusterView, LinkView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { pickUp } from "./pick.ts";
 import { namesOf } from "./processes.ts";
 
@@ -19,7 +20,11 @@ export type Opened = (typeof OPENED)[number];
 export function sidesOf(view: ClusterView, picked: readonly string[]): Sides {
   const rest = namesOf(view.members).filter((name) => !picked.includes(name));
   if (rest.length > 0) return { picked, rest };
-  throw errorOf("NOTHING_PICKED", { code: "pick.everybody" }, { code: "pick.fewer" });
+  throw errorOf(
+    "NOTHING_PICKED",
+    say`every member is picked, so there is nobody to separate them from`,
+    say`pick fewer members, for example follower or minority`,
+  );
 }
 
 /**
@@ -30,7 +35,7 @@ export function sidesBetween(view: ClusterView, picked: readonly string[], from:
   const { rest } = sidesOf(view, picked);
   if (from === undefined) return { picked, rest };
   if (picked.includes(from)) {
-    throw errorOf("NOTHING_PICKED", { code: "pick.itself", from }, { code: "pick.useOther", names: rest.join(", ") });
+    throw errorOf("NOTHING_PICKED", say`"${from}" cannot be cut off from itself`, say`name one of the others: ${rest.join(", ")}`);
   }
   const others = view.members.filter(({ name }) => rest.includes(name));
   // With the leader on the other side, all that are left follow it.
@@ -44,7 +49,11 @@ export function linksBetween(view: ClusterView, sides: Sides): readonly LinkStat
     .filter((link) => crosses(link, sides))
     .map(({ from, to, cut, delayMs, jitterMs, rateBytes }) => ({ from, to, cut, delayMs, jitterMs, rateBytes }));
   if (found.length > 0) return found;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "lacks.peerLinks" }, { code: "lacks.usePeerNetwork" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`the target shows no peer links between the picked members and the others`,
+    say`use a target with the peerNetwork capability`,
+  );
 }
 
 /** Views of the same links, by "from>to". */

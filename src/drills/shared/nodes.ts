@@ -8,7 +8,8 @@ import type { Permission } from "../../core/permission.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { MachineReader } from "../../core/target.ts";
 import { type ClusterView, type MachineView, membersOn } from "../../core/view.ts";
-import { type Message, some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
 import { componentsOf, runs } from "./component-view.ts";
 import { waitReady } from "./components.ts";
 import { kubeOf, LIST_WITHIN_MS } from "./kube.ts";
@@ -39,7 +40,11 @@ export type Standing = Omit<StandingTogether, "nodes"> & { readonly node: string
 /** The reader of machines; an error where Firedrill does not get to them. */
 export function machinesOf({ target }: LookContext): MachineReader {
   if (target.machines !== null) return target.machines;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "lacks.nodeMachines", target: target.name }, { code: "lacks.useRealNodes" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`the target "${target.name}" has no machines of nodes to look into`,
+    say`use a target with real nodes, for example --target kind`,
+  );
 }
 
 /** What picking a node takes. */
@@ -76,10 +81,19 @@ export async function pickNodes(
   const query = { labelSelector: selector, deadlineMs: LIST_WITHIN_MS };
   const { items } = await kubeOf(context).list<Node>("nodes", query, context.signal);
   const fitting = items.map(({ metadata }) => metadata.name);
-  if (fitting.length === 0) throw errorOf("NOTHING_PICKED", { code: "pick.noLabel", selector }, { code: "pick.seeLabels" });
+  if (fitting.length === 0)
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`no node has labels that fit "${selector}"`,
+      say`see the labels that there are: kubectl get nodes --show-labels`,
+    );
   const unfit = fitting.filter((name) => !usable.some(({ node }) => node === name));
   if (unfit.length > 0)
-    throw errorOf("NOTHING_PICKED", { code: "pick.zoneNotReady", selector, names: some(unfit, 5) }, { code: "pick.mendFirst" });
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`"${selector}" fits nodes that are not ready or have no kubelet of their own: ${some(unfit, 5)}`,
+      say`mend them first, or choose others`,
+    );
   const lost = usable.filter(({ node }) => fitting.includes(node));
   return { lost: lost.map(({ node, component }) => ({ node, kubelet: component.name })), view };
 }
@@ -94,13 +108,16 @@ export async function pickNode(
   const [picked] = isWord(wanted) ? sample(fitting, 1, context.random) : fitting;
   if (picked !== undefined) return { node: picked.node, kubelet: picked.component.name, view };
   const why = whyNot(single, wanted);
-  throw errorOf("NOTHING_PICKED", why === null ? { code: "pick.noNode", wanted } : { code: "pick.noNodeBecause", wanted, why }, {
-    code: "pick.nodes",
-    names: some(
-      usable.map(({ node }) => node),
-      5,
-    ) || { code: "pick.none" },
-  });
+  throw errorOf(
+    "NOTHING_PICKED",
+    why === null ? say`"${wanted}" fits no node now` : say`"${wanted}" fits no node now: ${why}`,
+    say`nodes that are ready and have a kubelet of their own: ${
+      some(
+        usable.map(({ node }) => node),
+        5,
+      ) || say`none`
+    }`,
+  );
 }
 
 /** The machine of a node; undefined where nodes have none. */
@@ -144,13 +161,21 @@ export function waitAllBack({ nodes, members, ready, hadLeader }: StandingTogeth
 export function refuseSecondOff(view: ClusterView, ...going: readonly string[]): void {
   const off = (view.machines ?? []).filter(({ name, power }) => !going.includes(name) && power === "stopped").map(({ name }) => name);
   if (off.length === 0) return;
-  throw errorOf("GUARD_REFUSED", { code: "pick.secondOff", names: off.join(", ") }, { code: "pick.startOrFreeze" });
+  throw errorOf(
+    "GUARD_REFUSED",
+    say`${off.join(", ")} is off already: with two machines off, their addresses may be swapped when they start`,
+    say`start it first, or use how: freeze, which keeps addresses`,
+  );
 }
 
 /** Refused where nobody can switch a machine off. */
 export function needPower({ target }: LookContext, how: string): void {
   if (target.capabilities.has("nodePower")) return;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "lacks.power", how, type: target.type }, { code: "lacks.useKubelet" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`how: ${how} needs to switch machines off, which the ${target.type} target cannot`,
+    say`use how: kill or how: pause, which take the kubelet alone`,
+  );
 }
 
 function isWord(wanted: string): boolean {
@@ -169,6 +194,6 @@ function fits(view: ClusterView, node: string, wanted: string): boolean {
 function whyNot(single: readonly { readonly node: string; readonly component: KubeComponentView }[], wanted: string): Message | null {
   if (isWord(wanted)) return null;
   const own = single.find(({ node }) => node === wanted);
-  if (own === undefined) return { code: "pick.noKubelet" };
-  return runs(own.component) ? { code: "pick.notReady" } : { code: "pick.kubeletDown", kubelet: own.component.name };
+  if (own === undefined) return say`it has no kubelet of its own`;
+  return runs(own.component) ? say`it is not ready` : say`its ${own.component.name} is already down`;
 }

@@ -1,7 +1,9 @@
 // Victims are picked among members that are up: one that is already down stays down, and counts against quorum.
+
 import { errorOf } from "../../core/recorded.ts";
 import { isRole, pickMembers, quorumOf } from "../../core/selector.ts";
 import type { ClusterView, MemberView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 
 /** Runs and is not paused; whether it answers is another question. */
 export function isUp(member: MemberView): boolean {
@@ -27,7 +29,11 @@ export function pickUp(view: ClusterView, selector: string, random: () => number
   if (isRole(selector)) return pickMembers(up, selector, random);
   const named = pickMembers(view, selector, random);
   if (named.every(isUp)) return named;
-  throw errorOf("NOTHING_PICKED", { code: "pick.alreadyDown", name: selector }, { code: "pick.undoOrRole" });
+  throw errorOf(
+    "NOTHING_PICKED",
+    say`"${selector}" is already down`,
+    say`undo the step that took it down first, or use a role: roles pick only members that run`,
+  );
 }
 
 /** The one member a role or name stands for; several are an error, because the drill works on one at a time. */
@@ -35,7 +41,11 @@ export function pickOne(view: ClusterView, selector: string, random: () => numbe
   const picked = pickUp(view, selector, random);
   const [only] = picked;
   if (only !== undefined && picked.length === 1) return only;
-  throw errorOf("NOTHING_PICKED", { code: "pick.several", selector, count: picked.length }, { code: "pick.useOne" });
+  throw errorOf(
+    "NOTHING_PICKED",
+    say`"${selector}" stands for ${picked.length} members, this drill takes one`,
+    say`use leader, follower, one, learner or a member's name`,
+  );
 }
 
 function take(up: ClusterView, count: number, leaderFirst: boolean, selector: string, random: () => number): readonly MemberView[] {
@@ -50,8 +60,8 @@ function take(up: ClusterView, count: number, leaderFirst: boolean, selector: st
   }
   if (picked.length === 0 || picked.length < count) {
     const running = votersOf(up).length;
-    const why = selector === "minority" ? "pick.wouldLoseQuorum" : "pick.quorumLost";
-    throw errorOf("NOTHING_PICKED", { code: "pick.membersUp", selector, count: running }, { code: why });
+    const why = selector === "minority" ? say`losing one more would lose quorum` : say`quorum is lost already`;
+    throw errorOf("NOTHING_PICKED", say`"${selector}" fits no member now: ${running} voting members are up`, why);
   }
   return picked.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }

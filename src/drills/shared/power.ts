@@ -1,18 +1,22 @@
 import type { Proof } from "../../core/drill.ts";
 import { recorded } from "../../core/recorded.ts";
-import type { Text } from "../../text/message.ts";
+import { POWER_TEXT } from "../../core/view.ts";
+import { say, type Text } from "../../text/say.ts";
 import { unproved } from "./unproved.ts";
 
 type PowerSeen = { readonly power: string | null };
 
 /** The machine ran, and is now as it was to be. */
 export function provePower(was: PowerSeen, is: PowerSeen, node: string, wanted: "paused" | "stopped"): Proof {
-  if (is.power !== wanted) return unproved({ code: "effect.machinePower", node, power: powerText(is.power), wanted: powerText(wanted) });
-  if (was.power !== "running") return unproved({ code: "effect.machinePowerBefore", node, power: powerText(was.power) });
-  return { proved: true, ...recorded("because", { code: wanted === "paused" ? "effect.machinePaused" : "effect.machineStopped", node }) };
+  if (is.power !== wanted) return unproved(say`the machine of ${node} is ${powerText(is.power)}, not ${powerText(wanted)}`);
+  if (was.power !== "running") return unproved(say`the machine of ${node} was ${powerText(was.power)} before, so nothing changed`);
+  return {
+    proved: true,
+    ...recorded("because", wanted === "paused" ? say`the machine of ${node} is paused` : say`the machine of ${node} is stopped`),
+  };
 }
 
 function powerText(power: PowerSeen["power"]): Text {
-  if (power === "running" || power === "paused" || power === "stopped") return { code: `power.${power}` };
-  return power ?? { code: "power.unseen" };
+  if (power === "running" || power === "paused" || power === "stopped") return POWER_TEXT[power];
+  return power ?? say`not seen`;
 }

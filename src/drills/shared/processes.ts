@@ -5,7 +5,7 @@ import type { Op } from "../../core/op.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { memberOf, processIdentity } from "../../core/view.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { serversWithout } from "./component-view.ts";
 import { own } from "./own.ts";
@@ -53,24 +53,24 @@ export function proveDown(before: Json, after: Json, state: Pick<DownState, "mem
   const is = own<{ readonly [member: string]: string }>(after);
   const running = state.members.filter((name) => is[name] !== "down");
   const [first, ...others] = running.map((name) => {
-    const code = is[name] === was[name] ? "effect.stillRuns" : "effect.runsAgain";
-    return { code, name, process: processText(is[name]) } as const;
+    const process = processText(is[name]);
+    return is[name] === was[name] ? say`${name} still runs (${process})` : say`${name} runs again (${process})`;
   });
-  if (first !== undefined) return unproved({ code: "effect.running", names: inOne(first, ...others) });
+  if (first !== undefined) return unproved(say`not down: ${inOne(first, ...others)}`);
   const never = state.members.filter((name) => was[name] === undefined || was[name] === "down");
-  if (never.length > 0) return unproved({ code: "effect.neverRan", names: never.join(", ") });
+  if (never.length > 0) return unproved(say`${never.join(", ")} did not run before, so nothing changed`);
   return { proved: true, ...recorded("because", goneText(state.members)) };
 }
 
 /** Whose process is gone; the fingerprints beside it have pids and start times. */
 export function goneText(names: readonly string[]): Message {
   const [name = ""] = names;
-  return names.length === 1 ? { code: "effect.processGone", name } : { code: "effect.processesGone", names: names.join(", ") };
+  return names.length === 1 ? say`${name}'s process is gone` : say`the processes of ${names.join(", ")} are gone`;
 }
 
 /** A process by its pid and start time, or that there is none. */
 export function processText(process: string | undefined): Text {
-  return process === undefined || process === "down" ? { code: "effect.down" } : process;
+  return process === undefined || process === "down" ? say`down` : process;
 }
 
 /** Names, in the order given. */
@@ -80,6 +80,6 @@ export function namesOf(members: readonly { readonly name: string }[]): readonly
 
 /** Who lost the leader, and who leads now. */
 export function leaderlessText(losing: readonly string[], was: string | null, is: string | null): Message {
-  if (was !== null && was === is) return { code: "effect.leaderOutOfReach", names: losing.join(", "), leader: is };
-  return { code: "effect.leaderless", names: losing.join(", "), from: was ?? "–", to: is ?? "–" };
+  if (was !== null && was === is) return say`${losing.join(", ")} without a leader, ${is} still leads the others`;
+  return say`${losing.join(", ")} without a leader, leader ${was ?? "–"} to ${is ?? "–"}`;
 }

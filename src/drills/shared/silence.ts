@@ -4,6 +4,7 @@ import type { LookContext, Proof } from "../../core/drill.ts";
 import { conditionOf, type Node } from "../../core/kube-objects.ts";
 import type { Permission } from "../../core/permission.ts";
 import { recorded } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { kubeOf } from "./kube.ts";
 import { unproved } from "./unproved.ts";
 
@@ -29,11 +30,11 @@ export async function seeNode(context: LookContext, node: string): Promise<NodeS
 
 /** The node was ready, is not so any more, and is tainted for it. */
 export function proveUnheard(was: NodeSaid, is: NodeSaid, node: string): Proof {
-  if (is.ready === "True") return unproved({ code: "effect.stillReady", node });
-  if (is.taints.length === 0) return unproved({ code: "effect.notTainted", node, ready: is.ready });
-  if (was.ready !== "True") return unproved({ code: "effect.unreadyBefore", node, ready: was.ready });
+  if (is.ready === "True") return unproved(say`${node} still counts as ready`);
+  if (is.taints.length === 0) return unproved(say`${node} is not ready (${is.ready}), and has no taint for it yet`);
+  if (was.ready !== "True") return unproved(say`${node} was not ready before (${was.ready}), so nothing changed`);
   return {
     proved: true,
-    ...recorded("because", { code: "effect.unheard", node, was: was.ready, is: is.ready, taints: is.taints.join(", ") }),
+    ...recorded("because", say`${node} Ready ${was.ready} to ${is.ready}, tainted ${is.taints.join(", ")}`),
   };
 }

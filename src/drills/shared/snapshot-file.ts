@@ -4,6 +4,7 @@ import { FiredrillError } from "../../core/errors.ts";
 import { snapshotSources } from "../../core/fields.ts";
 import type { Packing } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 
 export interface RestoreOptions {
@@ -31,15 +32,23 @@ export const snapshotSource: z.ZodString = z
 /** The snapshot a step restores: what an earlier step of the run produced, or a backup named by its path, which is read whole. */
 export async function snapshotFile(context: LookContext, from: string, options: RestoreOptions): Promise<SnapshotFile> {
   if (options.bumpRevision > 0 && !options.markCompacted) {
-    throw errorOf("PLAYBOOK_INVALID", { code: "from.bumpAlone" }, { code: "from.markCompacted" });
+    throw errorOf(
+      "PLAYBOOK_INVALID",
+      say`etcd raises the revision of a restore only together with markCompacted`,
+      say`leave markCompacted at true, or set bumpRevision: 0`,
+    );
   }
   const output = context.output(from);
   if (isObject(output) && typeof output["file"] === "string") return { file: output["file"], packing: null, sizeBytes: 0 };
   if (output !== undefined && output !== null) {
-    throw errorOf("PLAYBOOK_INVALID", { code: "from.noSnapshot", step: from }, { code: "from.useSnapshotStep" });
+    throw errorOf("PLAYBOOK_INVALID", say`step "${from}" takes no snapshot`, say`name a step with the drill etcd-snapshot`);
   }
   if (!from.includes("/")) {
-    throw errorOf("PLAYBOOK_INVALID", { code: "from.neither", from }, { code: "from.stepOrPath" });
+    throw errorOf(
+      "PLAYBOOK_INVALID",
+      say`"${from}" is neither an earlier step nor a path`,
+      say`name the step that takes the snapshot, or give a path with a slash in it`,
+    );
   }
   try {
     return { file: from, ...(await context.target.readBackup(from, context.signal)) };

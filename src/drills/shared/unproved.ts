@@ -1,6 +1,6 @@
 import type { Proof } from "../../core/drill.ts";
 import { recorded } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import type { Message } from "../../text/say.ts";
 
 /** It is not shown that the fault is in. */
 export function unproved(because: Message): Proof {

@@ -3,7 +3,8 @@
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
-import { joinTexts, type Message, some } from "../../text/message.ts";
+import { joinTexts, some } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
 import { isUp } from "../shared/pick.ts";
 import { seeVersions, type UpgradeSeen } from "./look.ts";
 import { checkSkew } from "./skew.ts";
@@ -38,8 +39,8 @@ export async function preflight(context: LookContext, version: string, which: Wh
   });
   const against = [...problems, ...unhealthy(view, seen)];
   if (against.length > 0) {
-    const why = joinTexts(against, "list.both");
-    throw errorOf("GUARD_REFUSED", { code: "skew.refused", version, why }, { code: "skew.nothingTouched" });
+    const why = joinTexts(against, ";");
+    throw errorOf("GUARD_REFUSED", say`the cluster cannot be upgraded to ${version} now: ${why}`, say`nothing was touched`);
   }
   const planes = machines.filter(({ controlPlane }) => controlPlane).map(({ name }) => name);
   const workers = machines.filter(({ controlPlane }) => !controlPlane).map(({ name }) => name);
@@ -47,7 +48,11 @@ export async function preflight(context: LookContext, version: string, which: Wh
   const controlPlanes = [...planes.filter((name) => name !== view.leader), ...planes.filter((name) => name === view.leader)];
   const [first] = controlPlanes;
   if (first === undefined) {
-    throw errorOf("NOTHING_PICKED", { code: "skew.noControlPlane" }, { code: "lacks.useKind" });
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`the target has no control plane node that Firedrill can reach`,
+      say`use a kind target: --target kind`,
+    );
   }
   return {
     tag: context.tag,
@@ -67,14 +72,14 @@ function unhealthy(view: ClusterView, seen: UpgradeSeen): readonly Message[] {
   const silent = view.members.filter((member) => !isUp(member) || !member.answers).map(({ name }) => name);
   const learners = view.members.filter(({ learner }) => learner).map(({ name }) => name);
   const alarms = view.members.flatMap(({ name, alarms: raised }) => raised.map((alarm) => `${name} ${alarm}`));
-  const say = (names: readonly string[], what: Message): readonly Message[] =>
-    names.length === 0 ? [] : [{ code: "list.of", what, items: some(names, 5) }];
+  const listed = (names: readonly string[], what: Message): readonly Message[] =>
+    names.length === 0 ? [] : [say`${what}: ${some(names, 5)}`];
   return [
-    ...say(notReady, { code: "skew.notReady" }),
-    ...say(off, { code: "skew.off" }),
-    ...say(silent, { code: "skew.silent" }),
-    ...say(learners, { code: "skew.learners" }),
-    ...say(alarms, { code: "skew.alarms" }),
-    ...(view.leader === null ? [{ code: "upgrade.noLeader" } as const] : []),
+    ...listed(notReady, say`nodes that are not ready`),
+    ...listed(off, say`machines that do not run`),
+    ...listed(silent, say`etcd members that do not answer`),
+    ...listed(learners, say`etcd members that are learners`),
+    ...listed(alarms, say`alarms of etcd`),
+    ...(view.leader === null ? [say`etcd has no leader`] : []),
   ];
 }

@@ -1,6 +1,7 @@
 import type { Proof } from "../../core/drill.ts";
 import { recorded } from "../../core/recorded.ts";
-import { joinTexts, type Message, some, type Text } from "../../text/message.ts";
+import { joinTexts, some } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
 import type { UpgradeSeen } from "./look.ts";
@@ -17,34 +18,27 @@ export function proveUpgraded(
   const { version, afterwards } = params;
   const passed = new Set(gatesIn(evidence, version));
   const shut = state.nodes.filter((node) => !passed.has(node));
-  if (shut.length > 0) return unproved({ code: "upgrade.shut", version, nodes: some(shut, 5) });
-  if (is.leader === null) return unproved({ code: "upgrade.noLeader" });
+  if (shut.length > 0) return unproved(say`not upgraded to ${version}: ${some(shut, 5)}`);
+  if (is.leader === null) return unproved(say`etcd has no leader`);
   const wanted = (node: string): string | null => (afterwards === "keep" ? version : (state.from[node] ?? null));
   const other = state.nodes.filter((node) => is.nodes[node]?.kubelet !== wanted(node));
-  if (other.length > 0) return versionsUnproved(other, (node) => is.nodes[node]?.kubelet ?? { code: "upgrade.gone" });
+  if (other.length > 0) return versionsUnproved(other, (node) => is.nodes[node]?.kubelet ?? say`gone{@version}`);
   const unready = state.nodes.filter((node) => is.nodes[node]?.ready !== true);
-  if (unready.length > 0) return unproved({ code: "upgrade.notReady", nodes: some(unready, 5) });
+  if (unready.length > 0) return unproved(say`not ready: ${some(unready, 5)}`);
   const servers = state.nodes.filter((node) => state.controlPlanes.includes(node)).map((node) => `apiserver-${node}`);
   const behind = servers.filter((name) => is.servers[name] !== (afterwards === "keep" ? version : was.servers[name]));
-  if (behind.length > 0) return versionsUnproved(behind, (name) => is.servers[name] ?? { code: "upgrade.silent" });
+  if (behind.length > 0) return versionsUnproved(behind, (name) => is.servers[name] ?? say`silent{@version}`);
   const same = state.nodes.filter((node) => was.nodes[node]?.kubelet === version);
-  if (same.length === state.nodes.length) return unproved({ code: "upgrade.sameBefore", nodes: some(same, 5), version });
+  if (same.length === state.nodes.length) return unproved(say`${some(same, 5)} were of ${version} before, so nothing changed`);
   const etcd = [...new Set(Object.values(is.etcd))].join(", ");
   const before = [...new Set(Object.values(was.etcd))].join(", ");
-  const upgraded: Message = {
-    code: "upgrade.done",
-    nodes: some(state.nodes, 5),
-    from: [...new Set(Object.values(state.from))].join(", "),
-    version,
-    before,
-    etcd: afterwards === "keep" ? etcd : { code: "upgrade.newer" },
-  };
-  return { proved: true, ...recorded("because", afterwards === "keep" ? upgraded : { code: "upgrade.rolledBack", upgraded }) };
+  const upgraded: Message = say`${some(state.nodes, 5)}: ${[...new Set(Object.values(state.from))].join(", ")} to ${version}, etcd ${before} to ${afterwards === "keep" ? etcd : say`newer`}`;
+  return { proved: true, ...recorded("because", afterwards === "keep" ? upgraded : say`${upgraded}, and all of it back to what it was`) };
 }
 
 /** Each that is not of the version it should be. */
 function versionsUnproved(names: readonly string[], versionOf: (name: string) => Text): Proof {
-  const told = names.map((name) => ({ code: "upgrade.is", name, version: versionOf(name) }) as const);
+  const told = names.map((name) => say`${name} is ${versionOf(name)}`);
   return { proved: false, ...recorded("because", joinTexts(told)) };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { checkSkew, type Skew, type Versions } from "./skew.ts";
 
 const list = (...versions: readonly (string | null)[]) => versions.map((version, index) => ({ name: `n${index + 1}`, version }));

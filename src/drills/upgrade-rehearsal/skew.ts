@@ -1,5 +1,5 @@
 // Kubernetes' version skew policy (https://kubernetes.io/releases/version-skew-policy/) and kubeadm's own rule that no minor version is skipped.
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 
 export interface Versions {
   /** The version to upgrade to, with the v. */
@@ -29,9 +29,9 @@ const ETCD_36_SINCE = 34;
 /** What stands against upgrading to a version. */
 export function checkSkew(versions: Versions): Skew {
   const target = parse(versions.target);
-  if (target === null) return { problems: [{ code: "skew.notVersion", version: versions.target }], warnings: [] };
+  if (target === null) return { problems: [say`"${versions.target}" is not a version`], warnings: [] };
   const unknown = [...versions.servers, ...versions.kubelets].filter(({ version }) => parse(version) === null).map(({ name }) => name);
-  if (unknown.length > 0) return { problems: [{ code: "skew.unknown", names: unknown.join(", ") }], warnings: [] };
+  if (unknown.length > 0) return { problems: [say`the version of ${unknown.join(", ")} is not known`], warnings: [] };
   return {
     problems: [...serverProblems(target, versions), ...kubeletProblems(target, versions)],
     warnings: etcdWarnings(target, versions),
@@ -42,16 +42,18 @@ function serverProblems(target: Parsed, { target: wanted, servers }: Versions): 
   const problems: Message[] = [];
   const minors = servers.map(({ version }) => parse(version)?.minor ?? 0);
   if (Math.max(...minors) - Math.min(...minors) > 1) {
-    problems.push({ code: "skew.apart", servers: servers.map(({ name, version }) => `${name} ${version}`).join(", ") });
+    problems.push(
+      say`API servers are ${servers.map(({ name, version }) => `${name} ${version}`).join(", ")}: at most one minor version apart`,
+    );
   }
   for (const { name, version } of servers) {
     const is = parse(version);
     if (is === null || version === null) continue;
-    if (is.major !== target.major) problems.push({ code: "skew.otherMajor", name, version });
-    else if (compare(is, target) > 0) problems.push({ code: "skew.newer", name, version, wanted });
-    else if (target.minor - is.minor > 1) problems.push({ code: "skew.skips", name, version, wanted });
+    if (is.major !== target.major) problems.push(say`${name} is ${version}: another major version`);
+    else if (compare(is, target) > 0) problems.push(say`${name} is ${version}, newer than ${wanted}: there is no downgrade`);
+    else if (target.minor - is.minor > 1) problems.push(say`${name} is ${version}: kubeadm skips no minor version on the way to ${wanted}`);
   }
-  if (servers.length > 0 && servers.every(({ version }) => version === wanted)) problems.push({ code: "skew.already", version: wanted });
+  if (servers.length > 0 && servers.every(({ version }) => version === wanted)) problems.push(say`every API server is ${wanted} already`);
   return problems;
 }
 
@@ -61,8 +63,10 @@ function kubeletProblems(target: Parsed, { target: wanted, servers, kubelets }: 
   return kubelets.flatMap(({ name, version }): readonly Message[] => {
     const is = parse(version);
     if (is === null || version === null) return [];
-    if (is.minor > oldest) return [{ code: "skew.kubeletNewer", name, version }];
-    return target.minor - is.minor > behind ? [{ code: "skew.kubeletBehind", name, version, behind, wanted }] : [];
+    if (is.minor > oldest) return [say`the kubelet of ${name} is ${version}, newer than an API server`];
+    return target.minor - is.minor > behind
+      ? [say`the kubelet of ${name} is ${version}: more than ${behind} minor versions behind ${wanted}`]
+      : [];
   });
 }
 

@@ -4,6 +4,7 @@ import type { LookContext, Proof } from "../../core/drill.ts";
 import type { KubeObject } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import { recorded } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
@@ -37,11 +38,17 @@ export async function attemptPod(context: LookContext, namespace: string): Promi
 
 /** Refused now and not before, because one of these webhooks cannot be called. */
 export function proveRefused(was: Attempt, is: Attempt, namespace: string, webhooks: readonly string[]): Proof {
-  if (is.accepted) return unproved({ code: "effect.podAccepted", namespace });
-  if (!was.accepted) return unproved({ code: "effect.podRefusedBefore", namespace, said: was.said });
-  if (is.webhook === null) return unproved({ code: "effect.podRefusedOtherwise", namespace, said: is.said });
-  if (!webhooks.includes(is.webhook)) return unproved({ code: "effect.podRefusedByOther", namespace, webhook: is.webhook });
-  return { proved: true, ...recorded("because", { code: "effect.webhookDown", webhook: is.webhook, namespace, asked: causeIn(is.said) }) };
+  if (is.accepted) return unproved(say`a pod can still be created in ${namespace}`);
+  if (!was.accepted) return unproved(say`no pod could be created in ${namespace} before either, so nothing changed: ${was.said}`);
+  if (is.webhook === null) return unproved(say`a pod is refused in ${namespace}, but by no webhook that is down: ${is.said}`);
+  if (!webhooks.includes(is.webhook)) return unproved(say`a pod is refused in ${namespace} for another webhook, ${is.webhook}`);
+  return {
+    proved: true,
+    ...recorded(
+      "because",
+      say`no pod can be created in ${namespace}: the API server cannot call ${is.webhook}, which fails closed (${causeIn(is.said)})`,
+    ),
+  };
 }
 
 /** What went wrong with the call, without the address that was called. */

@@ -5,6 +5,7 @@ import { STEP_LABEL } from "../../core/kube.ts";
 import type { Workload } from "../../core/kube-objects.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { type FailClosed, failClosedWithout } from "../../core/webhooks.ts";
+import { say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube.ts";
 
 export type WebhookState = {
@@ -23,26 +24,42 @@ export async function chooseWebhooks(context: LookContext, engine: string | unde
   const { target, tag, signal } = context;
   if (engine === undefined) {
     if (target.environment === "disposable") return { tag, engine: null };
-    const ownWebhook = { code: "pick.ownWebhook", target: target.name, environment: target.environment } as const;
-    throw errorOf("GUARD_REFUSED", ownWebhook, { code: "pick.useEngine" });
+    const ownWebhook = say`"${target.name}" is a ${target.environment} cluster: a webhook of Firedrill's own is only for disposable ones`;
+    throw errorOf(
+      "GUARD_REFUSED",
+      ownWebhook,
+      say`name the Deployment of your policy engine, as with: { engine: kyverno/kyverno-admission-controller }`,
+    );
   }
   const kube = kubeOf(context);
   const [namespace = "", name = ""] = engine.split("/");
   const found = await kube.get<Workload>("deployments", name, { namespace }, signal);
   if (found === null) {
     const command = `kubectl get deployments -n ${namespace}`;
-    throw errorOf("NOTHING_PICKED", { code: "pick.noDeployment", name: engine }, { code: "scale.see", command });
+    throw errorOf("NOTHING_PICKED", say`there is no Deployment "${engine}"`, say`see what there is: ${command}`);
   }
   const held = found.metadata.labels?.[STEP_LABEL];
   if (held !== undefined) {
-    throw errorOf("NOT_STEADY", { code: "pick.stillScaled", name: engine, step: held }, { code: "step.undoFirst" });
+    throw errorOf(
+      "NOT_STEADY",
+      say`Deployment "${engine}" is still scaled by a drill (${held})`,
+      say`undo that step first: \`firedrill status\` names the command`,
+    );
   }
   if ((found.status?.readyReplicas ?? 0) === 0) {
-    throw errorOf("NOTHING_PICKED", { code: "pick.engineDown", name: engine }, { code: "pick.engineUp" });
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`Deployment "${engine}" has no ready pod that could be taken away`,
+      say`bring it up first: its webhooks may be refusing requests already`,
+    );
   }
   const failClosed = await failClosedWithout(found, kube, signal);
   if (failClosed.length === 0) {
-    throw errorOf("NOTHING_PICKED", { code: "pick.noFailClosed", name: engine }, { code: "pick.useBehindWebhook" });
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`no webhook that fails closed is answered by "${engine}"`,
+      say`name the Deployment behind the webhook's Service; webhooks with failurePolicy Ignore refuse nothing when it is gone`,
+    );
   }
   return { tag, engine: { namespace, name, replicas: found.spec?.replicas ?? 1, failClosed } };
 }

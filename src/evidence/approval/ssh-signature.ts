@@ -4,7 +4,7 @@ import type { Approvers, KnownSigner, SignatureProblem } from "../../core/approv
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { inOne } from "../../core/recorded.ts";
 import { runTool, type ToolResult } from "../../targets/tools/exec.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { NAMESPACES, openSignature, type SignerRole } from "./open-signature.ts";
 
 /** A person may have to find their hardware key. */
@@ -35,37 +35,39 @@ export async function whoSigned(
   signal: AbortSignal,
 ): Promise<KnownSigner | SignatureProblem> {
   for (const file of [allowedSigners, revokedKeys]) {
-    if (file !== null && !existsSync(file)) return { problem: { code: "signer.noFile", file } };
+    if (file !== null && !existsSync(file))
+      return { problem: say`the file "${file}" that the cluster's profile names is missing; put it there` };
   }
   using opened = openSignature(text, signature, role, signal);
   const { ask } = opened;
   try {
     const key = await opened.key();
-    if (key === null) return { problem: { code: "signer.textChanged" } };
+    if (key === null) return { problem: say`its text was changed after it was signed; ask for a new one` };
     const found = await ask(["find-principals", "-f", allowedSigners]);
     const name = found.stdout.split("\n")[0]?.trim() ?? "";
     if (found.exitCode !== 0 || name === "") {
-      const unknown = withReason({ code: "signer.keyUnknown", file: allowedSigners, key }, found);
-      return { problem: inOne(unknown, { code: "signer.addKey" }) };
+      const unknown = withReason(say`"${allowedSigners}" does not allow the key ${key}`, found);
+      return { problem: inOne(unknown, say`add the key there, or use another one`) };
     }
     const verify = ["verify", "-n", NAMESPACES[role], "-I", name, "-f", allowedSigners];
     const revocation = revokedKeys === null ? [] : ["-r", revokedKeys];
     if ((await ask([...verify, ...revocation])).exitCode === 0) return { name, key, signature };
     const allowed = await ask(verify);
-    if (allowed.exitCode === 0) return { problem: { code: "signer.keyRevoked", name, key, file: revokedKeys ?? "" } };
-    const notAllowed = withReason({ code: "signer.keyNotAllowed", file: allowedSigners, name }, allowed);
-    return { problem: inOne(notAllowed, { code: "signer.changeEntry" }) };
+    if (allowed.exitCode === 0)
+      return { problem: say`the key of "${name}" (${key}) was revoked in "${revokedKeys ?? ""}"; use another key` };
+    const notAllowed = withReason(say`"${allowedSigners}" does not allow the key of "${name}" for this`, allowed);
+    return { problem: inOne(notAllowed, say`change its entry, or use another key`) };
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
-    return { problem: { code: "signer.notChecked", why: errorLine(error) } };
+    return { problem: say`the signature could not be checked: ${errorLine(error)}` };
   }
 }
 
 /** ssh-keygen names the line of the file and what it says: "key has expired". */
 function withReason(what: Message, { stderrTail }: ToolResult): Message {
   const line = stderrTail.split("\n").find((each) => /:\d+: /.test(each));
-  return line === undefined ? what : { code: "list.aside", what, aside: line.replace(/^.*?:(\d+): /, "line $1: ") };
+  return line === undefined ? what : say`${what} (${line.replace(/^.*?:(\d+): /, "line $1: ")})`;
 }
 
 function lastLine(text: string): string {

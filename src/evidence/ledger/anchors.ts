@@ -5,7 +5,7 @@ import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } fro
 import { join } from "node:path";
 import { markOf } from "../../core/redaction-mark.ts";
 import type { LedgerEntry } from "../../runner/ledger-chain.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -43,7 +43,7 @@ export function readAnchors(reportsDir: string, redacted = false): Anchors {
     const file = join(reportsDir, folder, "events.jsonl");
     if (!existsSync(file)) continue;
     const anchor = anchorOf(folder, file, redacted);
-    if (anchor === null) problems.push({ code: "ledger.noAnchor", folder });
+    if (anchor === null) problems.push(say`the journal in ${folder} does not name a ledger entry`);
     else runs.push(anchor);
   }
   return { runs, problems };
@@ -111,13 +111,17 @@ function compare(anchor: RunAnchor, named: LedgerEntry | undefined, entries: rea
   const { run, sealedHead, outcome } = anchor;
   const opened = entries.find(({ event }) => event === "opened");
   if (named === undefined)
-    return [opened === undefined ? { code: "ledger.elsewhere", run } : { code: "ledger.startEdited", run, number: opened.seq }];
-  if (named.run !== run || named.event !== "opened") return [{ code: "ledger.otherStart", run, number: named.seq }];
+    return [
+      opened === undefined
+        ? say`run ${run} names an entry that is not here: lines were removed, or the run belongs to another ledger`
+        : say`entry ${opened.seq}, which starts run ${run}, was edited: the run names another digest`,
+    ];
+  if (named.run !== run || named.event !== "opened") return [say`run ${run} names entry ${named.seq}, which does not start it`];
   const closed = entries.findLast(({ event }) => event === "closed");
   if (sealedHead === null) return [];
-  if (closed === undefined) return [{ code: "ledger.noEnd", run }];
+  if (closed === undefined) return [say`run ${run} has ended, but no entry says so: a line was removed or could not be written`];
   const { seq: number, outcome: says } = closed;
-  if (closed.journalHead !== sealedHead) return [{ code: "ledger.otherEnd", run, number }];
+  if (closed.journalHead !== sealedHead) return [say`entry ${number} ends run ${run} with another journal than the one in its folder`];
   if (outcome === null || says === outcome) return [];
-  return [{ code: "ledger.otherOutcome", run, number, says: says ?? { code: "unknown" }, journal: outcome }];
+  return [say`entry ${number} gives run ${run} as ${says ?? say`unknown`}, but its journal says ${outcome}`];
 }

@@ -2,7 +2,7 @@
 
 import { basename } from "node:path";
 import type { LedgerChecked } from "../../report/ledger-text.ts";
-import type { Message } from "../../text/message.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { notShown } from "../verify-ledger.ts";
 import { checkAgainstRuns, readAnchors } from "./anchors.ts";
 import { isRedactedLedger, type LedgerRead, readLedgerFile } from "./read.ts";
@@ -30,17 +30,21 @@ function headProblem(ledger: LedgerRead, head: string | undefined): readonly Mes
   if (head === undefined) return [];
   const wanted = head.toLowerCase().replace(/^sha256:/, "");
   if (ledger.head === wanted || ledger.lines.some(({ digest }) => digest === wanted)) return [];
-  return [{ code: "ledger.otherLedger", head }];
+  return [say`no entry has the digest ${head}: lines were removed or edited since, or this is another ledger`];
 }
 
 function notChecked(runs: number, withoutFolder: readonly string[], head: string | undefined): readonly Message[] {
   const [first] = withoutFolder;
   const none: readonly Message[] = [];
   return [
-    ...(runs === 0 ? [{ code: "ledger.noRuns" } as const] : none),
-    ...(first === undefined ? none : [{ code: "ledger.noFolders", count: withoutFolder.length, first } as const]),
-    ...(head === undefined ? [{ code: "ledger.noHead" } as const] : none),
-    { code: "ledger.journals" },
-    { code: "run.clock" },
+    ...(runs === 0 ? [say`whether lines were removed at the end (no run's folder lies beside the ledger)`] : none),
+    ...(first === undefined
+      ? none
+      : [say`${counted(withoutFolder.length, "finished attempt")} without a folder here, the first of them ${first}`]),
+    ...(head === undefined
+      ? [say`whether the ledger was rewritten together with its runs (compare a digest that you keep elsewhere: --head)`]
+      : none),
+    say`the runs' own files and signatures (use: firedrill report verify)`,
+    say`the times (they come from the runner's own clock)`,
   ];
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { appendLedger, type LedgerInput } from "../../runner/ledger.ts";
 import { isMerged } from "../../runner/ledger-chain.ts";
-import { type Message, messageText } from "../../text/message.ts";
+import { type Message, messageText } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { checkAgainstRuns, readAnchors } from "./anchors.ts";
 import { mergeLedgers, readMerged } from "./merge.ts";

@@ -4,7 +4,7 @@
 import { FiredrillError } from "../../core/errors.ts";
 import { CHAIN_START } from "../../runner/journal.ts";
 import { type Chain, followChain, isMerged, type Linked, lineMark, type ReadLine, readChain } from "../../runner/ledger-chain.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -64,7 +64,7 @@ function twice(chains: readonly Chain[]): readonly Message[] {
       owner.set(entry.run, index);
     }
   }
-  return [...found].map((run) => ({ code: "ledger.twoSources", run }));
+  return [...found].map((run) => say`run ${run} is in more than one source`);
 }
 
 /**
@@ -100,11 +100,11 @@ export function mergeLedgers(inputs: readonly LedgerText[]): Merged {
 function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [source: string, lines: readonly string[]])[] {
   if (isMerged(input.text)) {
     const { merged, problems: found } = unwrap(input.text);
-    problems.push(...found.map((what): Message => ({ code: "in.file", file: input.name, what })));
+    problems.push(...found.map((what): Message => say`${input.name}: ${what}`));
     return [...groupBy(merged, ({ source }) => source)].map(([source, lines]) => [source, lines.map(({ line }) => line)]);
   }
   const end = input.text.lastIndexOf("\n");
-  if (end + 1 < input.text.length) problems.push({ code: "in.file", file: input.name, what: { code: "ledger.leftOut" } });
+  if (end + 1 < input.text.length) problems.push(say`${input.name}: ${say`the last line is cut off and was left out`}`);
   const lines = end < 0 ? [] : input.text.slice(0, end).split("\n");
   if (readChain(input.text).lines.length === 0 && lines.length > 0) {
     throw new FiredrillError("JOURNAL_DAMAGED", `"${input.name}" is no ledger: none of its lines is a ledger line`, {
@@ -117,7 +117,7 @@ function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [
 /** The chain of one source; its problems name it. */
 function chainOf(source: string, lines: readonly string[], redacted: boolean): Chain {
   const chain = readChain(lines.map((line) => `${line}\n`).join(""), redacted);
-  return { ...chain, problems: chain.problems.map((what) => ({ code: "ledger.source", source, what })) };
+  return { ...chain, problems: chain.problems.map((what) => say`source ${source}: ${what}`) };
 }
 
 function unwrap(
@@ -131,7 +131,7 @@ function unwrap(
 } {
   const end = text.lastIndexOf("\n");
   const followed = followChain(end < 0 ? [] : text.slice(0, end).split("\n"), (line) => mergedLine(line, redacted));
-  const half: readonly Message[] = end + 1 < text.length ? [{ code: "redacted.cut" }] : [];
+  const half: readonly Message[] = end + 1 < text.length ? [say`the last line is cut off`] : [];
   const { head, redactedLines } = followed;
   return { merged: followed.lines.map(({ value }) => value), problems: [...followed.problems, ...half], head, redactedLines };
 }

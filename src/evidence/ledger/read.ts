@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { ledgerFile } from "../../runner/ledger.ts";
 import { isMerged, type LedgerEntry, type ReadLine, readChain } from "../../runner/ledger-chain.ts";
-import type { Message } from "../../text/message.ts";
+import type { Message } from "../../text/say.ts";
 import { readMerged } from "./merge.ts";
 
 export interface LedgerRead {

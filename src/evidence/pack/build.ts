@@ -6,7 +6,7 @@ import { controlsHtml, controlsMarkdown } from "../../report/controls-page.ts";
 import { type OscalRun, renderOscal } from "../../report/oscal.ts";
 import type { Period } from "../../report/quarter.ts";
 import { ledgerFile } from "../../runner/ledger.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { isMessage, type Message, say, type Text } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import type { KnownKey } from "../known-keys.ts";
 import { type LedgerRead, ledgerToRead, REDACTED_LEDGER, readLedger } from "../ledger/read.ts";
@@ -51,13 +51,16 @@ export function buildPack(request: PackRequest): Packed {
   const { reportsDir, period, selection, staging } = request;
   const ledger = readLedger(reportsDir);
   const redaction = withNames(request, ledger);
-  const leftOut: { folder: string; why: Text }[] = selection.unreadable.map((folder) => ({ folder, why: { code: "pack.noTime" } }));
+  const leftOut: { folder: string; why: Text }[] = selection.unreadable.map((folder) => ({
+    folder,
+    why: say`its journal does not say when the run started`,
+  }));
   const runs: PackedRun[] = [];
   // First, because redacted runs are held against it.
   writeLedger(request, redaction);
   for (const run of selection.runs) {
     const packed = packRun(run, request, redaction);
-    if ("code" in packed) leftOut.push({ folder: run.folder, why: packed });
+    if (isMessage(packed)) leftOut.push({ folder: run.folder, why: packed });
     else runs.push(packed);
   }
   const input = buildIndex(staging, { asOf: request.asOf });
@@ -103,7 +106,7 @@ function packRun(run: SelectedRun, { reportsDir, staging, keys }: PackRequest, r
   }
   const { problem } = recordOf(from).journal;
   // What has no whole chain cannot be followed by digests: redacting it would make a hole look like a redaction.
-  if (problem !== null) return { code: "pack.damaged", why: problem };
+  if (problem !== null) return say`its journal is damaged and cannot be redacted: ${problem}`;
   redactRun(from, to, redaction);
   return { ...run, verified: verifyFolder(to, { keys, ledger: null }), record: recordOf(to) };
 }

@@ -1,8 +1,8 @@
 // The first page of a pack: what lies where, and how to check it without us.
 
 import { escapeMarkdown } from "../../report/escape.ts";
-import { messageText, type Text } from "../../text/message.ts";
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
+import { messageText, type Text } from "../../text/say.ts";
 
 export interface PackFacts {
   /** As `Period` names it. */

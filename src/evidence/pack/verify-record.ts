@@ -1,7 +1,7 @@
 // What verifying gave when a pack was made, for programs and for people.
 import { clip, oneLine } from "../../report/escape.ts";
-import { messageJson, messageText } from "../../text/message.ts";
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
+import { messageJson, messageText } from "../../text/say.ts";
 import { version } from "../../util/version.ts";
 import type { PackedRun } from "./build.ts";
 

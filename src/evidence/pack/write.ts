@@ -3,7 +3,7 @@ import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSy
 import { basename, dirname } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import type { Period } from "../../report/quarter.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import { wallNow } from "../../util/clock.ts";
 import { makeFolder } from "../../util/make-folder.ts";

@@ -1,7 +1,7 @@
 // Reading a redacted journal: line by line against the list of the original lines' digests, which the run's signed SHA256SUMS covers.
 import type { RunEvent } from "../../core/event.ts";
 import { isMarked, markOf } from "../../core/redaction-mark.ts";
-import type { Message } from "../../text/message.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 
@@ -38,43 +38,32 @@ export function readRedactedJournal(text: string, digests: readonly string[]): R
   const events: RunEvent[] = [];
   const lines = text.split("\n");
   let redactedLines = 0;
-  let problem: Message | null = lines.pop() === "" ? null : { code: "redacted.cut" };
+  let problem: Message | null = lines.pop() === "" ? null : say`the last line is cut off`;
   for (const [index, line] of lines.entries()) {
     const value = parseJson(line);
-    const found: LineProblem | null = isObject(value) ? lineProblem(value, line, index, digests) : "redacted.notEvent";
+    const found = lineProblem(value, line, index, digests);
     if (!isObject(value) || found !== null) {
-      problem = { code: found ?? "redacted.notEvent", line: index + 1 };
+      problem = found;
       break;
     }
     if (markOf(value) !== null) redactedLines += 1;
     events.push(value as unknown as RunEvent);
   }
   if (problem === null && lines.length !== digests.length)
-    problem = { code: "redacted.count", lines: lines.length, digests: digests.length };
+    problem = say`${counted(lines.length, "line")}, but ${counted(digests.length, "digest")}`;
   const last = events.at(-1);
   const sealed = problem === null && last?.type === "run.sealed" && last.data.events === events.length - 1;
   return { events, head: digests[events.length - 1] ?? CHAIN_START, problem, redactedLines, sealed };
 }
 
-type LineProblem =
-  | "redacted.badMark"
-  | "redacted.otherDigest"
-  | "redacted.unmarked"
-  | "redacted.misplaced"
-  | "redacted.chain"
-  | "redacted.notEvent";
-
-function lineProblem(
-  value: Readonly<Record<string, unknown>>,
-  line: string,
-  index: number,
-  digests: readonly string[],
-): LineProblem | null {
+function lineProblem(value: unknown, text: string, index: number, digests: readonly string[]): Message | null {
+  const line = index + 1;
+  if (!isObject(value)) return say`line ${line} is not an event`;
   const mark = markOf(value);
-  if (mark === null && isMarked(value)) return "redacted.badMark";
-  if (mark !== null && mark.line !== digests[index]) return "redacted.otherDigest";
-  if (mark === null && sha256(line) !== digests[index]) return "redacted.unmarked";
-  if (value["seq"] !== index) return "redacted.misplaced";
-  if (value["prev"] !== (index === 0 ? CHAIN_START : digests[index - 1])) return "redacted.chain";
-  return typeof value["type"] === "string" ? null : "redacted.notEvent";
+  if (mark === null && isMarked(value)) return say`line ${line} has an invalid redaction mark`;
+  if (mark !== null && mark.line !== digests[index]) return say`line ${line} is redacted, but states another digest than the original's`;
+  if (mark === null && sha256(text) !== digests[index]) return say`line ${line} was changed without a redaction mark`;
+  if (value["seq"] !== index) return say`line ${line} is out of order`;
+  if (value["prev"] !== (index === 0 ? CHAIN_START : digests[index - 1])) return say`line ${line} does not follow the line before it`;
+  return typeof value["type"] === "string" ? null : say`line ${line} is not an event`;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { redactLines } from "./lines.ts";
 import { digestsText, parseDigests, readRedactedJournal } from "./read.ts";

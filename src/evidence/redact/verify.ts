@@ -1,7 +1,7 @@
 // Whether a redacted copy still stands for the run that was signed: the signed list of files, the list of line digests in it, and every line.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Message } from "../../text/message.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { version } from "../../util/version.ts";
 import type { Check, Checked } from "../check.ts";
@@ -54,13 +54,15 @@ export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): 
     firstProblem: failed?.detail ?? null,
     notChecked: [
       ...notShown("events.jsonl", journal.redactedLines),
-      { code: "redacted.otherFiles", sums: ORIGINAL_SUMS },
+      say`the original run's other files (${ORIGINAL_SUMS} lists their digests, but a redacted copy leaves them out)`,
       ...files.notChecked,
       ...compared.notChecked,
       ...attempts.notChecked,
       ...signature.notChecked,
-      ...(journal.events.some(({ type }) => type === "approval.used") ? [{ code: "approval.redacted" } as const] : []),
-      { code: "redacted.notHere" },
+      ...(journal.events.some(({ type }) => type === "approval.used")
+        ? [say`who approved the run (only the original has the signatures' text)`]
+        : []),
+      say`the attestation and the review (a redacted copy leaves them out)`,
       ...LIMITS,
     ],
   };
@@ -76,35 +78,60 @@ function madeBy(dir: string): string | null {
 function checkOriginal(dir: string, wellFormed: boolean): Check {
   const sums = textOf(dir, ORIGINAL_SUMS);
   const name = "original";
-  if (sums === null) return { name, ok: false, detail: { code: "redacted.noOriginal", sums: ORIGINAL_SUMS } };
-  if (!wellFormed) return { name, ok: false, detail: { code: "redacted.noDigests", file: DIGESTS_FILE } };
+  if (sums === null)
+    return { name, ok: false, detail: say`${ORIGINAL_SUMS} is missing: the original run was never sealed, or the file was left out` };
+  if (!wellFormed) return { name, ok: false, detail: say`${DIGESTS_FILE} is missing or damaged: it should hold one digest a line` };
   const { digests, problem } = parseSums(sums, ORIGINAL_SUMS);
   if (problem !== null) return { name, ok: false, detail: problem };
   const ok = digests.get(DIGESTS_FILE) === sha256(readFileSync(join(dir, DIGESTS_FILE)));
   const files = { file: DIGESTS_FILE, sums: ORIGINAL_SUMS };
-  return { name, ok, detail: ok ? { code: "redacted.original", ...files } : { code: "redacted.otherOriginal", ...files } };
+  return {
+    name,
+    ok,
+    detail: ok ? say`${files.file} is the one that ${files.sums} lists` : say`${files.file} is not the one that ${files.sums} lists`,
+  };
 }
 
 function journalChecks({ problem, events, redactedLines, sealed }: RedactedJournal): readonly Check[] {
-  if (problem !== null) return [{ name: "journal", ok: false, detail: { code: "in.file", file: "events.jsonl", what: problem } }];
+  if (problem !== null) return [{ name: "journal", ok: false, detail: say`${"events.jsonl"}: ${problem}` }];
   const lines = events.length;
   return [
-    { name: "journal", ok: true, detail: { code: "redacted.holds", whole: lines - redactedLines, redacted: redactedLines } },
-    { name: "sealed", ok: sealed, detail: sealed ? { code: "journal.sealed", lines: lines - 1 } : { code: "journal.noSeal", line: lines } },
+    {
+      name: "journal",
+      ok: true,
+      detail: say`events.jsonl: ${counted(lines - redactedLines, "line")} unchanged, ${redactedLines} redacted, hash chain intact`,
+    },
+    {
+      name: "sealed",
+      ok: sealed,
+      detail: sealed
+        ? say`sealed after ${counted(lines - 1, "line")}`
+        : say`events.jsonl ends at line ${lines} without a seal: it was cut off, or the run never finished`,
+    },
   ];
 }
 
 function checkSignature(dir: string, keys: readonly KnownKey[], finishedAt: number | null): Checked {
   const isSigned = existsSync(join(dir, ORIGINAL_SIGNATURE));
-  if (keys.length === 0) return { checks: [], notChecked: [{ code: isSigned ? "signature.noKey" : "signature.none" }] };
+  if (keys.length === 0)
+    return {
+      checks: [],
+      notChecked: [
+        isSigned ? say`who signed the run (no public key was given: use --key or --keys)` : say`who signed the run (it is not signed)`,
+      ],
+    };
   const check = (ok: boolean, detail: Message): Checked => ({ checks: [{ name: "signature", ok, detail }], notChecked: [] });
-  if (!isSigned) return check(false, { code: "signature.missing", file: ORIGINAL_SIGNATURE });
+  if (!isSigned) return check(false, say`${ORIGINAL_SIGNATURE} is missing: the run is not signed`);
   const sums = existsSync(join(dir, ORIGINAL_SUMS)) ? readFileSync(join(dir, ORIGINAL_SUMS)) : Buffer.alloc(0);
   const signature = readFileSync(join(dir, ORIGINAL_SIGNATURE));
   const signedBy = keys.find(({ publicKey }) => publicKey.verify(sums, signature));
-  if (signedBy === undefined) return check(false, { code: "signature.bad", file: ORIGINAL_SIGNATURE, sums: ORIGINAL_SUMS });
+  if (signedBy === undefined)
+    return check(
+      false,
+      say`${ORIGINAL_SIGNATURE} does not fit ${ORIGINAL_SUMS}: one of them was changed, or another key than those given signed it`,
+    );
   const { problem } = judgeKey(keys, signedBy.keyId, "run", finishedAt);
-  return check(problem === null, problem ?? { code: "signature.signed", file: ORIGINAL_SUMS, name: signedBy.name, key: signedBy.keyId });
+  return check(problem === null, problem ?? say`"${signedBy.name}" signed ${ORIGINAL_SUMS} (key ${signedBy.keyId})`);
 }
 
 function textOf(dir: string, name: string): string | null {

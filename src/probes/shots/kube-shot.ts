@@ -3,6 +3,7 @@ import { setMaxListeners } from "node:events";
 import type { KubeClient, KubeConnection } from "../../core/kube.ts";
 import { SHOT, type ShotCode } from "../../core/probe.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { FRONT, NO_ENDPOINT } from "../rows.ts";
 import { classifyKubeError } from "./kube-code.ts";
@@ -14,7 +15,12 @@ export type OpenKube = (connection: KubeConnection) => KubeClient & Disposable;
 /** The target's Kubernetes, which the probe's kind asked for. */
 export function kubeOf(context: Pick<ShotContext, "connection">): KubeConnection {
   const { kube } = context.connection;
-  if (kube === null) throw errorOf("TARGET_LACKS_CAPABILITY", { code: "probes.noKubernetes" }, { code: "probes.leaveOut" });
+  if (kube === null)
+    throw errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`the target has no Kubernetes to probe`,
+      say`take a target with Kubernetes, or leave the probe out`,
+    );
   return kube;
 }
 

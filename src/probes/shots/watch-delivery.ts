@@ -2,6 +2,7 @@ import { canaryNamespace } from "../../core/canaries.ts";
 import { SHOT } from "../../core/probe.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { openKube } from "../../targets/kube/client.ts";
+import { say } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";
 import { FRONT } from "../rows.ts";
 import { type Counter, counterCanary, patchCanary } from "./canary.ts";
@@ -58,5 +59,5 @@ function writerOf(context: ShotContext): { readonly server?: string } {
   const names = kubeOf(context).servers.map(({ name }) => name);
   if (names.includes(writer)) return { server: writer };
   const others = [FRONT, ...names].join(", ");
-  throw errorOf("NOTHING_PICKED", { code: "probes.noServer", name: writer }, { code: "probes.nameServer", names: others });
+  throw errorOf("NOTHING_PICKED", say`there is no API server "${writer}" to write through`, say`name one of ${others}`);
 }

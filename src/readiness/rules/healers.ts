@@ -1,4 +1,4 @@
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { defineRule } from "../rule.ts";
 

@@ -1,12 +1,17 @@
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 
 const DISK_FULL = /No space left on device|Disk quota exceeded/;
 
 /** A program on a node that could not read or write a file: what was being done, what it said, and what is told where it said nothing. */
 export function fileTrouble(what: Message, stderr: string, otherwise: Message): FiredrillError {
   const said = stderr.trim().split("\n").at(-1) ?? "";
-  if (DISK_FULL.test(stderr)) return errorOf("DATA_DIR_UNUSABLE", { code: "machine.diskFull", what, said }, { code: "machine.freeSpace" });
-  return errorOf("TOOL_FAILED", { code: "machine.failed", what, why: said === "" ? otherwise : said });
+  if (DISK_FULL.test(stderr))
+    return errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`${what} failed because the disk there is full: ${said}`,
+      say`free some space on the node, then try again`,
+    );
+  return errorOf("TOOL_FAILED", say`${what} failed: ${said === "" ? otherwise : said}`);
 }

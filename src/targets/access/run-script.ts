@@ -1,5 +1,5 @@
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import type { NodeMachine } from "./node-access.ts";
 
 const DISK_FULL = /No space left on device|Disk quota exceeded/;
@@ -25,9 +25,13 @@ export async function runScript(
   if (exitCode === 0) return stdout.trim();
   const told = stderr.trim().slice(-STDERR_TAIL_CHARS);
   if (DISK_FULL.test(stderr)) {
-    throw errorOf("DATA_DIR_UNUSABLE", { code: "script.diskFull", what, node, said: told }, { code: "script.freeSpace", node });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`${what} on node "${node}" failed because its disk is full: ${told}`,
+      say`free some space on "${node}", then run firedrill recover`,
+    );
   }
-  const failed: Message = { code: "script.failed", what, node, exitCode };
-  const lookAtIt: Message = { code: "script.lookAtNode", command: `${machine.access.via} sh` };
-  throw errorOf("TOOL_FAILED", told === "" ? failed : { code: "list.of", what: failed, items: told }, lookAtIt);
+  const failed: Message = say`${what} on node "${node}" ended with exit code ${exitCode}`;
+  const lookAtIt: Message = say`look at the node: ${`${machine.access.via} sh`}`;
+  throw errorOf("TOOL_FAILED", told === "" ? failed : say`${failed}: ${told}`, lookAtIt);
 }

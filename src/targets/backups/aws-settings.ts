@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf, errorText } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { Credentials } from "./sign-v4.ts";
 
 export type Env = Readonly<Record<string, string | undefined>>;
@@ -29,7 +30,11 @@ export function bucketAccess(env: Env): BucketAccess {
   const ofEnv = id === undefined || secret === undefined ? null : credentialsOf(id, secret, said("AWS_SESSION_TOKEN"));
   const endpoint = said("AWS_ENDPOINT_URL_S3") ?? said("AWS_ENDPOINT_URL") ?? settings["endpoint_url"] ?? null;
   if (endpoint !== null && !/^https?:\/\/[^/]/.test(endpoint)) {
-    throw errorOf("BACKUP_UNREACHABLE", { code: "bucket.badEndpoint", url: endpoint }, { code: "bucket.setEndpoint" });
+    throw errorOf(
+      "BACKUP_UNREACHABLE",
+      say`"${endpoint}" is not the address of an S3 server`,
+      say`set AWS_ENDPOINT_URL to one that begins with https://`,
+    );
   }
   return {
     credentials: ofEnv ?? credentialsIn(settings, profile),
@@ -48,7 +53,11 @@ function credentialsIn(settings: Section, profile: string): Credentials | null {
   const other = Object.keys(settings).find((name) => /^(sso_|credential_process$|role_arn$|web_identity)/.test(name));
   if (other === undefined) return null;
   const command = `eval "$(aws configure export-credentials --profile ${profile} --format env)"`;
-  throw errorOf("BACKUP_UNREACHABLE", { code: "bucket.badProfile", profile, by: other }, { code: "bucket.exportFirst", command });
+  throw errorOf(
+    "BACKUP_UNREACHABLE",
+    say`the AWS profile "${profile}" gets its credentials by ${other}, which Firedrill does not do`,
+    say`put them into the environment first: ${command}`,
+  );
 }
 
 /** The first of these sections in an INI file; empty without the file. */
@@ -74,7 +83,7 @@ function linesOf(file: string): readonly string[] {
       .split(/\r?\n/);
   } catch (error) {
     if (error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR")) return [];
-    const unread = { code: "bucket.settingsUnread", file, why: errorText(error) } as const;
-    throw errorOf("BACKUP_UNREACHABLE", unread, { code: "backup.letRead" }, error);
+    const unread = say`the AWS settings "${file}" cannot be read: ${errorText(error)}`;
+    throw errorOf("BACKUP_UNREACHABLE", unread, say`run Firedrill as a user that may read it`, error);
   }
 }

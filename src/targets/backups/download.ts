@@ -2,7 +2,7 @@
 import { open } from "node:fs/promises";
 import { FiredrillError } from "../../core/errors.ts";
 import { errorOf, errorText } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 
 export interface Download {
@@ -33,12 +33,12 @@ export async function download({ name, sizeBytes, read, cure }: Download, file: 
         await handle.writeFile(piece);
         done += piece.length;
       }
-      if (done < sizeBytes) throw errorOf("DOWNLOAD_FAILED", { code: "backup.endedEarly", done: `${done}`, size: `${sizeBytes}` });
+      if (done < sizeBytes) throw errorOf("DOWNLOAD_FAILED", say`it ended after ${`${done}`} of ${`${sizeBytes}`} bytes`);
     } catch (error) {
       signal.throwIfAborted();
       if (isFinal(error)) throw error;
       failures = done > before ? 1 : failures + 1;
-      if (failures >= TRIES) throw errorOf("BACKUP_UNREACHABLE", { code: "backup.notFetched", name, why: reasonOf(error) }, cure);
+      if (failures >= TRIES) throw errorOf("BACKUP_UNREACHABLE", say`"${name}" cannot be fetched: ${reasonOf(error)}`, cure);
       await sleep(PAUSE_MS * failures, signal);
     }
   }
@@ -52,15 +52,12 @@ export function isFinal(error: unknown): boolean {
 export function reasonOf(error: unknown): Text {
   if (error instanceof FiredrillError && error.code === "DOWNLOAD_FAILED") return error.said ?? error.message;
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-  return errorText(cause) || { code: "backup.noAnswer" };
+  return errorText(cause) || say`no answer`;
 }
 
 /** Aborts when nothing was heard for too long. */
 function watchSilence(outer: AbortSignal): Disposable & { readonly signal: AbortSignal; readonly heard: () => void } {
   const silent = new AbortController();
-  const timer = setTimeout(
-    () => silent.abort(errorOf("DOWNLOAD_FAILED", { code: "backup.silent", time: `${SILENT_MS / 1000} s` })),
-    SILENT_MS,
-  );
+  const timer = setTimeout(() => silent.abort(errorOf("DOWNLOAD_FAILED", say`nothing came for ${`${SILENT_MS / 1000} s`}`)), SILENT_MS);
   return { signal: AbortSignal.any([outer, silent.signal]), heard: () => timer.refresh(), [Symbol.dispose]: () => clearTimeout(timer) };
 }

@@ -2,8 +2,9 @@
 import type { Dirent } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf, errorText } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { Env } from "./aws-settings.ts";
 import type { FoundBackup } from "./found.ts";
 import { DEEPEST, isBeside, newestOf } from "./newest.ts";
@@ -16,7 +17,7 @@ export async function findBackup(from: string, env: Env, signal: AbortSignal): P
   const place = bucketPlace(from);
   const newest = place === null ? await newestAt(from) : newestOf(await objectsAt(place, env, signal), from);
   if (newest !== undefined) return newest;
-  throw errorOf("SNAPSHOT_INVALID", { code: "backup.none", from }, { code: "backup.seeJob" });
+  throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot in "${from}"`, say`check the path, and whether the backup job ran`);
 }
 
 /** The backup as a file on this machine: itself, or fetched into `folder`. */
@@ -54,6 +55,17 @@ async function foundAt(folder: string, entry: Dirent, deeper: number): Promise<r
 function unfindable(from: string, error: unknown): FiredrillError {
   const code = error instanceof Error && "code" in error ? error.code : null;
   const missing = code === "ENOENT" || code === "ENOTDIR";
-  if (missing) return errorOf("SNAPSHOT_INVALID", { code: "backup.nothingThere", from }, { code: "backup.checkPath" }, error);
-  return errorOf("SNAPSHOT_INVALID", { code: "backup.unread", file: from, why: errorText(error) }, { code: "backup.letRead" }, error);
+  if (missing)
+    return errorOf(
+      "SNAPSHOT_INVALID",
+      say`there is no file or folder "${from}"`,
+      say`check the path, and whether the backup was rotated away`,
+      error,
+    );
+  return errorOf(
+    "SNAPSHOT_INVALID",
+    say`"${from}" cannot be read: ${errorText(error)}`,
+    say`run Firedrill as a user that may read it`,
+    error,
+  );
 }

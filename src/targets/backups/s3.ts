@@ -1,7 +1,8 @@
 // Backups in a bucket: found page by page, and fetched into a file.
-import type { FiredrillError } from "../../core/errors.ts";
+
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../util/clock.ts";
 import { type BucketAccess, bucketAccess, type Env } from "./aws-settings.ts";
 import { download, isFinal, PAUSE_MS, reasonOf, TRIES } from "./download.ts";
@@ -42,7 +43,11 @@ export async function objectsAt({ bucket, key }: BucketPlace, env: Env, signal: 
       return found.filter(({ file }) => isBelow || file === exact || file.startsWith(`${exact}/`));
     }
   }
-  throw errorOf("BACKUP_UNREACHABLE", { code: "bucket.tooMany", from: `s3://${bucket}/${key}` }, { code: "bucket.nameLonger" });
+  throw errorOf(
+    "BACKUP_UNREACHABLE",
+    say`more than a million objects are below "${`s3://${bucket}/${key}`}"`,
+    say`name the backup, or a longer prefix`,
+  );
 }
 
 /** Writes an object to `file`. Throws BACKUP_UNREACHABLE. */
@@ -50,7 +55,7 @@ export async function fetchObject(place: BucketPlace, sizeBytes: number, file: s
   const access = bucketAccess(env);
   const read = async (fromByte: number, inner: AbortSignal): Promise<AsyncIterable<Uint8Array>> => {
     const response = await ask(place, {}, fromByte === 0 ? {} : { range: `bytes=${fromByte}-` }, access, inner);
-    if (fromByte > 0 && response.status !== 206) throw errorOf("DOWNLOAD_FAILED", { code: "backup.notResumed" });
+    if (fromByte > 0 && response.status !== 206) throw errorOf("DOWNLOAD_FAILED", say`the server does not go on where the line broke`);
     return (response.body ?? []) as AsyncIterable<Uint8Array>;
   };
   await download({ name: `s3://${place.bucket}/${place.key}`, sizeBytes, read, cure: REACH }, file, signal);
@@ -64,13 +69,13 @@ async function patiently<T>(attempt: (signal: AbortSignal) => Promise<T>, signal
     } catch (error) {
       signal.throwIfAborted();
       if (isFinal(error)) throw error;
-      if (failures >= TRIES) throw errorOf("BACKUP_UNREACHABLE", { code: "bucket.silent", why: reasonOf(error) }, REACH);
+      if (failures >= TRIES) throw errorOf("BACKUP_UNREACHABLE", say`the bucket does not answer: ${reasonOf(error)}`, REACH);
     }
     await sleep(PAUSE_MS * failures, signal);
   }
 }
 
-const REACH = { code: "bucket.seeEndpoint" } as const;
+const REACH = say`check AWS_ENDPOINT_URL, and that this machine reaches it`;
 
 async function ask(
   place: BucketPlace,
@@ -88,8 +93,7 @@ async function ask(
   const response = await fetch(url, { headers: signed, signal, redirect: "manual" });
   if (response.ok) return response;
   // Busy, or in trouble: asked again.
-  if (response.status >= 500 || response.status === 429)
-    throw errorOf("DOWNLOAD_FAILED", { code: "bucket.status", status: `${response.status}` });
+  if (response.status >= 500 || response.status === 429) throw errorOf("DOWNLOAD_FAILED", say`status ${`${response.status}`}`);
   throw refused(place, response, await response.text(), access);
 }
 
@@ -103,25 +107,26 @@ function addressOf({ bucket, key }: BucketPlace, { endpoint, region }: BucketAcc
 
 /** What to do about refusals that say what is wrong. */
 const CURES: Readonly<Record<string, Message>> = {
-  SignatureDoesNotMatch: { code: "bucket.seeSecret" },
-  InvalidAccessKeyId: { code: "bucket.seeKey" },
-  ExpiredToken: { code: "bucket.renewToken" },
-  RequestTimeTooSkewed: { code: "bucket.setClock" },
-  NoSuchBucket: { code: "bucket.seeName" },
+  SignatureDoesNotMatch: say`check AWS_SECRET_ACCESS_KEY, or the secret key in your AWS profile`,
+  InvalidAccessKeyId: say`check AWS_ACCESS_KEY_ID, or the key in your AWS profile, and that AWS_ENDPOINT_URL is the server that it is for`,
+  ExpiredToken: say`these credentials have expired: get new ones`,
+  RequestTimeTooSkewed: say`set the clock of this machine`,
+  NoSuchBucket: say`check the name of the bucket, and AWS_ENDPOINT_URL`,
 };
 
 function refused({ bucket }: BucketPlace, response: Response, body: string, { credentials, region }: BucketAccess): FiredrillError {
   const code = textIn(body, "Code");
   const said = [code, textIn(body, "Message")].filter((text) => text !== null).join(": ");
-  const why: Text = said.slice(0, 300) || { code: "bucket.status", status: `${response.status}` };
+  const why: Text = said.slice(0, 300) || say`status ${`${response.status}`}`;
   const other = response.headers.get("x-amz-bucket-region");
   const cure: Message =
     other !== null && other !== region
-      ? { code: "bucket.setRegion", region: other }
+      ? say`set AWS_REGION=${other}`
       : credentials === null
-        ? { code: "bucket.setCredentials" }
-        : (CURES[code ?? ""] ?? { code: "bucket.seeRights" });
-  return errorOf("BACKUP_UNREACHABLE", { code: "bucket.refuses", bucket, why }, cure);
+        ? say`set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE`
+        : (CURES[code ?? ""] ??
+          say`check the name of the bucket, and that these credentials may list and read it (s3:ListBucket, s3:GetObject)`);
+  return errorOf("BACKUP_UNREACHABLE", say`the bucket "${bucket}" refuses: ${why}`, cure);
 }
 
 function contentsOf(text: string, bucket: string): readonly FoundBackup[] {

@@ -5,7 +5,7 @@ import type { KubeClient } from "../../core/kube.ts";
 import type { KubeObject, Node, Pod } from "../../core/kube-objects.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { VolumeAccess, VolumePlace } from "../../core/volume-access.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { readKubeconfig } from "../kube/config.ts";
 import { mergeKubeconfigs, readKubeconfigFiles } from "../kube/kubeconfig-files.ts";
 import type { Env } from "./aws-settings.ts";
@@ -56,15 +56,18 @@ export async function lookAtClaim(
     kube.list<Pod>("pods", { namespace }, signal),
   ]);
   const unusable = (why: Message, cure: Message): FiredrillError =>
-    errorOf("BACKUP_UNREACHABLE", { code: "claim.unusable", claim, namespace, why }, cure);
-  if (found === null) throw unusable({ code: "claim.missing" }, { code: "scale.see", command: `kubectl get pvc -n ${namespace}` });
+    errorOf("BACKUP_UNREACHABLE", say`the claim "${claim}" in namespace "${namespace}" ${why}`, cure);
+  if (found === null) throw unusable(say`does not exist`, say`see what there is: ${`kubectl get pvc -n ${namespace}`}`);
   const phase = found.status?.phase ?? "Pending";
   if (phase !== "Bound") {
-    throw unusable({ code: "claim.unbound", phase }, { code: "claim.seeWhy", command: `kubectl describe pvc -n ${namespace} ${claim}` });
+    throw unusable(say`has no volume: it is ${phase}`, say`see why: ${`kubectl describe pvc -n ${namespace} ${claim}`}`);
   }
   const user = pods.items.find((pod) => isUsing(pod, claim));
   if (user !== undefined && found.spec?.accessModes?.includes("ReadWriteOncePod") === true) {
-    throw unusable({ code: "claim.inUse", pod: user.metadata.name }, { code: "claim.awaitPod" });
+    throw unusable(
+      say`is in use by the pod "${user.metadata.name}", and only one pod at a time may have it (ReadWriteOncePod)`,
+      say`try again when that pod has ended`,
+    );
   }
   const node = user?.spec?.nodeName ?? null;
   return { node, image: image ?? (await imageOn(kube, node, signal)) ?? IMAGE };

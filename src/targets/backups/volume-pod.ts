@@ -6,7 +6,7 @@ import type { KubeClient } from "../../core/kube.ts";
 import type { KubeEvent, KubeObject, Pod } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -70,7 +70,7 @@ export async function removeReader(note: string): Promise<boolean> {
     readonly namespace: string;
     readonly name: string;
   };
-  using limit = deadline(waiting({ code: "wait.podGone", name, namespace }), REMOVE_MS);
+  using limit = deadline(waiting(say`deleting the pod ${name} in namespace ${namespace}`), REMOVE_MS);
   using kube = openKube({ ...cluster, servers: [] });
   await kube.remove("pods", name, { namespace }, limit.signal);
   await rm(note, { force: true });
@@ -107,25 +107,34 @@ function refusedPod({ namespace, user }: ReaderOptions, error: unknown): Firedri
   const status = kubeStatusOf(error);
   if (status === undefined || !(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN") return null;
   if (![400, 403, 422].includes(status.code) && !/denied (the )?request/.test(status.message)) return null;
-  const refused = { code: "claim.podRefused", namespace, why: status.message } as const;
-  return errorOf("BACKUP_UNREACHABLE", refused, { code: user === 0 ? "claim.notAsRoot" : "claim.allowPod" }, error);
+  const refused = say`the rules of namespace "${namespace}" refuse the pod that reads the claim: ${status.message}`;
+  return errorOf(
+    "BACKUP_UNREACHABLE",
+    refused,
+    user === 0
+      ? say`let others than root read the snapshots, and leave out --as-root`
+      : say`allow it there, or copy the snapshot to this machine with kubectl cp`,
+    error,
+  );
 }
 
 async function untilRunning(kube: KubeClient, name: string, options: ReaderOptions, signal: AbortSignal): Promise<void> {
   const { namespace, claim, image } = options;
-  using limit = deadline(waiting({ code: "wait.start", name }), STARTS_WITHIN_MS, signal);
+  using limit = deadline(waiting(say`starting ${name}{@wait}`), STARTS_WITHIN_MS, signal);
   const failed = (why: Text, cure: Message): FiredrillError =>
-    errorOf("BACKUP_UNREACHABLE", { code: "claim.podNotStarted", claim, namespace, why }, cure);
-  const seeEvents = { code: "scale.see", command: `kubectl get events -n ${namespace}` } as const;
+    errorOf("BACKUP_UNREACHABLE", say`the pod that reads the claim "${claim}" in namespace "${namespace}" does not start: ${why}`, cure);
+  const seeEvents = say`see what there is: ${`kubectl get events -n ${namespace}`}`;
   const look = async (): Promise<true | undefined> => {
     const pod = await kube.get<Pod>("pods", name, { namespace }, limit.signal);
     if (pod?.status?.phase === "Running") return true;
     const [state] = pod?.status?.containerStatuses?.map((each) => each.state) ?? [];
     const { reason = "", message = "" } = state?.waiting ?? state?.terminated ?? {};
-    if (/ImagePull|InvalidImage|ErrImage/.test(reason)) throw failed(`${reason}: ${message}`, { code: "claim.useImage" });
-    if (/CreateContainer|RunContainer|StartError/.test(reason)) throw failed(message || reason, { code: "claim.useShell", image });
+    if (/ImagePull|InvalidImage|ErrImage/.test(reason))
+      throw failed(`${reason}: ${message}`, say`name an image that the nodes can get: --image IMAGE`);
+    if (/CreateContainer|RunContainer|StartError/.test(reason))
+      throw failed(message || reason, say`name an image with a shell, in place of "${image}": --image IMAGE`);
     if (pod === null || pod.status?.phase === "Failed" || pod.status?.phase === "Succeeded")
-      throw failed(pod?.status?.message ?? (message || { code: "claim.podEnded" }), seeEvents);
+      throw failed(pod?.status?.message ?? (message || say`it has ended`), seeEvents);
     return undefined;
   };
   try {
@@ -141,5 +150,5 @@ async function untilRunning(kube: KubeClient, name: string, options: ReaderOptio
 async function lastWarning(kube: KubeClient, namespace: string, name: string, signal: AbortSignal): Promise<Text> {
   const query = { namespace, fieldSelector: `involvedObject.name=${name}` };
   const events = await kube.list<KubeEvent>("events", query, signal).catch(() => ({ items: [] }));
-  return events.items.findLast(({ type }) => type === "Warning")?.message ?? { code: "claim.podUnsaid" };
+  return events.items.findLast(({ type }) => type === "Warning")?.message ?? say`nobody says why`;
 }

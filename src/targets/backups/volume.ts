@@ -2,10 +2,11 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { join, posix } from "node:path";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { type VolumeAccess, type VolumePlace, volumePlace } from "../../core/volume-access.ts";
+import { say } from "../../text/say.ts";
 import { openKube } from "../kube/client.ts";
 import { PodCommandError } from "../kube/pod-exec.ts";
 import { requireSpace } from "../tools/free-space.ts";
@@ -83,7 +84,7 @@ type Reader = (script: string, args: readonly string[], signal: AbortSignal) => 
 function placeOf(from: string): VolumePlace {
   const place = volumePlace(from);
   if (place !== null) return place;
-  throw errorOf("USAGE", { code: "claim.badAddress", from }, { code: "claim.useAddress" });
+  throw errorOf("USAGE", say`"${from}" is not the address of a volume claim`, say`write it as pvc://NAMESPACE/CLAIM/PATH`);
 }
 
 const addressOf = ({ namespace, claim }: VolumePlace, path: string): string => `pvc://${namespace}/${claim}${path}`;
@@ -102,7 +103,7 @@ async function newestIn(reader: Reader, place: VolumePlace, from: string, signal
       addressOf(place, path),
     );
   if (newest !== undefined) return newest;
-  throw errorOf("SNAPSHOT_INVALID", { code: "backup.none", from }, { code: "backup.seeJob" });
+  throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot in "${from}"`, say`check the path, and whether the backup job ran`);
 }
 
 function entryIn(line: string, place: VolumePlace, below: string): readonly Entry[] {
@@ -126,12 +127,12 @@ function entryIn(line: string, place: VolumePlace, below: string): readonly Entr
 async function fetchEntry(reader: Reader, found: Entry, folder: string, signal: AbortSignal): Promise<string> {
   const file = join(folder, "fetched");
   const path = pathOf(found);
-  const cure = { code: "claim.seePod" } as const;
+  const cure = say`see whether the claim's node and pod are well, and run it again`;
   const read = async (fromByte: number, inner: AbortSignal) => reader(READ, [path, `${fromByte}`], inner);
   await download({ name: found.file, sizeBytes: found.sizeBytes, read, cure }, file, signal);
   const [there] = (await textOf(reader, DIGEST, [path], signal)).split(" ");
   if (there === (await digestOf(file, signal))) return file;
-  throw errorOf("BACKUP_UNREACHABLE", { code: "backup.changed", file: found.file }, { code: "backup.awaitJob" });
+  throw errorOf("BACKUP_UNREACHABLE", say`"${found.file}" changed while it was read`, say`run it again when the backup job has ended`);
 }
 
 async function digestOf(file: string, signal: AbortSignal): Promise<string> {
@@ -148,11 +149,16 @@ async function textOf(reader: Reader, script: string, args: readonly string[], s
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof PodCommandError)) throw error;
-    throw errorOf("BACKUP_UNREACHABLE", { code: "claim.podCannot", why: error.message }, { code: "claim.useBusybox" }, error);
+    throw errorOf(
+      "BACKUP_UNREACHABLE",
+      say`the pod that reads the claim cannot do it: ${error.message}`,
+      say`name an image with the tools of busybox: --image IMAGE`,
+      error,
+    );
   }
 }
 
 function unreadable({ file, owner }: Entry): FiredrillError {
-  if (owner === 0) return errorOf("BACKUP_UNREACHABLE", { code: "claim.onlyRoot", file }, { code: "claim.asRoot" });
-  return errorOf("BACKUP_UNREACHABLE", { code: "claim.onlyUser", user: `${owner}`, file }, { code: "claim.letOthers" });
+  if (owner === 0) return errorOf("BACKUP_UNREACHABLE", say`only root may read "${file}"`, say`read it as root: --as-root`);
+  return errorOf("BACKUP_UNREACHABLE", say`only user ${`${owner}`} may read "${file}"`, say`let others read it`);
 }

@@ -3,7 +3,8 @@
 
 import { waiting } from "../../core/recorded.ts";
 import { CAPABILITIES, type Capability } from "../../core/target.ts";
-import { joinTexts, type Text } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { NodeMachine, NodeTools } from "../access/node-access.ts";
 
@@ -36,16 +37,14 @@ export async function capabilitiesOf(
   const noPlanes = nodes.some(({ controlPlane }) => controlPlane) ? null : "no control plane node's machine can be reached";
   const noEtcd = etcdOn.length > 0 ? null : `no etcd member was found${hasEtcd ? " on a machine that can be reached" : ""}`;
   const unfiltered = without(({ packetFilter }) => packetFilter === null);
-  const filterLacks: Text = { code: "lack.packetFilter" };
+  const filterLacks: Text = say`neither iptables nor nft`;
   const noFilter = onSome(filterLacks, unfiltered);
   const noSystemd = onSome(
-    { code: "lack.systemd" },
+    say`no systemd`,
     without(({ systemd }) => !systemd).filter(({ isNode }) => isNode),
   );
   const lacking = tools.flatMap(({ machine: { name }, tools: found }) =>
-    etcdOn.includes(name) && found !== null && found.holdLacks.length > 0
-      ? [{ code: "lack.tools", node: name, tools: noneOf(found.holdLacks) } as const]
-      : [],
+    etcdOn.includes(name) && found !== null && found.holdLacks.length > 0 ? [say`${name} has no ${noneOf(found.holdLacks)}`] : [],
   );
   const noHolding = lacking.length === 0 ? null : joinTexts(lacking);
   const noSwitch = machines.filter(({ access }) => access.setPower === null);
@@ -66,8 +65,8 @@ export async function capabilitiesOf(
     kubeProcess: noPlanes,
     kubelet: noNodes ?? noSystemd,
     container: noNodes,
-    nodePower: noNodes ?? onSome({ code: "lack.powerSwitch" }, noSwitch),
-    nodeFence: noNodes ?? onSome({ code: "lack.powerProof" }, unproved),
+    nodePower: noNodes ?? onSome(say`nothing that switches the machine`, noSwitch),
+    nodeFence: noNodes ?? onSome(say`nothing that proves the machine to be off`, unproved),
     nodeNetwork: noNodes ?? noFilter,
     certificates: noPlanes,
     upgrade: noPlanes,
@@ -80,24 +79,24 @@ export async function capabilitiesOf(
     capabilities: new Set(all.filter((each) => why[each] === null)),
     lacks: new Map(all.flatMap((each) => (why[each] === null ? [] : [[each, why[each]] as const]))),
     limits: [
-      ...(noFilter === null ? [] : [{ code: "limit.noCuts", why: noFilter } as const]),
-      ...(noSystemd === null ? [] : [{ code: "limit.noKubelet", why: noSystemd } as const]),
-      ...(noHolding === null ? [] : [{ code: "limit.noSlowLinks", why: noHolding } as const]),
+      ...(noFilter === null ? [] : [say`No network cuts: ${noFilter}.`]),
+      ...(noSystemd === null ? [] : [say`No kubelet is stopped: ${noSystemd}, which is what keeps one up.`]),
+      ...(noHolding === null ? [] : [say`No slow links between etcd members: ${noHolding}.`]),
     ],
   };
 }
 
 function onSome(what: Text, machines: readonly NodeMachine[]): Text | null {
-  return machines.length === 0 ? null : { code: "lack.on", what, nodes: machines.map(({ name }) => name).join(", ") };
+  return machines.length === 0 ? null : say`${what} on ${machines.map(({ name }) => name).join(", ")}{@lack}`;
 }
 
 /** What comes after "no": "perl and no python3". */
 export function noneOf([first = "", ...others]: readonly string[]): Text {
-  return others.reduce<Text>((one, other) => ({ code: "lack.andNo", one, other }), first);
+  return others.reduce<Text>((one, other) => say`${one} and no ${other}`, first);
 }
 
 async function toolsOf({ access, name }: NodeMachine, signal: AbortSignal): Promise<NodeTools | null> {
-  using limit = deadline(waiting({ code: "wait.tools", node: name }), TOOLS_MS, signal);
+  using limit = deadline(waiting(say`tools of ${name}`), TOOLS_MS, signal);
   try {
     return await access.tools(limit.signal);
   } catch {

@@ -2,6 +2,7 @@ import type { KubeClient } from "../../core/kube.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
 import type { ClusterView, LinkView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import type { EtcdClients } from "../etcd/client.ts";
 import type { ExpectedMember } from "../etcd/view.ts";
@@ -87,7 +88,11 @@ export interface ClusterContext extends Places {
 /** Throws TARGET_LACKS_CAPABILITY where there is no Kubernetes. */
 export function kubeOf({ kube }: Pick<ClusterContext, "kube">): KubeClient {
   if (kube !== null) return kube;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "cluster.etcdOnly" }, { code: "cluster.nameKubeconfig" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`this cluster is etcd alone, without Kubernetes`,
+    say`name a kubeconfig in its profile, if it has one`,
+  );
 }
 
 /** The machine of a node by name. Throws USAGE when there is none. */

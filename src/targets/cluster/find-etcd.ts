@@ -1,5 +1,7 @@
 // Which etcd a machine runs, and how: read off its process, and where none runs off the manifest or the unit that would start one.
+
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { ETCD_DATA, HELD, MANIFESTS, ORIGINAL } from "../layouts/kubeadm/paths.ts";
 import { additionsOf, HELD_FILE } from "../layouts/systemd/unit-scripts.ts";
@@ -85,7 +87,7 @@ export async function findEtcd(machine: NodeMachine, signal: AbortSignal): Promi
     () => asked,
   );
   const answer = await Promise.race([asked, off]);
-  if (answer === null) throw errorOf("TARGET_UNREACHABLE", { code: "machine.paused", name }, { code: "machine.resume" });
+  if (answer === null) throw errorOf("TARGET_UNREACHABLE", say`the machine of "${name}" is paused`, say`let it go on`);
   return chooseEtcd(parseEtcds(answer.stdout));
 }
 

@@ -1,4 +1,6 @@
 // What operations take on a node, asked of the node without changing it.
+
+import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { runScript } from "../access/run-script.ts";
 import { RESTORE_TOOL } from "../etcd/snapshot-needs.ts";
@@ -20,8 +22,8 @@ export function needsPrograms(machine: NodeMachine, names: readonly string[], pu
       if (missing.length === 0) return { ok: true, found: "found" };
       return {
         ok: false,
-        found: { code: "need.missing", programs: noneOf(missing) },
-        cure: { code: "need.install", programs: allOf(missing) },
+        found: say`there is no ${noneOf(missing)}`,
+        cure: say`install ${allOf(missing)} on the node`,
       };
     },
   };
@@ -52,7 +54,7 @@ export function needsPacketFilter(machine: NodeMachine): NeedCheck {
       const missing = packetFilter === "nft" ? [] : await missingOf(machine, ["iptables-save", "iptables-restore"], signal);
       if (missing.length === 0) return { ok: true, found: packetFilter };
       const programs = allOf(missing);
-      return { ok: false, found: { code: "need.iptablesWithout", programs }, cure: { code: "need.install", programs } };
+      return { ok: false, found: say`iptables comes without ${programs}`, cure: say`install ${programs} on the node` };
     },
   };
 }
@@ -107,5 +109,5 @@ async function missingOf(machine: NodeMachine, names: readonly string[], signal:
 }
 
 async function ask(machine: NodeMachine, text: string, args: readonly string[], signal: AbortSignal): Promise<string> {
-  return runScript(machine, text, args, { timeoutMs: ASK_MS, what: { code: "doing.findNeeds" } }, signal);
+  return runScript(machine, text, args, { timeoutMs: ASK_MS, what: say`looking for what a drill needs` }, signal);
 }

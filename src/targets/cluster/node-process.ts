@@ -2,6 +2,7 @@
 
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { STATIC_PODS, type StaticRole } from "../layouts/kubeadm/paths.ts";
 import type { ClusterContext, ClusterMember, MachineOf, Places } from "./context.ts";
@@ -35,8 +36,8 @@ export function machineOfContext(context: Pick<ClusterContext, "machines" | "typ
     if (machine !== undefined) return machine;
     throw errorOf(
       "USAGE",
-      { code: "process.noNode", target: `${context.type}:${context.name}`, node },
-      { code: "process.nodes", names: context.machines.map(({ name }) => name).join(", ") },
+      say`target "${`${context.type}:${context.name}`}" has no node "${node}"`,
+      say`nodes are ${context.machines.map(({ name }) => name).join(", ")}`,
     );
   };
 }
@@ -47,7 +48,11 @@ export function processOf(op: ProcessOp, { machineOf, memberOf }: Places): Stati
   const role = ROLES.find((each) => op.component.startsWith(`${each}-`));
   if (role === undefined) {
     const names = ROLES.map((each) => componentName(each, "NODE")).join(", ");
-    throw errorOf("USAGE", { code: "process.noComponent", name: op.component }, { code: "process.components", names });
+    throw errorOf(
+      "USAGE",
+      say`"${op.component}" is not a component: it begins with no known role`,
+      say`components are named like ${names}`,
+    );
   }
   const machine = machineOf(op.component.slice(role.length + 1));
   return role === "kubelet" ? { kind: "unit", machine, role, unit: "kubelet" } : staticPod(role, machine);
@@ -69,15 +74,15 @@ export function memberOfContext({ members, machines }: Pick<ClusterContext, "mem
     const names = members.map((each) => each.name).join(", ");
     throw errorOf(
       "USAGE",
-      { code: "process.noMember", name },
-      members.length === 0 ? { code: "process.nameHosts" } : { code: "process.members", names },
+      say`no machine that Firedrill gets to runs an etcd member "${name}"`,
+      members.length === 0 ? say`name the hosts of etcd in the profile` : say`members are ${names}`,
     );
   };
 }
 
 function staticPod(role: StaticRole, machine: NodeMachine): StaticPodOn {
   if (!machine.controlPlane) {
-    throw errorOf("USAGE", { code: "process.notControlPlane", role, node: machine.name }, { code: "process.nameControlPlane" });
+    throw errorOf("USAGE", say`node "${machine.name}" has no ${role}: it is not a control plane node`, say`name a control plane node`);
   }
   const manifest = STATIC_PODS.find((each) => each.role === role)?.manifest ?? `${role}.yaml`;
   return { kind: "static-pod", machine, role, manifest };

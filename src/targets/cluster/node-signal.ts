@@ -1,5 +1,5 @@
 import { errorOf } from "../../core/recorded.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { SIGNAL_SCRIPT } from "../layouts/kubeadm/static-pod-scripts.ts";
 import type { NodeProcess } from "./context.ts";
@@ -16,14 +16,14 @@ export async function signalOnNode(
   if (result.exitCode === 0 && (said === "sent" || said === "gone")) return said === "sent";
   throw errorOf(
     "TOOL_FAILED",
-    { code: "process.notSignalled", name: `SIG${name}`, pid: process.pid, node: machine.name, said: lastLine(result.stderr) },
-    { code: "process.needsRoot" },
+    say`${`SIG${name}`} could not be sent to process ${process.pid} on "${machine.name}": ${lastLine(result.stderr)}`,
+    say`a process that Firedrill may not signal needs root on the node`,
   );
 }
 
 /** The last line a program said that is not empty, or that it said nothing. */
 export function lastLine(text: string): Text {
-  return text.trim().split("\n").at(-1)?.trim() || { code: "machine.saidNothing" };
+  return text.trim().split("\n").at(-1)?.trim() || say`it said nothing`;
 }
 
 /** What a process is recognised by, for evidence: "412@8123". */

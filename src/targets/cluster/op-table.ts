@@ -3,6 +3,7 @@ import { basename, join } from "node:path";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
+import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { describeEtcdOp, type EtcdOp, performEtcdOp } from "../etcd/ops.ts";
@@ -52,7 +53,7 @@ function withoutFolders({ tls, ...rest }: Connection): Connection {
 /** A backup is booted where no cluster is. */
 const elsewhere: OpEntry<Op> = {
   perform: async ({ op }) => {
-    throw errorOf("TARGET_LACKS_CAPABILITY", { code: "cluster.cannotDo", operation: op }, { code: "cluster.rehearseBackup" });
+    throw errorOf("TARGET_LACKS_CAPABILITY", say`a cluster does not carry out ${op}`, say`use: firedrill rehearse-backup FILE`);
   },
   describe: ({ op }) => op,
   needs: needsNothing,

@@ -4,6 +4,7 @@ import type { Op } from "../../core/op.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { DeadManState, Residue } from "../../core/target.ts";
 import { type ClusterView, type MachineView, membersOn } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import {
   asidesResidue,
   deadMenResidue,
@@ -95,16 +96,16 @@ export function residueOf(seen: {
 
 function powerResidue({ name, power }: MachineView): readonly Residue[] {
   if (power !== "paused" && power !== "stopped") {
-    const code = power === "gone" ? "left.machineGone" : "left.machineSilent";
-    return [{ kind: "node-off", ...recorded("what", { code, node: name }), fix: [] }];
+    const what = power === "gone" ? say`the machine of ${name} is gone` : say`the machine of ${name} does not answer`;
+    return [{ kind: "node-off", ...recorded("what", what), fix: [] }];
   }
   const paused = power === "paused";
   const fix: readonly Op[] = [
     { op: "node.power", node: name, how: paused ? "unpause" : "start" },
     { op: "wait.nodesReady", nodes: [name] },
   ];
-  const code = paused ? "effect.machinePaused" : "left.machineOff";
-  return [{ kind: paused ? "node-paused" : "node-off", ...recorded("what", { code, node: name }), fix }];
+  const what = paused ? say`the machine of ${name} is paused` : say`the machine of ${name} is switched off`;
+  return [{ kind: paused ? "node-paused" : "node-off", ...recorded("what", what), fix }];
 }
 
 function cutResidue(nodes: readonly NodeLeftovers[], ignored: (tag: string) => boolean): readonly Residue[] {
@@ -114,7 +115,7 @@ function cutResidue(nodes: readonly NodeLeftovers[], ignored: (tag: string) => b
   }
   return [...byTag].map(([tag, on]) => ({
     kind: "network-cut",
-    ...recorded("what", { code: "left.rules", tag, nodes: on.join(", ") }),
+    ...recorded("what", say`rules of the step ${tag} drop packets on ${on.join(", ")}`),
     fix: [{ op: "network.heal", tag, nodes: on }],
   }));
 }
@@ -122,7 +123,7 @@ function cutResidue(nodes: readonly NodeLeftovers[], ignored: (tag: string) => b
 function routesResidue(node: string, tag: string): Residue {
   return {
     kind: "routes-kept",
-    ...recorded("what", { code: "left.routes", node, tag }),
+    ...recorded("what", say`routes of ${node} were written down as ${tag} before a drill, and not compared since`),
     fix: [{ op: "routes.bringBack", node, tag }],
   };
 }
@@ -130,7 +131,7 @@ function routesResidue(node: string, tag: string): Residue {
 function kubeletResidue({ node, scan }: NodeLeftovers): readonly Residue[] {
   if (runs(scan, "kubelet")) return [];
   const name = componentName("kubelet", node);
-  return [{ kind: "component-down", ...recorded("what", { code: "member.down", name }), fix: mendProcess("component", name, "start") }];
+  return [{ kind: "component-down", ...recorded("what", say`${name} is down`), fix: mendProcess("component", name, "start") }];
 }
 
 function runs(scan: NodeScan, role: StaticRole | "kubelet"): boolean {
@@ -145,7 +146,7 @@ function pausedResidue({ node, scan }: NodeLeftovers, memberAt: MemberAt): reado
     .filter(({ stopped }) => stopped)
     .map(({ role }) => ({
       kind: `${kindOf(role)}-paused`,
-      ...recorded("what", { code: "left.paused", name: nameOf(role, node, memberAt) }),
+      ...recorded("what", say`${nameOf(role, node, memberAt)} is paused{@leftover}`),
       fix: mend(role, node, "resume", memberAt),
     }));
 }
@@ -154,14 +155,14 @@ function manifestResidue({ node, scan, edited }: NodeLeftovers, memberAt: Member
   return [
     ...edited.map((role) => ({
       kind: "manifest-edited",
-      ...recorded("what", { code: "left.otherSettings", name: nameOf(role, node, memberAt) }),
+      ...recorded("what", say`${nameOf(role, node, memberAt)} was started with other settings than its own, which are kept`),
       fix: mend(role, node, "start", memberAt),
     })),
     ...scan.held
       .filter((role) => !edited.includes(role))
       .map((role) => ({
         kind: `${kindOf(role)}-down`,
-        ...recorded("what", { code: "left.heldBack", name: nameOf(role, node, memberAt), node }),
+        ...recorded("what", say`${nameOf(role, node, memberAt)} is stopped: it is held back on ${node}`),
         fix: mend(role, node, "start", memberAt),
       })),
   ];
@@ -170,7 +171,7 @@ function manifestResidue({ node, scan, edited }: NodeLeftovers, memberAt: Member
 function pkiResidue({ node, scan }: NodeLeftovers, tag: string, memberAt: MemberAt): Residue {
   return {
     kind: "pki-aside",
-    ...recorded("what", { code: "left.certificates", node, tag, path: pkiAside(tag) }),
+    ...recorded("what", say`certificates of ${node} copied aside as ${tag}: ${pkiAside(tag)}`),
     fix: [{ op: "pki.bringBack", node, tag }, ...startAnew(node, scan, memberAt(node))],
   };
 }
@@ -201,7 +202,10 @@ function upgradeResidue({ node, via }: NodeLeftovers, tag: string): Residue {
   const run = tag.split("-")[1] ?? "RUN";
   return {
     kind: "upgrade-aside",
-    ...recorded("what", { code: "left.upgrade", node, tag, path: upgradeAside(tag), run, via }),
+    ...recorded(
+      "what",
+      say`${node} has copies from before an upgrade, set aside as ${tag}: ${upgradeAside(tag)}; back to before it: firedrill recover ${run}; to stay where it is: ${via} rm -rf ${upgradeAside(tag)}`,
+    ),
     fix: [],
   };
 }

@@ -1,8 +1,9 @@
 // Static pods: stopped by taking their manifest away, so that the kubelet does not start them again, and started by putting the same file back.
 // Whether that worked is read off the processes on the node, never off the API, whose mirror pods say what was and not what is.
-import type { FiredrillError } from "../../core/errors.ts";
+
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { poll } from "../../util/poll.ts";
@@ -63,11 +64,7 @@ async function untilGone(pod: StaticPodOn, how: "term" | "kill", context: Scan, 
   const from = monoMs();
   let goneAt: number | null = null;
   const told = new Set<string>();
-  using budget = deadline(
-    waiting({ code: "wait.end", name: { code: "wait.onNode", name: pod.role, node: pod.machine.name } }),
-    STOP_BUDGET_MS,
-    signal,
-  );
+  using budget = deadline(waiting(say`the end of ${say`${pod.role} on ${pod.machine.name}`}`), STOP_BUDGET_MS, signal);
   try {
     return await poll(
       async (within) => {
@@ -92,7 +89,12 @@ async function untilGone(pod: StaticPodOn, how: "term" | "kill", context: Scan, 
     );
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf("TIMED_OUT", { code: "process.notEnded", ...named(pod), time: `${STOP_BUDGET_MS / 1000} s` }, seeKubeletLog(pod), error);
+    throw errorOf(
+      "TIMED_OUT",
+      say`${pod.role} on ${pod.machine.name} still runs ${`${STOP_BUDGET_MS / 1000} s`} after its manifest was taken away`,
+      seeKubeletLog(pod),
+      error,
+    );
   }
 }
 
@@ -160,11 +162,7 @@ export async function untilThere(
   let kubeletUp = from;
   const nudgeAfter = [...nudgesAfterMs(pod, anew)];
   let since: { readonly identity: string; readonly at: number } | null = null;
-  using budget = deadline(
-    waiting({ code: "wait.start", name: { code: "wait.onNode", name: pod.role, node: pod.machine.name } }),
-    START_BUDGET_MS,
-    signal,
-  );
+  using budget = deadline(waiting(say`starting ${say`${pod.role} on ${pod.machine.name}`}{@wait}`), START_BUDGET_MS, signal);
   try {
     return await poll(
       async (within) => {
@@ -196,7 +194,7 @@ export async function untilThere(
     if (!budget.expired()) throw error;
     throw errorOf(
       "TIMED_OUT",
-      { code: "process.notStarted", ...named(pod), time: `${START_BUDGET_MS / 1000} s` },
+      say`${pod.role} on ${pod.machine.name} has no process ${`${START_BUDGET_MS / 1000} s`} after its manifest was put back`,
       seeKubeletLog(pod),
       error,
     );
@@ -214,7 +212,7 @@ export async function pausePod(pod: StaticPodOn | UnitOn, context: Scan, signal:
   const found = await processesOf(pod, context, signal);
   const process = found.at(-1);
   if (process === undefined)
-    throw errorOf("TARGET_UNREACHABLE", { code: "process.notRunning", ...named(pod) }, { code: "process.startFirst" });
+    throw errorOf("TARGET_UNREACHABLE", say`${pod.role} on ${pod.machine.name} is not running and cannot be paused`, say`start it first`);
   if (process.stopped) return { ...named(pod), did: "nothing: it is paused", process: identityOf(process) };
   await signalOnNode(pod.machine, process, "STOP", signal);
   await untilStopped(pod, process, true, context, signal);
@@ -242,11 +240,7 @@ async function untilStopped(
   signal: AbortSignal,
 ): Promise<void> {
   using budget = deadline(
-    waiting({
-      code: "wait.signal",
-      signal: wanted ? "SIGSTOP" : "SIGCONT",
-      name: { code: "wait.onNode", name: pod.role, node: pod.machine.name },
-    }),
+    waiting(say`${wanted ? "SIGSTOP" : "SIGCONT"} of ${say`${pod.role} on ${pod.machine.name}`}{@signal}`),
     SIGNAL_BUDGET_MS,
     signal,
   );
@@ -263,18 +257,18 @@ function noKubelet(pod: StaticPodOn, scan: NodeScan): FiredrillError {
   const { via } = pod.machine.access;
   const [what, cure]: readonly [Message, Message] = scan.processes.some(({ role }) => role === "kubelet")
     ? [
-        { code: "process.kubeletPaused", ...named(pod) },
-        { code: "process.resumeKubelet", command: `${via} pkill -CONT kubelet` },
+        say`the manifest of ${pod.role} on ${pod.machine.name} is in place, but the kubelet there is paused, so nothing starts it`,
+        say`resume the kubelet: ${`${via} pkill -CONT kubelet`}`,
       ]
     : [
-        { code: "process.kubeletDown", ...named(pod) },
-        { code: "process.startKubelet", command: `${via} systemctl start kubelet` },
+        say`the manifest of ${pod.role} on ${pod.machine.name} is in place, but the kubelet there is down, so nothing starts it`,
+        say`start the kubelet: ${`${via} systemctl start kubelet`}`,
       ];
   return errorOf("TARGET_FAILED_TO_START", what, cure);
 }
 
 function seeKubeletLog({ machine }: StaticPodOn): Message {
-  return { code: "process.seeKubeletLog", command: `${machine.access.via} journalctl -u kubelet` };
+  return say`look at the kubelet's log: ${`${machine.access.via} journalctl -u kubelet`}`;
 }
 
 async function moveManifest(
@@ -289,8 +283,8 @@ async function moveManifest(
   const said = result.exitCode === 3 ? result.stdout : result.stderr;
   throw errorOf(
     "TOOL_FAILED",
-    { code: "process.notMoved", ...named(pod), said: lastLine(said) },
-    { code: "process.seeManifests", command: `${pod.machine.access.via} ls -la /etc/kubernetes/manifests` },
+    say`the manifest of ${pod.role} on ${pod.machine.name} could not be moved: ${lastLine(said)}`,
+    say`look at /etc/kubernetes on that node: ${`${pod.machine.access.via} ls -la /etc/kubernetes/manifests`}`,
   );
 }
 

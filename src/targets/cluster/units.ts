@@ -1,7 +1,8 @@
 // Processes that systemd keeps up: a node's kubelet, and an etcd that is a service. systemd starts them again when they end by themselves, so that
 // stopping them is systemd's to do. Pods' containers go on without their kubelet. An etcd is held back besides, until it is started again.
+
 import { errorOf, waiting } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { poll } from "../../util/poll.ts";
@@ -53,7 +54,11 @@ export async function startUnit(on: UnitOn, context: Scan, signal: AbortSignal):
 }
 
 /** Those of SERVICE_FUNCTIONS, and what each does. */
-const SERVICE_CALLS = { stop_unit: "doing.stopUnit", release_unit: "doing.startUnit", edit_unit: "doing.startEdited" } as const;
+const SERVICE_CALLS = {
+  stop_unit: (unit: string) => say`stopping ${unit}`,
+  release_unit: (unit: string) => say`starting ${unit}`,
+  edit_unit: (unit: string) => say`starting ${unit} with other settings`,
+} as const;
 
 /** Runs one of SERVICE_FUNCTIONS on the unit of an etcd. */
 export async function service(
@@ -62,14 +67,14 @@ export async function service(
   args: readonly string[],
   signal: AbortSignal,
 ): Promise<string> {
-  const what: Message = { code: SERVICE_CALLS[name], unit };
+  const what: Message = SERVICE_CALLS[name](unit);
   return runScript(machine, `${SERVICE_FUNCTIONS}\n"$@"`, [name, unit, ...args], { timeoutMs: SYSTEMCTL_MS, what }, signal);
 }
 
 /** Waits until its process is there, or gone. */
 export async function until(on: UnitOn, running: boolean, context: Scan, signal: AbortSignal): Promise<void> {
   const { machine, role } = on;
-  using budget = deadline(waiting({ code: "wait.onNode", name: role, node: machine.name }), BUDGET_MS, signal);
+  using budget = deadline(waiting(say`${role} on ${machine.name}`), BUDGET_MS, signal);
   try {
     await poll(async (within) => ((await processesOf(on, context, within)).length > 0 === running ? true : undefined), {
       everyMs: LOOK_EVERY_MS,
@@ -77,8 +82,15 @@ export async function until(on: UnitOn, running: boolean, context: Scan, signal:
     });
   } catch (error) {
     if (!budget.expired()) throw error;
-    const code = running ? "process.stillDown" : "process.stillThere";
-    throw errorOf("TIMED_OUT", { code, role, node: machine.name, time: `${BUDGET_MS / 1000} s` }, seeStatus(on), error);
+    const time = `${BUDGET_MS / 1000} s`;
+    throw errorOf(
+      "TIMED_OUT",
+      running
+        ? say`${role} on ${machine.name} is still down after ${time}`
+        : say`${role} on ${machine.name} is still running after ${time}`,
+      seeStatus(on),
+      error,
+    );
   }
 }
 
@@ -87,18 +99,18 @@ async function systemctl(on: UnitOn, what: "stop" | "start", signal: AbortSignal
   const result = await machine.access.exec(["systemctl", what, unit], { timeoutMs: SYSTEMCTL_MS }, signal);
   if (result.exitCode === 0) return;
   const command = `systemctl ${what} ${unit}`;
-  throw errorOf(
-    "TOOL_FAILED",
-    { code: "process.commandFailed", command, node: machine.name, said: lastLine(result.stderr) },
-    seeStatus(on),
-  );
+  throw errorOf("TOOL_FAILED", say`${command} failed on "${machine.name}": ${lastLine(result.stderr)}`, seeStatus(on));
 }
 
 function seeStatus({ machine, unit }: UnitOn): Message {
-  return { code: "machine.lookAtIt", command: `${machine.access.via} systemctl status ${unit}` };
+  return say`look at it: ${`${machine.access.via} systemctl status ${unit}`}`;
 }
 
 async function requireSystemd({ machine, role }: UnitOn, signal: AbortSignal): Promise<void> {
   if ((await machine.access.tools(signal)).systemd) return;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "process.noSystemd", role, node: machine.name }, { code: "process.chooseUnit", role });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`node "${machine.name}" has no systemd, which is what keeps its ${role} up`,
+    say`choose a node whose ${role} is a systemd unit, or pause it instead of stopping it`,
+  );
 }

@@ -3,7 +3,8 @@ import { drainFilter } from "../../core/drain-filter.ts";
 
 import { objectName, type Pod } from "../../core/kube-objects.ts";
 import { errorOf } from "../../core/recorded.ts";
-import { some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { type ClusterContext, kubeOf } from "./context.ts";
 
 const LIST_MS = 15_000;
@@ -17,5 +18,9 @@ export async function requireDrained(node: string, context: Pick<ClusterContext,
   const { items } = await kubeOf(context).list<Pod>("pods", query, signal);
   const left = items.filter((pod) => drainFilter(pod, ALL).action === "evict").map(objectName);
   if (left.length === 0) return;
-  throw errorOf("NOT_ACCOMPLISHED", { code: "upgrade.notDrained", node, pods: some(left, SHOWN) }, { code: "upgrade.seeBudget" });
+  throw errorOf(
+    "NOT_ACCOMPLISHED",
+    say`"${node}" is not drained: ${some(left, SHOWN)} still on it`,
+    say`see which budget stands in the way, or give the drain more time: with: { drainTimeout: 10m }`,
+  );
 }

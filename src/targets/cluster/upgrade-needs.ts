@@ -1,5 +1,6 @@
 // What an upgrade takes, and above all its way back: once kubeadm has begun there is no other.
 import type { Op } from "../../core/op.ts";
+import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { runScript } from "../access/run-script.ts";
 import { HELD, MANIFESTS } from "../layouts/kubeadm/paths.ts";
@@ -81,13 +82,13 @@ function needsImages(machine: NodeMachine): NeedCheck {
     find: async (signal): Promise<Found> => {
       const names = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
       const manifests = names.flatMap((name) => [`${MANIFESTS}/${name}.yaml`, `${HELD}/${name}.yaml`]);
-      const asked = await runScript(machine, MISSING_IMAGES, manifests, { timeoutMs: ASK_MS, what: { code: "doing.findImages" } }, signal);
+      const asked = await runScript(machine, MISSING_IMAGES, manifests, { timeoutMs: ASK_MS, what: say`looking for images` }, signal);
       if (asked === "") return { ok: true, found: "found" };
       const missing = asked.split("\n");
       return {
         ok: false,
-        found: { code: "need.notOnNode", images: missing.join(", ") },
-        cure: { code: "need.pull", image: missing[0] ?? "" },
+        found: say`${missing.join(", ")} not on the node`,
+        cure: say`pull it there: ctr --namespace k8s.io images pull ${missing[0] ?? ""}`,
       };
     },
   };

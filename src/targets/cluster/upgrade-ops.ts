@@ -1,8 +1,9 @@
 // Upgrading nodes with kubeadm, and what a roll back needs to have before.
+
 import { FiredrillError } from "../../core/errors.ts";
 import type { Op } from "../../core/op.ts";
 import { errorAs, errorOf } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { runScript } from "../access/run-script.ts";
@@ -48,7 +49,7 @@ export async function performUpgradeOp(
     case "upgrade.plan":
       return plan(machine, op, signal);
     case "upgrade.copyAside": {
-      const what = { code: "doing.copyAside" } as const;
+      const what = say`copying aside what an upgrade changes`;
       const did = await runScript(machine, UPGRADE_COPY_ASIDE, [upgradeAside(op.tag), ""], { timeoutMs: COPY_MS, what }, signal);
       return { node: op.node, path: upgradeAside(op.tag), did };
     }
@@ -58,7 +59,7 @@ export async function performUpgradeOp(
     case "upgrade.gate":
       return passGate(op, machine, context, signal);
     case "upgrade.discardAside": {
-      const what = { code: "doing.removeCopy" } as const;
+      const what = say`removing the copy of an upgrade`;
       return {
         node: op.node,
         did: await runScript(machine, UPGRADE_DISCARD, [upgradeAside(op.tag)], { timeoutMs: COPY_MS, what }, signal),
@@ -115,18 +116,18 @@ export async function lacksPrograms(
   const asked = await machine.access.script(UPGRADE_BINARIES, [binaries], { timeoutMs: SYSTEMCTL_MS }, signal);
   if (asked.exitCode !== 0) return lastLines(asked);
   const found = asked.stdout.trim();
-  return found === version ? null : { code: "upgrade.otherKubeadm", folder: binaries, found };
+  return found === version ? null : say`kubeadm in ${binaries} is ${found}`;
 }
 
 export function programsCure({ version, binaries }: Pick<UpgradePlanOp, "version" | "binaries">): Message {
-  return { code: "upgrade.placePrograms", version, folder: binaries };
+  return say`put kubeadm, kubelet and kubectl ${version} into ${binaries} on every node, or say where they are: with: { binaries: /FOLDER }`;
 }
 
 /** Are the programs there, and does kubeadm see a way? */
 async function plan(machine: NodeMachine, op: UpgradePlanOp, signal: AbortSignal): Promise<Json> {
   const { version, binaries } = op;
   const why = await lacksPrograms(machine, op, signal);
-  if (why !== null) throw errorOf("TOOL_MISSING", { code: "upgrade.noPrograms", node: machine.name, version, why }, programsCure(op));
+  if (why !== null) throw errorOf("TOOL_MISSING", say`"${machine.name}" cannot be upgraded to ${version}: ${why}`, programsCure(op));
   if (!machine.controlPlane) return { node: machine.name, binaries, version };
   const argv = planArgv(op);
   const planned = await runOn(machine, argv, PLAN_MS, signal);
@@ -138,18 +139,12 @@ const FOUND: ReadonlySet<string> = new Set(["TOOL_FAILED", "TIMED_OUT"]);
 
 async function upgrade(op: UpgradeNodeOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
   // Before kubeadm: a roll back has to know that something may have changed, whatever happens next.
-  await runScript(
-    machine,
-    UPGRADE_BEGIN,
-    [upgradeAside(op.tag)],
-    { timeoutMs: SYSTEMCTL_MS, what: { code: "doing.beginUpgrade" } },
-    signal,
-  );
+  await runScript(machine, UPGRADE_BEGIN, [upgradeAside(op.tag)], { timeoutMs: SYSTEMCTL_MS, what: say`beginning an upgrade` }, signal);
   const argv = kubeadmArgv(op);
   const kubeadm = await runOn(machine, [...MARK, ...argv], op.timeoutMs, signal).catch((error: unknown) => {
     throw error instanceof FiredrillError && FOUND.has(error.code) ? errorAs("NOT_ACCOMPLISHED", error) : error;
   });
-  await runScript(machine, UPGRADE_INSTALL, [op.binaries], { timeoutMs: COPY_MS, what: { code: "doing.placePrograms" } }, signal);
+  await runScript(machine, UPGRADE_INSTALL, [op.binaries], { timeoutMs: COPY_MS, what: say`putting the new programs in place` }, signal);
   await restartKubelet(machine, signal);
   const { stdout, tookMs } = kubeadm;
   return { node: op.node, version: op.version, argv, kubeadmMs: Math.round(tookMs), output: stdout.trim().slice(-SHOWN_CHARS) };

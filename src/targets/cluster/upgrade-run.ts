@@ -1,4 +1,5 @@
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { NodeMachine, NodeResult } from "../access/node-access.ts";
 import { printArgv } from "../tools/exec.ts";
 
@@ -12,8 +13,8 @@ export async function runOn(machine: NodeMachine, argv: readonly string[], timeo
   const command = printArgv(argv);
   throw errorOf(
     "TOOL_FAILED",
-    { code: "upgrade.programFailed", command, node: machine.name, exitCode: result.exitCode, said: lastLines(result) },
-    { code: "upgrade.runByHand", command: `${machine.access.via} ${command}` },
+    say`"${command}" on "${machine.name}" ended with exit code ${result.exitCode}: ${lastLines(result)}`,
+    say`run it by hand on the node to see all of its output: ${`${machine.access.via} ${command}`}`,
   );
 }
 

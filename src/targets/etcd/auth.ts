@@ -2,10 +2,10 @@
 // A client certificate logs in as the user that its common name says. Source: etcd server/storage/schema/auth.go, api/authpb/auth.proto.
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { openDatabase } from "./database.ts";
 
 /** Who has to get in after a restore, by the common names of their certificates. */
@@ -26,10 +26,16 @@ export async function requireLogins(snapshot: string, name: string, { own, apiSe
   const userNamed = async (user: string): Promise<Buffer | null> =>
     users === null ? null : ((await pages.find(users, user))?.bytes ?? null);
   const refuse = (why: Message): FiredrillError =>
-    errorOf("GUARD_REFUSED", { code: "login.refused", name, why }, { code: "login.turnOff" });
-  if (own === null) throw refuse({ code: "login.noCertificate" });
-  if ((await userNamed(own))?.includes(ROOT_ROLE) !== true) throw refuse({ code: "login.notRoot", user: own });
-  for (const user of apiServers) if ((await userNamed(user)) === null) throw refuse({ code: "login.apiServer", user });
+    errorOf(
+      "GUARD_REFUSED",
+      say`"${name}" was taken with etcd's authentication on, and ${why}: it would be refused after the restore`,
+      say`restore it to an etcd of its own, run there: etcdctl auth disable, and save a new snapshot`,
+    );
+  if (own === null) throw refuse(say`Firedrill connects without a certificate`);
+  if ((await userNamed(own))?.includes(ROOT_ROLE) !== true)
+    throw refuse(say`Firedrill's certificate "${own}" is not a user with the role root there`);
+  for (const user of apiServers)
+    if ((await userNamed(user)) === null) throw refuse(say`an API server's certificate "${user}" is not a user there`);
 }
 
 /** Field 3 of a User, a text: a role. */

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Backup } from "../../core/target.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { printArgv } from "../tools/exec.ts";
@@ -53,8 +53,8 @@ async function unpackTo(file: string, backup: string, signal: AbortSignal): Prom
     return read;
   } catch (error) {
     if (!(error instanceof Error && "code" in error && error.code === "ENOSPC")) throw error;
-    const noRoom: Message = { code: "backup.noRoom", folder: dirname(file), file: backup };
-    throw errorOf("DATA_DIR_UNUSABLE", noRoom, { code: "backup.makeRoom" }, error);
+    const noRoom: Message = say`"${dirname(file)}" has no room to unpack "${backup}"`;
+    throw errorOf("DATA_DIR_UNUSABLE", noRoom, say`free some space on that file system, or use a home folder on another one`, error);
   } finally {
     await rm(part, { force: true });
   }

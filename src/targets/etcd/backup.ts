@@ -5,7 +5,7 @@ import { FiredrillError } from "../../core/errors.ts";
 import type { Packing } from "../../core/op.ts";
 import { errorOf, errorText } from "../../core/recorded.ts";
 import type { Backup } from "../../core/target.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { openPacked, packingOf } from "../tools/unpack.ts";
 import { beginsLikeDatabase, DATABASE_HEAD_BYTES } from "./database.ts";
@@ -14,7 +14,7 @@ import { trailerTally } from "./snapshot-trailer.ts";
 /** Twice what etcd's guide recommends as the largest database: what unpacks to more is a mistake, or a trap. */
 const MAX_UNPACKED_BYTES: number = 16 * 1024 ** 3;
 
-const NAME_ANOTHER = { code: "backup.nameAnother" } as const;
+const NAME_ANOTHER = say`name another backup, and look at the job that wrote this one`;
 
 export interface ReadOptions {
   /** Gets the snapshot piece by piece, unpacked; without it nothing is kept. */
@@ -45,13 +45,16 @@ export async function readBackup(
   }
   const { sizeBytes, ok, detail } = tally.end();
   if (sizeBytes === 0)
-    throw unusable(packing === null ? { code: "backup.empty", file } : { code: "backup.emptyInside", file, packing }, NAME_ANOTHER);
+    throw unusable(packing === null ? say`"${file}" is empty` : say`"${file}" is empty once it is unpacked (${packing})`, NAME_ANOTHER);
   if (head.length < DATABASE_HEAD_BYTES) throw foreign(file, packing, head);
   if (ok) return { packing, sizeBytes };
   if (sizeBytes % SMALLEST_PAGE === 0) {
-    throw unusable({ code: "backup.noChecksum", file }, { code: "backup.nameSaved" });
+    throw unusable(
+      say`"${file}" is a member's database, or was cut short: the checksum that \`etcdctl snapshot save\` puts behind a snapshot is missing`,
+      say`name a file that was written by: etcdctl snapshot save FILE`,
+    );
   }
-  throw unusable({ code: "backup.damaged", file, why: detail }, NAME_ANOTHER);
+  throw unusable(say`the snapshot "${file}" is damaged: ${detail}`, NAME_ANOTHER);
 }
 
 /** The snapshot in a backup, piece by piece, whatever it is packed with. */
@@ -70,14 +73,17 @@ async function* snapshotIn(
     for await (const piece of await openPacked(file, packing, signal)) {
       sizeBytes += piece.length;
       if (sizeBytes > maxBytes) {
-        throw unusable({ code: "backup.tooLarge", file, packing, size: formatSize(maxBytes) }, { code: "backup.unpackYourself" });
+        throw unusable(
+          say`"${file}" (${packing}) unpacks to more than ${formatSize(maxBytes)}, the most that is unpacked here`,
+          say`unpack it yourself, and name the result`,
+        );
       }
       yield piece;
     }
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof FiredrillError) throw error;
-    throw unusable({ code: "backup.notUnpacked", file, packing, why: errorText(error) }, NAME_ANOTHER);
+    throw unusable(say`"${file}" is compressed (${packing}) and cannot be unpacked: ${errorText(error)}`, NAME_ANOTHER);
   }
 }
 
@@ -88,35 +94,36 @@ const HEAD_BYTES = 512;
 export async function packingAt(file: string): Promise<Packing | null> {
   try {
     const info = await stat(file);
-    if (info.isDirectory()) throw unusable({ code: "backup.folder", file }, { code: "backup.nameInside" });
-    if (info.size === 0) throw unusable({ code: "backup.empty", file }, NAME_ANOTHER);
+    if (info.isDirectory()) throw unusable(say`"${file}" is a folder, not a snapshot`, say`name the snapshot in it`);
+    if (info.size === 0) throw unusable(say`"${file}" is empty`, NAME_ANOTHER);
     await using handle = await open(file, "r");
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(4), 0, 4, 0);
     return packingOf(buffer.subarray(0, bytesRead));
   } catch (error) {
     if (error instanceof FiredrillError) throw error;
     const isMissing = error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR");
-    if (isMissing) throw unusable({ code: "backup.missing", file }, { code: "backup.checkPath" });
-    throw unusable({ code: "backup.unread", file, why: errorText(error) }, { code: "backup.letRead" });
+    if (isMissing) throw unusable(say`there is no such file: "${file}"`, say`check the path, and whether the backup was rotated away`);
+    throw unusable(say`"${file}" cannot be read: ${errorText(error)}`, say`run Firedrill as a user that may read it`);
   }
 }
 
 /** Other things that backup jobs write, by their first bytes. */
 const OTHERS: readonly (readonly [magic: string, at: number, kind: Message])[] = [
-  ["ustar", 257, { code: "backup.tar" }],
-  ["\xfd7zXZ", 0, { code: "backup.compressed", program: "xz" }],
-  ["BZh", 0, { code: "backup.compressed", program: "bzip2" }],
-  ["\x04\x22\x4d\x18", 0, { code: "backup.compressed", program: "lz4" }],
-  ["Salted__", 0, { code: "backup.encrypted", program: "openssl" }],
-  ["age-encryption.org", 0, { code: "backup.encrypted", program: "age" }],
+  ["ustar", 257, say`a tar archive`],
+  ["\xfd7zXZ", 0, say`compressed with ${"xz"}`],
+  ["BZh", 0, say`compressed with ${"bzip2"}`],
+  ["\x04\x22\x4d\x18", 0, say`compressed with ${"lz4"}`],
+  ["Salted__", 0, say`encrypted with ${"openssl"}`],
+  ["age-encryption.org", 0, say`encrypted with ${"age"}`],
 ];
 
 function foreign(file: string, packing: Packing | null, head: Buffer): FiredrillError {
   const text = head.toString("latin1");
   const kind = OTHERS.find(([magic, at]) => text.startsWith(magic, at))?.[2];
-  const where: Message = packing === null ? { code: "backup.file", file } : { code: "backup.inside", file, packing };
-  if (kind === undefined) return unusable({ code: "backup.foreign", where }, { code: "backup.nameSaved" });
-  return unusable({ code: "backup.foreignKind", where, kind }, { code: "backup.unpackFirst" });
+  const where: Message = packing === null ? say`"${file}"` : say`what "${file}" (${packing}) holds`;
+  if (kind === undefined)
+    return unusable(say`${where} is not a snapshot of etcd`, say`name a file that was written by: etcdctl snapshot save FILE`);
+  return unusable(say`${where} is not a snapshot of etcd: it is ${kind}`, say`unpack or decrypt it, and name the snapshot that was in it`);
 }
 
 function unusable(what: Message, cure: Message): FiredrillError {

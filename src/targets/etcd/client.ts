@@ -4,7 +4,7 @@ import { noop } from "cockatiel";
 import { Etcd3, type ICallable } from "etcd3";
 import { errorOf, errorText } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
 import { type EtcdChannel, type EtcdStream, type MemberClient, memberClient } from "./member.ts";
@@ -59,8 +59,8 @@ export function connectEtcd(connection: Connection): EtcdClients {
       const member = connection.members.find((each) => each.name === name);
       if (member === undefined || closed) {
         const names = connection.members.map((each) => each.name).join(", ");
-        const what: Message = closed ? { code: "etcd.clientClosed" } : { code: "etcd.noMemberNamed", name };
-        throw errorOf("TARGET_UNREACHABLE", what, { code: "etcd.useMember", names });
+        const what: Message = closed ? say`the etcd client is closed` : say`no etcd member is named "${name}"`;
+        throw errorOf("TARGET_UNREACHABLE", what, say`members are ${names}`);
       }
       const etcd = new Etcd3({
         hosts: member.clientUrl,
@@ -85,7 +85,12 @@ function readCredentials(tls: NonNullable<Connection["tls"]>): { rootCertificate
   try {
     return { rootCertificate: readFileSync(tls.caFile), privateKey: readFileSync(tls.keyFile), certChain: readFileSync(tls.certFile) };
   } catch (error) {
-    throw errorOf("TARGET_UNREACHABLE", { code: "etcd.certificateUnread", why: errorText(error) }, { code: "etcd.seeFiles" }, error);
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`the etcd client certificate cannot be read: ${errorText(error)}`,
+      say`see that the target is up and that its files belong to you`,
+      error,
+    );
   }
 }
 
@@ -106,7 +111,7 @@ function openChannel(member: string, etcd: Etcd3): EtcdChannel {
   const pool: ICallable<unknown> = etcd.maintenance["client"];
   const fail = (method: string, error: unknown): EtcdCallError => {
     if (isRawError(error)) return new EtcdCallError(method, member, error.code, error.details);
-    return new EtcdCallError(method, member, GRPC.unavailable, { code: "etcd.clientEnded", why: errorText(error) });
+    return new EtcdCallError(method, member, GRPC.unavailable, say`etcd client is closed: ${errorText(error)}`);
   };
   const opened = new Map<Service, { readonly client: RawService; readonly metadata: RawMetadata }>();
   // Asked for once: choosing among one host costs a probe as much as encoding its request.

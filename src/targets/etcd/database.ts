@@ -2,9 +2,9 @@
 // in the machine's byte order. Small buckets lie inside the leaf that names them.
 // Source: go.etcd.io/bbolt page.go, bucket.go and db.go; etcd server/mvcc/kvstore.go.
 import { type FileHandle, open } from "node:fs/promises";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 
 const MAGIC = 0xed0cdaed;
 const PAGE_HEADER = 16;
@@ -87,7 +87,7 @@ async function compactedIn(pages: Pages, file: string): Promise<Stretch | null> 
   const meta = await pages.bucket("meta");
   const found = meta === null ? null : await pages.find(meta, "finishedCompactRev");
   if (found !== null && (found.bytes.length !== REVISION_BYTES || found.bytes.toString("latin1", 8, 9) !== "_"))
-    throw broken(file, { code: "database.compactedOddly" });
+    throw broken(file, say`its compacted revision is written in an unknown form`);
   return found;
 }
 
@@ -114,10 +114,10 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
   const { size } = await handle.stat();
   const read = async (at: number, length: number): Promise<Stretch> => {
     // What a damaged page says of its length can be more than there is memory.
-    if (at + length > size) throw broken(file, { code: "database.pageBeyond", at });
+    if (at + length > size) throw broken(file, say`a page at byte ${at} goes beyond its end`);
     const bytes = Buffer.alloc(length);
     const { bytesRead } = await handle.read(bytes, 0, length, at);
-    if (bytesRead < length) throw broken(file, { code: "database.endsWithin", at: at + bytesRead });
+    if (bytesRead < length) throw broken(file, say`it ends at byte ${at + bytesRead}, within a page`);
     return { at, bytes };
   };
   const metaAt = async (at: number): Promise<Buffer | null> => {
@@ -125,9 +125,9 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
     return bytes.readUInt32LE(0) === MAGIC ? bytes : null;
   };
   const first = await metaAt(0);
-  if (first === null) throw broken(file, { code: "database.beginsOddly" });
+  if (first === null) throw broken(file, say`it does not begin like one`);
   const pageBytes = first.readUInt32LE(8);
-  if (pageBytes < SMALLEST_PAGE) throw broken(file, { code: "database.pageBytes", bytes: pageBytes });
+  if (pageBytes < SMALLEST_PAGE) throw broken(file, say`its pages have ${pageBytes} bytes`);
   const second = await metaAt(pageBytes);
   // Written in turn: the one with the higher transaction is the newer.
   const meta = second !== null && second.readBigUInt64LE(48) > first.readBigUInt64LE(48) ? second : first;
@@ -141,7 +141,7 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
   const loadTree = async (from: PageAt): Promise<TreePage> => {
     const page = await load(from);
     const kind = page.bytes.readUInt16LE(8);
-    if (kind !== LEAF && kind !== BRANCH) throw broken(file, { code: "database.pageKind", at: page.at, kind });
+    if (kind !== LEAF && kind !== BRANCH) throw broken(file, say`the page at byte ${page.at} is of kind ${kind}`);
     const elements = Array.from({ length: page.bytes.readUInt16LE(10) }, (_, index) => PAGE_HEADER + index * ELEMENT);
     return { ...page, isLeaf: kind === LEAF, elements };
   };
@@ -153,10 +153,10 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
       if (page.isLeaf) return page;
       page = await loadTree(childAt(page, choose(page) ?? PAGE_HEADER));
     }
-    throw broken(file, { code: "database.circle" });
+    throw broken(file, say`its pages lead in a circle`);
   };
   async function* records(from: PageAt, depth = 0): AsyncGenerator<DatabaseRecord> {
-    if (depth > DEEPEST) throw broken(file, { code: "database.circle" });
+    if (depth > DEEPEST) throw broken(file, say`its pages lead in a circle`);
     const page = await loadTree(from);
     for (const element of page.elements) {
       if (page.isLeaf) yield { key: keyAt(page.bytes, element, 4), value: valueAt(page.bytes, element) };
@@ -207,5 +207,9 @@ function valueAt(leaf: Buffer, element: number): Buffer {
 }
 
 function broken(file: string, why: Message): FiredrillError {
-  return errorOf("SNAPSHOT_INVALID", { code: "database.unreadable", file, why }, { code: "snapshot.verifyFirst" });
+  return errorOf(
+    "SNAPSHOT_INVALID",
+    say`"${file}" is not a database of etcd: ${why}`,
+    say`verify the snapshot first: the drill etcd-snapshot does`,
+  );
 }

@@ -1,7 +1,7 @@
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { SHOT, type ShotCode, WRITE, type WriteCode } from "../../core/probe.ts";
 import { errorOptions } from "../../core/recorded.ts";
-import { type Message, messageText, type Text } from "../../text/message.ts";
+import { type Message, messageText, say, type Text } from "../../text/say.ts";
 
 /** gRPC status codes that are told apart here: https://grpc.io/docs/guides/status-codes/ */
 export const GRPC = {
@@ -22,9 +22,9 @@ export class EtcdCallError extends FiredrillError {
   readonly grpcCode: number;
   readonly details: string;
   constructor(method: string, member: string, grpcCode: number, why: Text) {
-    const what: Message = { code: "etcd.callFailed", method, member, why };
+    const what: Message = say`${method} at "${member}" failed: ${why}`;
     const details = messageText(why);
-    super("ETCD_CALL_FAILED", messageText(what), errorOptions(what, { code: cureFor(grpcCode, details) }));
+    super("ETCD_CALL_FAILED", messageText(what), errorOptions(what, cureFor(grpcCode, details)));
     this.name = "EtcdCallError";
     this.grpcCode = grpcCode;
     this.details = details;
@@ -89,10 +89,10 @@ function shotOf(error: EtcdCallError, says: (texts: readonly string[]) => boolea
   return SHOT.other;
 }
 
-function cureFor(grpcCode: number, details: string) {
-  if (details.includes("no leader")) return "etcd.awaitElection";
-  if (details.includes("database space exceeded")) return "etcd.freeSpace";
-  if (grpcCode === GRPC.deadlineExceeded) return "etcd.seeOverload";
-  if (grpcCode === GRPC.unavailable) return "etcd.seeMember";
-  return "etcd.seeLog";
+function cureFor(grpcCode: number, details: string): Message {
+  if (details.includes("no leader")) return say`wait for an election, or bring back enough members for a quorum`;
+  if (details.includes("database space exceeded")) return say`compact, defragment each member, then disarm the NOSPACE alarm`;
+  if (grpcCode === GRPC.deadlineExceeded) return say`see whether the member is paused, overloaded or without quorum`;
+  if (grpcCode === GRPC.unavailable) return say`see whether the member runs, and whether its client certificate is still good`;
+  return say`see the member's log`;
 }

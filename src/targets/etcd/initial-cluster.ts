@@ -1,4 +1,5 @@
 import { waiting } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 import type { EtcdClients } from "./client.ts";
@@ -15,7 +16,7 @@ export async function initialClusterFor(
   signal: AbortSignal,
 ): Promise<string> {
   const own = members.find(({ name }) => name === member)?.peerUrl ?? "";
-  using budget = deadline(waiting({ code: "wait.listed", member }), JOIN_LIST_BUDGET_MS, signal);
+  using budget = deadline(waiting(say`"${member}" showing in the member list`), JOIN_LIST_BUDGET_MS, signal);
   return await poll(
     async () => {
       const others = members.filter(({ name }) => name !== member);

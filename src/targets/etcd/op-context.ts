@@ -2,7 +2,7 @@
 import type { Op } from "../../core/op.ts";
 import { errorOf, errorText, waiting } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import type { EtcdClients, EtcdMember, MemberClient, MemberStatus } from "./client.ts";
@@ -53,7 +53,7 @@ export async function leaderOf(context: EtcdOpContext): Promise<Standing & { rea
     "Status",
     context.clients.names.join(", "),
     GRPC.unavailable,
-    answering.length === 0 ? { code: "etcd.noneAnswers" } : { code: "etcd.noLeaderKnown", names: answering.join(", ") },
+    answering.length === 0 ? say`no member answers` : say`no leader is known; ${answering.join(", ")} answer`,
   );
 }
 
@@ -79,7 +79,7 @@ export async function retrying<T>(
   attempt: (signal: AbortSignal) => Promise<T | undefined>,
 ): Promise<T> {
   using limit = deadline(waiting(what), OP_BUDGET_MS, signal);
-  let last: Text = { code: "retry.notYet" };
+  let last: Text = say`it was not so yet`;
   try {
     for (;;) {
       limit.signal.throwIfAborted();
@@ -97,7 +97,12 @@ export async function retrying<T>(
     // The caller's own reason (a step's deadline, an abort) passes through; what was last seen is added to our own.
     if (!limit.expired()) throw limit.signal.reason;
     const time = `${OP_BUDGET_MS / 1000} s`;
-    throw errorOf("TIMED_OUT", { code: "retry.gaveUp", what, time, last }, { code: "retry.seeMembers" }, error);
+    throw errorOf(
+      "TIMED_OUT",
+      say`${what} was given up after ${time}; last: ${last}`,
+      say`see the members' logs; \`firedrill status\` shows who answers`,
+      error,
+    );
   }
 }
 

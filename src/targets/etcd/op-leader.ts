@@ -1,10 +1,11 @@
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying, STATUS_DEADLINE_MS, standings } from "./op-context.ts";
 
 /** Hands leadership to `to` and waits until every member that answers agrees. Already leading is fine. */
 export async function moveLeader(to: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let from: string | null = null;
-  return retrying({ code: "retry.moveLeader", to }, signal, async () => {
+  return retrying(say`moving the leader to "${to}"`, signal, async () => {
     const leader = await leaderOf(context);
     from ??= leader.name;
     if (leader.name === to) {
@@ -25,14 +26,18 @@ export async function waitAnswers(
   context: EtcdOpContext,
   signal: AbortSignal,
 ): Promise<Json> {
-  return retrying({ code: withLeader ? "retry.agree" : "retry.answers", names: members.join(", ") }, signal, async () => {
-    const statuses = await Promise.all(members.map((name) => context.clients.of(name).status(STATUS_DEADLINE_MS)));
-    if (!withLeader) return { members: [...members] };
-    const leaders = new Set(statuses.map((status) => status.leaderId));
-    const [leaderId] = leaders;
-    if (leaders.size !== 1 || leaderId === null || leaderId === undefined) return undefined;
-    await Promise.all(members.map((name) => context.clients.of(name).get("/firedrill/", { serializable: false }, STATUS_DEADLINE_MS)));
-    const leader = await leaderOf(context);
-    return { members: [...members], leader: leader.name, term: leader.status.raftTerm };
-  });
+  return retrying(
+    withLeader ? say`waiting until ${members.join(", ")} answer and agree on a leader` : say`waiting until ${members.join(", ")} answer`,
+    signal,
+    async () => {
+      const statuses = await Promise.all(members.map((name) => context.clients.of(name).status(STATUS_DEADLINE_MS)));
+      if (!withLeader) return { members: [...members] };
+      const leaders = new Set(statuses.map((status) => status.leaderId));
+      const [leaderId] = leaders;
+      if (leaders.size !== 1 || leaderId === null || leaderId === undefined) return undefined;
+      await Promise.all(members.map((name) => context.clients.of(name).get("/firedrill/", { serializable: false }, STATUS_DEADLINE_MS)));
+      const leader = await leaderOf(context);
+      return { members: [...members], leader: leader.name, term: leader.status.raftTerm };
+    },
+  );
 }

@@ -1,4 +1,5 @@
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { EtcdCallError } from "./errors.ts";
 import { CALL_DEADLINE_MS, type EtcdOpContext, entryOf, retrying } from "./op-context.ts";
@@ -6,7 +7,7 @@ import { CALL_DEADLINE_MS, type EtcdOpContext, entryOf, retrying } from "./op-co
 /** Removes a member from the member list, by name. Absent is fine. */
 export async function removeMember(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let removedId: string | null = null;
-  return retrying({ code: "retry.removeMember", member }, signal, async () => {
+  return retrying(say`removing "${member}" from the member list`, signal, async () => {
     const { leader, entry } = await entryOf(context, member);
     if (entry === undefined) return { member, removedId };
     removedId = entry.id;
@@ -18,7 +19,7 @@ export async function removeMember(member: string, context: EtcdOpContext, signa
 /** Puts a member on the member list under its peer URL. Already there is fine. */
 export async function addMember(member: string, learner: boolean, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let added = false;
-  return retrying({ code: "retry.addMember", member }, signal, async () => {
+  return retrying(say`adding "${member}" to the member list`, signal, async () => {
     const { leader, entry } = await entryOf(context, member);
     if (entry !== undefined) return { member, id: entry.id, learner: entry.learner, added };
     try {
@@ -35,10 +36,14 @@ export async function addMember(member: string, learner: boolean, context: EtcdO
 
 /** Makes a learner a voter, waiting until it is in sync with the leader. A voter already is fine. */
 export async function promoteMember(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
-  return retrying({ code: "retry.promote", member }, signal, async () => {
+  return retrying(say`promoting "${member}"`, signal, async () => {
     const { leader, entry } = await entryOf(context, member);
     if (entry === undefined) {
-      throw errorOf("ETCD_CALL_FAILED", { code: "etcd.notListed", member }, { code: "etcd.addLearner" });
+      throw errorOf(
+        "ETCD_CALL_FAILED",
+        say`"${member}" is not in the member list, so it cannot be promoted`,
+        say`add it as a learner first`,
+      );
     }
     if (!entry.learner) return { member, id: entry.id };
     await leader.memberPromote(entry.id, CALL_DEADLINE_MS);

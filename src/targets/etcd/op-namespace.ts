@@ -1,6 +1,7 @@
 // Bringing back a namespace that was deleted, object by object.
 import { rm } from "node:fs/promises";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import {
@@ -37,7 +38,7 @@ export async function keepNamespace(
   context: EtcdOpContext,
   signal: AbortSignal,
 ): Promise<Json> {
-  return retrying({ code: "retry.readNamespace", namespace: op.namespace }, signal, async (limit) => {
+  return retrying(say`reading the objects of namespace "${op.namespace}"`, signal, async (limit) => {
     const objects = await objectsInCluster((await leaderOf(context)).client, op.namespace, limit);
     keepObjects(op.file, objects);
     return { file: op.file, objects: objects.length };
@@ -65,7 +66,11 @@ export async function restoreNamespace(
   const saved = await objectsInSnapshot(op.snapshot, op.namespace, signal);
   if (!saved.some(({ key }) => placeIn(op.namespace, key)?.resource === "namespaces")) {
     const { namespace, snapshot } = op;
-    throw errorOf("NOT_ACCOMPLISHED", { code: "namespace.notInBackup", namespace, snapshot }, { code: "namespace.useOtherBackup" });
+    throw errorOf(
+      "NOT_ACCOMPLISHED",
+      say`snapshot "${snapshot}" has no namespace "${namespace}"`,
+      say`use a backup that was made after the namespace`,
+    );
   }
   const restored = await putMissing(op.namespace, saved, context, signal);
   const differing = compareObjects(op.namespace, (await readKept(op.kept)) ?? [], saved);
@@ -121,7 +126,7 @@ async function putMissing(
   await untilNotGoing(namespace, context, signal);
   const waiting = [...inOrder(namespace, objects)];
   let put = 0;
-  return retrying({ code: "retry.restoreNamespace", namespace }, signal, async (limit) => {
+  return retrying(say`restoring the objects of namespace "${namespace}"`, signal, async (limit) => {
     const { client } = await leaderOf(context);
     for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
       limit.throwIfAborted();
@@ -138,13 +143,17 @@ async function untilNotGoing(namespace: string, context: EtcdOpContext, signal: 
   while (await isGoing(namespace, context, limit.signal)) {
     await sleep(LOOK_EVERY_MS, limit.signal).catch((error: unknown) => {
       if (!limit.expired()) throw error;
-      throw errorOf("TIMED_OUT", { code: "namespace.stillGoing", namespace }, { code: "namespace.seeFinalizers", namespace });
+      throw errorOf(
+        "TIMED_OUT",
+        say`namespace "${namespace}" is still being deleted, so nothing can be put back into it`,
+        say`see what holds it: kubectl get namespace ${namespace} -o yaml; then run: firedrill recover`,
+      );
     });
   }
 }
 
 async function isGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<boolean> {
-  return retrying({ code: "retry.seeNamespace", namespace }, signal, async () => {
+  return retrying(say`looking at namespace "${namespace}"`, signal, async () => {
     const { client } = await leaderOf(context);
     const found = await Promise.all(KUBE_PREFIXES.map((prefix) => client.read(`${prefix}/namespaces/${namespace}`, 0, CALL_DEADLINE_MS)));
     return found.some((object) => object !== null && readStored(object.value).going);

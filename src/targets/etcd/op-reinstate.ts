@@ -1,4 +1,5 @@
 import { waiting } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { type EtcdOpContext, entryOf, retrying, STATUS_DEADLINE_MS } from "./op-context.ts";
@@ -28,7 +29,7 @@ export async function reinstate(
       .catch(() => null);
     return status?.memberId ?? null;
   };
-  const listed = await retrying({ code: "retry.readMembers" }, signal, () => entryOf(context, member));
+  const listed = await retrying(say`reading the member list`, signal, () => entryOf(context, member));
   const answering = await answersAs();
   if (listed.members.some((each) => each.id === oldId)) {
     if (answering === oldId) return { member, id: oldId, way: "already running" };
@@ -49,7 +50,7 @@ export async function reinstate(
 }
 
 async function startsWithOwnData(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<boolean> {
-  using limit = deadline(waiting({ code: "wait.ownData", member }), OWN_DATA_MS, signal);
+  using limit = deadline(waiting(say`"${member}" coming up with its own data`), OWN_DATA_MS, signal);
   try {
     // It may be paused, or be running with a folder that is gone.
     await context.perform({ op: "member.stop", member, how: "kill" }, limit.signal);

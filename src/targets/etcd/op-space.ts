@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { formatSize } from "../../util/size.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
@@ -21,14 +22,18 @@ export async function fill(
 ): Promise<Json> {
   let [bytes, keys] = [0, 0];
   const start = randomBytes(4).toString("hex");
-  return retrying({ code: "retry.fill", prefix: op.prefix }, signal, async (limit) => {
+  return retrying(say`filling etcd to its quota under "${op.prefix}"`, signal, async (limit) => {
     const leader = (await leaderOf(context)).client;
     for (;;) {
       limit.throwIfAborted();
       const alarmed = await alarmedMembers("NOSPACE", context);
       if (alarmed.length > 0) return { bytes, keys, alarmed };
       if (bytes >= op.maxBytes) {
-        throw errorOf("ETCD_CALL_FAILED", { code: "etcd.noAlarmRaised", size: formatSize(bytes) }, { code: "etcd.fillMore" });
+        throw errorOf(
+          "ETCD_CALL_FAILED",
+          say`etcd raised no NOSPACE alarm after ${formatSize(bytes)} of filler`,
+          say`raise the filler's size, or lower the quota (--quota-backend-bytes) of the target`,
+        );
       }
       const room = Math.ceil((op.maxBytes - bytes) / op.valueBytes);
       const names = Array.from({ length: Math.min(FILL_AT_ONCE, room) }, (_, next) => `${start}-${String(keys + next).padStart(6, "0")}`);
@@ -48,7 +53,7 @@ export async function fill(
 
 /** Compacts to the newest revision. Already compacted there is fine. */
 export async function compact(physical: boolean, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
-  return retrying({ code: "retry.compact" }, signal, async () => {
+  return retrying(say`compacting`, signal, async () => {
     const leader = (await leaderOf(context)).client;
     const { revision } = await leader.count("/firedrill/", CALL_DEADLINE_MS);
     try {
@@ -62,7 +67,7 @@ export async function compact(physical: boolean, context: EtcdOpContext, signal:
 
 /** Defragments one member, which blocks it. */
 export async function defrag(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
-  return retrying({ code: "retry.defragment", member }, signal, async () => {
+  return retrying(say`defragmenting "${member}"`, signal, async () => {
     const client = context.clients.of(member);
     const before = await client.status(STATUS_DEADLINE_MS);
     await client.defragment(DEFRAG_DEADLINE_MS);
@@ -74,7 +79,7 @@ export async function defrag(member: string, context: EtcdOpContext, signal: Abo
 /** Takes every alarm of that kind back, on each member that raised it, and looks whether it stays away. */
 export async function disarm(alarm: AlarmName, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   const disarmed = new Set<string>();
-  return retrying({ code: "retry.disarm", alarm }, signal, async () => {
+  return retrying(say`disarming ${alarm}`, signal, async () => {
     const leader = (await leaderOf(context)).client;
     const raised = (await leader.alarms(CALL_DEADLINE_MS)).filter((each) => each.alarm === alarm);
     if (raised.length === 0) return { alarm, disarmed: [...disarmed].toSorted() };
@@ -90,7 +95,7 @@ export async function disarm(alarm: AlarmName, context: EtcdOpContext, signal: A
 /** Deletes everything under a prefix, page by page, so that no single raft entry holds a large deletion. */
 export async function deletePrefix(prefix: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let deleted = 0;
-  return retrying({ code: "retry.deleteKeys", prefix }, signal, async (limit) => {
+  return retrying(say`deleting the keys under "${prefix}"`, signal, async (limit) => {
     const leader = (await leaderOf(context)).client;
     for (;;) {
       limit.throwIfAborted();

@@ -1,5 +1,6 @@
 // Operations that go through etcd's API. Each is idempotent, and done only when looking shows that it is.
 import type { Op } from "../../core/op.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { formatSize } from "../../util/size.ts";
 import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying } from "./op-context.ts";
@@ -18,7 +19,7 @@ export async function performEtcdOp(op: EtcdOp, context: EtcdOpContext, signal: 
     case "etcd.moveLeader":
       return moveLeader(op.to, context, signal);
     case "etcd.put":
-      return retrying({ code: "retry.put", key: op.key }, signal, async () => {
+      return retrying(say`putting "${op.key}"`, signal, async () => {
         const { revision } = await (await leaderOf(context)).client.put(op.key, op.value, CALL_DEADLINE_MS);
         return { key: op.key, revision };
       });

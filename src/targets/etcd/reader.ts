@@ -1,5 +1,6 @@
 import { errorOf } from "../../core/recorded.ts";
 import type { EtcdReader, ReadKey } from "../../core/target.ts";
+import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { parseMetrics, valueOf } from "../../util/metrics/text.ts";
 import { randomHex } from "../../util/random.ts";
@@ -23,7 +24,7 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
   let preferred = clients.names[0];
 
   const anyMember = async <T>(signal: AbortSignal, call: (member: MemberClient) => Promise<T>): Promise<T> => {
-    let lastError: unknown = errorOf("TARGET_UNREACHABLE", { code: "etcd.nobodyToAsk" });
+    let lastError: unknown = errorOf("TARGET_UNREACHABLE", say`there is no etcd member to ask`);
     const order = [preferred, ...clients.names.filter((name) => name !== preferred)];
     for (const name of order) {
       signal.throwIfAborted();

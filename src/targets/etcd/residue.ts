@@ -4,6 +4,7 @@ import type { Op } from "../../core/op.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { DeadManState, Residue } from "../../core/target.ts";
 import type { ClusterView, LinkView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { KEY_PREFIX, type RunKeys } from "./run-keys.ts";
 
 export interface AsideFound {
@@ -32,8 +33,14 @@ function deadManResidue(deadMan: DeadManState): readonly Residue[] {
   // One that fired has put everything back: what it says is history, nothing is left to mend.
   if (deadMan.state === "fired") return [];
   const { id, state, detail: did, ops: fix } = deadMan;
-  const code = state === "armed" ? "left.timerArmed" : "left.timerFiring";
-  return [{ kind: "dead-man", ...recorded("what", state === "failed" ? { code: "left.timerFailed", id, did } : { code, id }), fix }];
+  const pending = state === "armed" ? say`the auto-undo timer ${id} is armed` : say`the auto-undo timer ${id} fires just now`;
+  return [
+    {
+      kind: "dead-man",
+      ...recorded("what", state === "failed" ? say`the auto-undo timer ${id} fired and failed: ${did}` : pending),
+      fix,
+    },
+  ];
 }
 
 /** Data folders that were set aside. */
@@ -54,7 +61,7 @@ function asideResidue({ member, tag, path }: AsideFound, running: boolean): Resi
         { op: "data.bringBack", member, tag },
         { op: "member.start", member },
       ];
-  return { kind: "data-aside", ...recorded("what", { code: "left.data", member, tag, path }), fix };
+  return { kind: "data-aside", ...recorded("what", say`data of ${member} set aside as ${tag}: ${path}`), fix };
 }
 
 /** The operation that mends a process. */
@@ -70,7 +77,7 @@ export function linkResidue(
     .filter((link) => link.cut || link.delayMs > 0 || link.jitterMs > 0 || link.rateBytes > 0)
     .map(({ from, to, cut, delayMs }) => ({
       kind: cut ? "link-cut" : "link-slow",
-      ...recorded("what", cut ? { code: "left.linkCut", from, to } : { code: "left.linkSlow", from, to, time: `${delayMs} ms` }),
+      ...recorded("what", cut ? say`the link ${from}→${to} is cut` : say`the link ${from}→${to} is slowed (delay ${`${delayMs} ms`})`),
       fix: [{ op: "links.set", links: [{ from, to, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 }] }],
     }));
 }
@@ -82,7 +89,7 @@ export function memberResidue(view: ClusterView): readonly Residue[] {
     if (learner && answers)
       found.push({
         kind: "learner",
-        ...recorded("what", { code: "left.learner", name }),
+        ...recorded("what", say`${name} is a learner, not a voter`),
         fix: [{ op: "etcd.memberPromote", member: name }],
       });
   }
@@ -92,7 +99,7 @@ export function memberResidue(view: ClusterView): readonly Residue[] {
     const defrag = view.members.map(({ name }): Op => ({ op: "etcd.defrag", member: name }));
     found.push({
       kind: "alarm",
-      ...recorded("what", { code: "left.alarm", alarm: "NOSPACE", names: full.join(", ") }),
+      ...recorded("what", say`${"NOSPACE"} is raised for ${full.join(", ")}`),
       fix: [
         { op: "etcd.deletePrefix", prefix: KEY_PREFIX },
         { op: "etcd.compact", physical: true },
@@ -104,7 +111,7 @@ export function memberResidue(view: ClusterView): readonly Residue[] {
   const corrupt = alarmed("CORRUPT");
   // Which copy is right is a person's decision; taking the alarm back would only hide it.
   if (corrupt.length > 0)
-    found.push({ kind: "alarm", ...recorded("what", { code: "left.alarm", alarm: "CORRUPT", names: corrupt.join(", ") }), fix: [] });
+    found.push({ kind: "alarm", ...recorded("what", say`${"CORRUPT"} is raised for ${corrupt.join(", ")}`), fix: [] });
   return found;
 }
 
@@ -115,7 +122,7 @@ export function namespacesResidue(snapshotDir: string, files: readonly string[],
     const [, step = "", namespace = ""] = /^(fd-[a-z0-9-]+)\.([a-z0-9-]+)\.objects$/.exec(name) ?? [];
     if (step === "" || ignored(step)) return [];
     const file = `${snapshotDir}/${name}`;
-    const what = recorded("what", { code: "left.namespaceObjects", namespace, step, file });
+    const what = recorded("what", say`objects of namespace ${namespace}, kept by the step ${step} before it deleted them: ${file}`);
     return [{ kind: "namespace-deleted", ...what, fix: [{ op: "etcd.bringNamespaceBack", namespace, file }] }];
   });
 }
@@ -129,12 +136,12 @@ export function keysResidue(keys: readonly RunKeys[], ignoreTags: readonly strin
       corrupted === null
         ? {
             kind: "filler-keys",
-            ...recorded("what", { code: "left.keys", count, prefix }),
+            ...recorded("what", say`${count} keys of a drill under ${prefix}`),
             fix: [{ op: "etcd.deletePrefix", prefix }],
           }
         : {
             kind: "member-corrupt",
-            ...recorded("what", { code: "left.damaged", member: corrupted.member, prefix: corrupted.prefix }),
+            ...recorded("what", say`the database of ${corrupted.member} was changed by a drill, as ${corrupted.prefix} says`),
             fix: [...mendCorrupted(corrupted, []), { op: "etcd.deletePrefix", prefix }],
           },
     );

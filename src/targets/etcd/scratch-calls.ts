@@ -1,5 +1,7 @@
 // What a throw-away member is asked for, by etcdctl.
+
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import type { ScratchMember } from "./scratch-member.ts";
 
@@ -24,7 +26,7 @@ export async function readScratch(member: ScratchMember, prefix: string, last: b
   const result = await member.ctl(args, READ_MS, signal);
   const answer = parseJson(result.stdout);
   const header = isObject(answer) ? answer["header"] : undefined;
-  if (!isObject(answer) || !isObject(header)) throw errorOf("TOOL_FAILED", { code: "scratch.answered", said: result.stdout.slice(0, 200) });
+  if (!isObject(answer) || !isObject(header)) throw errorOf("TOOL_FAILED", say`etcdctl answered "${result.stdout.slice(0, 200)}"`);
   const kvs: readonly unknown[] = Array.isArray(answer["kvs"]) ? answer["kvs"] : [];
   const first = kvs[0];
   return {

@@ -5,7 +5,7 @@ import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import { errorOf, errorText } from "../../core/recorded.ts";
-import { type Message, messageText, type Text } from "../../text/message.ts";
+import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { poll } from "../../util/poll.ts";
@@ -41,7 +41,7 @@ export async function startScratchMember(tools: EtcdTools, folder: string, dataD
     why = started.why;
     if (!messageText(why).includes("address already in use")) return started;
   }
-  throw errorOf("PORT_TAKEN", { code: "scratch.noPort", why }, { code: "scratch.tryAgain" });
+  throw errorOf("PORT_TAKEN", say`no port of 127.0.0.1 stayed free long enough to start etcd: ${why}`, say`try again`);
 }
 
 async function startOnce(tools: EtcdTools, folder: string, dataDir: string, signal: AbortSignal): Promise<ScratchStart> {
@@ -64,7 +64,7 @@ async function startOnce(tools: EtcdTools, folder: string, dataDir: string, sign
     if (!(error instanceof FiredrillError) && !(error instanceof DeadlineError)) throw error;
     const what = error instanceof FiredrillError ? (error.said ?? error.message) : errorText(error);
     const items = await lastLines(log);
-    return { why: items === "" ? what : { code: "list.of", what, items } };
+    return { why: items === "" ? what : say`${what}: ${items}` };
   }
 }
 
@@ -88,10 +88,10 @@ function configOf(url: string, dataDir: string): object {
 async function untilAnswers(child: ChildProcess, url: string, withinMs: number, signal: AbortSignal): Promise<void> {
   let failure: Message | null = null;
   child.once("error", (error) => {
-    failure = { code: "scratch.notStarted", why: error.message };
+    failure = say`etcd could not be started: ${error.message}`;
   });
   child.once("exit", (code, by) => {
-    failure ??= { code: "scratch.ended", how: by ?? { code: "left.exitCode", exitCode: String(code) } };
+    failure ??= say`etcd ended with ${by ?? say`exit code ${String(code)}`}`;
   });
   using limit = deadline("starting etcd on the restored data", withinMs, signal);
   await poll(

@@ -1,5 +1,5 @@
 import { stat } from "node:fs/promises";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { timeForSize } from "../../util/size.ts";
 import { runTool, type ToolResult } from "../tools/exec.ts";
 import { etcdToolEnv } from "../tools/tool-env.ts";
@@ -28,5 +28,5 @@ export function failureOf({ exitCode, stderrTail }: ToolResult): Message {
   // Go's panics end in a long trace; its first line says what happened.
   const panic = /^panic: .*$/m.exec(stderrTail)?.[0];
   const said = panic ?? stderrTail.trim().split("\n").at(-1) ?? "";
-  return { code: "rung.exitCode", exitCode: String(exitCode), said };
+  return say`exit code ${String(exitCode)}: ${said}`;
 }

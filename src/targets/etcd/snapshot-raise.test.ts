@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, truncateSync, writeFileSync } fr
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type OneEtcd, startOneEtcd, toolsOnPath } from "../../../test/support/one-etcd.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { type EtcdTools, snapshotTool } from "../tools/assets.ts";
 import { connectEtcd, type EtcdClients } from "./client.ts";

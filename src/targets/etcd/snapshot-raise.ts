@@ -5,7 +5,7 @@ import { copyFile, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -40,8 +40,8 @@ export async function raiseSnapshot(
   const startedMs = monoMs();
   const trailer = await readTrailer(op.snapshot, signal);
   if (!trailer.ok) {
-    const broken: Message = { code: "snapshot.notRestored", file: op.snapshot, why: trailer.detail };
-    throw errorOf("SNAPSHOT_INVALID", broken, { code: "snapshot.restoreAnother" });
+    const broken: Message = say`snapshot "${op.snapshot}" cannot be restored: ${trailer.detail}`;
+    throw errorOf("SNAPSHOT_INVALID", broken, say`restore another one, and keep this file to find out what went wrong`);
   }
   const before = await readRevisions(op.snapshot);
   const revision = op.lastSeen === null ? before.revision + op.bumpRevision : pastEverything(op.lastSeen, before.revision);
@@ -52,7 +52,7 @@ export async function raiseSnapshot(
     if (!(await setCompactedRevision(part, revision))) {
       await compactOnce(op.snapshot, part, scratchDir, await tools(signal), signal);
       if (!(await setCompactedRevision(part, revision)))
-        throw errorOf("SNAPSHOT_INVALID", { code: "snapshot.compactionUnsaid", file: op.snapshot });
+        throw errorOf("SNAPSHOT_INVALID", say`"${op.snapshot}" was compacted, and does not say so`);
     }
     await renewTrailer(part, signal);
     await rename(part, op.file);
@@ -83,8 +83,8 @@ export function raisedFirst(
 ): { readonly raise: RaiseOp | null; readonly restore: RestoreOp } {
   if (op.bumpRevision > 0 !== op.markCompacted) {
     const { bumpRevision, markCompacted } = op;
-    const refused: Message = { code: "snapshot.bumpRefused", bumpRevision, markCompacted: String(markCompacted) };
-    throw errorOf("USAGE", refused, { code: "snapshot.setBoth" });
+    const refused: Message = say`etcd refuses a restore with bumpRevision ${bumpRevision} and markCompacted ${String(markCompacted)}`;
+    throw errorOf("USAGE", refused, say`set both or neither`);
   }
   if (op.bumpRevision === 0 || canRaise) return { raise: null, restore: op };
   const { snapshot, bumpRevision } = op;
@@ -117,8 +117,8 @@ async function compactOnce(snapshot: string, part: string, scratchDir: string, t
   const restored = await restoreScratch(snapshotTool(tools), snapshot, data, signal);
   const started = restored.exitCode === 0 ? await startScratchMember(tools, scratch.path, data, signal) : { why: failureOf(restored) };
   if (!("member" in started)) {
-    const broken: Message = { code: "snapshot.notRestored", file: snapshot, why: started.why };
-    throw errorOf("SNAPSHOT_INVALID", broken, { code: "snapshot.verifyFirst" });
+    const broken: Message = say`snapshot "${snapshot}" cannot be restored: ${started.why}`;
+    throw errorOf("SNAPSHOT_INVALID", broken, say`verify the snapshot first: the drill etcd-snapshot does`);
   }
   await using member = started.member;
   const saved = join(scratch.path, "compacted.db");

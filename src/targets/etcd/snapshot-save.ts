@@ -4,7 +4,7 @@ import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -38,8 +38,8 @@ export async function saveSnapshot({ member, file }: SaveOp, context: SnapshotCo
     // etcdctl writes to a file with another ".part" behind its name, and renames it at its end.
     const [result, trailer] = await Promise.all([saving, readAsWritten(`${part}.part`, part, saving, signal)]);
     if (!trailer.ok) {
-      const broken: Message = { code: "snapshot.savedBroken", member, why: trailer.detail };
-      throw errorOf("SNAPSHOT_INVALID", broken, { code: "snapshot.saveElsewhere" });
+      const broken: Message = say`the snapshot of "${member}" that was just saved is broken: ${trailer.detail}`;
+      throw errorOf("SNAPSHOT_INVALID", broken, say`look at the disk and the log of that member, and save from another one`);
     }
     await using handle = await open(part, "r");
     // A snapshot holds every Secret of a cluster.
@@ -60,7 +60,7 @@ function saveArgv(member: string, file: string, context: SnapshotContext): reado
   const url = members.find(({ name }) => name === member)?.clientUrl;
   if (url === undefined) {
     const names = members.map(({ name }) => name).join(", ");
-    throw errorOf("NOTHING_PICKED", { code: "snapshot.noMember", member }, { code: "etcd.useMember", names });
+    throw errorOf("NOTHING_PICKED", say`there is no member "${member}" to take a snapshot of`, say`members are ${names}`);
   }
   const certificates = tls === null ? [] : [`--cacert=${tls.caFile}`, `--cert=${tls.certFile}`, `--key=${tls.keyFile}`];
   return [context.tools.etcdctl, `--endpoints=${url}`, ...certificates, "snapshot", "save", file];

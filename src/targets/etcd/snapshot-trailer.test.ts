@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { messageText } from "../../text/message.ts";
+import { messageText, say } from "../../text/say.ts";
 import { readTrailer } from "./snapshot-trailer.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "firedrill-trailer-"));
@@ -44,9 +44,9 @@ test("a missing file and a folder are findings", async () => {
   expect(await readTrailer(join(dir, "nothing"), never)).toMatchObject({
     ok: false,
     sha256: "",
-    detail: { code: "snapshot.noFile", file: `${dir}/nothing` },
+    detail: say`there is no file "${`${dir}/nothing`}"`,
   });
-  expect(await readTrailer(dir, never)).toMatchObject({ ok: false, detail: { code: "snapshot.notFile", file: dir } });
+  expect(await readTrailer(dir, never)).toMatchObject({ ok: false, detail: say`"${dir}" is not a file` });
 });
 
 test("reading is given up with the reason that was given", async () => {

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { open, stat } from "node:fs/promises";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 
 /** What a look at the bytes of a snapshot file shows. */
@@ -22,8 +22,8 @@ const ALIGN_BYTES = 512;
 /** Reads the file once and compares its trailer with the SHA-256 of everything before it. A missing file is a finding, not an error. */
 export async function readTrailer(file: string, signal: AbortSignal): Promise<Trailer> {
   const info = await stat(file).catch(() => null);
-  if (info === null) return { sizeBytes: 0, sha256: "", ok: false, detail: { code: "snapshot.noFile", file } };
-  if (!info.isFile()) return { sizeBytes: 0, sha256: "", ok: false, detail: { code: "snapshot.notFile", file } };
+  if (info === null) return { sizeBytes: 0, sha256: "", ok: false, detail: say`there is no file "${file}"` };
+  if (!info.isFile()) return { sizeBytes: 0, sha256: "", ok: false, detail: say`"${file}" is not a file` };
   const tally = trailerTally();
   for await (const piece of piecesOf(file, Number.POSITIVE_INFINITY, signal)) tally.add(piece);
   return tally.end();
@@ -77,14 +77,20 @@ export async function renewTrailer(file: string, signal: AbortSignal): Promise<v
 }
 
 function judged(sizeBytes: number, trailer: string, computed: string): Pick<Trailer, "ok" | "detail"> {
-  if (sizeBytes === 0) return { ok: false, detail: { code: "snapshot.emptyFile" } };
+  if (sizeBytes === 0) return { ok: false, detail: say`the file is empty` };
   if (sizeBytes <= TRAILER_BYTES || sizeBytes % ALIGN_BYTES !== TRAILER_BYTES) {
-    return { ok: false, detail: { code: "snapshot.notWhole", bytes: sizeBytes } };
+    return {
+      ok: false,
+      detail: say`${sizeBytes} bytes are not whole pages with a 32-byte trailer: cut short, copied from a data folder, or not a snapshot`,
+    };
   }
   if (trailer !== computed) {
-    return { ok: false, detail: { code: "snapshot.changed", trailer: short(trailer), content: short(computed) } };
+    return {
+      ok: false,
+      detail: say`its trailer says SHA-256 ${short(trailer)} and its content has ${short(computed)}: it was changed or cut`,
+    };
   }
-  return { ok: true, detail: { code: "snapshot.intact", digest: short(trailer), size: formatSize(sizeBytes) } };
+  return { ok: true, detail: say`SHA-256 ${short(trailer)} of ${formatSize(sizeBytes)} matches the trailer` };
 }
 
 function short(digest: string): string {

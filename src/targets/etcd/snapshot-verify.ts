@@ -4,7 +4,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import { errorText } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { timeForSize } from "../../util/size.ts";
@@ -80,12 +80,14 @@ export async function verifySnapshot(file: string, options: VerifyOptions, signa
   const restored = await restore(tool, file, data, signal);
   const started = restored.ok ? await startScratchMember(options.tools, scratch.path, data, signal) : { why: "" };
   if (!("member" in started)) {
-    steps.push(restored.ok ? { ...restored, ok: false, detail: { code: "rung.notServed", why: started.why } } : restored);
+    steps.push(
+      restored.ok ? { ...restored, ok: false, detail: say`it was restored, but a member does not serve it: ${started.why}` } : restored,
+    );
     return { ...base, ...none, revision, steps: filled(steps) };
   }
   await using member = started.member;
   const servedAtMs = monoMs();
-  steps.push({ ...restored, detail: { code: "rung.served" } });
+  steps.push({ ...restored, detail: say`restored, and a temporary member serves it` });
 
   const contents = await compareContents(member, { revision, totalKey: status.totalKey }, signal);
   steps.push(contents.step);
@@ -115,13 +117,13 @@ async function readStatus(tool: string, file: string, sizeBytes: number, signal:
   const answer = parseJson(result.stdout);
   const newest = isObject(answer) ? answer["revision"] : undefined;
   const totalKey = isObject(answer) ? answer["totalKey"] : undefined;
-  if (typeof newest !== "number" || typeof totalKey !== "number") return failed({ code: "rung.noRevision" });
+  if (typeof newest !== "number" || typeof totalKey !== "number") return failed(say`it does not name a revision and a number of keys`);
   // Up to 3.4.33 and 3.5.15 a compaction that ends on a deletion takes its record away, and the one before it is named here. A member goes on from what is
   // compacted.
   const own = await orLine(signal, () => readRevisions(file));
   const revision = Math.max(newest, "why" in own ? 0 : (own.compacted ?? 0));
   return {
-    step: { name: "status", ok: true, detail: { code: "rung.status", revision, keys: totalKey }, argv: result.argv },
+    step: { name: "status", ok: true, detail: say`revision ${revision}, ${totalKey} keys or records`, argv: result.argv },
     revision,
     totalKey,
   };
@@ -133,7 +135,7 @@ async function restore(tool: string, file: string, data: string, signal: AbortSi
   return {
     name: "restore",
     ok,
-    detail: ok ? { code: "rung.restored" } : failureOf(result),
+    detail: ok ? say`restored` : failureOf(result),
     argv: result.argv,
   };
 }
@@ -148,10 +150,12 @@ async function compareContents(
   signal: AbortSignal,
 ): Promise<{ readonly step: LadderStep; readonly keys: number | null }> {
   const all = await orLine(signal, () => readScratch(member, "", false, signal));
-  if ("why" in all) return { step: { name: "contents", ok: false, detail: { code: "rung.unread", why: all.why } }, keys: null };
+  if ("why" in all) return { step: { name: "contents", ok: false, detail: say`it cannot be read: ${all.why}` }, keys: null };
   const ok = all.revision === file.revision && all.count <= file.totalKey;
   const counts = { revision: all.revision, keys: all.count, told: file.revision, most: file.totalKey };
-  const detail: Message = { code: ok ? "rung.sameContents" : "rung.otherContents", ...counts };
+  const detail: Message = ok
+    ? say`the restored member has revision ${counts.revision} and ${counts.keys} keys, and the file says revision ${counts.told} and at most ${counts.most} keys`
+    : say`the restored member has revision ${counts.revision} and ${counts.keys} keys, but the file says revision ${counts.told} and at most ${counts.most} keys`;
   return { step: { name: "contents", ok, detail, argv: all.argv }, keys: all.count };
 }
 
@@ -160,16 +164,17 @@ async function readSentinel(
   prefix: string | null,
   signal: AbortSignal,
 ): Promise<{ readonly step: LadderStep; readonly highest: number | null }> {
-  if (prefix === null) return { step: { name: "sentinel", ok: true, detail: { code: "rung.noSentinel" } }, highest: null };
+  if (prefix === null) return { step: { name: "sentinel", ok: true, detail: say`no sentinel was asked for` }, highest: null };
   const found = await orLine(signal, () => readScratch(member, prefix, true, signal));
-  if ("why" in found) return { step: { name: "sentinel", ok: false, detail: { code: "rung.unread", why: found.why } }, highest: null };
+  if ("why" in found) return { step: { name: "sentinel", ok: false, detail: say`it cannot be read: ${found.why}` }, highest: null };
   const no = (detail: Message) => ({ step: { name: "sentinel", ok: false, detail, argv: found.argv }, highest: null });
-  if (found.first === null) return no({ code: "rung.sentinelMissing", prefix });
+  if (found.first === null) return no(say`no key under "${prefix}" is in it`);
   // Sequence numbers are padded with zeros, so the last key is the highest number.
   const segment = found.first.key.slice(found.first.key.lastIndexOf("/") + 1);
-  if (!/^\d+$/.test(segment)) return no({ code: "rung.sentinelOdd", prefix, key: found.first.key });
+  if (!/^\d+$/.test(segment))
+    return no(say`the last key under "${prefix}" is "${found.first.key}", which does not end in a sequence number`);
   const highest = Number(segment);
-  const detail: Message = { code: "rung.sentinels", count: found.count, highest };
+  const detail: Message = say`${found.count} sentinel writes are in it, up to number ${highest}`;
   return { step: { name: "sentinel", ok: true, detail, argv: found.argv }, highest };
 }
 
@@ -186,5 +191,5 @@ async function orLine<T extends object>(signal: AbortSignal, look: () => Promise
 
 function filled(steps: readonly LadderStep[]): readonly LadderStep[] {
   const failed = steps.find((step) => !step.ok)?.name ?? "an earlier step";
-  return RUNGS.map((name, index) => steps[index] ?? { name, ok: false, detail: { code: "rung.notTried", failed } });
+  return RUNGS.map((name, index) => steps[index] ?? { name, ok: false, detail: say`not tried, because "${failed}" failed` });
 }

@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, readFileSy
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { type OneEtcd, startOneEtcd, toolsOnPath } from "../../../test/support/one-etcd.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { type EtcdTools, snapshotTool } from "../tools/assets.ts";
 import { connectEtcd, type EtcdClients } from "./client.ts";
 import { describeSnapshotOp, performSnapshotOp, type SnapshotContext } from "./snapshot.ts";

@@ -3,7 +3,7 @@ import { lstat, rm } from "node:fs/promises";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
-import { type Message, messageText } from "../../text/message.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { formatSize } from "../../util/size.ts";
@@ -70,8 +70,8 @@ async function verify(file: string, sentinelPrefix: string | null, context: Snap
   const report = await verifySnapshot(file, { tools, scratchDir, sentinelPrefix }, signal);
   const failed = report.steps.find((step) => !step.ok);
   if (failed !== undefined) {
-    const fails: Message = { code: "snapshot.fails", file, check: failed.name, why: failed.detail };
-    throw errorOf("SNAPSHOT_INVALID", fails, { code: "snapshot.takeAnother" });
+    const fails: Message = say`snapshot "${file}" fails "${failed.name}": ${failed.detail}`;
+    throw errorOf("SNAPSHOT_INVALID", fails, say`do not rely on it: take another one, and keep this file to find out what went wrong`);
   }
   return { ...asJson(report, tools), provedInMs: Math.round(monoMs() - startedMs) };
 }
@@ -93,7 +93,7 @@ function asJson(report: SnapshotReport, tools: EtcdTools): Readonly<Record<strin
 async function remove(file: string): Promise<Json> {
   const info = await lstat(file).catch(() => null);
   if (info !== null && !info.isFile())
-    throw errorOf("DATA_DIR_UNUSABLE", { code: "snapshot.notFile", file }, { code: "snapshot.nameFile" });
+    throw errorOf("DATA_DIR_UNUSABLE", say`"${file}" is not a file`, say`name the file itself: a snapshot is one file`);
   for (const path of [file, `${file}.part`, `${file}.part.part`]) await rm(path, { force: true });
   return { file, did: info === null ? "nothing: it was not there" : "removed" };
 }

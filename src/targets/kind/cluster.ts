@@ -1,8 +1,8 @@
 // What docker knows of kind clusters: their containers, by the labels that kind puts on them.
 import { z } from "zod";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { parseJson } from "../../util/json.ts";
 import { dockerDone } from "../access/docker/command.ts";
@@ -96,11 +96,20 @@ export async function unknownCluster(name: string, signal: AbortSignal): Promise
   for (const { tool, label } of OTHERS) {
     const { stdout } = await dockerDone(["ps", "--all", "--quiet", "--filter", `label=${label}=${name}`], {}, signal);
     if (stdout.trim() === "") continue;
-    return errorOf("TARGET_UNKNOWN", { code: "kind.otherTool", name, tool }, { code: "kind.make", name: "NAME" });
+    return errorOf(
+      "TARGET_UNKNOWN",
+      say`"${name}" is a cluster of ${tool}, and this target is for kind clusters`,
+      say`make a kind cluster: firedrill up --target kind:${"NAME"}`,
+    );
   }
   const clusters = await kindClusters(signal);
   const meant = didYouMean(name, clusters);
   const names = clusters.join(", ");
-  const others: Message = meant === undefined ? { code: "kind.others", names } : { code: "kind.didYouMean", meant, names };
-  return errorOf("TARGET_UNKNOWN", { code: "kind.unknown", name }, clusters.length === 0 ? { code: "kind.none", name } : others);
+  const others: Message =
+    meant === undefined ? say`clusters that exist: ${names}` : say`did you mean "${meant}"? clusters that exist: ${names}`;
+  return errorOf(
+    "TARGET_UNKNOWN",
+    say`there is no kind cluster "${name}"`,
+    clusters.length === 0 ? say`there are none; make it with: firedrill up --target kind:${name}` : others,
+  );
 }

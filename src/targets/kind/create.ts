@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { PAUSE_IMAGE } from "../../core/canaries.ts";
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { deadline, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { decodeText } from "../../util/decode-text.ts";
@@ -49,12 +49,12 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   const config = configText(options.configFile);
   const network = networkToInstall(config, options.throwAway);
   if (network !== null) {
-    onProgress({ code: "start.noNetwork", setting: network });
-    onProgress({ code: "start.installLater", command: installCommand(options) });
+    onProgress(say`note: the configuration has "${network}": no node becomes ready until you install a network plugin (CNI)`);
+    onProgress(say`as soon as kind is done, run in another terminal: ${installCommand(options)}`);
   }
   await requireDocker(signal);
   await requireFree(home, name, signal);
-  for (const note of checkMachine(nodesIn(config), thisMachine())) onProgress({ code: "note", what: note });
+  for (const note of checkMachine(nodesIn(config), thisMachine())) onProgress(say`note: ${note}`);
   const record: KindRecord = {
     format: 1,
     name,
@@ -73,7 +73,7 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   writeFileAtomic(configFile, config);
   try {
     await runKind({ ...options, configFile }, network === null, signal);
-    if (network !== null) onProgress({ code: "start.installNow", command: installCommand(options) });
+    if (network !== null) onProgress(say`kind is done; install your network plugin now: ${installCommand(options)}`);
     await furnish(options, record, network, signal);
   } catch (error) {
     await takeBack(home, name);
@@ -81,7 +81,7 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   }
   const containers = await kindContainers(name, signal);
   writeRecord(home, { ...record, complete: true, containers: containers.map(({ id }) => id) });
-  onProgress({ code: "start.kindReady", name, time: formatDuration(Math.round((monoMs() - startedMs) / 1000) * 1000) });
+  onProgress(say`kind cluster ${name} is ready after ${formatDuration(Math.round((monoMs() - startedMs) / 1000) * 1000)}`);
 }
 
 async function requireFree(home: string, name: string, signal: AbortSignal): Promise<void> {
@@ -133,7 +133,7 @@ async function runKind(
     kindKubeconfig(home, name),
     ...(untilReady ? ["--wait", KIND_WAIT] : []),
   ];
-  onProgress(image === null ? { code: "start.kind", name } : { code: "start.kindOf", name, image });
+  onProgress(image === null ? say`creating kind cluster ${name}` : say`creating kind cluster ${name} from ${image}`);
   const result = await kind([...args, ...(image === null ? [] : ["--image", image])], { timeoutMs: CREATE_MS, onLine }, signal);
   if (result.exitCode !== 0) throw createFailed(name, image, said.join("\n"));
 }

@@ -5,6 +5,7 @@ import { z } from "zod";
 import { FiredrillError } from "../../core/errors.ts";
 import { errorAndCure, errorText } from "../../core/recorded.ts";
 import type { Fate, TargetOfRun } from "../../core/target-type.ts";
+import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
 import { docker, dockerDone } from "../access/docker/command.ts";
@@ -58,16 +59,16 @@ export async function requireOwnDaemon(home: string, name: string, signal: Abort
 /** Gone: the daemon that had its containers answers, and knows none of them. */
 export async function kindFate(home: string, { name, fingerprint }: TargetOfRun, signal: AbortSignal): Promise<Fate> {
   const where = readWhere(home, name).find((each) => each.fingerprint === fingerprint);
-  if (where === undefined) return { gone: false, why: { code: "fate.daemonUnknown" } };
+  if (where === undefined) return { gone: false, why: say`nothing tells which docker daemon its containers were on` };
   try {
     const { stdout: daemon } = await dockerDone(["info", "--format", "{{.ID}}"], {}, signal);
     if (daemon.trim() !== where.daemon) {
-      return { gone: false, why: { code: "fate.otherDaemon" } };
+      return { gone: false, why: say`its containers are on another docker daemon: choose that one (docker context use, or DOCKER_HOST)` };
     }
     const { stdout } = await dockerDone(["ps", "--all", "--quiet", "--no-trunc"], {}, signal);
     const there = stdout.split("\n").filter((id) => where.containers.includes(id));
-    if (there.length === 0) return { gone: true, why: { code: "fate.noContainers" } };
-    return { gone: false, why: { code: "fate.containersLeft", left: there.length, of: where.containers.length } };
+    if (there.length === 0) return { gone: true, why: say`its docker daemon has none of its containers any more` };
+    return { gone: false, why: say`its docker daemon still has ${there.length} of its ${where.containers.length} containers` };
   } catch (error) {
     signal.throwIfAborted();
     return { gone: false, why: error instanceof FiredrillError ? errorAndCure(error) : errorText(error) };

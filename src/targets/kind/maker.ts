@@ -1,6 +1,7 @@
 // How kind clusters are asked for: by a playbook, by the options of `run`, and by `firedrill up`.
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target-type.ts";
+import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
 
 /** The smallest layout on which every drill has what it needs. */
@@ -71,7 +72,7 @@ async function ensureKind(host: TargetHost, spec: KindTargetSpec & { readonly na
   const record = readRecord(host.home, spec.name);
   const containers = await kindContainers(spec.name, signal);
   if (record?.complete === true && containers.length > 0 && isOurs(record, containers)) {
-    host.onProgress({ code: "start.kindKept", name: spec.name, at: record.createdAt, config: record.config });
+    host.onProgress(say`using kind cluster ${spec.name}, created at ${record.createdAt} from ${record.config}`);
     return false;
   }
   await makeKind(host, spec, false, signal);

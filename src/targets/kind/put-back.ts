@@ -1,6 +1,8 @@
 // Nodes that docker gave other addresses, as it does when it is restarted, back to those that the cluster knows them by.
+
 import { errorOf } from "../../core/recorded.ts";
-import { joinTexts } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
 import { startWithAddress } from "../access/docker/addresses.ts";
 import { docker, dockerDone } from "../access/docker/command.ts";
 import type { KindContainer } from "./cluster.ts";
@@ -33,14 +35,12 @@ export function planPutBack(containers: readonly KindContainer[], known: Readonl
 export function refuseMoved(cluster: string, { moved }: PutBack, known: ReadonlyMap<string, string>): never {
   const each = moved.map(({ name: node, address }) => {
     const before = known.get(node) ?? "?";
-    return address === ""
-      ? ({ code: "kind.noAddress", node, before } as const)
-      : ({ code: "kind.otherAddress", node, address, before } as const);
+    return address === "" ? say`${node} has none and had ${before}` : say`${node} has ${address} and had ${before}`;
   });
   throw errorOf(
     "TARGET_UNREACHABLE",
-    { code: "kind.addressesMoved", name: cluster, nodes: joinTexts(each) },
-    { code: "kind.putBack", name: cluster },
+    say`docker gave nodes of kind cluster "${cluster}" other addresses: ${joinTexts(each)}`,
+    say`as happens when docker is restarted; put them back: firedrill recover --target kind:${cluster} --sweep`,
   );
 }
 

@@ -1,6 +1,7 @@
 // Asking the API server what it would allow. Every user may ask that of himself (the role system:basic-user).
 import type { KubeClient } from "../../core/kube.ts";
 import { groupOf, type KubeAccess, resourceOf } from "../../core/permission.ts";
+import { say } from "../../text/say.ts";
 import { retryingCall } from "./ops-retry.ts";
 
 const AT_ONCE = 8;
@@ -18,7 +19,7 @@ export async function refusedAccesses(
   const work = async (): Promise<void> => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const access = next;
-      const allowed = await retryingCall({ code: "retry.askAccess" }, signal, (within) => kube.allows(access, within), TRYING_MS);
+      const allowed = await retryingCall(say`asking the API what it allows`, signal, (within) => kube.allows(access, within), TRYING_MS);
       if (!allowed) refused.add(access);
     }
   };

@@ -1,6 +1,7 @@
 // The only importer of @kubernetes/client-node, loaded for users with an `auth-provider`, which is how tokens of OpenID Connect came before plugins.
 import type { RequestOptions } from "node:https";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { textAt } from "./api-signs.ts";
 
 /** The Authorization header for such a user, renewed by the library when its token has ended. */
@@ -14,7 +15,11 @@ export function authProvider(user: string, provider: Readonly<Record<string, unk
       await (await opened).applyToHTTPSOptions(options);
     } catch {
       // Its message may quote what it was given.
-      throw errorOf("KUBE_UNAUTHORIZED", { code: "token.notRenewed", user, provider: name }, { code: "token.usePlugin" });
+      throw errorOf(
+        "KUBE_UNAUTHORIZED",
+        say`the token of user "${user}" could not be renewed (auth-provider "${name}")`,
+        say`log in again, or use a credential plugin: kubectl has dropped most of these providers`,
+      );
     }
     const header = (options.headers as Readonly<Record<string, unknown>>)["Authorization"];
     return typeof header === "string" ? header : null;

@@ -1,5 +1,6 @@
 // One context of a kubeconfig: where its API is, whom to trust there, and who we are.
 import type { KubeConnection } from "../../core/kube.ts";
+import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import { objectsAt, textAt, valueAt } from "./api-signs.ts";
 import { RENEWAL, type RenewalTimes } from "./credential-plugin.ts";
@@ -51,22 +52,24 @@ export async function readKubeconfig(
     const names = [...contexts.keys()].map((each) => `"${each}"`).join(", ");
     throw kubeconfigError(
       list,
-      name === "" ? { code: "kubeconfig.noCurrent" } : { code: "kubeconfig.noContext", name },
-      names === "" ? { code: "kubeconfig.noContexts" } : { code: "kubeconfig.useContext", names },
+      name === "" ? say`names no current context` : say`has no context "${name}"`,
+      names === "" ? say`it has no contexts at all` : say`its contexts are ${names}`,
     );
   }
   const named = (kind: "cluster" | "user", all: ReadonlyMap<string, KubeconfigEntry>): readonly [string, KubeconfigEntry] => {
     const wanted = textAt(found.value, kind);
     const entry = all.get(wanted);
     if (entry !== undefined) return [wanted, entry];
-    const code = kind === "cluster" ? "kubeconfig.noCluster" : "kubeconfig.noUser";
-    throw kubeconfigError(list, { code, name: wanted, context: name }, { code: "kubeconfig.writeAnew" });
+    const what =
+      kind === "cluster"
+        ? say`has no cluster "${wanted}", which context "${name}" names`
+        : say`has no user "${wanted}", which context "${name}" names`;
+    throw kubeconfigError(list, what, say`create it again, e.g. with the tool that made the cluster`);
   };
   const [clusterName, cluster] = named("cluster", clusters);
   const [userName, user] = named("user", users);
   const server = textAt(cluster.value, "server").replace(/\/$/, "");
-  if (server === "")
-    throw kubeconfigError(cluster.file, { code: "kubeconfig.noServer", name: clusterName }, { code: "kubeconfig.addServer" });
+  if (server === "") throw kubeconfigError(cluster.file, say`has no server for cluster "${clusterName}"`, say`add the URL of its API`);
   const authority = async (): Promise<Buffer | null> => pemOf(cluster, "certificate-authority");
   const { credentials, refused } = userSource(userName, user, async () => clusterInfo(cluster), times);
   return {

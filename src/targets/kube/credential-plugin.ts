@@ -1,8 +1,9 @@
 // Credential plugins (`exec` of a kubeconfig's user) by the contract of client.authentication.k8s.io: what to get credentials for comes in
 // KUBERNETES_EXEC_INFO, the credentials come on standard output. They are renewed before they end, beside the calls, so that no shot waits for it.
+
 import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
 import { isObject, parseJson, stableStringify } from "../../util/json.ts";
 import { redact } from "../../util/redact.ts";
@@ -111,31 +112,39 @@ async function runPlugin(config: PluginConfig, limitMs: number): Promise<PluginC
     result = await runTool(command, config.args, { env, timeoutMs: limitMs, allowFailure: true }, NEVER);
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    if (error.code === "TOOL_MISSING") throw failed(config, { code: "plugin.missing" }, config.installHint ?? { code: "plugin.install" });
+    if (error.code === "TOOL_MISSING")
+      throw failed(config, say`is not on this machine`, config.installHint ?? say`install it, or put it on PATH`);
     // Its arguments are in the error's sentence, and may be secret.
-    if (error.code !== "TIMED_OUT") throw failed(config, { code: "plugin.notStarted" }, { code: "plugin.seeProgram" });
-    throw failed(config, { code: "plugin.late", time: `${limitMs / 1000} s` }, { code: "plugin.logIn" });
+    if (error.code !== "TIMED_OUT") throw failed(config, say`could not be started`, say`see that it is a program that you may run`);
+    throw failed(
+      config,
+      say`did not end within ${`${limitMs / 1000} s`}`,
+      say`run \`kubectl get nodes\` in a terminal first: it may want you to log in`,
+    );
   }
-  if (result.exitCode !== 0) throw failed(config, { code: "plugin.ended", why: complaintOf(result, config) });
+  if (result.exitCode !== 0) throw failed(config, say`failed: ${complaintOf(result, config)}`);
   const answer = parseJson(result.stdout);
   const status = isObject(answer) ? answer["status"] : undefined;
   const [token, cert, key] = ["token", "clientCertificateData", "clientKeyData"].map((name) => textIn(status, name));
   // What it printed may be the credential itself, and is never quoted.
-  if (token === null && (cert === null || key === null))
-    throw failed(config, { code: "plugin.ended", why: { code: "plugin.noCredential" } });
+  if (token === null && (cert === null || key === null)) throw failed(config, say`failed: ${say`it printed no credential`}`);
   const expires = Date.parse(textIn(status, "expirationTimestamp") ?? "");
   return { token: token ?? null, cert: cert ?? null, key: key ?? null, expiresMs: Number.isNaN(expires) ? null : expires };
 }
 
-function failed({ command, user }: PluginConfig, why: Message, cure: Text = { code: "plugin.tryKubectl" }): FiredrillError {
-  return errorOf("KUBE_UNAUTHORIZED", { code: "plugin.failed", command, user, why }, cure);
+function failed(
+  { command, user }: PluginConfig,
+  why: Message,
+  cure: Text = say`run \`kubectl get nodes\`, which calls it in the same way`,
+): FiredrillError {
+  return errorOf("KUBE_UNAUTHORIZED", say`credential plugin "${command}" of user "${user}" ${why}`, cure);
 }
 
 /** The first line it said, or the last of a program that shows its stack; without what its environment was given. */
 function complaintOf({ stderrTail, exitCode }: ToolResult, { env }: PluginConfig): Text {
   const lines = stderrTail.split("\n").filter((line) => line.trim() !== "");
   const line = lines[0]?.startsWith("Traceback") === true ? lines.at(-1) : lines[0];
-  if (line === undefined) return { code: "left.exitCode", exitCode: String(exitCode) };
+  if (line === undefined) return say`exit code ${String(exitCode)}`;
   const secrets = Object.values(env).filter((value) => value.length >= 8);
   return redact(secrets.reduce((text, secret) => text.replaceAll(secret, "[redacted]"), line.trim())).slice(0, 200);
 }

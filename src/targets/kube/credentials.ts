@@ -2,6 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import type { KubeConnection } from "../../core/kube.ts";
+import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
 import { type Kubeconfig, type KubeSecurity, readKubeconfig } from "./config.ts";
@@ -123,7 +124,11 @@ function contextOf({ ca, cert, key }: KubeSecurity, file: string): SecureContext
     const authorities = ca ?? systemAuthorities();
     return createSecureContext({ ...(authorities && { ca: authorities }), ...(cert && { cert }), ...(key && { key }) });
   } catch (error) {
-    throw kubeconfigError(file, { code: "kubeconfig.badCertificate", why: codeOf(error) }, { code: "kubeconfig.writeAnew" });
+    throw kubeconfigError(
+      file,
+      say`has a certificate or key that cannot be used: ${codeOf(error)}`,
+      say`create it again, e.g. with the tool that made the cluster`,
+    );
   }
 }
 

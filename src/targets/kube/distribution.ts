@@ -1,7 +1,7 @@
 // Which kind of cluster it is, by the API alone: whoever may only read a few things has to be told, too, why some drills are not on offer.
 
 import type { Permission } from "../../core/permission.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { type ApiSigns, type RawKube, readApiSigns, textAt, valueAt } from "./api-signs.ts";
 
 export interface Distribution {
@@ -15,19 +15,25 @@ export async function distributionOf(kube: RawKube, signal: AbortSignal): Promis
   const signs = await readApiSigns(kube, signal);
   const name = nameOf(signs) ?? ((await isKubeadm(kube, signs, signal)) ? "kubeadm" : "unknown");
   const why = WHY_NOT[name];
-  return { name, limit: why === undefined ? null : { code: "limit.noNodeDrills", why } };
+  return {
+    name,
+    limit:
+      why === undefined
+        ? null
+        : say`No drills on nodes: ${why}. Draining nodes, killing pods, stopping CoreDNS and measuring workloads go through the API and are offered.`,
+  };
 }
 
 const WHY_NOT: Readonly<Partial<Record<Distribution["name"], Message>>> = {
-  RKE2: { code: "distribution.rke2" },
-  k3s: { code: "distribution.k3s" },
-  OpenShift: { code: "distribution.openshift" },
-  Talos: { code: "distribution.talos" },
-  EKS: { code: "distribution.managed", cloud: "AWS", service: "EKS" },
-  GKE: { code: "distribution.managed", cloud: "Google", service: "GKE" },
-  AKS: { code: "distribution.managed", cloud: "Azure", service: "AKS" },
-  MicroK8s: { code: "distribution.microk8s" },
-  unknown: { code: "distribution.unknown" },
+  RKE2: say`RKE2 writes its static pods again whenever its service starts, which would end a fault too early`,
+  k3s: say`in k3s the API server, etcd and the kubelet are one process, so no part of it can fail alone`,
+  OpenShift: say`OpenShift's operators put back what a drill changes on a control plane node`,
+  Talos: say`Talos has neither SSH nor a shell`,
+  EKS: say`${"AWS"} runs the control plane of ${"EKS"}, and nobody else reaches it`,
+  GKE: say`${"Google"} runs the control plane of ${"GKE"}, and nobody else reaches it`,
+  AKS: say`${"Azure"} runs the control plane of ${"AKS"}, and nobody else reaches it`,
+  MicroK8s: say`MicroK8s runs the API server and the kubelet as one process, over dqlite in place of etcd`,
+  unknown: say`this cluster was not made by kubeadm, and Firedrill does not know how it is laid out`,
 };
 
 /** What `distributionOf` tries besides what every look for healers takes. */

@@ -4,7 +4,8 @@ import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import { type Node, objectName, type Pod, type PodDisruptionBudget } from "../../core/kube-objects.ts";
 import { errorOf } from "../../core/recorded.ts";
-import { type Message, messageText, some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
 import { retryingCall } from "./ops-retry.ts";
 
 /** A list of pods may be long. */
@@ -41,15 +42,15 @@ export async function planDrain(
   const seen = await Promise.all(
     names.map(async (node) => {
       const [found, pods] = await Promise.all([
-        look({ code: "retry.readNode", node }, (limit) => kube.get<Node>("nodes", node, {}, limit)),
-        look({ code: "retry.listPods", node }, (limit) =>
+        look(say`reading node ${node}`, (limit) => kube.get<Node>("nodes", node, {}, limit)),
+        look(say`listing the pods of node ${node}`, (limit) =>
           kube.list<Pod>("pods", { fieldSelector: `spec.nodeName=${node}`, deadlineMs: LIST_DEADLINE_MS }, limit),
         ),
       ]);
       return { node, exists: found !== null, pods: pods.items };
     }),
   );
-  const daemonSetExists = await look({ code: "retry.readDaemonSets" }, (limit) =>
+  const daemonSetExists = await look(say`reading DaemonSets`, (limit) =>
     daemonSetsOf(
       kube,
       seen.flatMap(({ pods }) => pods),
@@ -58,7 +59,7 @@ export async function planDrain(
   );
   const nodes = seen.map(({ node, exists, pods }) => sorted(node, exists, pods, { ...consent, daemonSetExists }));
   const namespaces = new Set(nodes.flatMap(({ evict }) => evict.map(({ metadata }) => metadata.namespace ?? "")));
-  const budgets = await look({ code: "retry.listBudgets" }, (limit) => budgetsOf(kube, [...namespaces], limit));
+  const budgets = await look(say`listing PodDisruptionBudgets`, (limit) => budgetsOf(kube, [...namespaces], limit));
   return { nodes, budgets };
 }
 
@@ -73,15 +74,13 @@ function sorted(node: string, exists: boolean, pods: readonly Pod[], options: Pa
     else refused.push({ pod: objectName(pod), why: verdict.why, consent: verdict.consent });
   }
   if (refused.length === 0) return { node, exists, evict, skipped };
-  const named = refused.map(
-    ({ pod, why, consent }): Message => ({
-      code: "list.aside",
-      what: { code: "drain.pod", pod, why },
-      aside: consent,
-    }),
-  );
+  const named = refused.map(({ pod, why, consent }): Message => say`${say`${pod} ${why}`} (${consent})`);
   const parameters = [...new Set(refused.map(({ consent }) => `${consent}: true`))].join(", ");
-  throw errorOf("DRAIN_REFUSED", { code: "drain.refused", node, pods: some(named, 5) }, { code: "drain.consent", parameters });
+  throw errorOf(
+    "DRAIN_REFUSED",
+    say`node "${node}" holds pods that may not be evicted without consent: ${some(named, 5)}`,
+    say`set ${parameters} if that is meant; nothing was evicted`,
+  );
 }
 
 /** Which of the DaemonSets that these pods name are there. */

@@ -3,7 +3,7 @@ import { connect } from "node:tls";
 import type { ErrorCode } from "../../core/errors.ts";
 import { KubeError, type KubeStatus } from "../../core/kube-status.ts";
 import { errorOptions } from "../../core/recorded.ts";
-import { type Message, messageText, type Text } from "../../text/message.ts";
+import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { DeadlineError, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -61,8 +61,8 @@ function kubeError(code: ErrorCode, what: Message, status: KubeStatus, cure: Mes
 }
 
 function unauthorized(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | null): KubeError {
-  const what: Message = { code: "kube.notAccepted", where: place(ask), who: credentialsOf(identity) };
-  return kubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? { code: "kube.seeKubeconfig" } : renewal(identity));
+  const what: Message = say`${place(ask)} does not accept ${credentialsOf(identity)}`;
+  return kubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? say`see the kubeconfig` : renewal(identity));
 }
 
 /** RBAC's refusal. A 403 that is not one (a namespace going away, a quota, an admission plugin) has another way out and another code. */
@@ -72,9 +72,9 @@ function forbidden(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | nu
   const [name = "", subresource] = resource.startsWith("/") ? [resource] : resource.split("/");
   const flags = `${subresource === undefined ? "" : ` --subresource=${subresource}`}${namespace === null ? "" : ` -n ${namespace}`}`;
   const cure: Message = anonymous
-    ? { code: "kube.notRecognized", user: identity?.user ?? "", file: identity?.kubeconfig ?? "" }
-    : { code: "kube.allowVerb", verb, on: resource, command: `kubectl auth can-i ${verb} ${name}${flags}` };
-  const what: Text = namespace === null ? resource : { code: "kube.inNamespace", what: resource, namespace };
+    ? say`the server did not see who you are: user "${identity?.user ?? ""}" of "${identity?.kubeconfig ?? ""}" sends no credentials it knows`
+    : say`allow the verb "${verb}" on "${resource}" by a role; \`${`kubectl auth can-i ${verb} ${name}${flags}`}\` tells`;
+  const what: Text = namespace === null ? resource : say`${resource} in namespace ${namespace}`;
   return kubeError("KUBE_FORBIDDEN", failing({ ...ask, what }, status.message), status, cure);
 }
 
@@ -100,49 +100,61 @@ export async function unansweredError(
   const status: KubeStatus = { code: 0, reason: "", message: messageText(why), retryAfterS: null, causes: [] };
   const fail = (kind: ErrorCode, what: Message, cure: Message): KubeError => kubeError(kind, what, status, cure, cause);
   if (cause instanceof DeadlineError) {
-    const late: Message = { code: "kube.noAnswer", time: formatDuration(cause.budgetMs) };
-    return fail("KUBE_UNREACHABLE", failing(ask, late), { code: "kube.seeStuck" });
+    const late: Message = say`no answer within ${formatDuration(cause.budgetMs)}`;
+    return fail(
+      "KUBE_UNREACHABLE",
+      failing(ask, late),
+      say`it takes connections and does not answer: see whether it is paused, overloaded or without etcd`,
+    );
   }
   // The server's alert about our certificate: "certificate expired", "unknown ca", "certificate required", "bad certificate".
   if (/_ALERT_.*(CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED)/.test(code)) {
     const where = place(ask);
     const what: Message =
       identity?.certificate === null
-        ? { code: "kube.wantsCertificate", where, user: identity.user }
-        : { code: "kube.notAccepted", where, who: credentialsOf(identity) };
-    return fail("KUBE_UNAUTHORIZED", { code: "list.of", what, items: why }, renewal(identity));
+        ? say`${where} wants a client certificate, and user "${identity.user}" has none`
+        : say`${where} does not accept ${credentialsOf(identity)}`;
+    return fail("KUBE_UNAUTHORIZED", say`${what}: ${why}`, renewal(identity));
   }
   if (SERVER_CERTIFICATE.has(code)) {
     const dated = through === null && (code === "CERT_HAS_EXPIRED" || code === "CERT_NOT_YET_VALID");
     const dates = dated ? await serverValidity(url, signal) : null;
-    const withDates: Text = dates === null ? why : { code: "kube.validFromTo", why, ...dates };
-    const what: Message = { code: "kube.servingCertificate", where: place(ask), host: url.host, why: withDates };
-    return fail("KUBE_UNAUTHORIZED", what, { code: "kube.seeAuthority" });
+    const withDates: Text = dates === null ? why : say`${why} (valid from ${dates.from} to ${dates.until})`;
+    const what: Message = say`the serving certificate of ${place(ask)} (${url.host}) is not accepted: ${withDates}`;
+    return fail(
+      "KUBE_UNAUTHORIZED",
+      what,
+      say`see that the kubeconfig's certificate authority is the one of this cluster, and renew the serving certificate if it has expired`,
+    );
   }
   if (through !== null && code !== "ECONNRESET") {
     // Whoever goes through a proxy dials nothing else.
     const said = status.message.replace("Bad response: ", "HTTP ");
     if (/^Bad response: \d+|^Socks5 proxy rejected/.test(status.message)) {
-      const refused: Message = { code: "kube.proxyRefused", proxy: through, host: url.host, why: said };
-      return fail("KUBE_UNREACHABLE", failing(ask, refused), { code: "kube.seeBehindProxy", url: url.origin });
+      const refused: Message = say`the proxy ${through} gave no connection to ${url.host}: ${said}`;
+      return fail(
+        "KUBE_UNREACHABLE",
+        failing(ask, refused),
+        say`see whether an API server runs at ${url.origin}, and whether the proxy may reach it`,
+      );
     }
-    const unreachable: Message = { code: "kube.proxyUnreachable", proxy: through, why: said };
-    return fail("KUBE_UNREACHABLE", failing(ask, unreachable), { code: "kube.startProxy" });
+    const unreachable: Message = say`the proxy ${through} cannot be reached: ${said}`;
+    return fail("KUBE_UNREACHABLE", failing(ask, unreachable), say`start the proxy, or correct proxy-url or HTTPS_PROXY`);
   }
   // A balancer that breaks off because of our certificate may do so before its alert is read.
   const expired = identity?.certificate && identity.certificate.notAfter < wallNow();
   const cure: Message = expired
-    ? { code: "kube.seeServerAnd", url: url.origin, cure: renewal(identity) }
-    : { code: "kube.seeServer", url: url.origin };
+    ? say`see whether an API server runs at ${url.origin}, and ${renewal(identity)}`
+    : say`see whether an API server runs at ${url.origin}`;
   return fail("KUBE_UNREACHABLE", failing(ask, why), cure);
 }
 
 function reasonOf(cause: unknown, code: string): Text {
   // Node says "aborted" or "socket hang up" for these, which sounds like our doing.
-  if (code === "ECONNRESET") return { code: "kube.connectionBroke" };
+  if (code === "ECONNRESET") return say`the connection broke (ECONNRESET)`;
   const line = cause instanceof Error ? (cause.message.split("\n")[0] ?? "") : "";
   const alert = /\balert ([a-z ]+):/.exec(line)?.[1];
-  if (alert !== undefined) return { code: "kube.tlsAlert", alert };
+  if (alert !== undefined) return say`TLS alert "${alert}"`;
   // Node adds advice of its own to some certificate errors.
   return line === "" ? code : redact(line.replace(/; if the root CA is installed locally.*$/, ""));
 }
@@ -198,45 +210,48 @@ function credentialsOf(identity: KubeIdentity | null): Message {
   if (identity?.certificate) {
     const { subject, notBefore, notAfter } = identity.certificate;
     const now = wallNow();
-    if (notAfter < now) return { code: "kube.certificateExpired", subject, until: day(notAfter) };
-    if (notBefore > now) return { code: "kube.certificateEarly", subject, from: day(notBefore) };
-    return { code: "kube.certificate", subject, until: day(notAfter) };
+    if (notAfter < now) return say`the client certificate "${subject}", which expired at ${day(notAfter)}`;
+    if (notBefore > now) return say`the client certificate "${subject}", which is not valid before ${day(notBefore)}`;
+    return say`the client certificate "${subject}" (valid to ${day(notAfter)})`;
   }
-  return identity?.token === true ? { code: "kube.token", user: identity.user } : { code: "kube.noCredentials" };
+  return identity?.token === true ? say`the token of user "${identity.user}"` : say`a client without credentials`;
 }
 
 function renewal(identity: KubeIdentity | null): Message {
-  const file: Message = identity === null ? { code: "kube.theKubeconfig" } : { code: "backup.file", file: identity.kubeconfig };
-  if (identity?.certificate && identity.certificate.notAfter < wallNow()) return { code: "kube.renewCertificate", file };
-  if (identity?.certificate) return { code: "kube.seeCertificate", file };
-  return { code: identity?.token === true ? "kube.seeToken" : "kube.seeCredentials", file };
+  const file: Message = identity === null ? say`the kubeconfig` : say`"${identity.kubeconfig}"`;
+  if (identity?.certificate && identity.certificate.notAfter < wallNow()) return say`renew the client certificate in ${file}`;
+  if (identity?.certificate) return say`see that the client certificate in ${file} belongs to this cluster`;
+  return identity?.token === true
+    ? say`see that the token in ${file} belongs to this cluster`
+    : say`see that the credentials in ${file} belong to this cluster`;
 }
 
 function cureFor(status: KubeStatus): Message {
   const { code, retryAfterS } = status;
-  if (code === 404) return { code: "kube.seeExists" };
-  if (code === 409) return { code: "kube.readAgain" };
-  if (code === 410) return { code: "kube.listAgain" };
-  if (code === 422 || code === 400) return { code: "kube.seeAnswer" };
+  if (code === 404) return say`see that the object, and this version of its API, exist`;
+  if (code === 409) return say`somebody changed or created it in between: read it again`;
+  if (code === 410) return say`the version asked for is no longer kept: list again`;
+  if (code === 422 || code === 400) return say`the API server finds the request wrong; its sentence says what`;
   if (code === 429) {
-    if (status.causes.some(({ reason }) => reason === "DisruptionBudget")) return { code: "kube.seeBudget" };
-    return retryAfterS === null ? { code: "kube.tryLater" } : { code: "kube.tryIn", time: `${retryAfterS} s` };
+    if (status.causes.some(({ reason }) => reason === "DisruptionBudget"))
+      return say`a PodDisruptionBudget does not allow it now: see \`kubectl get pdb\``;
+    return retryAfterS === null ? say`it is overloaded, or asks to wait: try later` : say`try again in ${`${retryAfterS} s`}`;
   }
-  if (code >= 500) return { code: "kube.seeLogAndEtcd" };
-  return { code: "kube.seeLog" };
+  if (code >= 500) return say`see the API server's log, and whether etcd has a quorum`;
+  return say`see the API server's log`;
 }
 
 /** e.g. `cannot evict pods/eviction "web-1" in namespace demo at "apiserver-1": …`; calls through the front name no server. */
 function failing({ verb, what, server }: KubeAsk, why: Text): Message {
-  return server === null ? { code: "kube.cannot", verb, what, why } : { code: "kube.cannotAt", verb, what, server, why };
+  return server === null ? say`cannot ${verb} ${what}: ${why}` : say`cannot ${verb} ${what} at "${server}": ${why}`;
 }
 
 function place({ server }: KubeAsk): Message {
-  return server === null ? { code: "kube.anyServer" } : { code: "kube.server", name: server };
+  return server === null ? say`the API server` : say`API server "${server}"`;
 }
 
 function day(date: Date): Text {
-  return Number.isNaN(date.getTime()) ? { code: "kube.unknownTime" } : date.toISOString().replace(".000Z", "Z");
+  return Number.isNaN(date.getTime()) ? say`an unknown time` : date.toISOString().replace(".000Z", "Z");
 }
 
 function text(value: unknown): string {

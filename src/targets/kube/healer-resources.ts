@@ -1,7 +1,7 @@
 // Healers that are set up by objects of their own kind, and what such an object says of when they act.
 
 import type { Healer } from "../../core/precautions.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { type AnyObject, objectsAt, textAt, valueAt } from "./api-signs.ts";
 
@@ -41,10 +41,7 @@ function machineHealthCheck(object: AnyObject): Healer | null {
       ...objectsAt(object, "spec", "checks", "unhealthyNodeConditions").map((each) => secondsOf(valueAt(each, "timeoutSeconds"))),
     ]),
     deletes: true,
-    pause: {
-      code: "healer.run",
-      command: `kubectl ${placeOf(object)}annotate ${resource} ${textAt(object, "metadata", "name")} ${PAUSED}=""`,
-    },
+    pause: say`run \`${`kubectl ${placeOf(object)}annotate ${resource} ${textAt(object, "metadata", "name")} ${PAUSED}=""`}\``,
   };
 }
 
@@ -70,7 +67,7 @@ function nodePool(object: AnyObject): Healer | null {
   );
   if (closed || after === "Never") return null;
   return {
-    name: { code: "healer.karpenter", name: textAt(object, "metadata", "name") },
+    name: say`Karpenter, which removes nodes of pool "${textAt(object, "metadata", "name")}" once they are drained`,
     actsOn: "drained-node",
     actsAfterMs: parseDuration(after === "" ? "0s" : after) ?? null,
     deletes: true,
@@ -80,11 +77,11 @@ function nodePool(object: AnyObject): Healer | null {
 
 function upgradePlan(object: AnyObject): Healer {
   return {
-    name: { code: "healer.upgradePlan", name: textAt(object, "metadata", "name") },
+    name: say`system-upgrade-controller, plan "${textAt(object, "metadata", "name")}"`,
     actsOn: "anything",
     actsAfterMs: null,
     deletes: false,
-    pause: { code: "healer.scaleDown", deployment: "system-upgrade-controller" },
+    pause: say`scale the deployment ${"system-upgrade-controller"} to 0 replicas`,
   };
 }
 
@@ -92,7 +89,7 @@ function argoApplication(object: AnyObject): Healer | null {
   if (valueAt(object, "spec", "syncPolicy", "automated", "selfHeal") !== true) return null;
   if (valueAt(object, "spec", "syncPolicy", "automated", "enabled") === false) return null;
   return {
-    name: { code: "healer.argo", name: textAt(object, "metadata", "name") },
+    name: say`Argo CD application "${textAt(object, "metadata", "name")}", which heals itself`,
     actsOn: "changed-workload",
     // argocd-application-controller, --self-heal-timeout-seconds.
     actsAfterMs: 5000,
@@ -114,10 +111,7 @@ function fluxKustomization(object: AnyObject): Healer | null {
 
 function patch(object: AnyObject, resource: string, spec: object): Message {
   const name = textAt(object, "metadata", "name");
-  return {
-    code: "healer.run",
-    command: `kubectl ${placeOf(object)}patch ${resource} ${name} --type=merge -p '${JSON.stringify({ spec })}'`,
-  };
+  return say`run \`${`kubectl ${placeOf(object)}patch ${resource} ${name} --type=merge -p '${JSON.stringify({ spec })}'`}\``;
 }
 
 function placeOf(object: AnyObject): string {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { FiredrillError } from "../../core/errors.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText, say } from "../../text/say.ts";
 import type { RawKube } from "./api-signs.ts";
 import { distributionOf } from "./distribution.ts";
 import { healersOf } from "./healers.ts";
@@ -99,10 +99,7 @@ describe("healers", () => {
       actsOn: "silent-node",
       actsAfterMs: 300_000,
       deletes: true,
-      pause: {
-        code: "healer.run",
-        command: 'kubectl -n openshift-machine-api annotate machinehealthchecks.machine.openshift.io workers cluster.x-k8s.io/paused=""',
-      },
+      pause: say`run \`${'kubectl -n openshift-machine-api annotate machinehealthchecks.machine.openshift.io workers cluster.x-k8s.io/paused=""'}\``,
     });
     const now = check({ checks: { unhealthyNodeConditions: [{ ...ready, timeoutSeconds: 240 }] } });
     const paused = check({ unhealthyConditions: [{ ...ready, timeout: "1s" }] }, { "cluster.x-k8s.io/paused": "" });
@@ -112,7 +109,9 @@ describe("healers", () => {
 
   it("one in a management cluster, which only the nodes tell of", async () => {
     const node = { metadata: { annotations: { "cluster.x-k8s.io/machine": "w-1" } } };
-    expect(await healersOf(api({ node }), never)).toMatchObject([{ name: { code: "healer.managementCluster" }, deletes: true }]);
+    expect(await healersOf(api({ node }), never)).toMatchObject([
+      { name: say`a MachineHealthCheck in the management cluster`, deletes: true },
+    ]);
     const seen = api({ node, objects: { "cluster.x-k8s.io/v1beta1/machinehealthchecks": [check({})] } });
     expect((await healersOf(seen, never)).map(({ name }) => name)).toEqual(['MachineHealthCheck "workers"']);
   });
@@ -122,7 +121,7 @@ describe("healers", () => {
     expect(found).toMatchObject({
       actsAfterMs: null,
       deletes: true,
-      pause: { code: "healer.allowList", resource: "nodepools.karpenter.sh" },
+      pause: say`allow the verb "list" on "${"nodepools.karpenter.sh"}", so that Firedrill can tell`,
     });
   });
 

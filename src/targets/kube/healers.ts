@@ -2,7 +2,7 @@
 
 import type { Permission } from "../../core/permission.ts";
 import type { Healer } from "../../core/precautions.ts";
-import { type Message, messageText } from "../../text/message.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { flagOf } from "../tools/flag-of.ts";
 import { type ApiSigns, listAny, objectsAt, type RawKube, readApiSigns, textAt, valueAt } from "./api-signs.ts";
@@ -41,11 +41,11 @@ export async function healersOf(kube: RawKube, signal: AbortSignal): Promise<rea
 
 function unreadable(resource: string): Healer {
   return {
-    name: { code: "healer.unread", resource },
+    name: say`whatever ${resource} stand for`,
     actsOn: "anything",
     actsAfterMs: null,
     deletes: true,
-    pause: { code: "healer.allowList", resource },
+    pause: say`allow the verb "list" on "${resource}", so that Firedrill can tell`,
   };
 }
 
@@ -57,7 +57,7 @@ function ownersOfNodes({ gitVersion, nodes }: ApiSigns, healers: readonly Healer
       return value === undefined ? found !== undefined : found === value;
     });
   const repair = (cloud: string, minutes: number, pause: Message): Healer => ({
-    name: { code: "healer.repair", cloud },
+    name: say`${cloud} node auto-repair`,
     actsOn: "silent-node",
     actsAfterMs: minutes * MINUTE_MS,
     deletes: true,
@@ -67,28 +67,29 @@ function ownersOfNodes({ gitVersion, nodes }: ApiSigns, healers: readonly Healer
   return [
     ...(gitVersion.includes("-gke.")
       ? [
-          repair("GKE", 10, {
-            code: "healer.runForPools",
-            command: "gcloud container node-pools update POOL --cluster CLUSTER --no-enable-autorepair",
-          }),
+          repair(
+            "GKE",
+            10,
+            say`run \`${"gcloud container node-pools update POOL --cluster CLUSTER --no-enable-autorepair"}\` for each node pool`,
+          ),
         ]
       : []),
     ...(labelled("eks.amazonaws.com/compute-type", "auto")
-      ? [repair("EKS Auto Mode", 30, { code: "healer.autoMode" })]
+      ? [repair("EKS Auto Mode", 30, say`keep the outage shorter: in Auto Mode it cannot be turned off`)]
       : gitVersion.includes("-eks-")
-        ? [repair("EKS", 30, { code: "healer.nodeGroups" })]
+        ? [repair("EKS", 30, say`see that \`nodeRepairConfig\` of each managed node group is not enabled`)]
         : []),
     ...(labelled("kubernetes.azure.com/cluster") || labelled("kubernetes.azure.com/role")
-      ? [repair("AKS", 10, { code: "healer.alwaysOn" })]
+      ? [repair("AKS", 10, say`keep the outage shorter: it cannot be turned off`)]
       : []),
     ...(managed && !healers.some(({ name }) => messageText(name).startsWith("MachineHealthCheck"))
       ? [
           {
-            name: { code: "healer.managementCluster" } as const,
+            name: say`a MachineHealthCheck in the management cluster`,
             actsOn: "silent-node" as const,
             actsAfterMs: null,
             deletes: true,
-            pause: { code: "healer.annotateMachines" } as const,
+            pause: say`ask who runs the management cluster, and annotate the machines there with cluster.x-k8s.io/skip-remediation`,
           },
         ]
       : []),
@@ -101,8 +102,8 @@ async function kured(kube: RawKube, signal: AbortSignal): Promise<readonly Heale
     const lock = "weave.works/kured-node-lock";
     if (textAt(set, "metadata", "annotations", lock).includes('"manual"')) return [];
     const place = textAt(set, "metadata", "namespace");
-    const pause: Message = { code: "healer.run", command: `kubectl -n ${place} annotate ds kured ${lock}='{"nodeID":"manual"}'` };
-    return [{ name: { code: "healer.kured" } as const, actsOn: "anything" as const, actsAfterMs: null, deletes: false, pause }];
+    const pause: Message = say`run \`${`kubectl -n ${place} annotate ds kured ${lock}='{"nodeID":"manual"}'`}\``;
+    return [{ name: say`kured, which reboots nodes`, actsOn: "anything" as const, actsAfterMs: null, deletes: false, pause }];
   });
 }
 
@@ -117,12 +118,12 @@ async function clusterAutoscaler(kube: RawKube, signal: AbortSignal): Promise<re
     const words = ["command", "args"].flatMap((key) => valueAt(container, key) ?? []).map(String);
     return [
       {
-        name: { code: "healer.autoscaler", name: `${namespace}/${name}` } as const,
+        name: say`cluster autoscaler "${`${namespace}/${name}`}"`,
         actsOn: "silent-node" as const,
         // Its own default: cluster-autoscaler/FAQ.md.
         actsAfterMs: parseDuration(flagOf(words, "scale-down-unready-time") ?? "20m") ?? null,
         deletes: true,
-        pause: { code: "healer.run", command: `kubectl -n ${namespace} scale deployment ${name} --replicas=0` } as const,
+        pause: say`run \`${`kubectl -n ${namespace} scale deployment ${name} --replicas=0`}\``,
       },
     ];
   });

@@ -3,9 +3,9 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { delimiter } from "node:path";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import { redact } from "../../util/redact.ts";
 
@@ -33,13 +33,13 @@ export async function readKubeconfigFiles(list: string): Promise<readonly { read
         return { file, text: await readFile(file, "utf8") };
       } catch (error) {
         if (files.length > 1 && codeOf(error) === "ENOENT") return null;
-        throw kubeconfigError(file, { code: "kubeconfig.unread", why: codeOf(error) }, { code: "kubeconfig.seePath" });
+        throw kubeconfigError(file, say`cannot be read: ${codeOf(error)}`, say`see that the path is right and the file is yours`);
       }
     }),
   );
   const there = found.filter((each) => each !== null);
   if (there.length > 0) return there;
-  throw kubeconfigError(list, { code: "kubeconfig.missing" }, { code: "kubeconfig.seePaths" });
+  throw kubeconfigError(list, say`names no file that exists`, say`see that the paths in KUBECONFIG are right`);
 }
 
 /** Merges them. Throws KUBECONFIG_INVALID for one that is damaged, and quotes nothing of it. */
@@ -51,7 +51,7 @@ export async function mergeKubeconfigs(files: readonly { readonly file: string; 
       if (!isObject(value)) throw new TypeError("no mapping");
       return { file, value };
     } catch (error) {
-      throw kubeconfigError(file, { code: "kubeconfig.damaged", why: damageOf(error) }, { code: "kubeconfig.writeAnew" });
+      throw kubeconfigError(file, say`is damaged: ${damageOf(error)}`, say`create it again, e.g. with the tool that made the cluster`);
     }
   });
   const entries = (list: string, key: string): ReadonlyMap<string, KubeconfigEntry> => {
@@ -74,7 +74,7 @@ export async function mergeKubeconfigs(files: readonly { readonly file: string; 
 
 /** The error for a kubeconfig that cannot be used: `why` follows its name. */
 export function kubeconfigError(file: string, why: Message, cure: Message): FiredrillError {
-  return errorOf("KUBECONFIG_INVALID", { code: "kubeconfig.unusable", file, why }, cure);
+  return errorOf("KUBECONFIG_INVALID", say`kubeconfig "${file}" ${why}`, cure);
 }
 
 /** The code of a system error, else its first line. */
@@ -85,9 +85,8 @@ export function codeOf(error: unknown): string {
 
 /** The parser's reason and line; its message also quotes the text around, which may be a key. */
 function damageOf(error: unknown): Text {
-  if (!(error instanceof Error)) return { code: "kubeconfig.notParsed" };
+  if (!(error instanceof Error)) return say`it cannot be parsed`;
   const { reason, mark } = error as { reason?: unknown; mark?: { line?: unknown } };
-  if (typeof reason === "string")
-    return typeof mark?.line === "number" ? { code: "kubeconfig.line", why: reason, line: mark.line + 1 } : reason;
-  return error instanceof TypeError ? { code: "kubeconfig.other" } : redact(codeOf(error));
+  if (typeof reason === "string") return typeof mark?.line === "number" ? say`${reason} (line ${mark.line + 1})` : reason;
+  return error instanceof TypeError ? say`it is not a kubeconfig` : redact(codeOf(error));
 }

@@ -3,7 +3,7 @@
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube.ts";
 import type { Healer } from "../../core/precautions.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { RawKube } from "./api-signs.ts";
 import { readKubeconfig } from "./config.ts";
@@ -35,12 +35,14 @@ async function wayLimits(connection: KubeConnection): Promise<readonly Text[]> {
   const { insecure, proxy } = await readKubeconfig(connection);
   const through = proxyFor(new URL(connection.front), proxy);
   return [
-    ...(insecure ? [{ code: "limit.insecure" } as const] : []),
-    ...(through === null ? [] : [{ code: "limit.proxy", proxy: proxyName(through) } as const]),
+    ...(insecure ? [say`The kubeconfig says insecure-skip-tls-verify: nobody checks that it is this cluster's API that answers.`] : []),
+    ...(through === null
+      ? []
+      : [say`The API is reached through the proxy ${proxyName(through)}: its delays and outages are measured, too.`]),
   ];
 }
 
 function limitOf({ name, actsAfterMs, pause }: Healer): Text {
-  const when: Text = actsAfterMs === null ? { code: "healer.anyTime" } : { code: "healer.after", time: formatDuration(actsAfterMs) };
-  return { code: "limit.nodeReplaced", when, name, pause };
+  const when: Text = actsAfterMs === null ? say`at any time` : say`after ${formatDuration(actsAfterMs)}`;
+  return say`A node may be replaced ${when} by ${name}, and what was done to it cannot be undone then. To pause that, ${pause}.`;
 }

@@ -4,6 +4,7 @@ import type { KubeObject } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/op.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
+import { counted, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import type { Json } from "../../util/json.ts";
 import { passesByItself, retryingCall } from "./ops-retry.ts";
@@ -15,7 +16,7 @@ export async function deleteCanaries(op: Extract<Op, { op: "kube.deleteCanaries"
   const { namespace, run } = op;
   const deleted: string[] = [];
   for (const resource of KINDS) {
-    await retryingCall({ code: "retry.removeCanaries", namespace }, signal, async (limit) => {
+    await retryingCall(say`removing canaries from namespace ${namespace}`, signal, async (limit) => {
       const { items } = await kube.list(resource, { namespace, labelSelector: `${RUN_LABEL}=${run}` }, limit);
       for (const { metadata } of items) {
         await kube.remove(resource, metadata.name, { namespace, gracePeriodSeconds: 0 }, limit);
@@ -54,6 +55,6 @@ function placeOf({ metadata }: KubeObject): string {
 
 /** Nothing is broken by them, and the next sweep takes them away. */
 export function strayResidue([namespace, run, count]: readonly [string, string, number]): Residue {
-  const what = recorded("what", { code: "left.canaries", count, run, namespace });
+  const what = recorded("what", say`${counted(count, "canary", "canaries")} of the run ${run} in namespace ${namespace}`);
   return { kind: "canaries", ...what, fix: [{ op: "kube.deleteCanaries", namespace, run }], harmless: true };
 }

@@ -3,7 +3,7 @@ import type { Node } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
@@ -14,7 +14,7 @@ type CordonOp = Extract<Op, { op: "kube.cordon" }>;
  * no label, and without our label nothing is taken off.
  */
 export async function cordon(op: CordonOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
-  return retryingCall({ code: op.unschedulable ? "retry.cordon" : "retry.uncordon", node: op.node }, signal, async (limit) => {
+  return retryingCall(op.unschedulable ? say`cordoning node ${op.node}` : say`uncordoning node ${op.node}`, signal, async (limit) => {
     const node = await kube.get<Node>("nodes", op.node, {}, limit);
     if (node === null) return vanished(op);
     const held = node.metadata.labels?.[STEP_LABEL];
@@ -22,8 +22,12 @@ export async function cordon(op: CordonOp, kube: KubeClient, signal: AbortSignal
     const seen = { node: op.node, unschedulable };
     if (held !== undefined && held !== op.tag) {
       if (!op.unschedulable) return { ...seen, heldBy: held };
-      const name: Message = { code: "cordon.node", node: op.node };
-      throw errorOf("KUBE_CALL_FAILED", { code: "step.holds", name, step: held }, { code: "step.undoFirst" });
+      const name: Message = say`node "${op.node}"`;
+      throw errorOf(
+        "KUBE_CALL_FAILED",
+        say`${name} is held by another step, "${held}"`,
+        say`undo that step first: \`firedrill status\` names the command`,
+      );
     }
     if (op.unschedulable && unschedulable) return { ...seen, already: true };
     if (!op.unschedulable && held === undefined) return { ...seen, already: !unschedulable, ...(unschedulable ? { notOurs: true } : {}) };
@@ -40,5 +44,9 @@ export async function cordon(op: CordonOp, kube: KubeClient, signal: AbortSignal
 
 function vanished(op: CordonOp): Json {
   if (!op.unschedulable) return { node: op.node, gone: true };
-  throw errorOf("KUBE_CALL_FAILED", { code: "cordon.missing", node: op.node }, { code: "cordon.seeNodes" });
+  throw errorOf(
+    "KUBE_CALL_FAILED",
+    say`node "${op.node}" cannot be cordoned: it does not exist`,
+    say`see which nodes there are: kubectl get nodes`,
+  );
 }

@@ -1,5 +1,6 @@
 import type { KubeClient } from "../../core/kube.ts";
 import type { Op } from "../../core/op.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
@@ -14,7 +15,7 @@ export async function deletePods(op: Extract<Op, { op: "kube.deletePods" }>, kub
   const work = async (): Promise<void> => {
     for (let next = left.shift(); next !== undefined; next = left.shift()) {
       const [index, { name, uid }] = next;
-      const deleted = await retryingCall({ code: "retry.deletePod", pod: `${namespace}/${name}` }, signal, async (limit) =>
+      const deleted = await retryingCall(say`deleting pod ${`${namespace}/${name}`}`, signal, async (limit) =>
         kube.remove("pods", name, { namespace, uid, ...grace }, limit),
       );
       seen[index] = { pod: `${namespace}/${name}`, uid, deleted };

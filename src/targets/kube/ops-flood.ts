@@ -4,6 +4,7 @@ import { type KubeClient, type KubeConnection, STEP_LABEL } from "../../core/kub
 import type { KubeObject, KubeResource } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import type { Op } from "../../core/op.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { endFlood, startFlood } from "./flood-process.ts";
 import { retryingCall } from "./ops-retry.ts";
@@ -20,7 +21,7 @@ export async function flood(op: FloodOp, kube: KubeClient, connection: KubeConne
   const { tag, exempt, clients, from, timeoutMs, lastsMs } = op;
   for (const resource of FLOOD_RESOURCES.toReversed()) {
     if (resource === "flowschemas" && !exempt) continue;
-    await retryingCall({ code: "retry.addObject", resource, name: floodName(tag) }, signal, async (limit) => {
+    await retryingCall(say`adding ${resource} ${floodName(tag)}`, signal, async (limit) => {
       try {
         await kube.create(resource, objectOf(resource, tag), {}, limit);
       } catch (error) {
@@ -40,7 +41,7 @@ export async function stopFlood(tag: string, kube: KubeClient, signal: AbortSign
   const removed: string[] = [];
   let attempt = 0;
   for (const resource of FLOOD_RESOURCES) {
-    await retryingCall({ code: "retry.removeObject", resource, name: floodName(tag) }, signal, async (limit) => {
+    await retryingCall(say`removing ${resource} ${floodName(tag)}`, signal, async (limit) => {
       const server = kube.servers[attempt++ % kube.servers.length];
       const there = await kube.remove(resource, floodName(tag), server === undefined ? {} : { server }, limit);
       if (there) removed.push(resource);

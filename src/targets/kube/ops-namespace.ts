@@ -3,6 +3,7 @@ import { KEPT_ANNOTATION, type KubeClient, RUN_LABEL } from "../../core/kube.ts"
 import type { Namespace } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { heldBy } from "./namespace-held.ts";
@@ -19,13 +20,13 @@ const LOOK_EVERY_MS = 200;
 export async function deleteNamespace(name: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const startedMs = monoMs();
   const took = (): number => Math.round(monoMs() - startedMs);
-  using limit = deadline(waiting({ code: "wait.namespaceGone", name }), NAMESPACE_BUDGET_MS, signal);
+  using limit = deadline(waiting(say`deleting namespace ${name}{@wait}`), NAMESPACE_BUDGET_MS, signal);
   let asked: string | undefined;
   let last: Namespace | null = null;
   let heldSinceMs: number | null = null;
   try {
     for (;;) {
-      last = await retryingCall({ code: "retry.deleteNamespace", name }, limit.signal, async (inner) => {
+      last = await retryingCall(say`deleting namespace ${name}`, limit.signal, async (inner) => {
         const found = await kube.get<Namespace>("namespaces", name, {}, inner);
         if (found === null || found.metadata.uid === asked) return found;
         if (found.metadata.labels?.[RUN_LABEL] === undefined) throw notOurs(name);
@@ -68,5 +69,9 @@ async function noteKept(name: string, kube: KubeClient, why: string, signal: Abo
 }
 
 function notOurs(name: string): FiredrillError {
-  return errorOf("KUBE_CALL_FAILED", { code: "namespace.notOurs", name, label: RUN_LABEL }, { code: "namespace.deleteYourself" });
+  return errorOf(
+    "KUBE_CALL_FAILED",
+    say`namespace "${name}" is not deleted: it has no label ${RUN_LABEL}`,
+    say`it was not made by Firedrill, or somebody took the label off; delete it yourself if it is of no use`,
+  );
 }

@@ -2,6 +2,7 @@ import { type KubeClient, LABELS_ANNOTATION, UNLABELLED_LABEL } from "../../core
 import type { Node } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
@@ -17,7 +18,7 @@ export function removedLabels({ metadata }: Node): Readonly<Record<string, strin
 /** Takes a label away and notes what it was in the same write, or the reverse. A node that is gone has none. */
 export async function labelNode(op: LabelOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const { node: name, key, value, tag } = op;
-  return retryingCall({ code: "retry.changeLabel", label: key, node: name }, signal, async (limit) => {
+  return retryingCall(say`changing label ${key} of node ${name}`, signal, async (limit) => {
     const node = await kube.get<Node>("nodes", name, {}, limit);
     if (node === null) return { node: name, gone: true };
     const { [UNLABELLED_LABEL]: held, [key]: was } = node.metadata.labels ?? {};
@@ -25,7 +26,11 @@ export async function labelNode(op: LabelOp, kube: KubeClient, signal: AbortSign
     if (value === null) {
       if (was === undefined) return { node: name, already: true };
       if (held !== undefined && held !== tag)
-        throw errorOf("KUBE_CALL_FAILED", { code: "label.held", node: name, step: held }, { code: "label.undoFirst" });
+        throw errorOf(
+          "KUBE_CALL_FAILED",
+          say`node "${name}" is held by another step, "${held}"`,
+          say`undo that step first: \`firedrill status\` names the command`,
+        );
     } else if (held !== tag || noted === undefined) return { node: name, already: true };
     const left = value === null ? { ...others, [key]: was } : others;
     const isMarked = Object.keys(left).length > 0;

@@ -1,7 +1,8 @@
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import { errorOf, errorText } from "../../core/recorded.ts";
-import { joinTexts, type Text } from "../../text/message.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 
@@ -14,11 +15,11 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
   const unknown = components.filter((name) => !kube.servers.includes(name));
   if (unknown.length > 0) {
     const names = kube.servers.join(", ");
-    throw errorOf("USAGE", { code: "ready.unknown", names: unknown.join('", "') }, { code: "kube.useServer", names });
+    throw errorOf("USAGE", say`there is no API server "${unknown.join('", "')}"`, say`API servers are ${names}`);
   }
   const startedMs = monoMs();
   using limit = deadline("waiting for the API servers", READY_BUDGET_MS, signal);
-  const missing = new Map<string, Text>(components.map((name) => [name, { code: "ready.notYet" }]));
+  const missing = new Map<string, Text>(components.map((name) => [name, say`did not answer yet`]));
   const readyMs: Record<string, number> = {};
   const ask = async (name: string): Promise<void> => {
     for (;;) {
@@ -34,8 +35,12 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
     await Promise.all(components.map(ask));
   } catch (error) {
     if (!limit.expired()) throw error;
-    const servers = joinTexts([...missing].map(([name, why]) => ({ code: "list.aside", what: name, aside: why })));
-    throw errorOf("TIMED_OUT", { code: "ready.late", time: `${READY_BUDGET_MS / 1000} s`, servers }, { code: "ready.seeLogs" });
+    const servers = joinTexts([...missing].map(([name, why]) => say`${name} (${why})`));
+    throw errorOf(
+      "TIMED_OUT",
+      say`not ready after ${`${READY_BUDGET_MS / 1000} s`}: ${servers}`,
+      say`see the API servers' logs; one without its etcd is never ready`,
+    );
   }
   return { readyMs };
 }
@@ -46,7 +51,7 @@ async function notReady(name: string, kube: KubeClient, signal: AbortSignal): Pr
     const { status, body } = await kube.raw("/readyz", { server: name, deadlineMs: ANSWER_DEADLINE_MS }, signal);
     if (status === 200) return null;
     const failed = [...body.matchAll(/^\[-\](\S+)/gm)].map((match) => match[1] ?? "");
-    return failed.length > 0 ? { code: "ready.failing", checks: failed.join(", ") } : { code: "ready.answers", status: String(status) };
+    return failed.length > 0 ? say`failing: ${failed.join(", ")}` : say`it answers ${String(status)}`;
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError) || error.code !== "KUBE_UNREACHABLE") throw error;

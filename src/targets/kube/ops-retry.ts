@@ -1,8 +1,9 @@
 // How long operations through the Kubernetes API keep trying, and which refusals pass by themselves.
+
 import { FiredrillError } from "../../core/errors.ts";
 import { type KubeStatus, kubeStatusOf } from "../../core/kube-status.ts";
 import { errorOptions, errorText, waiting } from "../../core/recorded.ts";
-import { type Message, messageText } from "../../text/message.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 
@@ -48,6 +49,6 @@ export async function retryingCall<T>(
 }
 
 function gaveUp(what: Message, budgetMs: number, last: FiredrillError): FiredrillError {
-  const said: Message = { code: "retry.gaveUp", what, time: formatDuration(budgetMs), last: errorText(last) };
+  const said: Message = say`${what} was given up after ${formatDuration(budgetMs)}; last: ${errorText(last)}`;
   return new FiredrillError(last.code, messageText(said), errorOptions(said, last.cure ?? last.hint, last));
 }

@@ -2,6 +2,7 @@ import { type KubeClient, REPLICAS_ANNOTATION, STEP_LABEL } from "../../core/kub
 import type { Workload } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
@@ -13,20 +14,24 @@ type ScaleOp = Extract<Op, { op: "kube.scale" }>;
  */
 export async function scale(op: ScaleOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const name = `${op.resource} ${op.namespace}/${op.name}`;
-  return retryingCall({ code: "retry.scale", name }, signal, async (limit) => {
+  return retryingCall(say`scaling ${name}`, signal, async (limit) => {
     const workload = await kube.get<Workload>(op.resource, op.name, { namespace: op.namespace }, limit);
     if (workload === null) {
       // Taking our marks off what is not there any more is done.
       if (op.tag === null) return { gone: true };
       const command = `kubectl get ${op.resource} -n ${op.namespace}`;
-      throw errorOf("KUBE_CALL_FAILED", { code: "scale.missing", name }, { code: "scale.see", command });
+      throw errorOf("KUBE_CALL_FAILED", say`${name} cannot be scaled: it does not exist`, say`see what there is: ${command}`);
     }
     const held = workload.metadata.labels?.[STEP_LABEL];
     const noted = workload.metadata.annotations?.[REPLICAS_ANNOTATION];
     const before = workload.spec?.replicas ?? 1;
     if (op.tag === null && held === undefined && noted === undefined) return { replicas: before, already: true };
     if (op.tag !== null && held !== undefined && held !== op.tag) {
-      throw errorOf("KUBE_CALL_FAILED", { code: "step.holds", name, step: held }, { code: "step.undoFirst" });
+      throw errorOf(
+        "KUBE_CALL_FAILED",
+        say`${name} is held by another step, "${held}"`,
+        say`undo that step first: \`firedrill status\` names the command`,
+      );
     }
     const metadata = {
       resourceVersion: workload.metadata.resourceVersion,

@@ -5,6 +5,7 @@ import type { EndpointSlice } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
 import { type AdmissionWebhook, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/webhooks.ts";
+import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
@@ -22,7 +23,7 @@ const DEFAULT_TIMEOUT_S = 10;
 /** Nothing for a configuration that is gone: some engines remove theirs when they go. */
 export async function openWebhooks(op: OpenOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const { resource, name, tag } = op;
-  return retryingCall({ code: "retry.openWebhooks", name }, signal, async (limit) => {
+  return retryingCall(say`opening the webhooks of ${name}`, signal, async (limit) => {
     const found = await kube.get<WebhookConfiguration>(resource, name, {}, limit);
     if (found === null) return { gone: true };
     const wanted = (found.webhooks ?? []).filter((webhook) => op.webhooks.includes(webhook.name) && webhook.failurePolicy !== "Ignore");
@@ -71,7 +72,7 @@ function listWebhooks(
   signal: AbortSignal,
 ): Promise<readonly WebhookConfiguration[]> {
   return retryingCall(
-    { code: "retry.readObjects", resource },
+    say`reading ${resource}`,
     signal,
     async (limit) => (await kube.list<WebhookConfiguration>(resource, query, limit)).items,
   );
@@ -79,13 +80,13 @@ function listWebhooks(
 
 /** Only what is still as we left it: an engine that is back may have written its own configuration anew. */
 export async function closeWebhooks({ resource, name }: CloseOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
-  const opened = await retryingCall({ code: "retry.readWebhooks", name }, signal, async (limit) =>
+  const opened = await retryingCall(say`reading the webhooks of ${name}`, signal, async (limit) =>
     kube.get<WebhookConfiguration>(resource, name, {}, limit),
   );
   if (opened === null) return { gone: true };
   if (opened.metadata.annotations?.[WEBHOOKS_ANNOTATION] === undefined) return { already: true };
   await waitAnswered(opened, kube, signal);
-  return retryingCall({ code: "retry.closeWebhooks", name }, signal, async (limit) => {
+  return retryingCall(say`closing the webhooks of ${name}`, signal, async (limit) => {
     const found = await kube.get<WebhookConfiguration>(resource, name, {}, limit);
     if (found === null) return { gone: true };
     const isOurs = isOpenedIn(found);
@@ -121,13 +122,17 @@ async function waitAnswered(configuration: WebhookConfiguration, kube: KubeClien
   const services = (configuration.webhooks ?? [])
     .filter(isOpenedIn(configuration))
     .flatMap(({ clientConfig }) => clientConfig?.service ?? []);
-  using limit = deadline(waiting({ code: "wait.webhookAnswers", name: configuration.metadata.name }), ANSWERED_MS, signal);
+  using limit = deadline(waiting(say`somebody answering for ${configuration.metadata.name}`), ANSWERED_MS, signal);
   for (const { namespace, name } of services) {
     while (!(await isAnswered(namespace, name, kube, limit.signal).catch(() => false))) {
       signal.throwIfAborted();
       if (limit.expired()) {
         const of = { name: configuration.metadata.name, time: `${ANSWERED_MS / 1000} s`, service: `${namespace}/${name}` };
-        throw errorOf("TIMED_OUT", { code: "webhook.unanswered", ...of }, { code: "webhook.seePods" });
+        throw errorOf(
+          "TIMED_OUT",
+          say`nobody answers for the webhooks of "${of.name}" after ${of.time}: service "${of.service}" has no ready endpoint`,
+          say`see why its pods are not ready, then run: firedrill recover. Until then these webhooks check nothing`,
+        );
       }
       await sleep(ASK_EVERY_MS, limit.signal).catch(() => undefined);
     }

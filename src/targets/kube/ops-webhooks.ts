@@ -3,6 +3,7 @@ import { type KubeClient, STEP_LABEL } from "../../core/kube.ts";
 import type { KubeObject } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import { DEAD_WEBHOOK, deadWebhookName } from "../../core/webhooks.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
@@ -11,7 +12,7 @@ const RESOURCE = "validatingwebhookconfigurations";
 /** One that is there already is the same one. */
 export async function addWebhook(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const name = deadWebhookName(tag);
-  return retryingCall({ code: "retry.addWebhook", name }, signal, async (limit) => {
+  return retryingCall(say`adding the webhook ${name}`, signal, async (limit) => {
     try {
       await kube.create(RESOURCE, configurationOf(name, tag), {}, limit);
     } catch (error) {
@@ -24,7 +25,7 @@ export async function addWebhook(tag: string, kube: KubeClient, signal: AbortSig
 
 export async function removeWebhook(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const name = deadWebhookName(tag);
-  return retryingCall({ code: "retry.removeWebhook", name }, signal, async (limit) => ({
+  return retryingCall(say`removing the webhook ${name}`, signal, async (limit) => ({
     name,
     removed: await kube.remove(RESOURCE, name, {}, limit),
   }));

@@ -1,6 +1,7 @@
 import type { KubeClient } from "../../core/kube.ts";
 import type { Namespace } from "../../core/kube-objects.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { heldBy } from "./namespace-held.ts";
@@ -17,10 +18,10 @@ export async function wipeNamespace(
   signal: AbortSignal,
 ): Promise<Json> {
   const startedMs = monoMs();
-  using limit = deadline(waiting({ code: "wait.namespaceGone", name }), GONE_WITHIN_MS, signal);
+  using limit = deadline(waiting(say`deleting namespace ${name}{@wait}`), GONE_WITHIN_MS, signal);
   let last: Namespace | null = null;
   for (;;) {
-    last = await retryingCall({ code: "retry.deleteNamespace", name }, limit.signal, async (inner) => {
+    last = await retryingCall(say`deleting namespace ${name}`, limit.signal, async (inner) => {
       const found = await kube.get<Namespace>("namespaces", name, {}, inner);
       if (found?.metadata.uid === uid && found.metadata.deletionTimestamp === undefined)
         await kube.remove("namespaces", name, { uid }, inner);
@@ -31,11 +32,11 @@ export async function wipeNamespace(
       await sleep(LOOK_EVERY_MS, limit.signal);
     } catch (error) {
       if (!limit.expired()) throw error;
-      const why = heldBy(last)?.why ?? { code: "namespace.noReason" as const };
+      const why = heldBy(last)?.why ?? say`no controller manager says why`;
       throw errorOf(
         "TIMED_OUT",
-        { code: "namespace.held", namespace: name, why },
-        { code: "namespace.seeFinalizers", namespace: name },
+        say`namespace "${name}" isn't deleted: ${why}`,
+        say`see what holds it: kubectl get namespace ${name} -o yaml; then run: firedrill recover`,
         error,
       );
     }

@@ -4,7 +4,7 @@ import { floodName } from "../../core/flood.ts";
 import { type KubeClient, type KubeConnection, RUN_LABEL, STEP_LABEL, UNLABELLED_LABEL } from "../../core/kube.ts";
 import type { Op } from "../../core/op.ts";
 import { deadWebhookName } from "../../core/webhooks.ts";
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { drainNode } from "./drain.ts";

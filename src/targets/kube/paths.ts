@@ -1,6 +1,6 @@
 // Where things are in the API, and how to speak of a request for them.
 import { KUBE_RESOURCES, type KubeResource } from "../../core/kube-objects.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import type { KubeAsk } from "./errors.ts";
 
 /** What a request is about. */
@@ -34,10 +34,10 @@ export function typeOf(resource: KubeResource): { readonly apiVersion: string; r
 export function askOf(rbacVerb: string, place: KubePlace, server: string | undefined, verb: string = rbacVerb): KubeAsk {
   const { resource, namespace, name, subresource } = place;
   const full = subresource === undefined ? resource : `${resource}/${subresource}`;
-  const which: Text = name === undefined ? full : { code: "kube.named", kind: full, name };
+  const which: Text = name === undefined ? full : say`${full} "${name}"`;
   return {
     verb,
-    what: namespace === undefined ? which : { code: "kube.inNamespace", what: which, namespace },
+    what: namespace === undefined ? which : say`${which} in namespace ${namespace}`,
     server: server ?? null,
     permission: { verb: rbacVerb, resource: full, namespace: namespace ?? null },
   };

@@ -2,6 +2,7 @@
 import { Readable } from "node:stream";
 import type { PodCommand } from "../../core/kube.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { every } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { askOf, pathOf } from "./paths.ts";
@@ -39,7 +40,7 @@ export async function execInPod(transport: KubeTransport, { namespace, pod, argv
   let isAlive = true;
   let isComplete = false;
   const pings = every(PING_EVERY_MS, () => {
-    if (!isAlive) return output.destroy(errorOf("KUBE_UNREACHABLE", { code: "kube.podSilent" }));
+    if (!isAlive) return output.destroy(errorOf("KUBE_UNREACHABLE", say`the connection to the pod went silent`));
     // One that is not read from cannot answer.
     isAlive = socket.isPaused;
     return socket.ping();
@@ -67,7 +68,7 @@ export async function execInPod(transport: KubeTransport, { namespace, pod, argv
   });
   socket.on("error", (error) => output.destroy(error));
   socket.on("close", () => {
-    if (!isComplete) output.destroy(errorOf("KUBE_UNREACHABLE", { code: "kube.podEnded" }));
+    if (!isComplete) output.destroy(errorOf("KUBE_UNREACHABLE", say`the connection to the pod ended early`));
   });
   return output;
 }

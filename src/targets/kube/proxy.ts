@@ -1,6 +1,7 @@
 // Which proxy a connection goes through: the kubeconfig's, else that of the environment, by the rules of Go (golang.org/x/net/http/httpproxy).
 import { BlockList, isIP, isIPv6 } from "node:net";
 import { errorOf } from "../../core/recorded.ts";
+import { type Message, say } from "../../text/say.ts";
 import { proxyVariables } from "../tools/tool-env.ts";
 
 const KINDS: ReadonlySet<string> = new Set(["http:", "https:", "socks5:", "socks5h:"]);
@@ -8,10 +9,13 @@ const KINDS: ReadonlySet<string> = new Set(["http:", "https:", "socks5:", "socks
 /** `said`: what the kubeconfig has to say of it (see Kubeconfig.proxy). Null: the connection is direct. */
 export function proxyFor(url: URL, said: string | null, variables: ReturnType<typeof proxyVariables> = proxyVariables()): URL | null {
   if (said === "none") return null;
-  if (said !== null) return parseProxy(said, "kubeconfig.correctProxyUrl");
+  if (said !== null) return parseProxy(said, say`correct proxy-url in the kubeconfig: its URL begins with http://, https:// or socks5://`);
   const { https, except } = variables;
   if (https === "" || isExcept(url, except)) return null;
-  return parseProxy(https.includes("://") ? https : `http://${https}`, "kubeconfig.correctProxyVariable");
+  return parseProxy(
+    https.includes("://") ? https : `http://${https}`,
+    say`correct HTTPS_PROXY: its URL begins with http://, https:// or socks5://`,
+  );
 }
 
 /** For sentences: without user and password. */
@@ -19,13 +23,15 @@ export function proxyName({ protocol, host }: URL): string {
   return `${protocol}//${host}`;
 }
 
-function parseProxy(text: string, cure: "kubeconfig.correctProxyUrl" | "kubeconfig.correctProxyVariable"): URL {
+function parseProxy(text: string, cure: Message): URL {
   const url = URL.parse(text);
   if (url !== null && KINDS.has(url.protocol) && url.hostname !== "") return url;
   throw errorOf(
     "KUBECONFIG_INVALID",
-    url === null ? { code: "kubeconfig.badProxy" } : { code: "kubeconfig.badProxyKind", kind: url.protocol.replace(":", "") },
-    { code: cure },
+    url === null
+      ? say`the API is to be reached through a proxy that Firedrill cannot use`
+      : say`the API is to be reached through a proxy of kind "${url.protocol.replace(":", "")}" that Firedrill cannot use`,
+    cure,
   );
 }
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type FakeApiServer, fakeApiServer, refuse, type TestPki, testPki } from "../../../test/support/fake-apiserver.ts";
 import type { KubeConnection } from "../../core/kube.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { readKubeconfig } from "./config.ts";
 import { kubeCredentialSource } from "./credentials.ts";

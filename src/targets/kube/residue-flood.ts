@@ -4,6 +4,7 @@ import { type KubeClient, STEP_LABEL } from "../../core/kube.ts";
 import type { KubeObject } from "../../core/kube-objects.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
+import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { FLOOD_RESOURCES } from "./ops-flood.ts";
 import { unlessRefused } from "./residue-webhooks.ts";
@@ -28,7 +29,7 @@ export async function findFloods(
     const isOurs = objects.some(({ name }) => name === floodName(tag));
     return {
       kind: "flood",
-      ...recorded("what", { code: "left.flood", what, step: tag }),
+      ...recorded("what", say`rights of simulated clients (${what}) of the step ${tag}`),
       fix: isOurs ? [{ op: "kube.endFlood", tag }] : [],
     };
   });

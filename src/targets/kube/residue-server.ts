@@ -3,7 +3,7 @@ import { type KubeClient, RUN_LABEL } from "../../core/kube.ts";
 import { errorText, recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import { findKubeResidue } from "./residue.ts";
 import { READY_DEADLINE_MS } from "./standing.ts";
 
@@ -51,8 +51,8 @@ function refusalOf(error: unknown): Residue | null {
   if (!(error instanceof FiredrillError) || (error.code !== "KUBE_UNAUTHORIZED" && error.code !== "KUBE_FORBIDDEN")) return null;
   const what = errorText(error);
   const aside = error.cure ?? error.hint;
-  const why: Text = aside === undefined ? what : { code: "list.aside", what, aside };
-  return { kind: "api-refused", ...recorded("what", { code: "left.apiRefused", why }), fix: [] };
+  const why: Text = aside === undefined ? what : say`${what} (${aside})`;
+  return { kind: "api-refused", ...recorded("what", say`the Kubernetes API could not be searched: ${why}`), fix: [] };
 }
 
 function through(kube: KubeClient, server: string): KubeClient {

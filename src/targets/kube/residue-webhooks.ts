@@ -11,6 +11,7 @@ import {
   WEBHOOK_CONFIGURATIONS,
   type WebhookConfiguration,
 } from "../../core/webhooks.ts";
+import { say } from "../../text/say.ts";
 import { passesByItself } from "./ops-retry.ts";
 
 /** Those whose step `counts`. Whoever may not list them has left none. */
@@ -40,12 +41,12 @@ function residueOf(resource: (typeof WEBHOOK_CONFIGURATIONS)[number], { metadata
   const { name, labels, annotations } = metadata;
   const tag = labels?.[STEP_LABEL] ?? "";
   if (annotations?.[WEBHOOKS_ANNOTATION] !== undefined) {
-    const what = recorded("what", { code: "left.webhooksOpen", name, step: tag });
+    const what = recorded("what", say`webhooks of ${name} let everything pass that they cannot check, opened by the step ${tag}`);
     return { kind: "webhook", ...what, fix: [{ op: "kube.closeWebhooks", resource, name }] };
   }
   // Under another name it is somebody's who copied our label.
   const fix: readonly Op[] = name === deadWebhookName(tag) ? [{ op: "kube.removeWebhook", tag }] : [];
-  return { kind: "webhook", ...recorded("what", { code: "left.webhook", name, step: tag }), fix };
+  return { kind: "webhook", ...recorded("what", say`webhook ${name} of the step ${tag} refuses every new pod`), fix };
 }
 
 /** What `ask` gives; `otherwise` where the API refuses it for good. */

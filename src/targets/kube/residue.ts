@@ -15,6 +15,7 @@ import type { Permission } from "../../core/permission.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
 import { WEBHOOK_CONFIGURATIONS } from "../../core/webhooks.ts";
+import { say } from "../../text/say.ts";
 import { heldBy } from "./namespace-held.ts";
 import { findStrayCanaries, strayResidue } from "./ops-canaries.ts";
 import { FLOOD_RESOURCES } from "./ops-flood.ts";
@@ -90,14 +91,19 @@ function labelsResidue(node: Node, ignoreTags: readonly string[]): readonly Resi
   const taken = Object.entries(removedLabels(node));
   const fix = taken.map(([key, value]): Op => ({ op: "kube.labelNode", node: name, key, value, tag }));
   const names = taken.map(([key]) => key).join(", ");
-  return [{ kind: "node-label", ...recorded("what", { code: "left.labels", node: name, labels: names, step: tag }), fix }];
+  return [{ kind: "node-label", ...recorded("what", say`node ${name} is without labels that the step ${tag} removed: ${names}`), fix }];
 }
 
 function nodeResidue(node: Node): Residue {
   const { name } = node.metadata;
   return {
     kind: "node-cordoned",
-    ...recorded("what", { code: node.spec?.unschedulable === true ? "left.cordoned" : "left.marked", node: name, step: stepOf(node) }),
+    ...recorded(
+      "what",
+      node.spec?.unschedulable === true
+        ? say`node ${name} is cordoned by the step ${stepOf(node)}`
+        : say`node ${name} is marked by the step ${stepOf(node)}`,
+    ),
     fix: [{ op: "kube.cordon", node: name, unschedulable: false, tag: stepOf(node) }],
   };
 }
@@ -111,7 +117,7 @@ function fenceResidue(node: Node): Residue {
   const [{ name }, tag] = [node.metadata, fenceOf(node)];
   return {
     kind: "node-fenced",
-    ...recorded("what", { code: "left.fenced", node: name, step: tag }),
+    ...recorded("what", say`node ${name} is tainted as out of service by the step ${tag}`),
     fix: [{ op: "node.unfence", node: name, tag }],
   };
 }
@@ -124,19 +130,14 @@ async function scaledResidue(
 ): Promise<Residue> {
   const { name, namespace = "default", annotations } = workload.metadata;
   const noted = annotations?.[REPLICAS_ANNOTATION] ?? "";
-  const what = {
-    code: "left.scaled",
-    kind: resource === "deployments" ? "Deployment" : "StatefulSet",
-    name: objectName(workload),
-    replicas: workload.spec?.replicas ?? 1,
-    step: stepOf(workload),
-  } as const;
+  const what = say`${resource === "deployments" ? "Deployment" : "StatefulSet"} ${objectName(workload)} is scaled to ${workload.spec?.replicas ?? 1} by the step ${stepOf(workload)}`;
   // Without a number that can be believed, how many there were is a person's to say.
-  if (!/^\d{1,9}$/.test(noted)) return { kind: "scaled", ...recorded("what", inOne(what, { code: "left.replicasUnknown" })), fix: [] };
+  if (!/^\d{1,9}$/.test(noted))
+    return { kind: "scaled", ...recorded("what", inOne(what, say`how many replicas it had is not noted on it`)), fix: [] };
   const back: Op = { op: "kube.scale", resource, namespace, name, replicas: Number(noted), tag: null };
   return {
     kind: "scaled",
-    ...recorded("what", inOne(what, { code: "left.replicas", replicas: noted })),
+    ...recorded("what", inOne(what, say`it had ${noted}`)),
     fix: await pastWebhooks(workload, back, kube, signal),
   };
 }
@@ -144,7 +145,7 @@ async function scaledResidue(
 /** Of a run's own namespace nothing but the cluster's own work may be left: that is no damage, and there is nothing to undo. */
 function namespaceResidue(namespace: Namespace): Residue {
   const { name, labels, annotations, deletionTimestamp } = namespace.metadata;
-  const what = { code: "left.namespace", name, run: labels?.[RUN_LABEL] ?? "" } as const;
+  const what = say`namespace ${name} of the run ${labels?.[RUN_LABEL] ?? ""}`;
   const told = (says: Parameters<typeof recorded>[1], fix: Residue["fix"]): Residue => ({
     kind: "namespace",
     ...recorded("what", says),
@@ -155,11 +156,11 @@ function namespaceResidue(namespace: Namespace): Residue {
   if (deletionTimestamp !== undefined) {
     const held = heldBy(namespace);
     return {
-      ...told(held === null ? { code: "left.namespaceGoing", what } : { code: "left.namespaceHeld", what, why: held.why }, []),
+      ...told(held === null ? say`Kubernetes is still deleting ${what}` : say`Kubernetes can't delete ${what} yet: ${held.why}`, []),
       harmless: true,
     };
   }
   const fix: Residue["fix"] = [{ op: "kube.deleteNamespace", name }];
   const kept = annotations?.[KEPT_ANNOTATION];
-  return kept === undefined ? told(what, fix) : { ...told({ code: "left.namespaceKept", what, why: kept }, fix), harmless: true };
+  return kept === undefined ? told(what, fix) : { ...told(say`Kubernetes refused to delete ${what}: ${kept}`, fix), harmless: true };
 }

@@ -6,6 +6,7 @@ import type { WebSocket } from "ws";
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
 import { deferred, unlessAborted } from "../../util/deferred.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -148,11 +149,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
   ): Promise<T> => {
     // Not part of the deadline: reading a file and running a credential plugin says nothing about the server.
     await unlessAborted(source.load(), signal);
-    using limit = deadline(
-      waiting({ code: "wait.request", verb: request.ask.verb, what: request.ask.what }),
-      Math.max(1, deadlineMs),
-      signal,
-    );
+    using limit = deadline(waiting(say`${request.ask.verb} ${request.ask.what}{@wait}`), Math.max(1, deadlineMs), signal);
     try {
       return await ask(limit.signal);
     } catch (error) {
@@ -182,7 +179,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
       return body as T;
     },
     [Symbol.dispose]: () => {
-      closed ??= errorOf("KUBE_UNREACHABLE", { code: "kube.clientClosed" });
+      closed ??= errorOf("KUBE_UNREACHABLE", say`the Kubernetes client is closed`);
       for (const agent of agents) agent.destroy();
     },
   };
@@ -199,11 +196,11 @@ function urlOf({ servers, front }: KubeConnection, server: string | null): URL {
   const text = server === null ? front : servers.find(({ name }) => name === server)?.url;
   if (text === undefined) {
     const names = servers.map(({ name }) => name).join(", ");
-    throw errorOf("KUBE_UNREACHABLE", { code: "kube.noServerNamed", name: server ?? "" }, { code: "kube.useServer", names });
+    throw errorOf("KUBE_UNREACHABLE", say`no API server is named "${server ?? ""}"`, say`API servers are ${names}`);
   }
   const url = URL.parse(text);
   // Credentials are not sent where anybody could read them.
-  if (url?.protocol !== "https:") throw errorOf("KUBE_UNREACHABLE", { code: "kube.notHttps", url: text });
+  if (url?.protocol !== "https:") throw errorOf("KUBE_UNREACHABLE", say`the API server's address "${text}" is not an https URL`);
   return url;
 }
 
@@ -213,6 +210,11 @@ async function patiently<T>(credentials: Promise<T>, signal: AbortSignal): Promi
     return await unlessAborted(credentials, signal);
   } catch (error) {
     if (!(error instanceof DeadlineError)) throw error;
-    throw errorOf("KUBE_UNAUTHORIZED", { code: "kube.credentialsEnded" }, { code: "kube.timePlugin" }, error);
+    throw errorOf(
+      "KUBE_UNAUTHORIZED",
+      say`the kubeconfig's credentials have ended, and its plugin has not given new ones yet`,
+      say`run \`kubectl get nodes\` to see how long it takes`,
+      error,
+    );
   }
 }

@@ -1,6 +1,7 @@
 // Who a user of a kubeconfig is: certificate, token, password, plugin. Which of them wins is client-go's (tools/clientcmd/client_config.go).
 import { readFile } from "node:fs/promises";
 import { dirname, isAbsolute, resolve } from "node:path";
+import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
 import { objectsAt, textAt } from "./api-signs.ts";
@@ -42,9 +43,14 @@ export function userSource(
   let plugin: CredentialPlugin | null = null;
   const openPlugin = async (config: Readonly<Record<string, unknown>>): Promise<CredentialPlugin> => {
     const command = textAt(config, "command");
-    if (command === "") throw kubeconfigError(file, { code: "kubeconfig.noCommand", user: name }, { code: "kubeconfig.addCommand" });
+    if (command === "")
+      throw kubeconfigError(file, say`names no command for the credential plugin of user "${name}"`, say`add it under exec`);
     if (textAt(config, "interactiveMode") === "Always") {
-      throw kubeconfigError(file, { code: "kubeconfig.asksPerson", command }, { code: "kubeconfig.beInteractive" });
+      throw kubeconfigError(
+        file,
+        say`has a credential plugin "${command}" that always asks a person, which no drill can wait for`,
+        say`set interactiveMode to "IfAvailable" if it can go on by itself once you are logged in, or use a token`,
+      );
     }
     return credentialPlugin(
       {
@@ -103,7 +109,7 @@ async function readBeside(file: string, path: string): Promise<Buffer> {
   try {
     return await readFile(full);
   } catch (error) {
-    throw kubeconfigError(file, { code: "kubeconfig.unreadBeside", why: codeOf(error), file: full }, { code: "kubeconfig.logIn" });
+    throw kubeconfigError(file, say`names a file that cannot be read: ${codeOf(error)}, "${full}"`, say`write it again, or log in again`);
   }
 }
 

@@ -6,6 +6,7 @@ import type { KubeQuery, KubeWatchHandlers } from "../../core/kube.ts";
 import type { KubeObject, KubeResource } from "../../core/kube-objects.ts";
 import { type KubeStatus, kubeStatusOf } from "../../core/kube-status.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { type Deadline, deadline, monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -82,7 +83,7 @@ export function openKubeWatch<T extends KubeObject>(
   const receive = (line: string): "stale" | FiredrillError | null => {
     const event = parseJson(line);
     const object = isObject(event) ? event["object"] : undefined;
-    if (!isObject(event) || !isObject(object)) return errorOf("KUBE_CALL_FAILED", { code: "kube.notEvent" });
+    if (!isObject(event) || !isObject(object)) return errorOf("KUBE_CALL_FAILED", say`the server sent a line that is not an event`);
     const { type } = event;
     if (type === "ERROR") {
       const answer = { status: 500, retryAfter: undefined, body: JSON.stringify(object) };

@@ -3,7 +3,8 @@ import { connect } from "node:net";
 import { ERROR_CODES, type ErrorCode, FiredrillError } from "../../core/errors.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
 import type { DeadMan } from "../../core/target.ts";
-import { isMessage, type Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
+import { storedMessage } from "../../text/stored.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 import type { Request, Supervision, SupervisorStatus } from "./control-protocol.ts";
@@ -37,20 +38,17 @@ export function connectControl(socket: string): Control {
 }
 
 async function ask(socket: string, request: Request, budgetMs: number, signal: AbortSignal): Promise<Json> {
-  using budget = deadline(waiting({ code: "wait.supervisor", method: request.method }), budgetMs, signal);
-  if (!existsSync(socket)) throw unreachable({ code: "local.noSocket" });
+  using budget = deadline(waiting(say`the supervisor's answer to "${request.method}"`), budgetMs, signal);
+  if (!existsSync(socket)) throw unreachable(say`there is no control socket`);
   requirePrivateFolder(socket);
   const line = await exchange(socket, `${JSON.stringify(request)}\n`, budget.signal);
   const reply = parseJson(line);
   if (isObject(reply) && reply["ok"] === true) return (reply["result"] ?? null) as Json;
-  if (!isObject(reply) || typeof reply["message"] !== "string") throw unreachable({ code: "local.answered", said: line.slice(0, 80) });
+  if (!isObject(reply) || typeof reply["message"] !== "string") throw unreachable(say`answered "${line.slice(0, 80)}"`);
   const code = typeof reply["code"] === "string" && reply["code"] in ERROR_CODES ? (reply["code"] as ErrorCode) : "TARGET_UNREACHABLE";
-  throw new FiredrillError(code, reply["message"], {
-    ...(typeof reply["hint"] === "string" ? { hint: reply["hint"] } : {}),
-    // A supervisor of another version may know none, or others.
-    ...(isMessage(reply["said"]) ? { said: reply["said"] } : {}),
-    ...(isMessage(reply["cure"]) ? { cure: reply["cure"] } : {}),
-  });
+  const hint = typeof reply["hint"] === "string" ? reply["hint"] : undefined;
+  // A supervisor of version 0.1 sends English words alone.
+  throw errorOf(code, storedMessage(reply["said"]) ?? say`${reply["message"]}`, storedMessage(reply["cure"]) ?? hint);
 }
 
 function exchange(path: string, request: string, signal: AbortSignal): Promise<string> {
@@ -72,10 +70,15 @@ function exchange(path: string, request: string, signal: AbortSignal): Promise<s
       if (text.includes("\n")) settle(() => resolve(text.slice(0, text.indexOf("\n"))));
     });
     socket.on("error", (error) => settle(() => reject(unreachable(error.message, error))));
-    socket.on("close", () => settle(() => reject(unreachable({ code: "local.closed" }))));
+    socket.on("close", () => settle(() => reject(unreachable(say`closed the connection without an answer`))));
   });
 }
 
 function unreachable(why: Text, cause?: unknown): FiredrillError {
-  return errorOf("TARGET_UNREACHABLE", { code: "local.supervisorSilent", why }, { code: "local.upAgain" }, cause);
+  return errorOf(
+    "TARGET_UNREACHABLE",
+    say`the target's supervisor does not answer: ${why}`,
+    say`see firedrill status; take the target down and up again with firedrill down and firedrill up`,
+    cause,
+  );
 }

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { type Op, opSchema } from "../../core/op.ts";
 import type { DeadManState } from "../../core/target.ts";
 import type { LinkView } from "../../core/view.ts";
-import type { Message } from "../../text/message.ts";
+import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { deadManSchema } from "./dead-men.ts";
 import type { ProcessState } from "./supervised-process.ts";

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { LocalTargetSpec } from "../../core/playbook.ts";
-import type { Text } from "../../text/message.ts";
+import { counted, say, type Text } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -61,9 +61,7 @@ export async function createLocal(options: CreateOptions, signal: AbortSignal): 
     await build(options, dir, signal);
   } catch (error) {
     using budget = deadline("cleaning up after a failed start", UNDO_BUDGET_MS);
-    await destroyLocal(home, name, budget.signal).catch((left: unknown) =>
-      options.onProgress({ code: "start.notCleaned", why: errorLine(left) }),
-    );
+    await destroyLocal(home, name, budget.signal).catch((left: unknown) => options.onProgress(say`could not clean up: ${errorLine(left)}`));
     throw error;
   }
 }
@@ -120,11 +118,11 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
     if (target.kubernetes !== null) writeKubeconfigs(name, target.kubernetes, paths.kube, pki, kubePkiAt(paths.pkiDir));
     try {
       await start(target, paths, options.onProgress, signal);
-      options.onProgress({ code: "start.up", name, time: formatDuration(monoMs() - beganMs) });
+      options.onProgress(say`target "${name}" is up after ${formatDuration(monoMs() - beganMs)}`);
       return;
     } catch (error) {
       if (attempt === TRIES || options.basePort !== undefined || !isPortTaken(error)) throw error;
-      options.onProgress({ code: "start.portTaken" });
+      options.onProgress(say`another program took a port; trying others`);
       await backToEmpty(target, paths, names);
     }
   }
@@ -167,9 +165,9 @@ async function startEtcd(
   );
   const failed = starts.find((each) => each.status === "rejected");
   if (failed !== undefined) throw failed.reason;
-  onProgress({ code: "start.electing", members: target.members.length, version: target.tools.version });
+  onProgress(say`etcd ${target.tools.version} runs with ${counted(target.members.length, "member")}; waiting for a leader`);
   await untilHealthy(target, paths, signal);
-  onProgress({ code: "start.leader" });
+  onProgress(say`etcd has a leader`);
 }
 
 async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: AbortSignal): Promise<void> {

@@ -3,9 +3,10 @@
 // `data` is the member's folder, `data.<tag>` what was set aside of it, `data.<tag>.part` and `data.<tag>.discarded` are unfinished work.
 import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import type { Json } from "../../util/json.ts";
 import { type EtcdTools, snapshotTool } from "../tools/assets.ts";
@@ -34,7 +35,11 @@ export async function performDataOp(op: DataOp, context: DataContext, signal: Ab
   // Removing what was set aside does not touch the folder in use, and is done when the drill is over and members run again.
   if (op.op !== "data.discardAside" && (await context.isRunning(op.member))) {
     const { member } = op;
-    throw errorOf("DATA_DIR_UNUSABLE", { code: "local.dataInUse", member }, { code: "local.stopFirst", member });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`member "${member}" is running: its data folder must not be touched`,
+      say`stop "${member}" first`,
+    );
   }
   const data = context.dataDir(op.member);
   switch (op.op) {
@@ -50,7 +55,11 @@ export async function performDataOp(op: DataOp, context: DataContext, signal: Ab
       return flip(join(data, "member", "snap", "db"), op.marker, signal);
     case "data.restore":
       if (!(await isAbsentOrEmpty(data))) {
-        throw errorOf("DATA_DIR_UNUSABLE", { code: "local.holdsData", folder: data }, { code: "local.setAsideFirst", member: op.member });
+        throw errorOf(
+          "DATA_DIR_UNUSABLE",
+          say`"${data}" holds data: a snapshot is not restored over it`,
+          say`set the data of "${op.member}" aside first`,
+        );
       }
       return restoreData(op, data, context, signal);
   }
@@ -95,7 +104,11 @@ async function setAside(data: string, aside: string): Promise<Json> {
   const there = await exists(data);
   if (await exists(aside)) {
     if (there && !(await isAbsentOrEmpty(data))) {
-      throw errorOf("DATA_DIR_UNUSABLE", { code: "local.bothThere", aside, folder: data }, { code: "local.moveOne" });
+      throw errorOf(
+        "DATA_DIR_UNUSABLE",
+        say`"${aside}" is already there, and "${data}" holds data as well`,
+        say`one of the two is from another run: move it away by hand after looking at both`,
+      );
     }
     if (there) await rmdir(data);
     return { path: aside, did: "already aside" };
@@ -151,7 +164,11 @@ async function flip(file: string, marker: string, signal: AbortSignal): Promise<
   const bytes = Buffer.from(marker);
   const offsets = await findOffsets(file, bytes, signal);
   if (offsets.length === 0) {
-    throw errorOf("DATA_DIR_UNUSABLE", { code: "local.noMarker", file, marker }, { code: "local.commitFirst" });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`"${file}" does not contain the marker "${marker}"`,
+      say`write the marker and let etcd commit it (it does so every 100 ms) before its member is stopped`,
+    );
   }
   // The last byte of the marker: its length stays, so the database stays readable and only its content is wrong.
   await flipBits(
@@ -193,5 +210,5 @@ async function isAbsentOrEmpty(folder: string): Promise<boolean> {
 }
 
 function noData(path: string): FiredrillError {
-  return errorOf("DATA_DIR_UNUSABLE", { code: "local.noData", path }, { code: "local.neverStarted" });
+  return errorOf("DATA_DIR_UNUSABLE", say`there is no "${path}"`, say`the member has never been started, or its data was moved`);
 }

@@ -2,6 +2,7 @@
 import { rename, rm, rmdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import type { Json } from "../../util/json.ts";
 import { timeForSize } from "../../util/size.ts";
@@ -51,7 +52,7 @@ export async function restoreData(op: RestoreOp, data: string, context: DataCont
   const { tools } = context;
   const { raise, restore } = raisedFirst(op, raisedPart(data), tools.can.bumpRevision);
   const snapshot = await stat(op.snapshot).catch(() => null);
-  if (snapshot === null) throw errorOf("SNAPSHOT_INVALID", { code: "local.noSnapshot", file: op.snapshot }, { code: "local.saveFirst" });
+  if (snapshot === null) throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot "${op.snapshot}"`, say`save one first`);
   await requireSpace(dirname(data), restoreBytes(snapshot.size));
   const part = restorePart(data);
   await rm(part, { recursive: true, force: true });

@@ -1,7 +1,7 @@
 // What a new target will be: names, ports and settings, before anything runs.
 import type { Limits } from "../../core/limits.ts";
 import type { LocalKubernetesSpec } from "../../core/playbook.ts";
-import type { Text } from "../../text/message.ts";
+import type { Text } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { freshSeed, randomHex, seeded } from "../../util/random.ts";
 import type { KubeTools } from "../tools/kube-assets.ts";

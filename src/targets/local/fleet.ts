@@ -1,5 +1,7 @@
 // Several supervised processes by name, and what is told of each after an operation on it.
+
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import type { ProcessState, SupervisedProcess } from "./supervised-process.ts";
@@ -29,8 +31,8 @@ export function createFleet(
     if (process === undefined) {
       const names = [...processes.keys()].join(", ");
       throw what === "member"
-        ? errorOf("USAGE", { code: "local.noMember", name }, { code: "etcd.useMember", names })
-        : errorOf("USAGE", { code: "local.noComponent", name }, { code: "local.useComponent", names });
+        ? errorOf("USAGE", say`no member is named "${name}"`, say`members are ${names}`)
+        : errorOf("USAGE", say`no component is named "${name}"`, say`components are ${names}`);
     }
     return process;
   };
@@ -63,7 +65,7 @@ export function createFleet(
     },
     end: async () => {
       const running = states().filter((state) => state.running);
-      ending.abort(errorOf("TARGET_UNREACHABLE", { code: "local.goingDown" }));
+      ending.abort(errorOf("TARGET_UNREACHABLE", say`the target is being taken down`));
       const never = new AbortController().signal;
       await Promise.all([...processes.values()].map((process) => process.stop("kill", never)));
       return running.map(({ name }) => name);

@@ -1,6 +1,6 @@
 // What is put into a new cluster, and waiting until it is there.
 import type { KubeClient } from "../../core/kube.ts";
-import type { Text } from "../../text/message.ts";
+import { counted, say, type Text } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { createObject, type OnStage, untilAvailable, untilNodesReady } from "../kube/fill.ts";
 import { nodeManifest, SAMPLE_WORKLOADS } from "./sample-workloads.ts";
@@ -55,7 +55,7 @@ export async function createContents({ kubernetes, kube, onProgress }: Filling, 
   const rest = new Set(componentSpecs(kubernetes).find(({ name }) => name === REST_KUBELET)?.nodes);
   const nodes = nodeNames(kubernetes.nodes).map((name) => nodeManifest(name, rest.has(name)));
   await eachAtOnce(nodes, (node) => createObject(kube, node, signal));
-  if (nodes.length > 0) onProgress({ code: "start.nodes", count: nodes.length });
+  if (nodes.length > 0) onProgress(say`${counted(nodes.length, "node")} created`);
   if (kubernetes.sample) for (const manifest of SAMPLE_WORKLOADS) await createObject(kube, manifest, signal);
 }
 

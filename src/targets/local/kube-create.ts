@@ -1,5 +1,7 @@
 // Bringing up the Kubernetes layer of a new target: API servers with etcd, the rest as soon as there is a server to talk to.
+
 import { FiredrillError } from "../../core/errors.ts";
+import { counted, say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
 import { poll } from "../../util/poll.ts";
@@ -73,7 +75,7 @@ async function inStages(bringing: Bringing, outer: AbortSignal, onStage: OnStage
   const servers = kubernetes.apiServers.map(async ({ name }) => {
     await start(bringing, name, signal);
     await untilReady(bringing, name, signal);
-    onProgress({ code: "start.ready", name });
+    onProgress(say`${name} is ready`);
     return name;
   });
   const rest = startTheRest(bringing, servers, signal);
@@ -86,7 +88,9 @@ async function inStages(bringing: Bringing, outer: AbortSignal, onStage: OnStage
     throw error;
   }
   const count = componentSpecs(kubernetes).length;
-  onProgress({ code: "start.settling", count, version: kubernetes.tools.version });
+  onProgress(
+    say`Kubernetes ${kubernetes.tools.version} runs with ${counted(count, "process", "processes")}; waiting for leaders, nodes and workloads`,
+  );
   await Promise.all([untilLed(bringing, outer, onStage), untilOwnNodesReady(bringing, outer, onStage)]);
   if (kubernetes.sample) await untilSampleAvailable(bringing, outer, onStage);
 }

@@ -3,6 +3,7 @@
 import type { LinkState } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { LinkView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { seeded } from "../../util/random.ts";
 
@@ -61,7 +62,7 @@ export function createLinks(members: readonly string[], seed: number): Links {
       for (const state of states) {
         if (!links.has(`${state.from} ${state.to}`)) {
           const { from, to } = state;
-          throw errorOf("USAGE", { code: "local.noLink", from, to }, { code: "etcd.useMember", names: members.join(", ") });
+          throw errorOf("USAGE", say`there is no link from "${from}" to "${to}"`, say`members are ${members.join(", ")}`);
         }
       }
       for (const state of states) links.get(`${state.from} ${state.to}`)?.set(state);

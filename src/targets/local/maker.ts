@@ -2,7 +2,7 @@
 import { joinLimits } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target-type.ts";
-import type { Text } from "../../text/message.ts";
+import { counted, say, type Text } from "../../text/say.ts";
 import { processStartTime } from "../../util/process-identity.ts";
 import { randomHex } from "../../util/random.ts";
 import type { EtcdTools } from "../tools/assets.ts";
@@ -50,8 +50,8 @@ async function forRun(host: TargetHost, asked: TargetSpec, signal: AbortSignal):
   const { createLocal } = await import("./create.ts");
   const name = `run-${randomHex(3)}`;
   const owner = { pid: process.pid, startTime: processStartTime(process.pid) ?? "" };
-  const etcd: Text = { code: "start.etcd", version: tools.version, members: spec.members, source: tools.source };
-  host.onProgress(kubernetes === null ? etcd : { code: "start.kubernetes", etcd, version: kubernetes.version, source: kubernetes.source });
+  const etcd: Text = say`starting a disposable etcd ${tools.version} cluster with ${counted(spec.members, "member")} (${tools.source})`;
+  host.onProgress(kubernetes === null ? etcd : say`${etcd} and Kubernetes ${kubernetes.version} (${kubernetes.source})`);
   await createLocal({ home: host.home, name, spec, tools, kubernetes, throwAway: true, owner, onProgress: host.onProgress }, signal);
   return { name, stays: false };
 }
@@ -67,7 +67,7 @@ async function start(host: TargetHost, request: StartRequest, signal: AbortSigna
   };
   const { tools, kubernetes } = await programsFor(host, spec, signal);
   const { limits, limitTexts = limits } = joinLimits(tools, kubernetes ?? {});
-  for (const what of limitTexts) host.onProgress({ code: "note", what });
+  for (const what of limitTexts) host.onProgress(say`note: ${what}`);
   const { createLocal } = await import("./create.ts");
   await createLocal(
     {

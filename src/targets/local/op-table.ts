@@ -1,8 +1,10 @@
 // Which part of the local target carries out which operation. The runner and the supervisor's dead-men go through here, so that both do the same thing.
-import type { FiredrillError } from "../../core/errors.ts";
+
+import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import type { EtcdClients } from "../etcd/client.ts";
 import type { EtcdOpContext } from "../etcd/op-context.ts";
 import { describeEtcdOp, type EtcdOp, performEtcdOp } from "../etcd/ops.ts";
@@ -159,7 +161,11 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
 
 const machine: OpEntry<Op> = {
   perform: async (op) => {
-    throw errorOf("TARGET_LACKS_CAPABILITY", { code: "local.noMachines", op: op.op }, { code: "local.useKind" });
+    throw errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`a local target has no machines to carry out ${op.op}`,
+      say`use a kind target: --target kind:NAME`,
+    );
   },
   describe: (op) => op.op,
   needs: needsNothing,
@@ -204,5 +210,9 @@ function describeLink(link: Links["links"][number]): string {
 }
 
 function noKubernetes(target: TargetFile): FiredrillError {
-  return errorOf("TARGET_LACKS_CAPABILITY", { code: "lacks.kubernetes", target: target.name }, { code: "local.makeKubernetes" });
+  return errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`the target "${target.name}" has no Kubernetes`,
+    say`make one that has: firedrill up --with kubernetes`,
+  );
 }

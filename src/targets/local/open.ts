@@ -2,6 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { errorOf } from "../../core/recorded.ts";
 import type { Capability, Target } from "../../core/target.ts";
+import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { loginOf } from "../etcd/auth.ts";
 import { backupFor } from "../etcd/backup-unpack.ts";
@@ -103,7 +104,7 @@ async function requireSupervisor(control: Control, name: string, signal: AbortSi
     await control.status(signal);
   } catch (error) {
     signal.throwIfAborted();
-    const cure = { code: "local.cleanUp", command: `firedrill down ${name}` } as const;
-    throw errorOf("TARGET_UNREACHABLE", { code: "local.unsteered", name }, cure, error);
+    const cure = say`its members can no longer be steered; clean up with: ${`firedrill down ${name}`}`;
+    throw errorOf("TARGET_UNREACHABLE", say`the supervisor of target "${name}" does not answer`, cure, error);
   }
 }

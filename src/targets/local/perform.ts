@@ -1,10 +1,12 @@
 // Carries out operations on a local target, and looks at it.
-import type { FiredrillError } from "../../core/errors.ts";
+
+import { FiredrillError } from "../../core/errors.ts";
 import type { Need } from "../../core/need.ts";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { initialClusterFor } from "../etcd/initial-cluster.ts";
@@ -98,5 +100,5 @@ export function localPerformer(context: LocalContext): LocalPerformer {
 
 function noMember(target: TargetFile, name: string): FiredrillError {
   const names = target.members.map((member) => member.name).join(", ");
-  return errorOf("USAGE", { code: "local.lacksMember", target: target.name, name }, { code: "etcd.useMember", names });
+  return errorOf("USAGE", say`target "${target.name}" has no member "${name}"`, say`members are ${names}`);
 }

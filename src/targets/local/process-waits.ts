@@ -1,7 +1,8 @@
 // Waiting for a process to end, and the sentence about one that never was up.
-import type { FiredrillError } from "../../core/errors.ts";
+
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { ProcessExit } from "./supervised-process.ts";
 
@@ -18,16 +19,25 @@ export async function within<T>(what: Message, budgetMs: number, signal: AbortSi
     return await Promise.race([work, late]);
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf("TIMED_OUT", { code: "local.stillRuns", what, time: `${budgetMs / 1000} s` }, { code: "local.seeLogOrKill" }, error);
+    throw errorOf(
+      "TIMED_OUT",
+      say`${what} took longer than ${`${budgetMs / 1000} s`}; it still runs`,
+      say`look at its log; kill it if it has to be gone now`,
+      error,
+    );
   }
 }
 
 /** The error for a process that ended before it was up, with what it said last. */
 export function neverStarted(name: string, program: string, exit: ProcessExit, tail: readonly string[]): FiredrillError {
-  const said: Message = tail.length === 0 ? { code: "local.logEmpty" } : { code: "local.logEnds", lines: tail.join(" | ") };
+  const said: Message = tail.length === 0 ? say`its log says nothing` : say`its log ends: ${tail.join(" | ")}`;
   const ended: Message =
     exit.signal === null
-      ? { code: "local.endedWith", name, exitCode: `${exit.code ?? "?"}`, said }
-      : { code: "local.endedBy", name, by: exit.signal, said };
-  return errorOf("TARGET_FAILED_TO_START", ended, { code: "local.seeLastLine", program });
+      ? say`${name} ended with exit code ${`${exit.code ?? "?"}`} right after it was started; ${said}`
+      : say`${name} ended by ${exit.signal} right after it was started; ${said}`;
+  return errorOf(
+    "TARGET_FAILED_TO_START",
+    ended,
+    say`read the last line of its log: it names the setting or file that ${program} does not accept`,
+  );
 }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import { errorOf, errorWhat } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 import { openKube } from "../kube/client.ts";
@@ -77,7 +77,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
     using limit = deadline("starting an API server on the backup", READY_MS, signal);
     await poll(
       async (inner) => {
-        if (child.exitCode !== null || child.signalCode !== null) throw errorOf("TARGET_FAILED_TO_START", { code: "rehearsal.ended" });
+        if (child.exitCode !== null || child.signalCode !== null) throw errorOf("TARGET_FAILED_TO_START", say`it ended by itself`);
         return (await isReady(kube, inner)) ? true : undefined;
       },
       { everyMs: LOOK_EVERY_MS, signal: limit.signal },
@@ -87,7 +87,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
     await stop();
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError) && !(error instanceof DeadlineError)) throw error;
-    return { why: { code: "rehearsal.logEnds", what: errorWhat(error), line: reasonIn(logTail(log, 0, 40)) } };
+    return { why: say`${errorWhat(error)}; its log ends: ${reasonIn(logTail(log, 0, 40))}` };
   }
 }
 

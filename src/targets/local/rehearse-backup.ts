@@ -6,7 +6,7 @@ import { FiredrillError } from "../../core/errors.ts";
 import type { Op } from "../../core/op.ts";
 import { errorWhat } from "../../core/recorded.ts";
 import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
-import { type Message, messageText, type Text } from "../../text/message.ts";
+import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Env } from "../backups/aws-settings.ts";
 import { fetchBackup, findBackup } from "../backups/find.ts";
@@ -115,13 +115,19 @@ async function plainSnapshot(file: string, folder: string, signal: AbortSignal):
 async function problemOf(report: SnapshotReport, snapshot: string, tools: EtcdTools): Promise<BackupEvidence["problem"]> {
   const failed = report.steps.find(({ ok }) => !ok);
   if (failed === undefined) {
-    return report.keys === 0 ? problemFrom({ code: "rehearsal.empty" }, { code: "rehearsal.seeSource" }) : null;
+    return report.keys === 0 ? problemFrom(say`it holds no keys`, say`see which etcd the backup job reads, and name another backup`) : null;
   }
   const wrote = await writtenBy(snapshot);
   if (wrote !== null && wrote.localeCompare(minorOf(tools.version), "en", { numeric: true }) > 0) {
-    return problemFrom({ code: "rehearsal.newerEtcd", wrote, own: tools.version }, { code: "rehearsal.takeEtcd", wrote });
+    return problemFrom(
+      say`etcd ${wrote} wrote it, and this machine has etcd ${tools.version}`,
+      say`put etcd ${wrote} on PATH, or point FIREDRILL_ASSETS at its folder`,
+    );
   }
-  return problemFrom({ code: "rehearsal.checkFails", check: failed.name, why: failed.detail }, { code: "rehearsal.nameAnother" });
+  return problemFrom(
+    say`its check "${failed.name}" fails: ${failed.detail}`,
+    say`name another backup, and look at the job that wrote this one`,
+  );
 }
 
 function problemFrom(what: Text, cure: Text | null): NonNullable<BackupEvidence["problem"]> {

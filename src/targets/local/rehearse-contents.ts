@@ -1,7 +1,7 @@
 // What is in a restored backup of Kubernetes: looked at in etcd first, then as an API server reads it.
 import type { BackupContents } from "../../core/backup-evidence.ts";
 import { FiredrillError } from "../../core/errors.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { KUBE_PREFIXES } from "../etcd/namespace-objects.ts";

@@ -1,7 +1,9 @@
 // What drills have left behind, found by looking: no journal is needed, so that any machine that reaches the target can clean it.
+
 import { inOne, recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { type AsideFound, asidesResidue, deadMenResidue, keysResidue, linkResidue, memberResidue, mendProcess } from "../etcd/residue.ts";
 import type { RunKeys } from "../etcd/run-keys.ts";
 import type { SupervisorStatus } from "./control-protocol.ts";
@@ -33,11 +35,11 @@ export function residueOf(seen: {
 function processResidue(what: "member" | "component", processes: readonly ProcessState[]): readonly Residue[] {
   return processes.flatMap(({ name, running, paused, exit, desired }): readonly Residue[] => {
     if (paused)
-      return [{ kind: `${what}-paused`, ...recorded("what", { code: "left.paused", name }), fix: mendProcess(what, name, "resume") }];
+      return [{ kind: `${what}-paused`, ...recorded("what", say`${name} is paused{@leftover}`), fix: mendProcess(what, name, "resume") }];
     if (running) return [];
-    const down = { code: "member.down", name } as const;
-    const how = exit?.signal ?? ({ code: "left.exitCode", exitCode: String(exit?.code ?? "?") } as const);
-    const crashed = desired === "up" && exit !== null ? [{ code: "left.crashed", how, time: exit.at } as const] : [];
+    const down = say`${name} is down`;
+    const how = exit?.signal ?? say`exit code ${String(exit?.code ?? "?")}`;
+    const crashed = desired === "up" && exit !== null ? [say`it ended by itself (${how}) at ${exit.at}`] : [];
     return [{ kind: `${what}-down`, ...recorded("what", inOne(down, ...crashed)), fix: mendProcess(what, name, "start") }];
   });
 }

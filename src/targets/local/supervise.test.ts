@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type FakeTarget, fakeTarget, freshHome } from "../../../test/support/fake-target.ts";
 import type { LinkState } from "../../core/op.ts";
+import { say } from "../../text/say.ts";
 import { poll } from "../../util/poll.ts";
 import { isAlive, processStartTime, signalExactly } from "../../util/process-identity.ts";
 import { connectControl } from "./control-client.ts";
@@ -60,8 +61,8 @@ test("start, pause, resume, stop: each is seen to have happened, and doing it ag
   expect(await stateOf(target, "m1")).toMatchObject({ running: false, desired: "down", pid: null, exit: { signal: "SIGTERM" } });
   await expect(control.act({ op: "member.pause", member: "m1" }, null, signal)).rejects.toMatchObject({
     message: "m1 is not running and cannot be paused",
-    said: { code: "local.notRunning", name: "m1" },
-    cure: { code: "local.startFirst", name: "m1" },
+    said: say`${"m1"} is not running and cannot be paused`,
+    cure: say`start ${"m1"} first`,
   });
   await expect(control.act({ op: "member.start", member: "m9" }, null, signal)).rejects.toThrow('no member is named "m9"');
 });

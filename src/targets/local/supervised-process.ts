@@ -6,6 +6,7 @@ import { setPriority } from "node:os";
 import { dirname } from "node:path";
 import { errorLine } from "../../core/errors.ts";
 import { errorOf, waiting as waitingFor } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 import { processStartTime, processState } from "../../util/process-identity.ts";
@@ -164,7 +165,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     ends = 0;
     const running = await run();
     const { port } = options;
-    using budget = deadline(waitingFor({ code: "wait.start", name }), kind.listenBudgetMs, signal);
+    using budget = deadline(waitingFor(say`starting ${name}{@wait}`), kind.listenBudgetMs, signal);
     const ended = (): boolean => current !== running;
     if (port !== null) {
       const isUp = async (): Promise<true | undefined> => (ended() || (await isListening(port)) ? true : undefined);
@@ -184,11 +185,11 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     const running = current;
     if (running === null) return false;
     if (how === "term" && isPaused()) {
-      throw errorOf("TIMED_OUT", { code: "local.pausedDeaf", name }, { code: "local.resumeFirst", name });
+      throw errorOf("TIMED_OUT", say`${name} is paused and cannot act on SIGTERM`, say`resume ${name} first, or kill it`);
     }
     const kill = async (): Promise<void> => {
       running.child.kill("SIGKILL");
-      await within({ code: "local.stopping", name, pid: `${running.pid}` }, KILL_BUDGET_MS, signal, running.exited);
+      await within(say`stopping ${name} (pid ${`${running.pid}`})`, KILL_BUDGET_MS, signal, running.exited);
     };
     if (how === "kill") {
       await kill();
@@ -196,7 +197,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     }
     running.child.kill("SIGTERM");
     try {
-      await within({ code: "local.stopping", name, pid: `${running.pid}` }, kind.stopBudgetMs, signal, running.exited);
+      await within(say`stopping ${name} (pid ${`${running.pid}`})`, kind.stopBudgetMs, signal, running.exited);
     } catch (error) {
       if (!kind.keptUp || signal.aborted) throw error;
       await kill();
@@ -205,7 +206,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
   };
   const signalled = async (what: "SIGSTOP" | "SIGCONT", running: Running, signal: AbortSignal): Promise<void> => {
     running.child.kill(what);
-    using budget = deadline(waitingFor({ code: "wait.signal", signal: what, name }), SIGNAL_BUDGET_MS, signal);
+    using budget = deadline(waitingFor(say`${what} of ${name}{@signal}`), SIGNAL_BUDGET_MS, signal);
     const wanted = what === "SIGSTOP";
     await poll(async () => (current !== running || isPaused() === wanted ? true : undefined), {
       everyMs: SIGNAL_LOOK_MS,
@@ -234,7 +235,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     pause: (signal) =>
       inTurn(async () => {
         if (current === null) {
-          throw errorOf("TARGET_UNREACHABLE", { code: "local.notRunning", name }, { code: "local.startFirst", name });
+          throw errorOf("TARGET_UNREACHABLE", say`${name} is not running and cannot be paused`, say`start ${name} first`);
         }
         if (isPaused()) return false;
         await signalled("SIGSTOP", current, signal);
@@ -265,8 +266,15 @@ async function launch(options: ProcessOptions, args: readonly string[]): Promise
       child.once("spawn", () => resolve());
       child.once("error", (cause) => {
         const { program, kind } = options;
-        const what = { code: "local.cannotRun", program, why: cause.message } as const;
-        reject(errorOf("TARGET_FAILED_TO_START", what, { code: "local.seeProgram", program: kind.program }, cause));
+        const what = say`"${program}" cannot be run: ${cause.message}`;
+        reject(
+          errorOf(
+            "TARGET_FAILED_TO_START",
+            what,
+            say`see that the ${kind.program} program is still where it was when the target was made`,
+            cause,
+          ),
+        );
       });
     });
     const pid = child.pid ?? 0;

@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { z } from "zod";
 import type { KubeRole } from "../../core/kube.ts";
-import { isMessage, type Text } from "../../text/message.ts";
+import { isMessage, type Message } from "../../text/say.ts";
+import { storedMessage } from "../../text/stored.ts";
 
 /** This many nodes have a kubelet process of their own; all further ones share one. */
 const OWN_KUBELETS = 5;
@@ -13,7 +14,7 @@ export const REST_LABEL = { name: "firedrill.dev/kubelet", value: "rest" } as co
 
 /** Left out where a newer version wrote messages that this one does not know. */
 export const limitTextsSchema = z
-  .array(z.custom<Text>((value) => typeof value === "string" || isMessage(value)))
+  .array(z.union([z.string(), z.preprocess(storedMessage, z.custom<Message>(isMessage))]))
   .optional()
   .catch(undefined);
 

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import type { Environment } from "../../core/environment.ts";
 import { FiredrillError } from "../../core/errors.ts";
 import type { TargetHost } from "../../core/target-type.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import { opened } from "../../util/opened.ts";
 import { findHosts } from "./find-hosts.ts";
 import { lookAtProfile } from "./look.ts";

@@ -3,6 +3,7 @@ import ICAL from "ical.js";
 import type { FreezeWindow } from "../../core/approval.ts";
 import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 
 /** Daily for 27 years; what repeats more often is no freeze. */
 const MAX_REPETITIONS = 10_000;
@@ -26,7 +27,12 @@ function windowsOf(component: ICAL.Component, file: string, until: Date): readon
   } catch (error) {
     if (error instanceof FiredrillError) throw error;
     const name = String(component.getFirstPropertyValue("summary") ?? "");
-    throw errorOf("USAGE", { code: "calendar.noTimes", name, file }, { code: "calendar.giveTimes" }, error);
+    throw errorOf(
+      "USAGE",
+      say`the event "${name}" in the calendar "${file}" has no times that can be read`,
+      say`give it a start and an end, or take it out`,
+      error,
+    );
   }
 }
 
@@ -45,7 +51,7 @@ function calendarsOf(text: string, file: string): readonly ICAL.Component[] {
 }
 
 function notOne(file: string, cause?: unknown): FiredrillError {
-  return errorOf("USAGE", { code: "calendar.invalid", file }, { code: "calendar.exportAgain" }, cause);
+  return errorOf("USAGE", say`"${file}" is not a calendar`, say`export it as iCalendar (.ics): it begins with BEGIN:VCALENDAR`, cause);
 }
 
 /** An exception to a repeated event is an event of its own here: it may have been moved to where the series would not be looked at. */
@@ -57,8 +63,8 @@ function spansOf(event: ICAL.Event, file: string, until: Date): readonly Omit<Fr
     const { startDate, endDate } = event.getOccurrenceDetails(next);
     spans.push({ from: startDate.toJSDate(), until: endDate.toJSDate() });
     if (spans.length > MAX_REPETITIONS) {
-      const what = { code: "calendar.repeats", name: event.summary, file, most: MAX_REPETITIONS } as const;
-      throw errorOf("USAGE", what, { code: "calendar.repeatLess" });
+      const what = say`"${event.summary}" in the calendar "${file}" repeats more than ${MAX_REPETITIONS} times`;
+      throw errorOf("USAGE", what, say`let it begin later, or repeat less often`);
     }
   }
   return spans;
@@ -69,5 +75,9 @@ function refuseUnknownZone(event: ICAL.Component, file: string): void {
   const zones = event.getAllProperties().flatMap((property) => (TIMES.has(property.name) ? [property.getFirstParameter("tzid")] : []));
   const unknown = zones.find((zone) => zone !== undefined && zone !== "" && event.getTimeZoneByID(zone) === null);
   if (unknown === undefined) return;
-  throw errorOf("USAGE", { code: "calendar.unknownZone", file, zone: unknown }, { code: "calendar.exportZones" });
+  throw errorOf(
+    "USAGE",
+    say`the calendar "${file}" uses the time zone "${unknown}" without describing it`,
+    say`export it with its time zones (VTIMEZONE), or give times in UTC`,
+  );
 }

@@ -2,6 +2,7 @@
 import { readFileSync, statSync } from "node:fs";
 import type { FreezeWindow, FreezeWindows } from "../../core/approval.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { decodeText } from "../../util/decode-text.ts";
 import { formatSize } from "../../util/size.ts";
 import { systemCode } from "../../util/write-error.ts";
@@ -27,14 +28,14 @@ function readCalendar(file: string): string {
     size = statSync(file).size;
     bytes = size > MAX_BYTES ? Buffer.alloc(0) : readFileSync(file);
   } catch (error) {
-    const why = systemCode(error) ?? ({ code: "unknown" } as const);
-    throw errorOf("USAGE", { code: "calendar.unread", file, why }, { code: "calendar.checkProfile" }, error);
+    const why = systemCode(error) ?? say`unknown`;
+    throw errorOf("USAGE", say`the calendar "${file}" cannot be read: ${why}`, say`check freeze.calendar in the cluster's profile`, error);
   }
   if (size > MAX_BYTES) {
-    const what = { code: "calendar.tooLarge", file, size: formatSize(size), most: formatSize(MAX_BYTES) } as const;
-    throw errorOf("USAGE", what, { code: "calendar.exportFreezes" });
+    const what = say`the calendar "${file}" has ${formatSize(size)}, and ${formatSize(MAX_BYTES)} is the most`;
+    throw errorOf("USAGE", what, say`export the freezes alone`);
   }
   const decoded = decodeText(bytes);
   if ("text" in decoded) return decoded.text.replace(/^\ufeff/, "");
-  throw errorOf("USAGE", { code: "calendar.unread", file, why: { code: "calendar.notText" } }, { code: "calendar.saveAsUtf8" });
+  throw errorOf("USAGE", say`the calendar "${file}" cannot be read: ${say`it is not UTF-8 text`}`, say`save it as UTF-8`);
 }

@@ -1,6 +1,7 @@
 // Whether a cluster is the one that was added. Names of contexts and URLs are no identity, and a clone has the same UID: machine ids tell it apart.
 import type { ClusterIdentity } from "../../core/environment.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
+import { counted, say } from "../../text/say.ts";
 import type { Profile } from "./profile.ts";
 
 /** What was seen just now. */
@@ -14,25 +15,44 @@ export interface Seen {
 /** Pure; null where the profile does not say which cluster it is. */
 export function compareIdentity(name: string, { cluster, kube }: Pick<Profile, "cluster" | "kube">, seen: Seen): ClusterIdentity | null {
   if (cluster === null) return null;
-  const again = { code: "identity.addAgain", name } as const;
+  const again = say`if it was made again, add it again: firedrill target add --replace ${name}`;
   if (cluster.uid !== null && seen.uid !== null && seen.uid !== cluster.uid) {
-    const context =
-      kube?.context == null ? ({ code: "identity.currentContext" } as const) : ({ code: "identity.context", name: kube.context } as const);
-    return { ok: false, ...recorded("detail", { code: "identity.otherCluster", context, name, again }) };
+    const context = kube?.context == null ? say`the kubeconfig's current context` : say`context "${kube.context}"`;
+    return {
+      ok: false,
+      ...recorded(
+        "detail",
+        say`${context} points at another cluster than cluster:${name} was added with; choose the right context, or, ${again}`,
+      ),
+    };
   }
   const changed = Object.entries(cluster.machines).filter(([node, id]) => (seen.machines.get(node) ?? id) !== id);
   if (changed.length > 0) {
     const nodes = changed.map(([node]) => node).join(", ");
     return {
       ok: false,
-      ...recorded("detail", inOne({ code: changed.length === 1 ? "identity.otherMachine" : "identity.otherMachines", nodes, name }, again)),
+      ...recorded(
+        "detail",
+        inOne(
+          changed.length === 1
+            ? say`${nodes} of cluster:${name} is another machine than when it was added`
+            : say`${nodes} of cluster:${name} are other machines than when it was added`,
+          again,
+        ),
+      ),
     };
   }
   const compared = Object.keys(cluster.machines).filter((node) => seen.machines.has(node)).length;
-  const uid = cluster.uid !== null && seen.uid !== null ? ({ code: "identity.uid" } as const) : null;
-  const ids = compared === 0 ? null : ({ code: "identity.machineIds", count: compared } as const);
-  const what = uid !== null && ids !== null ? ({ code: "guard.both", one: uid, other: ids } as const) : (uid ?? ids);
+  const uid = cluster.uid !== null && seen.uid !== null ? say`the UID of kube-system` : null;
+  const ids = compared === 0 ? null : say`${counted(compared, "machine id")}`;
+  const what = uid !== null && ids !== null ? say`${uid} and ${ids}` : (uid ?? ids);
   return what === null
-    ? { ok: false, ...recorded("detail", { code: "identity.unknown", name }) }
-    : { ok: true, ...recorded("detail", { code: "identity.same", what }) };
+    ? {
+        ok: false,
+        ...recorded(
+          "detail",
+          say`nothing could be compared with what cluster:${name} was added with; see: firedrill target inspect ${name}`,
+        ),
+      }
+    : { ok: true, ...recorded("detail", say`it is the cluster that was added, by ${what}`) };
 }

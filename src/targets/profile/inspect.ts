@@ -4,7 +4,7 @@ import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { CAPABILITIES, type Capability, type Target, type TargetFacts } from "../../core/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
 import type { ClusterView } from "../../core/view.ts";
-import { messageText, type Text } from "../../text/message.ts";
+import { messageText, type Text } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
 import { distributionOf } from "../kube/distribution.ts";

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { FiredrillError } from "../../core/errors.ts";
 import type { Capability } from "../../core/target.ts";
+import { say } from "../../text/say.ts";
 import { compareIdentity } from "./identity.ts";
 import { capabilitiesOf, frontOf } from "./inspect.ts";
 import { type Expected, hostOfNode, otherMachine, type Proved } from "./machines.ts";
@@ -54,7 +55,7 @@ test("a drill does not begin with a host that is another machine, nor with half 
   expect(refusal(null, proved("a"), proved("b", silent))).toMatch(
     /^1 of the 2 machines of cluster:prod cannot be reached by SSH \(b\): connection refused; try it by hand: echo id -u \| ssh b\.lan sudo \/bin\/sh$/,
   );
-  const other = { reached: true, why: { code: "profile.otherNode", host: "c.lan", node: "c", other: "b" } } as const;
+  const other = { reached: true, why: say`ssh host "${"c.lan"}", which stands for ${"c"}, is the machine of ${"b"}` } as const;
   expect(refusal(null, proved("a"), proved("b"), proved("c", other))).toBe(
     'ssh host "c.lan", which stands for c, is the machine of b; say in ssh.hosts of f.yaml what ssh is to be given for c',
   );

@@ -5,7 +5,7 @@ import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import { errorOf, errorText } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { readIdentity, sshNode } from "../access/ssh/node.ts";
 import type { KnownNode } from "./memory.ts";
@@ -80,14 +80,16 @@ export async function proveMachines(profile: Profile, expected: readonly Expecte
 }
 
 function wrongMachine(host: string, node: string, other: string | null): Message {
-  return other === null ? { code: "profile.strange", host, node } : { code: "profile.otherNode", host, node, other };
+  return other === null
+    ? say`ssh host "${host}", which stands for ${node}, is a machine that is not in this cluster`
+    : say`ssh host "${host}", which stands for ${node}, is the machine of ${other}`;
 }
 
 function sentence(error: unknown): Text {
   if (!(error instanceof FiredrillError)) return errorText(error);
   const what = error.said ?? error.message;
   const aside = error.cure ?? error.hint;
-  return aside === undefined ? what : { code: "list.aside", what, aside };
+  return aside === undefined ? what : say`${what} (${aside})`;
 }
 
 /** What a machine says of itself. */
@@ -126,5 +128,9 @@ function controlFolder(): string {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const found = lstatSync(folder);
   if (found.isDirectory() && found.uid === userInfo().uid && (found.mode & 0o077) === 0) return folder;
-  throw errorOf("DATA_DIR_UNUSABLE", { code: "profile.sharedFolder", folder }, { code: "profile.ownFolder" });
+  throw errorOf(
+    "DATA_DIR_UNUSABLE",
+    say`"${folder}" is not a private folder of yours, so no connections are kept there`,
+    say`remove it, or set TMPDIR to a folder of your own`,
+  );
 }

@@ -3,7 +3,8 @@
 import { errorAs, errorOf } from "../../core/recorded.ts";
 import type { Target } from "../../core/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
-import { type Message, some } from "../../text/message.ts";
+import { some } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
 import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
@@ -38,7 +39,7 @@ export async function openLooked(
   await using opening = opened();
   for (const { machine } of look.machines) opening.use(machine.access);
   if (request.inAnyState !== true) refuseTrouble(chosen, look);
-  if (profile.kube !== null && look.front === null) throw look.apiProblem ?? errorOf("KUBE_UNREACHABLE", { code: "profile.noApi", name });
+  if (profile.kube !== null && look.front === null) throw look.apiProblem ?? errorOf("KUBE_UNREACHABLE", say`cluster:${name} has no API`);
   // One that is another machine than it should be must not be touched by an undo either.
   const wrong = look.machines.filter(isOther);
   const machines = look.machines.filter((each) => !isOther(each));
@@ -96,12 +97,16 @@ export function refuseTrouble(
 ): void {
   if (apiProblem?.code === "KUBE_FORBIDDEN") {
     // Without its nodes nothing else can be asked for: whoever may not list them needs the roles first.
-    throw errorAs("GUARD_REFUSED", apiProblem, { code: "profile.askAdministrator" });
+    throw errorAs(
+      "GUARD_REFUSED",
+      apiProblem,
+      say`an administrator can allow it: \`firedrill rbac --ssh PLAYBOOK\` prints the roles that a playbook needs`,
+    );
   }
   if (apiProblem !== null) throw apiProblem;
   for (const { problem, machine } of machines) {
     if (problem?.reached !== true) continue;
-    const cure: Message = { code: "profile.nameHost", file: file ?? { code: "profile.itsProfile" }, node: machine.name };
+    const cure: Message = say`say in ssh.hosts of ${file ?? say`its profile`} what ssh is to be given for ${machine.name}`;
     throw errorOf("TARGET_UNREACHABLE", problem.why, cure);
   }
   const silent = machines.flatMap(({ machine, problem }) => (problem === null ? [] : [{ machine, why: problem.why }]));
@@ -110,8 +115,8 @@ export function refuseTrouble(
   const names = some(silent.map(({ machine }) => machine.name));
   throw errorOf(
     "TARGET_UNREACHABLE",
-    { code: "profile.manySilent", name, names, why: first.why, silent: silent.length, all: machines.length },
-    { code: "ssh.tryByHand", command: `echo id -u | ${first.machine.access.via} /bin/sh` },
+    say`${silent.length} of the ${machines.length} machines of cluster:${name} cannot be reached by SSH (${names}): ${first.why}`,
+    say`try it by hand: ${`echo id -u | ${first.machine.access.via} /bin/sh`}`,
   );
 }
 

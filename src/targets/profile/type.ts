@@ -1,6 +1,8 @@
 // The type "cluster": clusters that somebody else made, reached by a kubeconfig and by SSH.
+
 import { FiredrillError } from "../../core/errors.ts";
 import type { TargetType } from "../../core/target-type.ts";
+import { say } from "../../text/say.ts";
 
 export const clusterType: TargetType = {
   type: "cluster",
@@ -39,7 +41,7 @@ export const clusterType: TargetType = {
   },
   fate: async (_host, { name }) => ({
     gone: false,
-    why: { code: "fate.yoursToKnow", where: `cluster:${name}` },
+    why: say`only you know whether the machines of ${`cluster:${name}`} still exist`,
   }),
   contextName: (name) => name,
 };

@@ -3,7 +3,7 @@
 import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
 import { runTool } from "./exec.ts";
 
@@ -29,7 +29,7 @@ export async function fetchFromApt(options: AptOptions, signal: AbortSignal): Pr
   const root = join(work, "root");
   await mkdir(root, { recursive: true });
   try {
-    options.onProgress({ code: "start.downloading", what: PACKAGES.join(", "), from: { code: "start.distribution" } });
+    options.onProgress(say`downloading ${PACKAGES.join(", ")} from ${say`the distribution's packages`}`);
     await downloadPackages(options.aptGet, work, signal);
     for (const file of await readdir(work)) {
       if (file.endsWith(".deb")) await runTool("dpkg", ["-x", join(work, file), root], { timeoutMs: UNPACK_MS }, signal);

@@ -1,7 +1,7 @@
 // Fetching etcd's own release. The digest is pinned here, so a mirror, a proxy or a broken cable cannot give us another program.
 import { chmod } from "node:fs/promises";
 import { join } from "node:path";
-import type { Text } from "../../text/message.ts";
+import type { Text } from "../../text/say.ts";
 import { fetchPinned, goArch } from "./assets-fetch.ts";
 import { runTool } from "./exec.ts";
 

@@ -8,7 +8,7 @@ import { Readable, Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import { FiredrillError } from "../../core/errors.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import { DeadlineError, deadline, every, monoMs } from "../../util/clock.ts";
 import { randomHex } from "../../util/random.ts";
 import { formatSize } from "../../util/size.ts";
@@ -60,7 +60,7 @@ export async function fetchPinned(pinned: PinnedFile, unpack: Unpack, signal: Ab
   await mkdir(work, { mode: 0o700 });
   using overall = deadline(`fetching ${url}`, pinned.overallMs, signal);
   try {
-    onProgress({ code: "start.downloading", what: `${what} ${version}`, from: pinned.base });
+    onProgress(say`downloading ${`${what} ${version}`} from ${pinned.base}`);
     const file = join(work, "release");
     const got = await download(url, file, pinned, overall.signal);
     if (got.digest !== pinned.digest) {
@@ -69,7 +69,7 @@ export async function fetchPinned(pinned: PinnedFile, unpack: Unpack, signal: Ab
         hint: `something between here and the release changed the file: check the mirror or proxy, or install ${what} yourself`,
       });
     }
-    onProgress({ code: "start.unpacking", what: `${what} ${version}`, size: formatSize(got.sizeBytes) });
+    onProgress(say`unpacking ${`${what} ${version}`} (${formatSize(got.sizeBytes)})`);
     const made = await unpack(file, work, overall.signal);
     // What is there by now was either put there by another run just now, or does not work: ours is known to be right.
     await rm(folder, { recursive: true, force: true });

@@ -5,7 +5,7 @@ import { access, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { limitsOf } from "../../core/limits.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import type { EtcdTools } from "./assets.ts";
 import { runTool, type ToolResult } from "./exec.ts";
 import { etcdToolEnv } from "./tool-env.ts";
@@ -29,7 +29,7 @@ export async function probeTools(searchDirs: readonly string[], sourceLabel: str
     const ctlVersion = await versionOf(etcdctl, ["version"], /^etcdctl version: (\S+)/m, signal);
     if (minorOf(version) !== minorOf(ctlVersion)) return { why: `has etcd ${version} but etcdctl ${ctlVersion}` };
     const limits: Text[] =
-      version === ctlVersion ? [] : [{ code: "limit.otherRelease", program: "etcdctl", has: ctlVersion, other: "etcd", version }];
+      version === ctlVersion ? [] : [say`${"etcdctl"} is ${ctlVersion} and ${"etcd"} ${version}: they are not of one release`];
     const utl = await findUtility(nearFirst, version, signal);
     if (utl.limit !== null) limits.push(utl.limit);
     const bumpRevision = await canBump(utl.file ?? etcdctl, signal);
@@ -80,7 +80,7 @@ async function findUtility(
   const utlVersion = await versionOf(file, ["version"], /^etcdutl version: (\S+)/m, signal);
   if (minorOf(utlVersion) === minorOf(version)) return { file, limit: null };
   // A snapshot restored by another minor release may get a storage version that this etcd refuses.
-  return { file: null, limit: { code: "limit.notUsed", program: file, has: utlVersion, other: "etcd", version } };
+  return { file: null, limit: say`${file} is ${utlVersion} and is not used with ${"etcd"} ${version}` };
 }
 
 /** Runs a program and reads its version out of what it prints, without a leading "v". Throws TOOL_FAILED when there is none. */
@@ -102,12 +102,14 @@ function versionLimits(version: string, bumpRevision: boolean, hasUtility: boole
   const [major = 0, minor = 0, patch = 0] = version.split(/[.+-]/).map(Number);
   const limits: Text[] = [];
   if (!canRestore(version, hasUtility)) {
-    limits.push({ code: "limit.noRestore", version });
+    limits.push(say`etcd ${version} without etcdutl can neither check nor restore a snapshot: since 3.6 etcdctl has no such command`);
   } else if (!bumpRevision) {
-    limits.push({ code: "limit.noBump", version });
+    limits.push(
+      say`etcd ${version} has no --bump-revision: Firedrill raises the revision in a copy of the snapshot and restores that. When you restore by hand, restart every API server, controller and kubelet`,
+    );
   }
   // etcd's data inconsistency notice of March 2022: 3.5.0, 3.5.1 and 3.5.2 may lose consistency when killed under load.
-  if (major === 3 && minor === 5 && patch <= 2) limits.push({ code: "limit.corruptsData", version });
+  if (major === 3 && minor === 5 && patch <= 2) limits.push(say`etcd ${version} can corrupt its own data when it is killed under load`);
   return limits;
 }
 

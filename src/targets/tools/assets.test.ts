@@ -6,8 +6,8 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { FiredrillError } from "../../core/errors.ts";
-import { messageText, type Text } from "../../text/message.ts";
+import { FiredrillError } from "../../core/errors.ts";
+import { messageText, type Text } from "../../text/say.ts";
 import { type FindOptions, findEtcd, snapshotTool } from "./assets.ts";
 import { fetchRelease, releaseFor } from "./assets-download.ts";
 

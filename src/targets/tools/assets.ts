@@ -6,7 +6,7 @@ import { delimiter, join, resolve } from "node:path";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { Limits } from "../../core/limits.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { fetchFromApt } from "./assets-apt.ts";
 import { fetchRelease, releaseFolder, releaseFor, UPSTREAM } from "./assets-download.ts";
@@ -46,7 +46,7 @@ export async function findEtcd(options: FindOptions, signal: AbortSignal): Promi
     if ("tools" in probed) return probed.tools;
     tried.push(`${place.name} ${probed.why}`);
     // Somebody meant this place: going on with another version must not be silent.
-    if (place.meant) options.onProgress({ code: "start.lookingFurther", why: `${place.name} ${probed.why}` });
+    if (place.meant) options.onProgress(say`${`${place.name} ${probed.why}`}; looking elsewhere`);
   }
   throw new FiredrillError("TOOL_MISSING", "etcd is not on this machine and could not be fetched", {
     hint: `install etcd 3.5 or newer (with etcdctl and etcdutl), or point FIREDRILL_ASSETS at a folder that has them; tried: ${tried.join("; ")}`,
@@ -58,7 +58,11 @@ export function snapshotTool(tools: EtcdTools): string {
   if (tools.etcdutl !== null) return tools.etcdutl;
   const [major = 0, minor = 0] = tools.version.split(".").map(Number);
   if (major > 3 || (major === 3 && minor >= 6)) {
-    throw errorOf("TOOL_MISSING", { code: "tool.noEtcdutl", version: tools.version }, { code: "tool.addEtcdutl", etcd: tools.etcd });
+    throw errorOf(
+      "TOOL_MISSING",
+      say`etcd ${tools.version} needs etcdutl to check or restore a snapshot, and there is none`,
+      say`put the etcdutl of the same release beside ${tools.etcd}`,
+    );
   }
   return tools.etcdctl;
 }

@@ -6,6 +6,7 @@ import { delimiter, join, resolve } from "node:path";
 import { errorOf } from "../../core/recorded.ts";
 import type { Surroundings } from "../../core/surroundings.ts";
 import type { Connection } from "../../core/target.ts";
+import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import type { ToolOptions } from "./exec.ts";
 import { etcdToolEnv } from "./tool-env.ts";
@@ -81,7 +82,11 @@ function kubeVariables({ kubeconfig }: Surroundings, { connection, dir }: Comman
   if (kubeconfig === "") return {};
   if (kubeconfig !== null) {
     if (kubeconfig.split(delimiter).some((file) => existsSync(file))) return { KUBECONFIG: kubeconfig };
-    throw errorOf("KUBECONFIG_INVALID", { code: "hatch.kubeconfigGone", file: kubeconfig }, { code: "hatch.putBack" });
+    throw errorOf(
+      "KUBECONFIG_INVALID",
+      say`the kubeconfig "${kubeconfig}" of the shell that started this run is gone`,
+      say`put it back, or run firedrill recover on the machine where the run was started`,
+    );
   }
   const { kube } = connection();
   if (kube !== null) return { KUBECONFIG: kube.kubeconfig };

@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { access, constants, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message, Text } from "../../text/message.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { redact } from "../../util/redact.ts";
 
 /** A program that ended: what was run and what came of it, fit for a journal or a bug report. */
@@ -81,15 +81,18 @@ export async function runTool(file: string, args: readonly string[], options: To
   const argv = [file, ...args];
   const stderrTail = redact(text(result.stderr).slice(-STDERR_TAIL_CHARS));
   if (result.timedOut) {
-    throw errorOf("TIMED_OUT", withLastLines({ code: "tool.late", command: shown(argv), time: `${options.timeoutMs} ms` }, stderrTail));
+    throw errorOf(
+      "TIMED_OUT",
+      withLastLines(say`"${shown(argv)}" took longer than ${`${options.timeoutMs} ms`} and was ended`, stderrTail),
+    );
   }
   if (result.exitCode === undefined && result.signal === undefined) throw notStarted(file, options, result.code, result.cause);
   const exitCode = result.exitCode ?? -1;
   const ended: ToolResult = { argv, exitCode, stdout: text(result.stdout), stderrTail, tookMs: Math.round(result.durationMs) };
   if (result.failed && options.allowFailure !== true) {
-    const how: Text = result.signal ?? { code: "left.exitCode", exitCode: `${exitCode}` };
-    const failed = withLastLines({ code: "tool.failed", command: shown(argv), how }, stderrTail);
-    throw errorOf("TOOL_FAILED", failed, { code: "tool.runYourself" });
+    const how: Text = result.signal ?? say`exit code ${`${exitCode}`}`;
+    const failed = withLastLines(say`"${shown(argv)}" ended with ${how}`, stderrTail);
+    throw errorOf("TOOL_FAILED", failed, say`run the same command by hand to see all of its output`);
   }
   return ended;
 }
@@ -152,14 +155,15 @@ function shown(argv: readonly string[]): string {
 
 function notStarted(file: string, options: ToolOptions, code: string | undefined, cause: unknown): FiredrillError {
   if (options.cwd !== undefined && !existsSync(options.cwd)) {
-    return errorOf("DATA_DIR_UNUSABLE", { code: "tool.noFolder", program: file, folder: options.cwd }, undefined, cause);
+    return errorOf("DATA_DIR_UNUSABLE", say`cannot run "${file}" in "${options.cwd}": there is no such folder`, undefined, cause);
   }
-  if (code === "ENOENT") return errorOf("TOOL_MISSING", { code: "tool.missing", program: file }, { code: "tool.install" }, cause);
-  const why: Text = code === "EACCES" ? { code: "tool.notExecutable" } : (code ?? { code: "tool.refused" });
-  return errorOf("TOOL_FAILED", { code: "tool.notStarted", program: file, why }, { code: "tool.seeMode" }, cause);
+  if (code === "ENOENT")
+    return errorOf("TOOL_MISSING", say`there is no program "${file}" on this machine`, say`install it, or put it on PATH`, cause);
+  const why: Text = code === "EACCES" ? say`it is not executable` : (code ?? say`the system refused`);
+  return errorOf("TOOL_FAILED", say`"${file}" could not be started: ${why}`, say`check the file's mode and format`, cause);
 }
 
 function withLastLines(what: Message, stderr: string): Message {
   const items = stderr.trim().split("\n").slice(-5).join("\n").trim();
-  return items === "" ? what : { code: "list.of", what, items };
+  return items === "" ? what : say`${what}: ${items}`;
 }

@@ -1,5 +1,5 @@
 import type { TargetHost } from "../../core/target-type.ts";
-import type { Text } from "../../text/message.ts";
+import type { Text } from "../../text/say.ts";
 import { cacheFolder } from "../../util/user-folders.ts";
 import type { FindOptions } from "./assets.ts";
 

@@ -2,6 +2,7 @@
 import { basename } from "node:path";
 import type { Op } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { type CommandAccess, commandPlace } from "./command-surroundings.ts";
@@ -26,7 +27,7 @@ export async function performHatchOp(op: HatchOp, context: HatchContext, signal:
   }
   const { prompt } = context;
   if (prompt === null) {
-    throw errorOf("TARGET_LACKS_CAPABILITY", { code: "hatch.nobody", question: op.text }, { code: "hatch.useTerminal" });
+    throw errorOf("TARGET_LACKS_CAPABILITY", say`there is nobody to ask: "${op.text}"`, say`run this playbook from a terminal`);
   }
   using budget = deadline("the operator's answer", op.timeoutMs, signal);
   return { text: op.text, answer: await prompt(op.text, budget.signal) };

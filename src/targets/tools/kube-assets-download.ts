@@ -1,7 +1,7 @@
 // Fetching the programs of a Kubernetes control plane, and kwok. Both digests are pinned here.
 import { chmod, mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
-import type { Text } from "../../text/message.ts";
+import type { Text } from "../../text/say.ts";
 import { fetchPinned, goArch, type PinnedFile } from "./assets-fetch.ts";
 import { runTool } from "./exec.ts";
 

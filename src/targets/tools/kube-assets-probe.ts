@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { type Limits, limitsOf } from "../../core/limits.ts";
 import { errorText } from "../../core/recorded.ts";
-import type { Text } from "../../text/message.ts";
+import { say, type Text } from "../../text/say.ts";
 import { findProgram, minorOf, versionOf } from "./assets-probe.ts";
 import { runTool } from "./exec.ts";
 
@@ -52,13 +52,14 @@ export async function probeControlPlane(searchDirs: readonly string[], signal: A
     for (const [index, file] of companions.entries()) {
       const other = others[index] ?? "";
       if (minorOf(other) !== minorOf(version)) return { why: `has ${apiServer} ${version} but ${file} ${other}` };
-      if (other !== version) limits.push({ code: "limit.otherRelease", program: file, has: other, other: "kube-apiserver", version });
+      if (other !== version) limits.push(say`${file} is ${other} and ${"kube-apiserver"} ${version}: they are not of one release`);
     }
     const minor = minorNumber(version);
     if (minor === null || minor < OLDEST_MINOR) {
       return { why: `has ${apiServer} ${version}, and 1.${OLDEST_MINOR} is the first that serves policy/v1` };
     }
-    if (minor < OLDEST_KNOWN_MINOR) limits.push({ code: "limit.oldKubernetes", version, oldest: `1.${OLDEST_KNOWN_MINOR}` });
+    if (minor < OLDEST_KNOWN_MINOR)
+      limits.push(say`Kubernetes ${version} is older than ${`1.${OLDEST_KNOWN_MINOR}`}, which the drills were written for`);
     return { version, apiServer, controllerManager, scheduler, ...limitsOf(...limits) };
   } catch (error) {
     return doesNotRun("has a Kubernetes that does not run", error, signal);
@@ -93,11 +94,11 @@ export async function probeKubectl(
     const own = await versionOf(file, ["version", "--client"], /^Client Version: (\S+)/m, signal);
     const apart = Math.abs((minorNumber(own) ?? Number.NaN) - (minorNumber(version) ?? Number.NaN));
     if (apart <= KUBECTL_SKEW) return { file, limits: [] };
-    return { file: null, ...limitsOf({ code: "limit.notUsed", program: file, has: own, other: "Kubernetes", version }) };
+    return { file: null, ...limitsOf(say`${file} is ${own} and is not used with ${"Kubernetes"} ${version}`) };
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
-    return { file: null, ...limitsOf({ code: "limit.doesNotRun", program: file, why: errorText(error) }) };
+    return { file: null, ...limitsOf(say`${file} is not used, it does not run: ${errorText(error)}`) };
   }
 }
 

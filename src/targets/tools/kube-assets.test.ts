@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { FiredrillError } from "../../core/errors.ts";
-import { messageText } from "../../text/message.ts";
+import { messageText } from "../../text/say.ts";
 import type { FindOptions } from "./assets.ts";
 import { fetchPinned } from "./assets-fetch.ts";
 import { findKubernetes } from "./kube-assets.ts";

@@ -4,6 +4,7 @@ import { arch, platform } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { joinLimits, type Limits } from "../../core/limits.ts";
+import { say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import type { FindOptions } from "./assets.ts";
 import { fetchKubeRelease, KUBE_UPSTREAM, type KubeRelease, kubernetesReleaseFor, kwokReleaseFor } from "./kube-assets-download.ts";
@@ -105,7 +106,7 @@ async function search<T extends object>(wanted: Wanted<T>, options: FindOptions,
     if (!("why" in found)) return { found, from: place.from };
     tried.push(`${place.name} ${found.why}`);
     // Somebody meant this place: going on with another version must not be silent.
-    if (place.meant) options.onProgress({ code: "start.lookingFurther", why: `${place.name} ${found.why}` });
+    if (place.meant) options.onProgress(say`${`${place.name} ${found.why}`}; looking elsewhere`);
   }
   throw new FiredrillError("TOOL_MISSING", wanted.missing, {
     hint: `${wanted.install}, or point FIREDRILL_ASSETS at a folder that has it; tried: ${tried.join("; ")}`,

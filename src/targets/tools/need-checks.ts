@@ -1,8 +1,9 @@
 // What operations take, asked for before the first of them: whoever carries an operation out also says what it needs (OpEntry.needs).
+
 import { FiredrillError } from "../../core/errors.ts";
 import { type Need, type NeedTexts, needOf } from "../../core/need.ts";
 import { errorWhat } from "../../core/recorded.ts";
-import { messageText, type Text } from "../../text/message.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 
 /** A question whose answer is a need. Two with the same `on` and `what` are asked once. */
@@ -76,8 +77,8 @@ function placeOf({ on, fileSystem }: Measured): string {
 }
 
 /** "tar and cmp" */
-export function allOf([first = "", ...others]: readonly Text[], by: "guard.both" | "need.and" = "guard.both"): Text {
-  return others.reduce<Text>((one, other) => ({ code: by, one, other }), first);
+export function allOf([first = "", ...others]: readonly Text[]): Text {
+  return others.reduce<Text>((one, other) => say`${one} and ${other}`, first);
 }
 
 function addedUp(measured: readonly Measured[]): readonly Need[] {
@@ -93,11 +94,11 @@ function addedUp(measured: readonly Measured[]): readonly Need[] {
     return [
       needOf({
         on,
-        what: { code: "need.space", size: formatSize(neededBytes), folder },
-        purpose: allOf([...purposes.values()], "need.and"),
+        what: say`${formatSize(neededBytes)} in ${folder}`,
+        purpose: [...purposes.values()].reduce((one, other) => say`${one} and ${other}{@purposes}`),
         ok,
-        found: { code: "need.free", size: formatSize(freeBytes) },
-        ...(ok ? {} : { cure: { code: "need.freeMore", size: formatSize(neededBytes - freeBytes) } }),
+        found: say`${formatSize(freeBytes)} free`,
+        ...(ok ? {} : { cure: say`free ${formatSize(neededBytes - freeBytes)} there` }),
       }),
     ];
   });

@@ -4,6 +4,7 @@ import { access, stat, statfs } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { THIS_MACHINE } from "../../core/need.ts";
 import type { Surroundings } from "../../core/surroundings.ts";
+import { say } from "../../text/say.ts";
 import { findProgram } from "./assets-probe.ts";
 import { programFolders } from "./exec.ts";
 import type { Found, NeedCheck } from "./need-checks.ts";
@@ -21,7 +22,7 @@ export function needsProgram(file: string, purpose: string): NeedCheck {
 /** Whether a program that was there when it was looked for still is. */
 export async function findFile(file: string, version = ""): Promise<Found> {
   if (await isProgram(file)) return { ok: true, found: `${file} ${version}`.trim() };
-  return { ok: false, found: { code: "need.gone", file }, cure: "put it back" };
+  return { ok: false, found: say`${file} is gone{@file}`, cure: "put it back" };
 }
 
 /** The program of a command of the user's, where that command will look for it. */
@@ -34,7 +35,7 @@ export function needsCommand([file = ""]: readonly string[], surroundings: Surro
       if (file.includes("/")) {
         const path = resolve(surroundings?.folder ?? "", file);
         if (await isProgram(path)) return { ok: true, found: path };
-        return { ok: false, found: { code: "need.noProgram", file: path }, cure: "correct the path, or make the file executable" };
+        return { ok: false, found: say`there is no program ${path}`, cure: "correct the path, or make the file executable" };
       }
       const found = await findProgram(programFolders(surroundings?.path), file);
       if (found !== null) return { ok: true, found };

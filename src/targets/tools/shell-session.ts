@@ -1,7 +1,9 @@
 // A POSIX shell on another machine that stays open, so that asking costs milliseconds and not the start of a program. What it runs is our own
 // script text; what varies reaches it as quoted words, which it can only read as values.
-import type { FiredrillError } from "../../core/errors.ts";
+
+import { FiredrillError } from "../../core/errors.ts";
 import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../../util/clock.ts";
 import { type Deferred, deferred } from "../../util/deferred.ts";
 import { randomHex } from "../../util/random.ts";
@@ -194,7 +196,7 @@ class Request {
       if (open === 0) this.settled.resolve(exitCode);
     };
     const tooMuch = (): void =>
-      this.settled.reject(errorOf("TOOL_FAILED", { code: "tool.printedTooMuch", size: `${MAX_BYTES / 1024 / 1024} MiB` }));
+      this.settled.reject(errorOf("TOOL_FAILED", say`a script printed more than ${`${MAX_BYTES / 1024 / 1024} MiB`} and was ended`));
     this.out = new Answer(
       mark,
       (code) => {
@@ -211,7 +213,7 @@ class Request {
 
 /** A word that a POSIX shell reads as exactly this text: inside single quotes nothing but a single quote means anything. */
 export function quote(word: string): string {
-  if (word.includes("\0")) throw errorOf("USAGE", { code: "tool.zeroByte" });
+  if (word.includes("\0")) throw errorOf("USAGE", say`an argument holds a zero byte`);
   return `'${word.replaceAll("'", `'\\''`)}'`;
 }
 

@@ -4,10 +4,10 @@ import { open } from "node:fs/promises";
 import type { Transform } from "node:stream";
 import { pipeline } from "node:stream";
 import * as zlib from "node:zlib";
-import type { FiredrillError } from "../../core/errors.ts";
+import { FiredrillError } from "../../core/errors.ts";
 import type { Packing } from "../../core/op.ts";
 import { errorOf } from "../../core/recorded.ts";
-import type { Message } from "../../text/message.ts";
+import { type Message, say } from "../../text/say.ts";
 
 /** How a file that begins with these bytes is packed; null when it is not, or in a way that is not read here. */
 export function packingOf(head: Buffer): Packing | null {
@@ -35,7 +35,11 @@ function through(file: string, start: number, unpacker: Transform, signal: Abort
 function zstd(file: string): Transform {
   const create = (zlib as { readonly createZstdDecompress?: (options: { readonly chunkSize: number }) => Transform }).createZstdDecompress;
   if (create !== undefined) return create({ chunkSize: CHUNK_BYTES });
-  throw errorOf("SNAPSHOT_INVALID", { code: "packed.zstd", file, node: process.versions.node }, { code: "packed.useZstd" });
+  throw errorOf(
+    "SNAPSHOT_INVALID",
+    say`"${file}" is compressed with zstd, which Node ${process.versions.node} cannot read`,
+    say`unpack it with: zstd -d FILE, and name the result; or run Firedrill with Node 22.15 or newer`,
+  );
 }
 
 const LOCAL_FILE = 0x04034b50;
@@ -52,7 +56,7 @@ const ENCRYPTED = 1;
 /** A zip with one entry, as k3s writes it. Its size stands behind the data there, so the deflate stream says where it ends. */
 async function openZip(file: string, signal: AbortSignal): Promise<AsyncIterable<Buffer>> {
   const refuse = (why: Message): FiredrillError =>
-    errorOf("SNAPSHOT_INVALID", { code: "packed.zip", file, why }, { code: "packed.unpackFirst" });
+    errorOf("SNAPSHOT_INVALID", say`the zip file "${file}" ${why}`, say`unpack it, and name the snapshot that was in it`);
   await using handle = await open(file, "r");
   const { size } = await handle.stat();
   const read = async (at: number, length: number): Promise<Buffer> => {
@@ -62,16 +66,17 @@ async function openZip(file: string, signal: AbortSignal): Promise<AsyncIterable
   const tailBytes = Math.min(size, END_BYTES + LONGEST_COMMENT);
   const tail = await read(size - tailBytes, tailBytes);
   const end = tail.lastIndexOf(Buffer.from([0x50, 0x4b, 0x05, 0x06]));
-  if (end < 0 || tail.length < end + END_BYTES) throw refuse({ code: "packed.cut" });
+  if (end < 0 || tail.length < end + END_BYTES) throw refuse(say`is cut short`);
   const entries = tail.readUInt16LE(end + 10);
-  if (entries !== 1) throw refuse({ code: "packed.several", count: entries });
+  if (entries !== 1) throw refuse(say`holds ${entries} files, not one snapshot`);
   const header = await read(0, LOCAL_HEADER_BYTES);
-  if (header.length < LOCAL_HEADER_BYTES || header.readUInt32LE(0) !== LOCAL_FILE) throw refuse({ code: "packed.beginsOddly" });
+  if (header.length < LOCAL_HEADER_BYTES || header.readUInt32LE(0) !== LOCAL_FILE) throw refuse(say`does not begin with its only file`);
   const method = header.readUInt16LE(8);
-  if ((header.readUInt16LE(6) & ENCRYPTED) !== 0) throw refuse({ code: "packed.encrypted" });
+  if ((header.readUInt16LE(6) & ENCRYPTED) !== 0) throw refuse(say`is encrypted`);
   const start = LOCAL_HEADER_BYTES + header.readUInt16LE(26) + header.readUInt16LE(28);
   if (method === DEFLATED) return through(file, start, zlib.createInflateRaw({ chunkSize: CHUNK_BYTES }), signal);
   const stored = header.readUInt32LE(18);
-  if (method !== STORED || stored === 0 || stored === 0xffffffff) throw refuse({ code: "packed.oddly", method: `${method}` });
+  if (method !== STORED || stored === 0 || stored === 0xffffffff)
+    throw refuse(say`is packed in a way that is not read here (method ${`${method}`})`);
   return createReadStream(file, { start, end: start + stored - 1, highWaterMark: CHUNK_BYTES, signal });
 }

@@ -1,5 +1,5 @@
 // What a rehearsal of a backup says, in reports and on the terminal.
-import { countText } from "../../util/count.ts";
+import { countText } from "../../text/count.ts";
 
 export const backup = {
   title: "Backup",

@@ -1,5 +1,5 @@
 // Markdown: a comment on a pull request, a CI job's summary.
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
 
 export const brief = {
   sections: {

@@ -1,5 +1,5 @@
 // Runs and quarters held against each other, and objectives over time, for a terminal.
-import { countText, plural } from "../../util/count.ts";
+import { countText, plural } from "../../text/count.ts";
 
 export const compare = {
   first: "first",

@@ -1,5 +1,5 @@
 // The folded parts of the report: what the numbers stand on, and how they can be checked.
-import { countText, formatCount, plural } from "../../util/count.ts";
+import { countText, formatCount, plural } from "../../text/count.ts";
 
 export const detail = {
   data: {

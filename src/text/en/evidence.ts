@@ -1,5 +1,5 @@
 // What `report verify`, `report pack`, `report review` and the ledger's commands print around what was found.
-import { countText, plural } from "../../util/count.ts";
+import { countText, plural } from "../../text/count.ts";
 
 export const evidence = {
   ok: "ok",

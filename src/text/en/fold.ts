@@ -1,6 +1,6 @@
 // What the fold says: measurements in words, verdicts, their reasons, and the limits of a run.
 
-import { countText } from "../../util/count.ts";
+import { countText } from "../../text/count.ts";
 import { detection } from "./detection.ts";
 
 const was = (count: number): string => (count === 1 ? "was" : "were");

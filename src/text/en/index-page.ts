@@ -1,5 +1,5 @@
 // The index over many runs.
-import { countText, plural } from "../../util/count.ts";
+import { countText, plural } from "../../text/count.ts";
 
 export const index = {
   windowTitle: "Firedrill: all drills",

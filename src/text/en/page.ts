@@ -1,5 +1,5 @@
 // The report from its top to the recoveries: what a reader sees first.
-import { countText, plural } from "../../util/count.ts";
+import { countText, plural } from "../../text/count.ts";
 
 export const page = {
   skip: "Skip to the content",

@@ -1,5 +1,5 @@
 // What happened: the picture, its key, and its phases and moments in words.
-import { formatCount, plural } from "../../util/count.ts";
+import { formatCount, plural } from "../../text/count.ts";
 
 export const picture = {
   title: "What happened",

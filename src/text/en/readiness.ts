@@ -1,5 +1,5 @@
 // `firedrill check`: the report around its rules.
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
 
 export const readiness = {
   title: (target: string): string => `Readiness of ${target}`,

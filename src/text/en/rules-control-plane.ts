@@ -1,5 +1,5 @@
 // Rules of `firedrill check` about etcd and the control plane. title: what should be; why: what happens otherwise; fix: what to do.
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
 
 export const controlPlaneRules = {
   "control-plane-nodes": {

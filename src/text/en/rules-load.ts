@@ -1,5 +1,5 @@
 // Rules of `firedrill check` that judge what components count, between two looks.
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
 
 const quiet = "too little happened in the sample to judge it: --sample 1m looks for longer";
 

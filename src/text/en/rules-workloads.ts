@@ -1,5 +1,5 @@
 // Rules of `firedrill check` about nodes, workloads and backups.
-import { plural } from "../../util/count.ts";
+import { plural } from "../../text/count.ts";
 
 export const workloadRules = {
   "disruption-budgets": {

@@ -1,5 +1,5 @@
 // What a terminal shows: the run while it goes on, its summary, and what commands that run or put back say.
-import { countText } from "../../util/count.ts";
+import { countText } from "../../text/count.ts";
 
 export const terminal = {
   summary: {

@@ -1,5 +1,5 @@
 // Words that stand alone, the same in every report: outcomes, verdicts, recoveries, phases, probes, and what the data check found.
-import { formatCount, plural } from "../../util/count.ts";
+import { formatCount, plural } from "../../text/count.ts";
 
 export const terms = {
   outcome: {

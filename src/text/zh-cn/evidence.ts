@@ -1,4 +1,4 @@
-import { formatCount } from "../../util/count.ts";
+import { formatCount } from "../../text/count.ts";
 import type { Messages } from "../messages.ts";
 
 export const evidence: Messages["evidence"] = {

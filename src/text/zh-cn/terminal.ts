@@ -1,4 +1,4 @@
-import { formatCount } from "../../util/count.ts";
+import { formatCount } from "../../text/count.ts";
 import type { Messages } from "../messages.ts";
 import { causeText } from "./endings.ts";
 

@@ -37,7 +37,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   ]);
   const { writeFileAtomic } = await import("../../../util/atomic-file.ts");
   const { oneLine } = await import("../../../report/escape.ts");
-  const { messageText } = await import("../../../text/message.ts");
+  const { messageText } = await import("../../../text/say.ts");
   const file = resolve(io.cwd, out);
   if (existsSync(file) && statSync(file).isDirectory())
     throw new FiredrillError("USAGE", `"${out}" is a folder`, { hint: "name the file to write first, then the ledgers to read" });

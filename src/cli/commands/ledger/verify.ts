@@ -59,7 +59,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const text = await textFor(io, help, options);
   const { checkLedger } = await import("../../../evidence/ledger/check.ts");
   const checked = checkLedger(file, reports === undefined ? dirname(file) : resolve(io.cwd, reports), options.text("head"));
-  const { messageJson } = await import("../../../text/message.ts");
+  const { messageJson } = await import("../../../text/say.ts");
   if (options.on("json")) io.stdout.write(`${messageJson(checked)}\n`);
   else {
     const { renderLedgerCheck } = await import("../../../report/ledger-text.ts");

@@ -4,6 +4,7 @@ import { FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/record.ts";
 import type { Messages } from "../../../text/messages.ts";
+import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
@@ -56,8 +57,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw new FiredrillError("USAGE", `--fail-on "${failOn}" is not known`, { hint: "use --fail-on slower" });
   }
   const reportsDir = reportsDirOf(io, options.text("reports"));
-  const say = options.on("json") ? null : await textFor(io, help, options);
-  const { text, worse } = options.on("quarter") ? await quarters(io, reportsDir, a, b, say) : await runs(io, reportsDir, a, b, say);
+  const language = options.on("json") ? null : await textFor(io, help, options);
+  const { text, worse } = options.on("quarter")
+    ? await quarters(io, reportsDir, a, b, language)
+    : await runs(io, reportsDir, a, b, language);
   io.stdout.write(text);
   return failOn !== undefined && worse ? EXIT.failed : EXIT.passed;
 }
@@ -68,25 +71,26 @@ interface Compared {
 }
 
 /** `say`: null for JSON. */
-async function runs(io: Io, reportsDir: string, a: string, b: string, say: Messages | null): Promise<Compared> {
+async function runs(io: Io, reportsDir: string, a: string, b: string, language: Messages | null): Promise<Compared> {
   const [{ readRecord }, { diffRuns }, { renderRunDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/run-summary.ts"),
     import("../../../report/diff.ts"),
     import("../../../report/diff-text.ts"),
     import("../../../report/escape.ts"),
-    import("../../../text/message.ts"),
+    import("../../../text/say.ts"),
   ]);
   const read = (run: string): RunRecord => {
     const { record, problem } = readRecord(runFolder(io, run, reportsDir));
-    if (problem !== null) io.stderr.write(`✗ ${oneLine(messageText({ code: "record.fromJournal", why: problem }, say ?? undefined))}\n`);
+    if (problem !== null)
+      io.stderr.write(`✗ ${oneLine(messageText(say`${problem}; the journal is compared instead`, language ?? undefined))}\n`);
     return record;
   };
   const diff = diffRuns(read(a), read(b));
   const worse = diff.objectives.some(({ change }) => change === "worse");
-  return { text: say === null ? `${messageJson(diff)}\n` : renderRunDiff(diff, say), worse };
+  return { text: language === null ? `${messageJson(diff)}\n` : renderRunDiff(diff, language), worse };
 }
 
-async function quarters(io: Io, reportsDir: string, a: string, b: string, say: Messages | null): Promise<Compared> {
+async function quarters(io: Io, reportsDir: string, a: string, b: string, language: Messages | null): Promise<Compared> {
   for (const quarter of [a, b]) {
     if (!/^\d{4}Q[1-4]$/.test(quarter)) {
       throw new FiredrillError("USAGE", `"${quarter}" is no quarter`, { hint: "write it as 2026Q4" });
@@ -100,11 +104,11 @@ async function quarters(io: Io, reportsDir: string, a: string, b: string, say: M
     import("../../../report/diff-quarters.ts"),
     import("../../../report/diff-text.ts"),
     import("../../../report/escape.ts"),
-    import("../../../text/message.ts"),
+    import("../../../text/say.ts"),
   ]);
   const input = buildIndex(reportsDir, { asOf: wallNow().toISOString().slice(0, 10) });
-  for (const problem of input.problems ?? []) io.stderr.write(`✗ ${oneLine(messageText(problem, say ?? undefined))}\n`);
+  for (const problem of input.problems ?? []) io.stderr.write(`✗ ${oneLine(messageText(problem, language ?? undefined))}\n`);
   const diff = diffQuarters(input, a, b);
   const worse = diff.playbooks.some(({ objectives }) => objectives.some(({ change }) => change === "worse"));
-  return { text: say === null ? `${messageJson(diff)}\n` : renderQuarterDiff(diff, say), worse };
+  return { text: language === null ? `${messageJson(diff)}\n` : renderQuarterDiff(diff, language), worse };
 }

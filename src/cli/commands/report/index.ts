@@ -48,7 +48,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   const { oneLine } = await import("../../../report/escape.ts");
-  const { messageText } = await import("../../../text/message.ts");
+  const { messageText } = await import("../../../text/say.ts");
   const file = writeIndex(reportsDir, input, text);
   io.stdout.write(`${text.terminal.index.written(relative(io.cwd, file), input.runs.length, input.attempts.length)}\n`);
   for (const problem of input.problems ?? []) io.stdout.write(`  ✗ ${oneLine(messageText(problem, text))}\n`);

@@ -71,7 +71,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     redact: fields === null ? null : { fields, words: options.list("redact-word"), salts: pathOf(io, options.text("salts")) },
   });
   const { oneLine } = await import("../../../report/escape.ts");
-  const { messageText } = await import("../../../text/message.ts");
+  const { messageText } = await import("../../../text/say.ts");
   const say = (line: string): void => io.stdout.write(`${oneLine(line)}\n`);
   const { pack } = text.evidence;
   const failed = packed.runs.filter(({ verified }) => !verified.ok);

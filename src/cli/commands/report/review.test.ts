@@ -13,7 +13,7 @@ import { writeReports } from "../../../evidence/reports.ts";
 import { readReview } from "../../../evidence/review-file.ts";
 import { verifyReview } from "../../../evidence/review-verify.ts";
 import { sealRun } from "../../../evidence/seal.ts";
-import { messageText } from "../../../text/message.ts";
+import { messageText } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import type { Io } from "../../io.ts";
 import { help, run } from "./review.ts";

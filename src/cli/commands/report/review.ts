@@ -2,8 +2,8 @@ import { EXIT } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/record.ts";
 import type { Review } from "../../../core/review.ts";
 import type { ReviewFile } from "../../../playbook/review.ts";
-import type { Message } from "../../../text/message.ts";
 import type { Messages } from "../../../text/messages.ts";
+import type { Message } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { LANG_OPTION, textFor } from "../../lang.ts";
@@ -135,7 +135,7 @@ async function show(io: Io, options: ParsedOptions, run: RunRecord["run"], { rev
       import("../../../core/review.ts"),
       import("../../../report/review-text.ts"),
       import("../../../report/escape.ts"),
-      import("../../../text/message.ts"),
+      import("../../../text/say.ts"),
       import("../../../util/clock.ts"),
     ]);
   const now = wallNow();

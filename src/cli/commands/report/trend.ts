@@ -75,7 +75,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { trendOf } = await import("../../../report/trend.ts");
   const trend = trendOf(model.histories, { asOf: model.asOf, problems: model.problems, playbook });
   const { renderTrend } = await import("../../../report/trend-text.ts");
-  const { messageJson } = await import("../../../text/message.ts");
+  const { messageJson } = await import("../../../text/say.ts");
   io.stdout.write(options.on("json") ? `${messageJson(trend)}\n` : renderTrend(trend, text));
   return EXIT.passed;
 }

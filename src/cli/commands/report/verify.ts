@@ -3,8 +3,8 @@ import { basename, join, relative, resolve } from "node:path";
 import { EXIT } from "../../../core/outcome.ts";
 import type { VerifyResult } from "../../../evidence/verify.ts";
 import { displayWidth, padColumns } from "../../../report/columns.ts";
-import type { Text } from "../../../text/message.ts";
 import type { Messages } from "../../../text/messages.ts";
+import type { Text } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions, usage } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { LANG_OPTION, textFor } from "../../lang.ts";
@@ -59,7 +59,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const keys = await keysOf(io, options);
   const dirs = options.positionals.map((name) => folderOf(io, name, reportsDirOf(io, options.text("reports"))));
   const text = await textFor(io, help, options);
-  const { messageJson, messageText } = await import("../../../text/message.ts");
+  const { messageJson, messageText } = await import("../../../text/say.ts");
   const { verifyFolder } = await import("../../../evidence/verify-folder.ts");
   const { readSignatures } = await import("../../../evidence/approval/signed-then.ts");
   const { oneLine } = await import("../../../report/escape.ts");

@@ -1,6 +1,8 @@
 // Docker gives a container that starts the lowest free IPv4 address of its network, and takes it away when it stops. It refuses to be told which,
 // on networks whose subnet it chose itself, as it did for kind's. So what is free below the wanted address is occupied while the node starts.
+
 import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
 import { randomHex } from "../../../util/random.ts";
 import { docker, dockerDone } from "./command.ts";
@@ -60,7 +62,11 @@ async function startAlone(node: string, wanted: string | null, signal: AbortSign
       // Somebody else came between. On its next start the node puts its own files right again.
       await dockerDone(["stop", "--time", "30", node], { timeoutMs: START_MS }, signal);
     }
-    throw errorOf("TARGET_UNREACHABLE", { code: "docker.addressLost", node, address: wanted }, { code: "docker.stopOthers", network });
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`node "${node}" does not get its address ${wanted} back from docker`,
+      say`stop other containers that start on the docker network "${network}", then start it again: firedrill recover`,
+    );
   } finally {
     if (held.length > 0) await docker(["rm", "--force", ...held], { timeoutMs: START_MS }, new AbortController().signal);
   }
@@ -81,8 +87,8 @@ async function occupyBelow({ node, network, image, wanted, held }: Occupation, s
     if (owner !== undefined && owner !== node) {
       throw errorOf(
         "TARGET_UNREACHABLE",
-        { code: "docker.addressTaken", node, address: wanted, owner },
-        { code: "docker.stopOwner", owner },
+        say`node "${node}" cannot start: its address ${wanted} now belongs to container "${owner}"`,
+        say`docker stop ${owner}, then start the node: firedrill recover; start the other one after it`,
       );
     }
     const next = lowestFree(state);
@@ -114,7 +120,7 @@ export function parseNetwork(stdout: string): NetworkState {
     readonly Containers: Readonly<Record<string, { readonly Name: string; readonly IPv4Address: string }>>;
   }[];
   const config = found?.IPAM.Config?.find(({ Subnet }) => !Subnet.includes(":"));
-  if (found === undefined || config === undefined) throw errorOf("TARGET_UNREACHABLE", { code: "docker.noIpv4" });
+  if (found === undefined || config === undefined) throw errorOf("TARGET_UNREACHABLE", say`the docker network has no IPv4 addresses`);
   const [base = "", bits = "16"] = config.Subnet.split("/");
   const size = 2 ** (32 - Number(bits));
   const first = Math.floor(toNumber(base) / size) * size;

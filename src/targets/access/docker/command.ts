@@ -1,7 +1,8 @@
 // The docker command line: every call this target makes to docker goes through here, and what docker says is turned into sentences.
+
 import { FiredrillError } from "../../../core/errors.ts";
 import { errorOf } from "../../../core/recorded.ts";
-import type { Message } from "../../../text/message.ts";
+import { type Message, say } from "../../../text/say.ts";
 import { runTool, type ToolOptions, type ToolResult } from "../../tools/exec.ts";
 
 /** What docker itself says when it is docker that failed, and not the program it was to run. */
@@ -52,29 +53,52 @@ export function isNoSuchContainer(stderr: string): boolean {
 /** What docker said, as one sentence and what to do; `command` is the one that failed. */
 export function dockerFailed(stderr: string, command: string): FiredrillError {
   if (NO_PERMISSION.test(stderr)) {
-    return errorOf("TARGET_UNREACHABLE", { code: "docker.noPermission" }, { code: "docker.joinGroup" });
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      say`this user may not talk to the docker daemon`,
+      say`add the user to the group docker and log in again, or run as root`,
+    );
   }
   if (NO_DAEMON.test(stderr)) {
-    return errorOf("TARGET_UNREACHABLE", { code: "docker.noDaemon" }, { code: "docker.startDaemon" });
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      say`the docker daemon does not answer`,
+      say`start docker (systemctl start docker), then try again; \`docker info\` tells more`,
+    );
   }
   const said = stderr.trim().split("\n").at(-1) ?? "";
-  const what: Message = { code: "docker.failed", command, said: said === "" ? { code: "machine.saidNothing" } : said };
-  return errorOf("TARGET_UNREACHABLE", what, { code: "docker.tryByHand" });
+  const what: Message = say`${command} failed: ${said === "" ? say`it said nothing` : said}{@command}`;
+  return errorOf("TARGET_UNREACHABLE", what, say`run the same command by hand to see all of its output`);
 }
 
 /** Why a node's machine cannot be asked. */
 export function nodeUnreachable(node: string, stderr: string): FiredrillError {
   if (NO_CONTAINER.test(stderr)) {
-    return errorOf("TARGET_UNREACHABLE", { code: "docker.noContainer", node }, { code: "docker.makeAgain" });
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      say`node "${node}" has no container any more`,
+      say`somebody deleted it; make the cluster again: firedrill down, then firedrill up --target kind`,
+    );
   }
   if (NOT_RUNNING.test(stderr)) {
     const paused = /paused/i.test(stderr);
     const command = `docker ${paused ? "unpause" : "start"} ${node}`;
-    return errorOf("TARGET_UNREACHABLE", { code: paused ? "docker.paused" : "docker.notRunning", node }, { code: "docker.run", command });
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      paused
+        ? say`node "${node}" cannot be asked: its container is paused`
+        : say`node "${node}" cannot be asked: its container is not running`,
+      say`run: ${command}`,
+    );
   }
   return dockerFailed(stderr, `docker exec ${node}`);
 }
 
 function dockerMissing(cause: FiredrillError): FiredrillError {
-  return errorOf("TOOL_MISSING", { code: "docker.missing" }, { code: "docker.install" }, cause);
+  return errorOf(
+    "TOOL_MISSING",
+    say`there is no docker on this machine`,
+    say`install Docker, or put its command line on PATH; without it use --target local`,
+    cause,
+  );
 }

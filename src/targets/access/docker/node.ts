@@ -1,8 +1,8 @@
 // A kind node: a docker container that is a machine. Everything a drill does on it goes through `docker`.
 import { rename, rm } from "node:fs/promises";
-import type { FiredrillError } from "../../../core/errors.ts";
+import { FiredrillError } from "../../../core/errors.ts";
 import { errorOf } from "../../../core/recorded.ts";
-import type { Message } from "../../../text/message.ts";
+import { type Message, say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";
 import { SessionLost, ShellSession } from "../../tools/shell-session.ts";
@@ -78,7 +78,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
   }
 
   async function written(path: string, result: NodeResult): Promise<void> {
-    if (result.exitCode !== 0) throw failed({ code: "machine.writing", path, node }, result);
+    if (result.exitCode !== 0) throw failed(say`writing "${path}" on node "${node}"`, result);
   }
 
   return {
@@ -89,7 +89,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     script,
     readFile: async (path, signal) => {
       const result = await script('base64 -- "$1"', [path], {}, signal);
-      if (result.exitCode !== 0) throw failed({ code: "machine.reading", path, node }, result);
+      if (result.exitCode !== 0) throw failed(say`reading "${path}" on node "${node}"`, result);
       return Buffer.from(result.stdout, "base64");
     },
     writeFile: async (path, bytes, mode, signal) => {
@@ -107,7 +107,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
           if (copied.exitCode !== 0) throw nodeUnreachable(node, copied.stderrTail);
         } else {
           const result = await run(["cat", "--", path], { outputFile: part, timeoutMs: COPY_MS }, signal);
-          if (result.exitCode !== 0) throw failed({ code: "machine.reading", path, node }, result);
+          if (result.exitCode !== 0) throw failed(say`reading "${path}" on node "${node}"`, result);
         }
         await rename(part, localPath);
       } finally {
@@ -160,11 +160,11 @@ function silent(node: string, timeoutMs: number): FiredrillError {
   const command = `docker container inspect --format {{.State.Status}} ${node}`;
   return errorOf(
     "TARGET_UNREACHABLE",
-    { code: "machine.silent", node, time: `${timeoutMs} ms` },
-    { code: "machine.seeBusyOrPaused", command },
+    say`node "${node}" did not answer within ${`${timeoutMs} ms`}`,
+    say`see whether it is paused or busy: ${command}`,
   );
 }
 
 function failed(what: Message, { exitCode, stderr }: NodeResult): FiredrillError {
-  return fileTrouble(what, stderr, { code: "machine.exitCode", exitCode });
+  return fileTrouble(what, stderr, say`exit code ${exitCode}`);
 }

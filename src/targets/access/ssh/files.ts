@@ -4,9 +4,9 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { FiredrillError } from "../../../core/errors.ts";
+import { FiredrillError } from "../../../core/errors.ts";
 import { errorOf, waiting } from "../../../core/recorded.ts";
-import { type Message } from "../../../text/message.ts";
+import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { randomHex } from "../../../util/random.ts";
@@ -27,7 +27,7 @@ export interface CopyWay {
 
 /** Copies a file from the node; on this side it is there whole or not at all. */
 export async function fetchFile(way: CopyWay, path: string, localPath: string, signal: AbortSignal): Promise<void> {
-  const what: Message = { code: "machine.reading", path, node: way.node };
+  const what: Message = say`reading "${path}" on node "${way.node}"`;
   const part = `${localPath}.${randomHex(4)}.part`;
   try {
     const digest = await speak(
@@ -53,7 +53,7 @@ export async function fetchFile(way: CopyWay, path: string, localPath: string, s
 
 /** Copies a file to the node; there it is whole or not at all. */
 export async function sendFile(way: CopyWay, localPath: string, path: string, signal: AbortSignal): Promise<void> {
-  const what: Message = { code: "machine.writing", path, node: way.node };
+  const what: Message = say`writing "${path}" on node "${way.node}"`;
   const part = `${path}.${randomHex(4)}.part`;
   try {
     const digest = await speak(
@@ -147,10 +147,14 @@ function through(hash: Hash): Transform {
 }
 
 function changed(what: Message): FiredrillError {
-  return errorOf("TOOL_FAILED", { code: "machine.failed", what, why: { code: "machine.copyDiffers" } }, { code: "machine.fileInUse" });
+  return errorOf(
+    "TOOL_FAILED",
+    say`${what} failed: ${say`the copy differs from the file`}`,
+    say`something wrote to the file meanwhile: try again when it is at rest`,
+  );
 }
 
 /** A program on the node that could not read or write a file. */
 export function copyFailed(what: Message, stderr: string): FiredrillError {
-  return fileTrouble(what, stderr, { code: "machine.connectionEnded" });
+  return fileTrouble(what, stderr, say`the connection ended`);
 }

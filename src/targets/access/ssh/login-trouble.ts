@@ -1,7 +1,8 @@
 // What ssh, a jump host and sudo say when there is no root shell to be had, as one sentence each with its cause and its cure.
-import type { FiredrillError } from "../../../core/errors.ts";
+
+import { FiredrillError } from "../../../core/errors.ts";
 import { errorOf } from "../../../core/recorded.ts";
-import type { Message } from "../../../text/message.ts";
+import { type Message, say } from "../../../text/say.ts";
 import { printArgv } from "../../tools/exec.ts";
 import { sudoersLine, viaSsh } from "./command.ts";
 import type { SshNodeOptions } from "./node.ts";
@@ -29,32 +30,32 @@ const KNOWN: readonly Known[] = [
   {
     says: /sudo: .*(?:password is required|terminal is required to read|no askpass program|interactive authentication is required)/i,
     tell: ({ host, user }) => [
-      { code: "ssh.sudoPassword", host },
-      { code: "ssh.allowWithout", line: sudoersLine(user ?? "USER") },
+      say`sudo asks for a password on "${host}"`,
+      say`allow a root shell without one; add this line with visudo: ${sudoersLine(user ?? "USER")}`,
     ],
     kind: "lasting",
   },
   {
     says: /you must have a tty to run sudo/i,
     tell: ({ host, user }) => [
-      { code: "ssh.sudoTerminal", host },
-      { code: "ssh.addLine", line: `Defaults:${user ?? "USER"} !requiretty` },
+      say`sudo wants a terminal on "${host}"`,
+      say`add this line with visudo: ${`Defaults:${user ?? "USER"} !requiretty`}`,
     ],
     kind: "lasting",
   },
   {
     says: /not allowed to execute|not in the sudoers|may not run sudo|afraid I can't do that/i,
-    tell: ({ host, user }) => [{ code: "ssh.sudoForbids", host }, sudoers(user)],
+    tell: ({ host, user }) => [say`sudo on "${host}" does not allow a root shell`, sudoers(user)],
     kind: "lasting",
   },
   {
     says: /sudo: (?:command )?not found/i,
-    tell: ({ host }) => [{ code: "ssh.noSudo", host }, { code: "ssh.installSudo" }],
+    tell: ({ host }) => [say`there is no sudo on "${host}"`, say`install it there, or log in as root`],
     kind: "lasting",
   },
   {
     says: new RegExp(NOT_ROOT),
-    tell: ({ host, user }) => [{ code: "ssh.notRoot", host }, sudoers(user)],
+    tell: ({ host, user }) => [say`sudo on "${host}" gives a shell that is not root's`, sudoers(user)],
     kind: "lasting",
   },
   {
@@ -64,8 +65,8 @@ const KNOWN: readonly Known[] = [
       const file = /Offending \S+ key in (.+):\d+/.exec(input)?.[1];
       const remove = printArgv(["ssh-keygen", ...(file === undefined ? [] : ["-f", file]), "-R", known]);
       return [
-        { code: "ssh.otherKey", host: known },
-        { code: "ssh.onlyIfRebuilt", remove, login: byHand(way) },
+        say`the host key of "${known}" is not the one that this machine knows`,
+        say`only if the host was rebuilt: ${remove}, then accept its new key: ${byHand(way)}`,
       ];
     },
     kind: "lasting",
@@ -73,58 +74,58 @@ const KNOWN: readonly Known[] = [
   {
     says: /Host key verification failed/,
     tell: (way, { input }) => [
-      { code: "ssh.unknownKey", host: /host key is known for (\S+)/.exec(input)?.[1] ?? way.host },
-      { code: "ssh.acceptKey", login: byHand(way) },
+      say`this machine does not know the host key of "${/host key is known for (\S+)/.exec(input)?.[1] ?? way.host}"`,
+      say`log in once by hand, compare the key and accept it: ${byHand(way)}`,
     ],
     kind: "lasting",
   },
   {
     says: /^(?:(\S+): )?(Permission denied.*|.*Too many authentication failures.*)$/m,
     tell: (way, [, who = way.host, said = ""]) => [
-      { code: "ssh.refused", host: who, said: said.trim() },
-      { code: "ssh.checkKey", login: byHand(way) },
+      say`the login to "${who}" was refused: ${said.trim()}`,
+      say`check the user and the key: ${byHand(way)}; a key with a passphrase has to be in the agent: ssh-add`,
     ],
     kind: "lasting",
   },
   {
     says: /Could not resolve hostname ([^:\s]+)/,
-    tell: (_, [, name = ""]) => [{ code: "ssh.noAddress", name }, { code: "ssh.correctName" }],
+    tell: (_, [, name = ""]) => [
+      say`the host name "${name}" has no address`,
+      say`correct the name, or give it a HostName in your ssh configuration`,
+    ],
     kind: "passing",
   },
   {
     says: /stdio forwarding failed/,
-    tell: (way) => [{ code: "ssh.behindJump", host: way.host }, { code: "ssh.seeThere" }],
+    tell: (way) => [say`"${way.host}" cannot be reached from its jump host`, say`see whether the machine runs and its sshd answers there`],
     kind: "silent",
   },
   {
     // Somebody took the connection and said nothing: a jump host in front of a machine that is off, or one that hangs.
     says: /Connection timed out during banner exchange/,
-    tell: (way) => [
-      { code: "ssh.silent", host: way.host },
-      { code: "ssh.seeAddress", login: byHand(way) },
-    ],
+    tell: (way) => [say`"${way.host}" did not answer in time`, say`see whether it runs, and whether the address is right: ${byHand(way)}`],
     kind: "silent",
   },
   {
     // Whoever waits behind a jump host sees no more than a connection that ends.
     says: /connect to host (\S+) port \d+: (.+)[^]*kex_exchange_identification/,
     tell: ({ host }, [, jump = "", why = ""]) => [
-      { code: "ssh.noJump", jump, host, why: why.trim() },
-      { code: "ssh.seeJump", command: `ssh -G ${host}` },
+      say`the jump host "${jump}" in front of "${host}" cannot be reached: ${why.trim()}`,
+      say`see whether it runs, and whether ProxyJump names the right one: ${`ssh -G ${host}`}`,
     ],
     kind: "passing",
   },
   {
     says: /connect to host (\S+) port \d+: (.+)/,
     tell: (way, [, address = "", why = ""]) => [
-      { code: "ssh.unreachable", host: way.host, address, why: why.trim() },
-      { code: "ssh.seeAddress", login: byHand(way) },
+      say`"${way.host}" cannot be reached at ${address}: ${why.trim()}`,
+      say`see whether it runs, and whether the address is right: ${byHand(way)}`,
     ],
     kind: "silent",
   },
   {
     says: /booting up|going down|pam_nologin/i,
-    tell: ({ host }) => [{ code: "ssh.starting", host }, { code: "ssh.waitForStart" }],
+    tell: ({ host }) => [say`"${host}" is starting or shutting down and lets nobody in`, say`wait until it has started`],
     kind: "passing",
   },
   {
@@ -134,7 +135,10 @@ const KNOWN: readonly Known[] = [
   },
   {
     says: /^(?:kex_exchange_identification|banner exchange|ssh_exchange_identification|Connection (?:closed|reset) by).*$/m,
-    tell: ({ host }, [said]) => [{ code: "ssh.ended", host, said: said.trim() }, { code: "ssh.waitAndRetry" }],
+    tell: ({ host }, [said]) => [
+      say`"${host}" ended the connection before the login: ${said.trim()}`,
+      say`its sshd turns clients away after refused logins, or when many come at once: wait a minute, then try again`,
+    ],
     kind: "passing",
   },
 ];
@@ -148,14 +152,19 @@ export function loginTrouble(way: SshNodeOptions, said: string | null): LoginTro
   const last = (said ?? "").trim().split("\n").at(-1) ?? "";
   const { host } = way;
   const what: Message =
-    said === null ? { code: "ssh.silent", host } : { code: "ssh.noShell", host, said: last === "" ? { code: "ssh.endedSilently" } : last };
-  const cure: Message = { code: "ssh.tryByHand", command: `${byHand(way)} id` };
+    said === null
+      ? say`"${host}" did not answer in time`
+      : say`"${host}" gave no root shell: ${last === "" ? say`the connection ended without a word` : last}`;
+  const cure: Message = say`try it by hand: ${`${byHand(way)} id`}`;
   return { error: unreachable(what, cure), lasting: false, silent: said === null };
 }
 
 /** A node whose sshd gives no second shell over one connection. */
 export function tooFewSessions({ host }: SshNodeOptions): FiredrillError {
-  return unreachable({ code: "ssh.fewSessions", host }, { code: "ssh.moreSessions" });
+  return unreachable(
+    say`sshd on "${host}" allows too few sessions for one connection`,
+    say`set MaxSessions to 10 in its sshd_config, and reload it`,
+  );
 }
 
 /** For a folder that would make a socket's path longer than the system takes. */
@@ -164,7 +173,7 @@ export function pathTooLong(controlDir: string): FiredrillError {
 }
 
 function tooLong(folder: string): readonly [what: Message, cure: Message] {
-  return [{ code: "ssh.longPath", folder }, { code: "ssh.shorterPath" }];
+  return [say`the path "${folder}" is too long for the sockets of ssh`, say`set XDG_RUNTIME_DIR or TMPDIR to a folder with a shorter path`];
 }
 
 function unreachable(what: Message, cure: Message): FiredrillError {
@@ -172,7 +181,7 @@ function unreachable(what: Message, cure: Message): FiredrillError {
 }
 
 function sudoers(user: string | null): Message {
-  return { code: "ssh.addLine", line: sudoersLine(user ?? "USER") };
+  return say`add this line with visudo: ${sudoersLine(user ?? "USER")}`;
 }
 
 /** What a person types to see it, without the `sudo` behind it. */

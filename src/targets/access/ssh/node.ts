@@ -1,6 +1,8 @@
 // A machine that is reached by the user's own `ssh`, with whatever keys, jump hosts and names the user's configuration has for it.
-import type { FiredrillError } from "../../../core/errors.ts";
+
+import { FiredrillError } from "../../../core/errors.ts";
 import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";
 import { runTool } from "../../tools/exec.ts";
@@ -103,19 +105,19 @@ export function sshNode(options: SshNodeOptions): NodeAccess {
       if (result !== null) return result;
       throw (
         connection.trouble?.error ??
-        errorOf("TIMED_OUT", { code: "machine.programLate", program: argv[0] ?? "", node, time: `${timeoutMs} ms` })
+        errorOf("TIMED_OUT", say`"${argv[0] ?? ""}" on node "${node}" took longer than ${`${timeoutMs} ms`} and was ended`)
       );
     },
     script,
     readFile: async (path, signal) => {
       const result = await script('base64 -- "$1"', [path], {}, signal);
-      if (result.exitCode !== 0) throw copyFailed({ code: "machine.reading", path, node }, result.stderr);
+      if (result.exitCode !== 0) throw copyFailed(say`reading "${path}" on node "${node}"`, result.stderr);
       return Buffer.from(result.stdout, "base64");
     },
     writeFile: async (path, bytes, mode, signal) => {
       const words = [path, Buffer.from(bytes).toString("base64"), mode.toString(8), randomHex(4)];
       const result = await script(WRITE, words, {}, signal);
-      if (result.exitCode !== 0) throw copyFailed({ code: "machine.writing", path, node }, result.stderr);
+      if (result.exitCode !== 0) throw copyFailed(say`writing "${path}" on node "${node}"`, result.stderr);
     },
     fetchFile: async (path, localPath, signal) => {
       using _slot = await copies.take(signal);
@@ -136,7 +138,11 @@ export function sshNode(options: SshNodeOptions): NodeAccess {
       const result = await script(OWN_CONNECTION, [], {}, signal);
       const [client = "", , server = "", port = ""] = result.stdout.trim().split(" ");
       if (port !== "") return [{ client, server, port: Number(port) }];
-      throw errorOf("TOOL_FAILED", { code: "machine.ownWayUnknown", node }, { code: "machine.leaveOutCuts" });
+      throw errorOf(
+        "TOOL_FAILED",
+        say`node "${node}" does not tell which connection is Firedrill's`,
+        say`leave out drills that cut its network: they could cut off Firedrill, too`,
+      );
     },
     power,
     // One that still answers is not off, whatever anybody says.
@@ -167,13 +173,13 @@ exit 0`;
 
 /** A connection that ended while something ran: nobody knows how far that came, so it is not tried again here. */
 function lost(options: SshNodeOptions, said: string): FiredrillError {
-  const what = { code: "machine.lost", node: options.node, said: said.trim().split("\n").at(-1) ?? "" } as const;
-  return errorOf("TARGET_UNREACHABLE", what, { code: "machine.seeRunning", command: viaSsh(options) });
+  const what = say`the connection to node "${options.node}" was lost: ${said.trim().split("\n").at(-1) ?? ""}`;
+  return errorOf("TARGET_UNREACHABLE", what, say`see whether the machine runs: ${viaSsh(options)}`);
 }
 
 function silent(options: SshNodeOptions, timeoutMs: number): FiredrillError {
-  const what = { code: "machine.silent", node: options.node, time: `${timeoutMs} ms` } as const;
-  return errorOf("TARGET_UNREACHABLE", what, { code: "machine.seeBusyOrOff", command: `${viaSsh(options)} uptime` });
+  const what = say`node "${options.node}" did not answer within ${`${timeoutMs} ms`}`;
+  return errorOf("TARGET_UNREACHABLE", what, say`see whether it is busy or off: ${`${viaSsh(options)} uptime`}`);
 }
 
 /** What tells one machine, and one boot of it, from another: Kubernetes lists the same two for each of its nodes. */
@@ -184,7 +190,7 @@ export async function readIdentity(
   const { stdout } = await access.script("cat /etc/machine-id; cat /proc/sys/kernel/random/boot_id", [], {}, signal);
   const [machineId = "", bootId = ""] = stdout.split("\n").map((line) => line.trim());
   if (machineId !== "" && bootId !== "") return { machineId, bootId };
-  throw errorOf("TOOL_FAILED", { code: "machine.noId", node: access.node }, { code: "machine.giveId" });
+  throw errorOf("TOOL_FAILED", say`node "${access.node}" has no machine id`, say`give it one: systemd-machine-id-setup`);
 }
 
 /** What the user's configuration says about a host. */

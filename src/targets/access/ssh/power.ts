@@ -1,5 +1,7 @@
 // Power of a machine by command lines that its owner wrote down: SSH alone can switch nothing on.
+
 import { errorOf, waiting } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { runTool } from "../../tools/exec.ts";
@@ -21,7 +23,7 @@ export function powerByCommands({ node, power }: SshNodeOptions, ask: NodeAccess
     await runTool(program, args, { timeoutMs: COMMAND_MS, ownGroup: true }, signal);
   };
   const until = async (wanted: NodePower, ms: number, signal: AbortSignal): Promise<void> => {
-    using budget = deadline(waiting({ code: "wait.power", node, power: wanted }), ms, signal);
+    using budget = deadline(waiting(say`node "${node}" to be ${wanted}`), ms, signal);
     await poll(async (within) => ((await ask(within).catch(() => null)) === wanted ? true : undefined), {
       everyMs: 500,
       signal: budget.signal,
@@ -29,7 +31,11 @@ export function powerByCommands({ node, power }: SshNodeOptions, ask: NodeAccess
   };
   return async (how, signal) => {
     if (how === "pause" || how === "unpause") {
-      throw errorOf("TARGET_LACKS_CAPABILITY", { code: "machine.cannotPause", node }, { code: "machine.stopInstead" });
+      throw errorOf(
+        "TARGET_LACKS_CAPABILITY",
+        say`node "${node}" is a machine of its own and cannot be paused`,
+        say`stop it instead, or use a target whose machines can be paused: kind`,
+      );
     }
     const wanted = how === "stop" ? "stopped" : "running";
     // Where that cannot be told, the command is what finds out.

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
-import { messageText } from "../../../text/message.ts";
+import { messageText } from "../../../text/say.ts";
 import { kubeconfigText } from "../../kube/kubeconfig-text.ts";
 import { createPki, type Pki } from "../../local/pki.ts";
 import { type ClusterAccess, connectCluster, type KubeWay } from "./connection.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { KubeConnection } from "../../../core/kube.ts";
 import { errorOf } from "../../../core/recorded.ts";
 import type { Connection } from "../../../core/target.ts";
-import type { Text } from "../../../text/message.ts";
+import { say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";
 import { sha256 } from "../../../util/digest.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
@@ -121,7 +121,11 @@ async function kubeConnection(
       : controlPlanes.map((machine) => ({ name: componentName("apiserver", machine.name), url: apiUrl(machine) }));
   if (kubeconfig !== null) return { kubeconfig, context, servers, front };
   if (files !== null) return { kubeconfig: await adminKubeconfig(options.name, front, files, folder, signal), context, servers, front };
-  throw errorOf("KUBECONFIG_INVALID", { code: "cluster.noKubeconfig", name: options.name }, { code: "cluster.nameOne" });
+  throw errorOf(
+    "KUBECONFIG_INVALID",
+    say`there is no kubeconfig for cluster "${options.name}"`,
+    say`name one in its profile: without a control plane node to read, there is none to be found`,
+  );
 }
 
 /** Of a cluster whose machines nobody gets to: its authority as the kubeconfig has it, or etcd's own. */
@@ -144,15 +148,23 @@ async function fingerprintFrom(
   }
   if (machines.length > 0) {
     const nodes = machines.map(({ name }) => `"${name}"`).join(", ");
-    throw errorOf("TARGET_UNREACHABLE", { code: "cluster.noEtcdMachine", nodes }, { code: "cluster.startOne" });
+    throw errorOf("TARGET_UNREACHABLE", say`none of etcd's machines answers (${nodes})`, say`start one of them`);
   }
-  throw errorOf("TARGET_UNREACHABLE", { code: "cluster.noWayIn" }, { code: "cluster.nameAny" });
+  throw errorOf(
+    "TARGET_UNREACHABLE",
+    say`there is no kubeconfig, no machine and no etcd endpoint to begin with`,
+    say`name one of them in the profile`,
+  );
 }
 
 async function fingerprintOf(files: NodeFiles, signal: AbortSignal): Promise<string> {
   const ca = await files.first([`${PKI}/ca.crt`], signal);
   if (ca === null) {
-    throw errorOf("TARGET_UNREACHABLE", { code: "cluster.noAuthority", file: `${PKI}/ca.crt` }, { code: "cluster.onlyKubeadm" });
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`there is no "${`${PKI}/ca.crt`}" on any control plane node that answers`,
+      say`only clusters made by kubeadm, as kind's are, can be drilled this way`,
+    );
   }
   return sha256(certificate(ca, `${PKI}/ca.crt`).raw);
 }
@@ -167,5 +179,9 @@ async function adminKubeconfig(name: string, front: string, files: NodeFiles, fo
     writeFileAtomic(file, kubeconfigText({ name, server: front, ca, cert, key }));
     return file;
   }
-  throw errorOf("KUBECONFIG_INVALID", { code: "cluster.noClientCertificate", file: ADMIN[0] ?? "" }, { code: "cluster.writeKubeconfig" });
+  throw errorOf(
+    "KUBECONFIG_INVALID",
+    say`"${ADMIN[0] ?? ""}" on the control plane nodes holds no client certificate`,
+    say`write it again with: kubeadm kubeconfig user, or kubeadm init phase kubeconfig admin`,
+  );
 }

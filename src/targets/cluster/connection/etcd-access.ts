@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { errorOf, errorText } from "../../../core/recorded.ts";
 import type { Connection } from "../../../core/target.ts";
-import type { Message, Text } from "../../../text/message.ts";
+import { isMessage, type Message, say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { parseJson } from "../../../util/json.ts";
@@ -55,18 +55,19 @@ export async function etcdAccess(options: EtcdAccessOptions, signal: AbortSignal
   const members = distinct(membersOn(machines, found, readKnown(dir)));
   const given = way === undefined ? null : { caFile: way.caFile, certFile: way.certFile, keyFile: way.keyFile };
   if (members.length === 0) {
-    if (way === undefined) return without({ code: "limit.noEtcdFound" });
+    if (way === undefined)
+      return without(say`no etcd runs on a machine that Firedrill gets to: name its hosts, or its endpoints, in the profile`);
     const all = await membersBehind(way, dir);
-    return { members, all, tls: given, limits: [{ code: "limit.etcdElsewhere" }] };
+    return { members, all, tls: given, limits: [say`No etcd member is stopped or restored: Firedrill does not get to their machines.`] };
   }
   remember(dir, members);
   const tls = given ?? (await tlsFrom(members, options, signal));
-  if (tls !== null && "code" in tls) return without(tls);
+  if (tls !== null && isMessage(tls)) return without(tls);
   return { members, all: members, tls, limits: [] };
 }
 
 function without(why: Message): EtcdAccess {
-  return { members: [], all: [], tls: null, limits: [{ code: "limit.noEtcdDrills", why }] };
+  return { members: [], all: [], tls: null, limits: [say`No etcd drills: ${why}.`] };
 }
 
 function membersOn(machines: readonly NodeMachine[], found: EtcdAccessOptions["found"], known: readonly Known[]): readonly ClusterMember[] {
@@ -105,16 +106,16 @@ async function tlsFrom(
   const [caOf, certOf, keyOf] = [place("trusted-ca-file", "ca.crt"), place("cert-file", "server.crt"), place("key-file", "server.key")];
   const cas = await files.each(caOf, signal);
   const [ca] = cas;
-  if (ca === undefined) return { code: "limit.caUnread" };
+  if (ca === undefined) return say`the certificate authority of etcd cannot be read`;
   if (cas.some((each) => sha256(certificate(each, "etcd's authority").raw) !== sha256(certificate(ca, "etcd's authority").raw)))
-    return { code: "limit.casDiffer" };
+    return say`its members have different certificate authorities`;
   const pair = await files.pair((machine) => {
     const [cert, key] = [certOf(machine), keyOf(machine)];
     // kubeadm's for health checks is a client's and nothing else; a server's own is a client's too.
     const health = join(dirname(cert), "healthcheck-client");
     return [[`${health}.crt`, `${health}.key`] as const, [cert, key] as const];
   }, signal);
-  if (pair === null) return { code: "limit.noClientCertificate" };
+  if (pair === null) return say`there is no client certificate for etcd on its machines`;
   const tls = { caFile: join(folder, "etcd-ca.crt"), certFile: join(folder, "etcd-client.crt"), keyFile: join(folder, "etcd-client.key") };
   writeFileAtomic(tls.caFile, ca);
   writeFileAtomic(tls.certFile, pair[0]);
@@ -127,7 +128,7 @@ export function certificate(pem: Buffer, file: string): X509Certificate {
   try {
     return new X509Certificate(pem);
   } catch (error) {
-    throw errorOf("TARGET_UNREACHABLE", { code: "cluster.badCertificate", file, why: errorText(error) }, undefined, error);
+    throw errorOf("TARGET_UNREACHABLE", say`"${file}" is not a valid certificate: ${errorText(error)}`, undefined, error);
   }
 }
 

@@ -4,7 +4,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { FiredrillError } from "../../../core/errors.ts";
 import { errorOf, waiting } from "../../../core/recorded.ts";
-import type { Message } from "../../../text/message.ts";
+import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
@@ -30,7 +30,7 @@ export function openNodeFiles(machines: readonly NodeMachine[], answers: (machin
   let lastError: unknown = null;
 
   const read = async (machine: NodeMachine, path: string, outer: AbortSignal): Promise<Buffer | null> => {
-    using limit = deadline(waiting({ code: "wait.file", path, node: machine.name }), READ_MS, outer);
+    using limit = deadline(waiting(say`reading ${path} on ${machine.name}`), READ_MS, outer);
     try {
       return answering.length > 0 ? await machine.access.readFile(path, limit.signal) : await fetched(machine, path, folder, limit.signal);
     } catch (error) {
@@ -77,8 +77,8 @@ async function fetched({ access }: NodeMachine, path: string, folder: string, si
 
 function unreachable(machines: readonly NodeMachine[], cause: unknown): FiredrillError {
   const names = machines.map(({ name }) => `"${name}"`).join(", ");
-  const nobody: Message = { code: "cluster.noControlPlane", nodes: names };
-  if (!(cause instanceof FiredrillError)) return errorOf("TARGET_UNREACHABLE", nobody, { code: "cluster.startOne" }, cause);
-  const what: Message = { code: "list.of", what: nobody, items: cause.said ?? cause.message };
-  return errorOf("TARGET_UNREACHABLE", what, cause.cure ?? { code: "cluster.startOne" }, cause);
+  const nobody: Message = say`no control plane node answers (${names})`;
+  if (!(cause instanceof FiredrillError)) return errorOf("TARGET_UNREACHABLE", nobody, say`start one of them`, cause);
+  const what: Message = say`${nobody}: ${cause.said ?? cause.message}`;
+  return errorOf("TARGET_UNREACHABLE", what, cause.cure ?? say`start one of them`, cause);
 }

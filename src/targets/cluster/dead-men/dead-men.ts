@@ -1,7 +1,9 @@
 // Who puts things back when nobody else does: the nodes themselves where they can, a guardian where it takes more than one of them.
+
 import { FiredrillError } from "../../../core/errors.ts";
 import { errorOf } from "../../../core/recorded.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
+import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { ClusterContext, Places } from "../context.ts";
 import { placeOn } from "../look/look.ts";
@@ -51,7 +53,11 @@ export function clusterDeadMen(
       await disarm(deadMan.id, signal);
       if (await onNodes(deadMan, signal)) return;
       if (guardian === null) {
-        throw errorOf("TARGET_LACKS_CAPABILITY", { code: "autoUndo.nobody", id: deadMan.id }, { code: "autoUndo.nothingBroken" });
+        throw errorOf(
+          "TARGET_LACKS_CAPABILITY",
+          say`no node can undo "${deadMan.id}" by itself, and there is no guardian that could`,
+          say`this is a fault of the target's: nothing was broken`,
+        );
       }
       await armGuardian(dir, guardian, deadMan, signal);
     },

@@ -8,7 +8,7 @@ import { z } from "zod";
 import { opsSchema } from "../../../core/op.ts";
 import { errorOf, waiting } from "../../../core/recorded.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
-import type { Message, Text } from "../../../text/message.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";
 import { deadline, wallNow } from "../../../util/clock.ts";
 import { parseJson } from "../../../util/json.ts";
@@ -84,7 +84,7 @@ export async function armGuardian(dir: string, launch: GuardianLaunch, deadMan: 
       ended = error.message;
     });
     child.once("exit", (code, by) => {
-      ended = by ?? { code: "machine.exitCode", exitCode: code ?? -1 };
+      ended = by ?? say`exit code ${code ?? -1}`;
     });
     child.unref();
   } finally {
@@ -96,9 +96,13 @@ export async function armGuardian(dir: string, launch: GuardianLaunch, deadMan: 
       if ((readGuardian(file)?.holder ?? null) !== null) return true;
       if (ended === null) return undefined;
       const said = readFileSync(`${file}.log`, "utf8").trim().split("\n").slice(-3).join(" | ");
-      const how: Message = { code: "autoUndo.guardianEnded", id, how: ended };
-      const what: Message = said === "" ? how : { code: "list.of", what: how, items: said };
-      throw errorOf("TARGET_FAILED_TO_START", what, { code: "autoUndo.seeMemory" });
+      const how: Message = say`the guardian of ${id} ended (${ended})`;
+      const what: Message = said === "" ? how : say`${how}: ${said}`;
+      throw errorOf(
+        "TARGET_FAILED_TO_START",
+        what,
+        say`nothing is broken without one; see that this machine has memory and disk space left`,
+      );
     },
     { everyMs: 20, signal: budget.signal },
   );
@@ -110,7 +114,7 @@ export async function disarmGuardian(dir: string, id: string, signal: AbortSigna
   const holder = readGuardian(file)?.holder ?? null;
   if (!existsSync(file)) return null;
   if (holder !== null && signalExactly(holder.pid, holder.startTime, "SIGTERM")) {
-    using budget = deadline(waiting({ code: "wait.guardian", id }), END_BUDGET_MS, signal);
+    using budget = deadline(waiting(say`the end of the guardian of ${id}`), END_BUDGET_MS, signal);
     await poll(async () => (isAlive(holder.pid, holder.startTime) ? undefined : true), { everyMs: 20, signal: budget.signal });
   }
   const hadFired = (readGuardian(file)?.firedAt ?? null) !== null;

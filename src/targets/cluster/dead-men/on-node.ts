@@ -4,6 +4,7 @@ import { z } from "zod";
 import { opsSchema } from "../../../core/op.ts";
 import { errorOf } from "../../../core/recorded.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
+import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { parseJson } from "../../../util/json.ts";
@@ -165,7 +166,7 @@ async function call(machine: NodeMachine, text: string, args: readonly string[],
   if (result.exitCode === 0) return result.stdout.trim();
   throw errorOf(
     "TOOL_FAILED",
-    { code: "autoUndo.notSet", node: machine.name, said: lastLine(`${result.stdout}\n${result.stderr}`) },
-    { code: "autoUndo.seeTimers", command: `${machine.access.via} systemctl list-timers` },
+    say`the auto-undo timer on node "${machine.name}" could not be set: ${lastLine(`${result.stdout}\n${result.stderr}`)}`,
+    say`see whether its disk is full, and what systemd says: ${`${machine.access.via} systemctl list-timers`}`,
   );
 }

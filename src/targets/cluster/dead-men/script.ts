@@ -2,6 +2,7 @@
 
 import type { Op } from "../../../core/op.ts";
 import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 import type { Places } from "../context.ts";
 import { type EtcdPlace, placeWords } from "../look/scan.ts";
 import { type ProcessOp, processOf } from "../node-process.ts";
@@ -130,5 +131,5 @@ dm_end
 /** Everything that varies in the script is a name: of a node, a role, a tag, a file. Nothing else gets in. */
 function quoted(word: string): string {
   if (/^[\w .:/-]+$/.test(word)) return `'${word}'`;
-  throw errorOf("USAGE", { code: "autoUndo.badWord", word }, { code: "autoUndo.plainNames" });
+  throw errorOf("USAGE", say`"${word}" cannot be part of an auto-undo script`, say`names are letters, digits, dots, dashes and colons`);
 }

@@ -2,6 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { errorOf } from "../../../core/recorded.ts";
 import type { NodeCertificate } from "../../../core/target.ts";
+import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { API_PORT, ETCD_CLIENT_PORT, ETCD_PEER_PORT, PKI } from "../../layouts/kubeadm/paths.ts";
 import { KUBERNETES } from "../../layouts/kubeadm/pki-scripts.ts";
@@ -58,7 +59,7 @@ export async function readCertificateFiles(machine: NodeMachine, signal: AbortSi
   const read = await access.script(READ_CERTIFICATES, [PKI, KUBERNETES, KUBELET], { timeoutMs: 10_000 }, signal);
   if (read.exitCode !== 0) {
     const said = read.stderr.trim().slice(-300);
-    throw errorOf("TOOL_FAILED", { code: "pki.unread", node: machine.name, said }, { code: "pki.seeFolder", folder: PKI });
+    throw errorOf("TOOL_FAILED", say`the certificates of "${machine.name}" cannot be read: ${said}`, say`look at ${PKI} on the node`);
   }
   return parseCertificates(read.stdout);
 }
@@ -91,7 +92,12 @@ function parsed(pem: string, file: string): X509Certificate {
   try {
     return new X509Certificate(pem);
   } catch (error) {
-    throw errorOf("TOOL_FAILED", { code: "pki.invalid", file }, { code: "pki.seeFile" }, error);
+    throw errorOf(
+      "TOOL_FAILED",
+      say`"${file}" on the node is not a valid certificate`,
+      say`look at it with: openssl x509 -noout -text -in FILE`,
+      error,
+    );
   }
 }
 

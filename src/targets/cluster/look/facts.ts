@@ -3,7 +3,7 @@
 import type { KubeClient } from "../../../core/kube.ts";
 import { joinLimits, limitsOf } from "../../../core/limits.ts";
 import type { TargetFacts } from "../../../core/target.ts";
-import type { Text } from "../../../text/message.ts";
+import type { Text } from "../../../text/say.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { EtcdClients } from "../../etcd/client.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
-import { messageText } from "../../../text/message.ts";
+import { messageText } from "../../../text/say.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
 import { RUNTIME_TASKS } from "../../layouts/kubeadm/paths.ts";
 import { capabilitiesOf } from "../capabilities.ts";

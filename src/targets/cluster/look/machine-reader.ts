@@ -1,6 +1,8 @@
 // What is read on nodes beyond what every look tells: the containers of its pods, and whom it reaches.
+
 import { errorOf } from "../../../core/recorded.ts";
 import type { MachineReader, NodeContainer } from "../../../core/target.ts";
+import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { MachineOf } from "../context.ts";
 import { FIND_NETWORK_SERVICE } from "../operations/routes/scripts.ts";
@@ -55,7 +57,11 @@ export function clusterMachineReader(machineOf: MachineOf): MachineReader {
     if (exitCode === 0) return parseContainers(stdout);
     const found = await readWithCrictl(access, signal);
     if (found !== null) return found;
-    throw errorOf("TARGET_UNREACHABLE", { code: "network.noContainers", node }, { code: "network.noRuntime" });
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`the containers of node "${node}" cannot be listed`,
+      say`neither containerd's state folder nor crictl was found on it`,
+    );
   };
   return {
     containers,
@@ -69,7 +75,11 @@ export function clusterMachineReader(machineOf: MachineOf): MachineReader {
       const args = [machineOf(to).address, String(port), (withinMs / 1000).toFixed(1)];
       const { exitCode } = await machineOf(from).access.script(REACH, args, { timeoutMs: withinMs + REACH_MARGIN_MS }, signal);
       if (exitCode === NO_CLIENT)
-        throw errorOf("TOOL_MISSING", { code: "network.noClient", node: from }, { code: "network.installClient" });
+        throw errorOf(
+          "TOOL_MISSING",
+          say`node "${from}" has no program to try a TCP port with`,
+          say`install one of bash, nc, perl or curl on it`,
+        );
       return exitCode === 0;
     },
   };

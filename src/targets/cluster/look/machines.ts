@@ -4,6 +4,7 @@
 import { FiredrillError } from "../../../core/errors.ts";
 import { waiting } from "../../../core/recorded.ts";
 import type { MachineView } from "../../../core/view.ts";
+import { say } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import { deferred } from "../../../util/deferred.ts";
 import type { NodeMachine, NodePower } from "../../access/node-access.ts";
@@ -80,7 +81,7 @@ export function watchMachine(machine: NodeMachine, place: EtcdPlace | undefined)
   };
   /** Null when that cannot be told, or it does not hold any more. What is found holds for the looks that come soon, too. */
   const powerOf = async ({ access, name }: NodeMachine, signal: AbortSignal, asked: number): Promise<NodePower | null> => {
-    using limit = deadline(waiting({ code: "wait.powerOf", node: name }), GIVE_UP_MS, signal);
+    using limit = deadline(waiting(say`power of ${name}`), GIVE_UP_MS, signal);
     const power = await access.power(limit.signal).catch((error: unknown) => {
       unasked = error instanceof FiredrillError ? error.message : null;
       return null;
@@ -108,8 +109,8 @@ export function watchMachine(machine: NodeMachine, place: EtcdPlace | undefined)
   };
   const look = async (signal: AbortSignal): Promise<SeenMachine> => {
     if (off !== null && isOff()) return seen(off.power, null);
-    using limit = deadline(waiting({ code: "wait.look", node: machine.name }), ANSWER_MS, signal);
-    using whole = deadline(waiting({ code: "wait.powerOf", node: machine.name }), ANSWER_MS + POWER_MS, signal);
+    using limit = deadline(waiting(say`a look at ${machine.name}`), ANSWER_MS, signal);
+    using whole = deadline(waiting(say`power of ${machine.name}`), ANSWER_MS + POWER_MS, signal);
     const asked = Promise.race([scan(), aborted(limit.signal)]);
     // The one that did not answer before is asked after at once.
     const early = answered ? null : askPower();

@@ -1,6 +1,8 @@
 // Whether pods are reached from where other pods are: a node's own traffic takes other routes than that of its pods.
+
 import { errorOf } from "../../../core/recorded.ts";
 import type { PodAddress } from "../../../core/target.ts";
+import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 
 const MARGIN_MS = 4_000;
@@ -35,7 +37,11 @@ export async function podsReachedFrom(
   const args = [`${pid}`, (withinMs / 1000).toFixed(1), ...pods.flatMap(({ address, port }) => [address, `${port}`])];
   const { exitCode, stdout } = await machine.access.script(REACH_PODS, args, { timeoutMs: withinMs + MARGIN_MS }, signal);
   if (exitCode === NO_TOOLS) {
-    throw errorOf("TOOL_MISSING", { code: "network.noPodTools", node: machine.name }, { code: "network.installPodTools" });
+    throw errorOf(
+      "TOOL_MISSING",
+      say`node "${machine.name}" lacks nsenter, bash or timeout, so no pod can be dialled from a pod there`,
+      say`install util-linux, bash and coreutils on it`,
+    );
   }
   return stdout.split("\n").filter((line) => line !== "");
 }

@@ -1,5 +1,7 @@
 // One look into a node's machine, in one short script.
+
 import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { ETCD_DATA, STATIC_PODS } from "../../layouts/kubeadm/paths.ts";
 import type { ClusterMember, NodeProcess, NodeScan } from "../context.ts";
@@ -36,16 +38,16 @@ export async function scanNode(
   if (scan === null) {
     throw errorOf(
       "TARGET_UNREACHABLE",
-      { code: "process.unscanned", node: machine.name, exitCode },
-      { code: "process.seeWhy", command: `${machine.access.via} sh -c 'ls /proc'` },
+      say`node "${machine.name}" does not say which processes it runs (exit code ${exitCode})`,
+      say`see what is wrong with it: ${`${machine.access.via} sh -c 'ls /proc'`}`,
     );
   }
   const unread = stdout.split("\n").find((line) => line.startsWith("x "));
   if (unread !== undefined) {
     throw errorOf(
       "TARGET_UNREACHABLE",
-      { code: "network.unreadRules", node: machine.name, said: unread.slice(2) },
-      { code: "network.mayHoldRule" },
+      say`the packet filter's rules on node "${machine.name}" cannot be read: ${unread.slice(2)}`,
+      say`a rule of a drill may be in it: see with iptables-save and nft list ruleset on the node`,
     );
   }
   return scan;

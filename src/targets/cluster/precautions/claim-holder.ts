@@ -4,6 +4,7 @@ import { hostname } from "node:os";
 import { z } from "zod";
 import type { Claimant } from "../../../core/precautions.ts";
 import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
 import { bootId, isAlive, processStartTime } from "../../../util/process-identity.ts";
 
@@ -41,11 +42,20 @@ export function holderOf(text: string): Holder | null {
 }
 
 export function whoHolds({ run, operator, host }: Holder) {
-  return { code: "guard.claimHolder", run, operator, host } as const;
+  return say`run "${run}" (by ${operator} on ${host})`;
 }
 
 export function refuseOther(holder: Holder, lives: boolean, { takeOver }: Claimant): void {
-  if (lives) throw errorOf("LOCKED", { code: "guard.claimInUse", holder: whoHolds(holder) }, { code: "guard.claimWait", run: holder.run });
+  if (lives)
+    throw errorOf(
+      "LOCKED",
+      say`${whoHolds(holder)} is using this cluster`,
+      say`wait for it, or end it there with: firedrill stop ${holder.run}; a runner that died is noticed after a minute`,
+    );
   if (takeOver) return;
-  throw errorOf("LOCKED", { code: "guard.claimAbandoned", holder: whoHolds(holder) }, { code: "guard.claimRecover" });
+  throw errorOf(
+    "LOCKED",
+    say`${whoHolds(holder)} ended without giving the cluster back, and a fault may still be in`,
+    say`run firedrill recover on that machine, or firedrill recover --sweep with this target on any`,
+  );
 }

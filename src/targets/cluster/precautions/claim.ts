@@ -9,7 +9,7 @@ import type { Permission } from "../../../core/permission.ts";
 import type { Claim, Claimant } from "../../../core/precautions.ts";
 import { errorOf, errorText, inOne, recorded } from "../../../core/recorded.ts";
 import type { Residue } from "../../../core/target.ts";
-import type { Text } from "../../../text/message.ts";
+import { say, type Text } from "../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { randomHex } from "../../../util/random.ts";
@@ -85,18 +85,19 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
   const own = "uid" in written && kube !== null ? { kube, uid: written.uid } : null;
   const lacks = "lacks" in written ? written.lacks : null;
   if (taken.length === 0 && lacks !== null && !claimant.takeOver) {
-    throw errorOf("GUARD_REFUSED", { code: "cluster.notMarked", why: lacks }, { code: "cluster.allowLeases" });
+    throw errorOf(
+      "GUARD_REFUSED",
+      say`the cluster could not be marked as being drilled: ${lacks}`,
+      say`allow get, create, patch and delete on leases in kube-system, or give Firedrill a way to the nodes`,
+    );
   }
   const ending = new AbortController();
   const renewing = renew({ machines: taken, lease: own, text, timing }, ending.signal);
-  const leaseText =
-    lacks === null
-      ? ({ code: "guard.claimLease", name: `kube-system/${LEASE}` } as const)
-      : ({ code: "guard.claimNoLease", why: lacks } as const);
+  const leaseText = lacks === null ? say`lease ${`kube-system/${LEASE}`}` : say`no lease: ${lacks}`;
   const nodes = taken.map(({ name }) => name).join(", ");
-  const places = taken.length === 0 ? leaseText : inOne({ code: "guard.claimMarks", nodes }, leaseText);
+  const places = taken.length === 0 ? leaseText : inOne(say`marked on ${nodes}`, leaseText);
   return {
-    ...recorded("detail", { code: "guard.claimed", places }),
+    ...recorded("detail", say`no other run has the cluster; taken for this one (${places})`),
     [Symbol.asyncDispose]: async () => {
       ending.abort();
       await renewing;
@@ -120,7 +121,7 @@ export async function claimResidue(site: Site, signal: AbortSignal): Promise<rea
     const nodes = found.map(([{ name }]) => name).join(", ");
     return found.slice(0, 1).map(([, { holder }]) => ({
       kind: "claim",
-      ...recorded("what", { code: "left.claim", holder: whoHolds(holder), nodes }),
+      ...recorded("what", say`${whoHolds(holder)} ended without giving the cluster back: its mark is on ${nodes}`),
       fix: [],
     }));
   });
@@ -186,7 +187,13 @@ async function reached(work: Promise<string>, signal: AbortSignal): Promise<stri
 }
 
 function onNode(machine: NodeMachine, script: string, text: string, signal: AbortSignal): Promise<string> {
-  return runScript(machine, script, [FOLDER, text, randomHex(4)], { timeoutMs: CALL_MS, what: { code: "doing.markCluster" } }, signal);
+  return runScript(
+    machine,
+    script,
+    [FOLDER, text, randomHex(4)],
+    { timeoutMs: CALL_MS, what: say`marking the cluster as being drilled` },
+    signal,
+  );
 }
 
 async function renew(
@@ -239,7 +246,7 @@ async function writeLease(
   { goneAfterMs }: Timing,
   signal: AbortSignal,
 ): Promise<{ readonly uid: string } | { readonly lacks: Text }> {
-  if (kube === null) return { lacks: { code: "cluster.noKubernetes" } };
+  if (kube === null) return { lacks: say`there is no Kubernetes` };
   const { run, operator, host } = holderOf(text) ?? { run: "", operator: "", host: "" };
   const told =
     drill === undefined

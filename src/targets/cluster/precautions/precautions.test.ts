@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import type { KubeResource } from "../../../core/kube-objects.ts";
-import { messageText } from "../../../text/message.ts";
+import { messageText, say } from "../../../text/say.ts";
 import { clockOf } from "./clocks.ts";
 import { circumstancesOf } from "./precautions.ts";
 
@@ -44,10 +44,10 @@ test("what is being rolled out is named, and what stands still is not", async ()
   put("statefulsets", "db", { replicas: 3 }, { currentRevision: "a", updateRevision: "b" });
   const { underWay } = await circumstancesOf({ machines: [], kube }, signal);
   expect(underWay).toEqual([
-    { code: "guard.rollingOut", kind: "Deployment", name: "shop/unseen" },
-    { code: "guard.rollingOut", kind: "Deployment", name: "shop/half" },
-    { code: "guard.rollingOut", kind: "DaemonSet", name: "shop/net" },
-    { code: "guard.rollingOut", kind: "StatefulSet", name: "shop/db" },
+    say`${"Deployment"} ${"shop/unseen"} is being rolled out`,
+    say`${"Deployment"} ${"shop/half"} is being rolled out`,
+    say`${"DaemonSet"} ${"shop/net"} is being rolled out`,
+    say`${"StatefulSet"} ${"shop/db"} is being rolled out`,
   ]);
 });
 

@@ -6,7 +6,7 @@ import { conditionOf, type DaemonSet, type KubeObject, type Node, objectName, ty
 import type { Permission } from "../../../core/permission.ts";
 import type { Circumstances, Precautions } from "../../../core/precautions.ts";
 import { errorText, inOne } from "../../../core/recorded.ts";
-import type { Message, Text } from "../../../text/message.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
 import { healersOf } from "../../kube/healers.ts";
 import type { ClusterContext } from "../context.ts";
 import { claimCluster } from "./claim.ts";
@@ -40,14 +40,14 @@ export async function circumstancesOf(
     } catch (error) {
       signal.throwIfAborted();
       if (!(error instanceof FiredrillError)) throw error;
-      notAsked.push({ code: "list.of", what, items: errorText(error) });
+      notAsked.push(say`${what}: ${errorText(error)}`);
       return otherwise;
     }
   };
   const [clocks, underWay, healers] = await Promise.all([
-    Promise.all(machines.map((machine) => ask({ code: "cluster.clockOf", node: machine.name }, () => clockOf(machine, signal), null))),
-    kube === null ? [] : ask({ code: "cluster.rollouts" }, () => changesUnderWay(kube, signal), []),
-    kube === null ? [] : ask({ code: "cluster.healers" }, () => healersOf(kube, signal), []),
+    Promise.all(machines.map((machine) => ask(say`the clock of ${machine.name}`, () => clockOf(machine, signal), null))),
+    kube === null ? [] : ask(say`what is being rolled out`, () => changesUnderWay(kube, signal), []),
+    kube === null ? [] : ask(say`who would step in`, () => healersOf(kube, signal), []),
   ]);
   return { clocks: clocks.filter((clock) => clock !== null), underWay, healers, notAsked };
 }
@@ -60,7 +60,7 @@ async function changesUnderWay(kube: KubeClient, signal: AbortSignal): Promise<C
     kube.list<Node>("nodes", { cached: true }, signal),
   ]);
   const rollout = (kind: string, objects: readonly KubeObject[]): Circumstances["underWay"] =>
-    objects.map((object) => ({ code: "guard.rollingOut", kind, name: objectName(object) }));
+    objects.map((object) => say`${kind} ${objectName(object)} is being rolled out`);
   return [
     ...upgrade(nodes.items),
     ...rollout("Deployment", deployments.items.filter(isDeploying)),
@@ -106,7 +106,7 @@ function upgrade(nodes: readonly Node[]): Circumstances["underWay"] {
     const version = status?.nodeInfo?.kubeletVersion ?? "unknown";
     versions.set(version, [...(versions.get(version) ?? []), metadata.name]);
   }
-  const [first, ...others] = [...versions].map(([version, on]) => ({ code: "guard.nodesAt", nodes: on.join(", "), version }) as const);
+  const [first, ...others] = [...versions].map(([version, on]) => say`${on.join(", ")} at ${version}{@version}`);
   if (first === undefined || others.length === 0) return [];
-  return [{ code: "guard.upgrading", versions: inOne(first, ...others) }];
+  return [say`the control plane is being upgraded: ${inOne(first, ...others)}`];
 }

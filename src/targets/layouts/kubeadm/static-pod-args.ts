@@ -1,5 +1,6 @@
 // Arguments of a static pod for one start: its manifest with some changed, line by line, so that everything else in it stays as it is.
 import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 
 const PLAIN = /^[\w./:,=@%+-]+$/;
 
@@ -42,7 +43,11 @@ function commandIn(manifest: string): {
   const first = command + 1;
   const indent = /^(\s*)- \S/.exec(lines[first] ?? "")?.[1];
   if (command < 0 || indent === undefined) {
-    throw errorOf("USAGE", { code: "process.noArguments" }, { code: "process.oneALine" });
+    throw errorOf(
+      "USAGE",
+      say`the manifest holds no list of arguments under \`command:\``,
+      say`Firedrill edits manifests as kubeadm writes them: one argument a line`,
+    );
   }
   let end = first;
   while (lines[end]?.startsWith(`${indent}- `) === true) end += 1;

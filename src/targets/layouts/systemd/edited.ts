@@ -1,5 +1,7 @@
 // Other settings for one start of an etcd whose settings are in its environment, its command line, or both.
+
 import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
 import { additionsOf, EDITED_ENVIRONMENT } from "./unit-scripts.ts";
 
 /** What is put beside a unit. */
@@ -14,7 +16,11 @@ export interface EditedUnit {
  */
 export function editedUnit(unit: string, command: string, args: readonly string[]): EditedUnit {
   if (/\s--?config-file[=\s]/.test(command)) {
-    throw errorOf("TARGET_LACKS_CAPABILITY", { code: "process.settingsInFile", unit }, { code: "process.leaveOutEdited" });
+    throw errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`${unit} has its settings in a file, and reads no others`,
+      say`leave out drills that start a member with other settings: replacing one, and forcing a new cluster`,
+    );
   }
   let changed = command;
   const environment: string[] = [];

@@ -2,6 +2,7 @@ import { X509Certificate } from "node:crypto";
 
 import type { Op } from "../../../../core/op.ts";
 import { errorOf } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
@@ -37,10 +38,14 @@ export async function expireCertificate(
   const to = new Date(wallNow().getTime() - EXPIRED_MS);
   const { body, digest, signed } = withDates(new X509Certificate(text ?? ""), serial, new Date(to.getTime() - VALID_MS), to);
   const args = [`${PKI}/ca.key`, digest, body.toString("base64"), pkiAside(tag)];
-  const signature = await runScript(machine, SIGN, args, { timeoutMs: 30_000, what: { code: "doing.signCertificate" } }, signal);
+  const signature = await runScript(machine, SIGN, args, { timeoutMs: 30_000, what: say`signing a certificate` }, signal);
   const certificate = signed(Buffer.from(signature, "base64"));
   if (!certificate.verify(new X509Certificate(authority ?? "").publicKey)) {
-    throw errorOf("TOOL_FAILED", { code: "pki.otherKey", folder: PKI, node }, { code: "pki.compareKey" });
+    throw errorOf(
+      "TOOL_FAILED",
+      say`the authority in "${PKI}" on node "${node}" has not signed the certificate: its key is another one's`,
+      say`nothing was changed; compare ca.crt and ca.key on the node`,
+    );
   }
   // Authorities in between may follow the certificate in its file.
   const changed = (text ?? "").replace(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/, () => certificate.toString());

@@ -2,6 +2,7 @@
 // 3.4. The authority's key stays there, and signs what is put together here.
 import { X509Certificate } from "node:crypto";
 import { errorOf } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 
 const SEQUENCE = 0x30;
 const INTEGER = 0x02;
@@ -39,7 +40,11 @@ export function withDates(certificate: X509Certificate, serial: string, from: Da
         .toString("hex") ?? ""
     ];
   if (algorithm === undefined || digest === undefined) {
-    throw errorOf("TOOL_FAILED", { code: "pki.unknownAlgorithm", subject: certificate.subject }, { code: "pki.renewByKubeadm" });
+    throw errorOf(
+      "TOOL_FAILED",
+      say`the certificate "${certificate.subject}" is signed in a way that Firedrill does not know`,
+      say`kubeadm signs with RSA or ECDSA and SHA-2: renew it with kubeadm certs renew`,
+    );
   }
   const first = parts[0]?.[0] === VERSION ? 1 : 0;
   // In this order (RFC 5280): serial number, algorithm, issuer, validity.

@@ -2,7 +2,8 @@
 
 import type { Op } from "../../../../core/op.ts";
 import { errorOf } from "../../../../core/recorded.ts";
-import { joinTexts } from "../../../../text/message.ts";
+import { joinTexts } from "../../../../text/lists.ts";
+import { say } from "../../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
@@ -78,8 +79,8 @@ async function renew(machine: NodeMachine, signal: AbortSignal): Promise<Json> {
   if (exitCode !== 0) {
     throw errorOf(
       "TOOL_FAILED",
-      { code: "pki.renewFailed", command: RENEW.join(" "), node: machine.name, exitCode, said: tail(stderr) },
-      { code: "pki.externalAuthority" },
+      say`"${RENEW.join(" ")}" on "${machine.name}" ended with exit code ${exitCode}: ${tail(stderr)}`,
+      say`without the authority's key (an external authority) kubeadm cannot renew: see kubeadm certs check-expiration`,
     );
   }
   const after = await readCertificateFiles(machine, signal);
@@ -107,14 +108,12 @@ async function waitServed(
     signal.throwIfAborted();
     if (budget.signal.aborted) {
       const told = other.map(({ name, serial, served }) =>
-        served === null
-          ? ({ code: "pki.nothingServed", name, wanted: serial } as const)
-          : ({ code: "pki.otherSerial", name, served, wanted: serial } as const),
+        served === null ? say`${name} nothing instead of ${serial}` : say`${name} ${served} instead of ${serial}`,
       );
       throw errorOf(
         "TIMED_OUT",
-        { code: "pki.stillServed", node: machine.name, certificates: joinTexts(told), time: `${SERVED_MS / 1000} s` },
-        { code: "pki.restartServer" },
+        say`"${machine.name}" still presents ${joinTexts(told)} after ${`${SERVED_MS / 1000} s`}`,
+        say`restart the server that presents it; its certificate is in /etc/kubernetes/pki`,
       );
     }
     await sleep(250, budget.signal).catch(() => undefined);
@@ -134,7 +133,7 @@ function remaining(files: readonly CertificateFile[]): Json {
 }
 
 async function run(machine: NodeMachine, script: string, aside: string, signal: AbortSignal): Promise<string> {
-  return runScript(machine, script, [KUBERNETES, aside], { timeoutMs: COPY_MS, what: { code: "doing.copyCertificates" } }, signal);
+  return runScript(machine, script, [KUBERNETES, aside], { timeoutMs: COPY_MS, what: say`copying certificates` }, signal);
 }
 
 function tail(text: string): string {

@@ -1,8 +1,9 @@
 // What drills do to the data of an etcd member while it is down.
-import type { FiredrillError } from "../../../../core/errors.ts";
+
+import { FiredrillError } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf } from "../../../../core/recorded.ts";
-import type { Message } from "../../../../text/message.ts";
+import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import { formatSize } from "../../../../util/size.ts";
 import { runScript } from "../../../access/run-script.ts";
@@ -33,11 +34,11 @@ export async function performDataOp(op: DataOp, context: ClusterContext, signal:
     case "data.copyAside":
       return copyAside(member, op.tag, signal);
     case "data.bringBack": {
-      const did = await call(member, "bring_back_data", [op.tag], { code: "doing.bringDataBack" }, signal);
+      const did = await call(member, "bring_back_data", [op.tag], say`bringing etcd's data back`, signal);
       return { node: machine.name, path: dataDir, did: did === "back" ? "brought back" : "nothing: nothing was aside" };
     }
     case "data.discardAside": {
-      const did = await call(member, "discard_data_aside", [op.tag], { code: "doing.removeAside" }, signal);
+      const did = await call(member, "discard_data_aside", [op.tag], say`removing etcd data that was set aside`, signal);
       return { node: machine.name, path: asideOf(member, op.tag), did: did === "removed" ? "removed" : "nothing: nothing was aside" };
     }
     case "data.flip":
@@ -80,12 +81,12 @@ function databaseOf({ dataDir }: ClusterMember): string {
 async function setAside(member: ClusterMember, tag: string, signal: AbortSignal): Promise<Json> {
   const { machine, dataDir } = member;
   const path = asideOf(member, tag);
-  const did = await call(member, "set_data_aside", [tag], { code: "doing.setDataAside" }, signal);
+  const did = await call(member, "set_data_aside", [tag], say`setting etcd's data aside`, signal);
   if (did === "both") {
     throw errorOf(
       "DATA_DIR_UNUSABLE",
-      { code: "data.bothThere", node: machine.name, aside: path, folder: dataDir },
-      { code: "data.compareBoth" },
+      say`on node "${machine.name}" "${path}" is already there, and "${dataDir}" holds data as well`,
+      say`one of the two is from another run: move it away by hand after looking at both`,
     );
   }
   const told: Readonly<Record<string, string>> = { already: "already aside", nothing: "nothing: there was no data" };
@@ -95,7 +96,7 @@ async function setAside(member: ClusterMember, tag: string, signal: AbortSignal)
 async function copyAside(member: ClusterMember, tag: string, signal: AbortSignal): Promise<Json> {
   const { machine, dataDir } = member;
   const path = asideOf(member, tag);
-  const told = await call(member, "copy_data_aside", [tag, String(HEADROOM_KIB)], { code: "doing.copyData" }, signal);
+  const told = await call(member, "copy_data_aside", [tag, String(HEADROOM_KIB)], say`copying etcd's data`, signal);
   const [did = "", first = "0", second = "0"] = told.split(" ");
   if (did === "absent") throw noData(member, dataDir);
   if (did === "space") throw noSpace(member, Number(first), Number(second));
@@ -110,22 +111,31 @@ async function flip(member: ClusterMember, marker: string, signal: AbortSignal):
     machine,
     FIND_MARKER,
     [database, marker],
-    { timeoutMs: LONG_MS, what: { code: "doing.searchDatabase" } },
+    { timeoutMs: LONG_MS, what: say`searching etcd's database` },
     signal,
   );
   if (found === "absent") throw noData(member, database);
-  if (found.includes("broken")) throw errorOf("TOOL_MISSING", { code: "data.otherGrep", node: machine.name }, { code: "data.gnuGrep" });
+  if (found.includes("broken"))
+    throw errorOf(
+      "TOOL_MISSING",
+      say`grep on node "${machine.name}" cannot search a database for where a text begins (-a, -b, -o)`,
+      say`install GNU grep on the node`,
+    );
   const offsets = found
     .split("\n")
     .filter((line) => line !== "")
     .map(Number);
   if (offsets.length === 0) {
-    throw errorOf("DATA_DIR_UNUSABLE", { code: "data.noMarker", path: database, node: machine.name, marker }, { code: "data.writeMarker" });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`"${database}" on node "${machine.name}" does not contain the marker "${marker}"`,
+      say`write the marker and let etcd commit it (it does so every 100 ms) before its member is stopped`,
+    );
   }
   // The last byte of the marker: its length stays, so the database stays readable and only its content is wrong.
   const bytes = Buffer.from(marker);
   const wrong = bytes.readUInt8(bytes.length - 1) ^ 1;
-  const change = { timeoutMs: SHORT_MS, what: { code: "doing.changeDatabase" } } as const;
+  const change = { timeoutMs: SHORT_MS, what: say`changing etcd's database` } as const;
   await runScript(machine, CHANGE_MARKERS, [database, marker, wrong.toString(8).padStart(3, "0"), ...offsets.map(String)], change, signal);
   return { node: machine.name, path: database, flipped: offsets.length, offsets: offsets.slice(0, SHOWN_OFFSETS) };
 }
@@ -135,9 +145,16 @@ async function requireStill({ machine, service, name }: ClusterMember, context: 
   const { processes, manifests } = await context.scan(machine, signal);
   const runs = processes.some(({ role }) => role === "etcd");
   if (!runs && !manifests.includes("etcd")) return;
-  const free: Message = service.kind === "unit" ? { code: "data.unitFree", unit: service.unit } : { code: "data.manifestThere" };
-  const why = runs ? ({ code: "data.etcdRuns" } as const) : free;
-  throw errorOf("DATA_DIR_UNUSABLE", { code: "data.inUse", node: machine.name, why }, { code: "data.stopMember", name });
+  const free: Message =
+    service.kind === "unit"
+      ? say`nothing holds ${service.unit} back, so systemd may start it at any moment`
+      : say`its manifest is in place, so the kubelet may start etcd at any moment`;
+  const why = runs ? say`etcd runs there` : free;
+  throw errorOf(
+    "DATA_DIR_UNUSABLE",
+    say`the etcd data of node "${machine.name}" must not be touched: ${why}`,
+    say`stop member "${name}" first`,
+  );
 }
 
 async function call(
@@ -153,9 +170,17 @@ async function call(
 function noSpace({ machine }: ClusterMember, freeKib: number, neededKib: number): FiredrillError {
   const [free, needed] = [formatSize(freeKib * 1024), formatSize(neededKib * 1024)];
   const node = machine.name;
-  return errorOf("DATA_DIR_UNUSABLE", { code: "data.noRoomBeside", node, free, needed }, { code: "data.freeSpace", node });
+  return errorOf(
+    "DATA_DIR_UNUSABLE",
+    say`the disk of node "${node}" has ${free} free beside etcd's data and ${needed} are needed`,
+    say`free some space on "${node}"`,
+  );
 }
 
 function noData({ machine }: ClusterMember, path: string): FiredrillError {
-  return errorOf("DATA_DIR_UNUSABLE", { code: "data.missing", path, node: machine.name }, { code: "data.neverStarted" });
+  return errorOf(
+    "DATA_DIR_UNUSABLE",
+    say`there is no "${path}" on node "${machine.name}"`,
+    say`the member has never been started, or its data was moved`,
+  );
 }

@@ -4,7 +4,8 @@ import { machine as processor } from "node:os";
 import { basename } from "node:path";
 import { FiredrillError } from "../../../../core/errors.ts";
 import { errorOf } from "../../../../core/recorded.ts";
-import { joinTexts, type Message, type Text } from "../../../../text/message.ts";
+import { joinTexts } from "../../../../text/lists.ts";
+import { type Message, say, type Text } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
 import { HELD, MANIFESTS } from "../../../layouts/kubeadm/paths.ts";
@@ -83,11 +84,7 @@ export async function findRestoreTool(
   if (onPath !== null && minor !== null && minorOf(onPath) === minor)
     return { source: `${program} ${onPath} on the node's PATH`, program: `${program} ${onPath}`, ready: async () => [program] };
   const wanted = minor === null ? program : `${program} ${minor}`;
-  tried.push(
-    onPath === null
-      ? { code: "restore.notOnPath", program: wanted }
-      : { code: "restore.otherOnPath", found: `${program} ${onPath}`, program: wanted },
-  );
+  tried.push(onPath === null ? say`no ${wanted} on its PATH` : say`${`${program} ${onPath}`} on its PATH instead of ${wanted}`);
 
   if (image !== null) {
     const argv = await inImage(machine, image.name, program, signal);
@@ -100,13 +97,13 @@ export async function findRestoreTool(
         ready: async () => argv([...bind(RESTORE_FILES, "ro"), ...bind(`${dataDir}/${RESTORE_PART}`, "rw")]),
       };
     }
-    tried.push({ code: "restore.notInImage", image: image.name });
-  } else if (service.kind === "static-pod") tried.push({ code: "restore.noImage" });
+    tried.push(say`none that ctr can run in its image ${image.name}`);
+  } else if (service.kind === "static-pod") tried.push(say`no etcd manifest that names an image`);
   const brought = await runnersOwn(machine, context, minor, signal);
   return "lacks" in brought
     ? {
-        lacks: joinTexts([...tried, brought.lacks], "list.both"),
-        cure: { code: "restore.putOnPath", program: wanted, node: machine.name },
+        lacks: joinTexts([...tried, brought.lacks], ";"),
+        cure: say`put ${wanted} on the PATH of ${machine.name}`,
       }
     : brought;
 }
@@ -118,11 +115,11 @@ async function runnersOwn(
   signal: AbortSignal,
 ): Promise<RestoreTool | Pick<NoRestoreTool, "lacks">> {
   const tools = await ownTools(context, signal);
-  if (tools === null) return { lacks: { code: "restore.noneHere" } };
-  if (minor !== null && minorOf(tools.version) !== minor) return { lacks: { code: "restore.otherHere", version: tools.version } };
+  if (tools === null) return { lacks: say`this machine has no etcd either` };
+  if (minor !== null && minorOf(tools.version) !== minor) return { lacks: say`this machine has etcd ${tools.version}` };
   const local = snapshotTool(tools);
-  const there = await runScript(machine, "uname -m", [], { timeoutMs: ASK_MS, what: { code: "doing.askProcessor" } }, signal);
-  if (there !== processor()) return { lacks: { code: "restore.otherProcessor", here: processor(), there } };
+  const there = await runScript(machine, "uname -m", [], { timeoutMs: ASK_MS, what: say`asking for the processor` }, signal);
+  if (there !== processor()) return { lacks: say`this machine's is for ${processor()}, and the node is ${there}` };
   const program = basename(local);
   const brought = `${RESTORE_FILES}/${program}`;
   return {
@@ -130,12 +127,12 @@ async function runnersOwn(
     source: `${program} ${tools.version} of the runner (${tools.source}), copied to the node`,
     ready: async (within) => {
       await machine.access.sendFile(local, brought, within);
-      await runScript(machine, 'chmod 700 "$1"', [brought], { timeoutMs: ASK_MS, what: { code: "doing.bringProgram", program } }, within);
+      await runScript(machine, 'chmod 700 "$1"', [brought], { timeoutMs: ASK_MS, what: say`bringing ${program}` }, within);
       // A folder that may not hold programs: it is run before it is relied on.
       if ((await versionOf(machine, [brought], within)) !== null) return [brought];
       throw noRestoreTool(machine, {
-        lacks: { code: "restore.doesNotRun", file: local },
-        cure: { code: "restore.putOnPath", program, node: machine.name },
+        lacks: say`${local} of this machine does not run there`,
+        cure: say`put ${program} on the PATH of ${machine.name}`,
       });
     },
   };
@@ -153,13 +150,13 @@ export async function ownTools(context: ClusterContext, signal: AbortSignal): Pr
 }
 
 export function noRestoreTool({ name }: Pick<NodeMachine, "name">, { lacks, cure }: NoRestoreTool): FiredrillError {
-  return errorOf("TOOL_MISSING", { code: "restore.noTool", node: name, why: lacks }, cure);
+  return errorOf("TOOL_MISSING", say`nothing on node "${name}" can restore a snapshot: ${lacks}`, cure);
 }
 
 /** The etcd image of a node, also while its manifest is held back. */
 async function etcdImage(machine: NodeMachine, signal: AbortSignal): Promise<EtcdImage | null> {
   const places = [`${HELD}/etcd.yaml`, `${MANIFESTS}/etcd.yaml`];
-  const name = await runScript(machine, FIND_IMAGE, places, { timeoutMs: ASK_MS, what: { code: "doing.readManifest" } }, signal);
+  const name = await runScript(machine, FIND_IMAGE, places, { timeoutMs: ASK_MS, what: say`reading etcd's manifest` }, signal);
   return IMAGE.test(name) ? { name, version: /:v?(\d+\.\d+\.\d+)/.exec(name)?.[1] ?? null } : null;
 }
 

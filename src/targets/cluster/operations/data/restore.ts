@@ -2,10 +2,10 @@
 // name, with the same list of members and a new token.
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { FiredrillError } from "../../../../core/errors.ts";
+import { FiredrillError } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf } from "../../../../core/recorded.ts";
-import type { Message } from "../../../../text/message.ts";
+import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import { formatSize, timeForSize } from "../../../../util/size.ts";
 import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
@@ -36,8 +36,7 @@ export async function restoreData(op: RestoreOp, member: ClusterMember, context:
   const raised = join(context.dir, `raised-${machine.name}.db`);
   const without = raisedFirst(op, raised, false);
   const snapshot = await stat(op.snapshot).catch(() => null);
-  if (snapshot === null)
-    throw errorOf("SNAPSHOT_INVALID", { code: "restore.noSnapshot", file: op.snapshot }, { code: "restore.saveFirst" });
+  if (snapshot === null) throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot "${op.snapshot}"`, say`save one first`);
   const script = (text: string, what: Message, args: readonly string[] = []): Promise<string> =>
     runScript(machine, text, args, { timeoutMs: SHORT_MS, what }, signal);
   try {
@@ -57,7 +56,7 @@ export async function restoreData(op: RestoreOp, member: ClusterMember, context:
       result = await run(without.restore);
     }
     if (result.exitCode !== 0) throw failed(machine, tool, result);
-    await script(FINISH_RESTORE, { code: "doing.finishRestore" }, [dataDir]);
+    await script(FINISH_RESTORE, say`putting the restored data in place`, [dataDir]);
     const { argv, tookMs } = result;
     return { node: machine.name, argv, tool: tool.source, tookMs, path: dataDir, revisionBumpedBy: op.bumpRevision };
   } finally {
@@ -67,7 +66,7 @@ export async function restoreData(op: RestoreOp, member: ClusterMember, context:
       machine,
       CLEAN_RESTORE,
       [dataDir],
-      { timeoutMs: SHORT_MS, what: { code: "doing.cleanRestore" } },
+      { timeoutMs: SHORT_MS, what: say`cleaning up after a restore` },
       new AbortController().signal,
     ).catch(() => undefined);
   }
@@ -101,15 +100,23 @@ async function prepare(
   neededBytes: number,
   script: (text: string, what: Message, args: readonly string[]) => Promise<string>,
 ): Promise<void> {
-  const told = await script(PREPARE_RESTORE, { code: "doing.makeRoom" }, [dataDir, String(Math.ceil(neededBytes / 1024))]);
+  const told = await script(PREPARE_RESTORE, say`making room for a restore`, [dataDir, String(Math.ceil(neededBytes / 1024))]);
   const [did = "", freeKib = "0", neededKib = "0"] = told.split(" ");
   const node = machine.name;
   if (did === "holds") {
-    throw errorOf("DATA_DIR_UNUSABLE", { code: "restore.holdsData", folder: dataDir, node }, { code: "restore.setAside", node });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`"${dataDir}" on node "${node}" holds data: a snapshot is not restored over it`,
+      say`set the data of "${node}" aside first`,
+    );
   }
   if (did === "space") {
     const [free, needed] = [formatSize(Number(freeKib) * 1024), formatSize(Number(neededKib) * 1024)];
-    throw errorOf("DATA_DIR_UNUSABLE", { code: "data.noRoomForRestore", node, free, needed }, { code: "data.freeSpace", node });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`the disk of node "${node}" has ${free} free and a restore needs ${needed}`,
+      say`free some space on "${node}"`,
+    );
   }
 }
 
@@ -117,6 +124,6 @@ function failed(machine: NodeMachine, tool: RestoreTool, { exitCode, stderr }: N
   const lines = stderr.trim().split("\n");
   const told = lines.filter((line) => line.startsWith("Error:")).join("; ") || lines.slice(-3).join("; ");
   const code = /hash|sha256|snapshot file/i.test(told) ? "SNAPSHOT_INVALID" : "TOOL_FAILED";
-  const what: Message = { code: "restore.failed", node: machine.name, program: tool.program, exitCode, said: told };
-  return errorOf(code, what, { code: "restore.verifyFirst" });
+  const what: Message = say`restoring on node "${machine.name}" with ${tool.program} ended with exit code ${exitCode}: ${told}`;
+  return errorOf(code, what, say`verify the snapshot first: the drill etcd-snapshot does`);
 }

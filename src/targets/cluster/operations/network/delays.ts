@@ -4,6 +4,7 @@
 
 import type { LinkState } from "../../../../core/op.ts";
 import { errorOf } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
@@ -62,8 +63,8 @@ export async function requireHolding({ name, access }: NodeMachine, signal: Abor
   if (holdLacks.length === 0) return;
   throw errorOf(
     "TARGET_LACKS_CAPABILITY",
-    { code: "network.cannotHold", node: name, programs: holdLacks.join(", ") },
-    { code: "network.installOrLeaveDelays" },
+    say`packets cannot be held on node "${name}", which lacks ${holdLacks.join(", ")}`,
+    say`install what is missing, or leave out drills that need peerDelay`,
   );
 }
 
@@ -72,7 +73,7 @@ export async function slowLinks(into: NodeMachine, links: readonly SlowLink[], s
   const slowed: Json[] = [];
   for (const { from, address, delayMs, jitterMs, rateBytes } of links) {
     const args = [from, ...[delayMs, jitterMs, rateBytes, LIFE_S].map(String)];
-    const options = { timeoutMs: DELAY_MS, what: { code: "doing.holdPackets" } } as const;
+    const options = { timeoutMs: DELAY_MS, what: say`starting to hold packets` } as const;
     const said = await runScript(into, START_DELAY, args, options, signal);
     const queue = /^\d+$/.test(said) ? Number(said) : Number.NaN;
     const [state] = await addRules(into, [{ comment: delayComment(from), rules: delayRules(address, queue) }], signal);
@@ -96,7 +97,7 @@ export async function roundTrips(into: NodeMachine, links: readonly SlowLink[], 
 
 /** Makes these links into one node as fast as they were; fine when they are. */
 export async function clearDelays(into: NodeMachine, from: readonly string[], signal: AbortSignal): Promise<void> {
-  if (from.length > 0) await runScript(into, CLEAR_DELAYS, from, { timeoutMs: DELAY_MS, what: { code: "doing.releasePackets" } }, signal);
+  if (from.length > 0) await runScript(into, CLEAR_DELAYS, from, { timeoutMs: DELAY_MS, what: say`letting held packets go` }, signal);
 }
 
 async function roundTrip(machine: NodeMachine, address: string, oneWayMs: number, signal: AbortSignal): Promise<number | null> {

@@ -1,5 +1,6 @@
 // What a node knows of the way to others: networks of pods behind a node, and the load balancer before the API servers.
 import { isIP } from "node:net";
+import { say } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
 
@@ -24,7 +25,7 @@ exit 0`;
  * are none, and what the tunnel carries goes between the nodes' own addresses.
  */
 export async function networksBehind(machine: NodeMachine, addresses: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
-  return parseRoutes(await runScript(machine, ROUTES, [], { timeoutMs: ASK_MS, what: { code: "doing.readRoutes" } }, signal), addresses);
+  return parseRoutes(await runScript(machine, ROUTES, [], { timeoutMs: ASK_MS, what: say`reading the routes` }, signal), addresses);
 }
 
 /** Pure: the networks in what `ip -o route show` printed that lie behind one of these addresses. */
@@ -42,6 +43,6 @@ export function parseRoutes(text: string, addresses: readonly string[]): readonl
 
 /** Addresses by which the kubelet of this node reaches the API, when its configuration names them. */
 export async function frontOf(machine: NodeMachine, signal: AbortSignal): Promise<readonly string[]> {
-  const told = await runScript(machine, FRONT, [], { timeoutMs: ASK_MS, what: { code: "doing.readKubeletConfig" } }, signal);
+  const told = await runScript(machine, FRONT, [], { timeoutMs: ASK_MS, what: say`reading the kubelet's configuration` }, signal);
   return [...new Set(told.split("\n").filter((line) => isIP(line) !== 0))];
 }

@@ -3,6 +3,7 @@
 // before any rule that lets established connections pass, and queues before anything that drops: what comes out of one is asked no rule of its table any more.
 import { isIP, isIPv6 } from "node:net";
 import { errorOf } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
 import { CUTS_MARKER, NFT_TABLE } from "../../own-paths.ts";
@@ -53,7 +54,11 @@ export async function addRules(machine: NodeMachine, wanted: readonly TaggedRule
   const queues = wanted.some(({ rules }) => rules.some(({ queue }) => queue !== undefined));
   const packetFilter = queues ? (tools.holdFilter ?? tools.packetFilter) : tools.packetFilter;
   if (packetFilter === null) {
-    throw errorOf("TARGET_LACKS_CAPABILITY", { code: "network.noFilter", node: machine.name }, { code: "network.installFilter" });
+    throw errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`node "${machine.name}" has neither iptables nor nft`,
+      say`install one of them on the node, or leave out drills that cut the network`,
+    );
   }
   for (const each of wanted) requireValid(each);
   const missing: TaggedRules[] = [];
@@ -68,7 +73,7 @@ export async function addRules(machine: NodeMachine, wanted: readonly TaggedRule
   if (partial.length > 0) await removeRules(machine, partial, signal);
   if (missing.length > 0) {
     for (const { argv, input } of packetFilter === "nft" ? nftCalls(missing) : iptablesCalls(missing)) {
-      const options = { timeoutMs: RULES_MS, what: { code: "doing.addRules" } } as const;
+      const options = { timeoutMs: RULES_MS, what: say`adding packet filter rules` } as const;
       // The marker tells a look where cuts are, which may be the other filter.
       await runScript(machine, ADD, [tools.packetFilter ?? packetFilter, input, ...argv], options, signal);
     }
@@ -79,8 +84,8 @@ export async function addRules(machine: NodeMachine, wanted: readonly TaggedRule
     if (state.rules !== each.rules.length) {
       throw errorOf(
         "TOOL_FAILED",
-        { code: "network.ruleCount", node: machine.name, count: state.rules, comment: each.comment, wanted: each.rules.length },
-        { code: "network.seeRules", command: `${machine.access.via} ${packetFilter === "nft" ? "nft list ruleset" : "iptables-save"}` },
+        say`node "${machine.name}" has ${state.rules} packet filter rules "${each.comment}" instead of ${each.rules.length}`,
+        say`see what takes them away: ${`${machine.access.via} ${packetFilter === "nft" ? "nft list ruleset" : "iptables-save"}`}`,
       );
     }
     states.push(state);
@@ -92,13 +97,13 @@ export async function addRules(machine: NodeMachine, wanted: readonly TaggedRule
 export async function removeRules(machine: NodeMachine, comments: readonly string[], signal: AbortSignal): Promise<readonly RulesState[]> {
   const before: RulesState[] = [];
   for (const comment of comments) before.push(await countRules(machine, comment, signal));
-  await runScript(machine, HEAL, comments, { timeoutMs: RULES_MS, what: { code: "doing.removeRules" } }, signal);
+  await runScript(machine, HEAL, comments, { timeoutMs: RULES_MS, what: say`removing packet filter rules` }, signal);
   return before;
 }
 
 /** How many rules have exactly this comment on a node, and what they dropped. */
 async function countRules(machine: NodeMachine, comment: string, signal: AbortSignal): Promise<RulesState> {
-  const listed = await runScript(machine, COUNT, [comment], { timeoutMs: RULES_MS, what: { code: "doing.listRules" } }, signal);
+  const listed = await runScript(machine, COUNT, [comment], { timeoutMs: RULES_MS, what: say`listing packet filter rules` }, signal);
   const lines = listed.split("\n").filter((line) => line !== "");
   return { comment, rules: lines.length, packets: lines.reduce((sum, line) => sum + packetsOf(line), 0) };
 }
@@ -166,7 +171,12 @@ function requireValid({ comment, rules }: TaggedRules): void {
     ...rules.flatMap(({ queue = 0 }) => (Number.isInteger(queue) && queue >= 0 && queue <= 0xffff ? [] : [`queue ${queue}`])),
   ];
   const [word] = bad;
-  if (word !== undefined) throw errorOf("USAGE", { code: "network.badRule", word }, { code: "network.ruleNames" });
+  if (word !== undefined)
+    throw errorOf(
+      "USAGE",
+      say`"${word}" cannot be part of a packet filter rule`,
+      say`node names are lower-case DNS names of up to 100 characters, addresses are IP addresses`,
+    );
 }
 
 function isNetwork(text: string): boolean {

@@ -4,6 +4,7 @@ import { FENCE_LABEL, type KubeClient } from "../../../../core/kube.ts";
 import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube-objects.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf, waiting } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
@@ -31,10 +32,14 @@ export function describeFenceOp({ op, node, tag }: FenceOp): string {
 
 async function fence({ node, tag }: FenceOp, kube: KubeClient, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
   await untilOff(node, machineOf, signal);
-  return retryingCall({ code: "retry.fence", node }, signal, async (limit) => {
+  return retryingCall(say`tainting node ${node} as out of service`, signal, async (limit) => {
     const found = await kube.get<Node>("nodes", node, {}, limit);
     if (found === null) {
-      throw errorOf("KUBE_CALL_FAILED", { code: "machine.noNode", node }, { code: "cordon.seeNodes" });
+      throw errorOf(
+        "KUBE_CALL_FAILED",
+        say`node "${node}" cannot be tainted: it is not there`,
+        say`see which nodes there are: kubectl get nodes`,
+      );
     }
     const taints = found.spec?.taints ?? [];
     const held = taints.find(({ key }) => key === OUT_OF_SERVICE);
@@ -46,9 +51,13 @@ async function fence({ node, tag }: FenceOp, kube: KubeClient, machineOf: Machin
 
 async function untilOff(node: string, machineOf: MachineOf, signal: AbortSignal): Promise<void> {
   const { isOff } = machineOf(node).access;
-  const refusal = errorOf("TARGET_LACKS_CAPABILITY", { code: "machine.notProvedOff", node }, { code: "machine.proveOff" });
+  const refusal = errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`nothing proves that the machine of "${node}" is off, so its volumes stay with it`,
+    say`switch it off first, and name a command that tells: power.isOff in the profile`,
+  );
   if (isOff === null) throw refusal;
-  using budget = deadline(waiting({ code: "wait.power", node, power: "off" }), OFF_MS, signal);
+  using budget = deadline(waiting(say`node "${node}" to be ${"off"}`), OFF_MS, signal);
   try {
     await poll(async (within) => ((await isOff(within)) ? true : undefined), { everyMs: LOOK_EVERY_MS, signal: budget.signal });
   } catch (error) {
@@ -60,7 +69,7 @@ async function untilOff(node: string, machineOf: MachineOf, signal: AbortSignal)
 async function unfence({ node, tag }: FenceOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const untilMs = monoMs() + READY_MS;
   for (;;) {
-    const done = await retryingCall({ code: "retry.unfence", node }, signal, async (limit): Promise<Json> => {
+    const done = await retryingCall(say`taking the taint off node ${node}`, signal, async (limit): Promise<Json> => {
       const found = await kube.get<Node>("nodes", node, {}, limit);
       if (found === null) return { node, gone: true };
       const ours = found.metadata.labels?.[FENCE_LABEL] === tag;

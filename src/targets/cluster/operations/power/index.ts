@@ -1,7 +1,9 @@
 // Power of nodes: done and answered by whoever powers the machine, so that it also works for one that is off.
+
 import { FiredrillError } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf, waiting } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
@@ -35,16 +37,16 @@ export async function performPowerOp(
   const setPower = requirePower(machine);
   const before = await seen(machine, context, signal);
   if (before.power === "gone") {
-    throw errorOf("TARGET_UNREACHABLE", { code: "machine.gone", node: op.node }, { code: "machine.makeNew" });
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`the machine of node "${op.node}" is gone`,
+      say`somebody removed it: take this target down and make a new one`,
+    );
   }
   for (const how of op.how === "reboot" ? (["stop", "start"] as const) : [op.how]) await setPower(how, signal);
   const power = await machine.access.power(signal);
   if (power !== ENDS[op.how]) {
-    throw errorOf(
-      "TARGET_UNREACHABLE",
-      { code: "machine.otherPower", node: op.node, power, how: op.how },
-      { code: "machine.lookAtIt", command: machine.access.via },
-    );
+    throw errorOf("TARGET_UNREACHABLE", say`node "${op.node}" is ${power} after ${op.how}`, say`look at it: ${machine.access.via}`);
   }
   const boot = power === "running" ? await bootOf(machine, context, signal) : null;
   return { node: op.node, how: op.how, before, after: { power, boot }, tookMs: Math.round(monoMs() - from) };
@@ -59,7 +61,7 @@ async function seen(
   const power = await machine.access.power(signal).catch(() => null);
   signal.throwIfAborted();
   if (power !== "running") return { power, boot: null };
-  using budget = deadline(waiting({ code: "wait.look", node: machine.name }), SCAN_MS, signal);
+  using budget = deadline(waiting(say`a look at ${machine.name}`), SCAN_MS, signal);
   const boot = await context.scan(machine, budget.signal).then(
     (scan) => scan.boot,
     () => null,
@@ -70,7 +72,7 @@ async function seen(
 
 /** Waits until the machine can be asked; gives its boot identity. */
 async function bootOf(machine: NodeMachine, context: Pick<ClusterContext, "scan">, signal: AbortSignal): Promise<string> {
-  using budget = deadline(waiting({ code: "wait.answer", node: machine.name }), BOOT_BUDGET_MS, signal);
+  using budget = deadline(waiting(say`an answer of ${machine.name}`), BOOT_BUDGET_MS, signal);
   return await poll(
     async (within) => {
       try {
@@ -86,5 +88,9 @@ async function bootOf(machine: NodeMachine, context: Pick<ClusterContext, "scan"
 
 function requirePower(machine: NodeMachine): NonNullable<NodeMachine["access"]["setPower"]> {
   if (machine.access.setPower !== null) return machine.access.setPower;
-  throw errorOf("TARGET_LACKS_CAPABILITY", { code: "machine.cannotSwitch", node: machine.name }, { code: "machine.useSwitchable" });
+  throw errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`node "${machine.name}" cannot be switched off or on from here`,
+    say`name the commands that switch it under "power" in firedrill.config.yaml, or take a kind cluster`,
+  );
 }

@@ -1,10 +1,12 @@
 // Waiting for nodes. The API's word is not enough: what it says of a node that was off stays "ready" until somebody notices, so the node's lease must
 // have been renewed by the kubelet that runs now.
+
 import { FiredrillError } from "../../../../core/errors.ts";
 import type { KubeObject, Node } from "../../../../core/kube-objects.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf, errorText } from "../../../../core/recorded.ts";
-import { joinTexts, type Message, type Text } from "../../../../text/message.ts";
+import { joinTexts } from "../../../../text/lists.ts";
+import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
@@ -40,7 +42,7 @@ export async function waitNodesReady(
   signal: AbortSignal,
 ): Promise<Json> {
   const from = monoMs();
-  const waiting = new Map<string, Text>(op.nodes.map((name) => [name, { code: "wait.notLooked" }]));
+  const waiting = new Map<string, Text>(op.nodes.map((name) => [name, say`not looked at yet`]));
   using budget = deadline("the nodes being ready", BUDGET_MS, signal);
   try {
     await poll(
@@ -56,9 +58,9 @@ export async function waitNodesReady(
     );
   } catch (error) {
     if (!budget.expired()) throw error;
-    const said = [...waiting].map(([what, items]): Message => ({ code: "list.of", what, items }));
-    const late: Message = { code: "wait.notReady", time: `${BUDGET_MS / 1000} s`, nodes: joinTexts(said, "list.both") };
-    throw errorOf("TIMED_OUT", late, { code: "wait.describeNode" }, error);
+    const said = [...waiting].map(([what, items]): Message => say`${what}: ${items}`);
+    const late: Message = say`not ready after ${`${BUDGET_MS / 1000} s`}: ${joinTexts(said, ";")}`;
+    throw errorOf("TIMED_OUT", late, say`see: kubectl describe node`, error);
   }
   return { nodes: [...op.nodes], tookMs: Math.round(monoMs() - from) };
 }
@@ -68,9 +70,9 @@ export async function notReady(machine: NodeMachine, context: ClusterContext, si
   try {
     const { processes } = await context.scan(machine, signal);
     const kubelet = processes.findLast(({ role }) => role === "kubelet");
-    if (kubelet === undefined || kubelet.stopped) return { code: kubelet === undefined ? "wait.kubeletDown" : "wait.kubeletPaused" };
+    if (kubelet === undefined || kubelet.stopped) return kubelet === undefined ? say`its kubelet is down` : say`its kubelet is paused`;
     const clock = await clockOn(machine, kubelet.pid, signal);
-    if (clock === null) return { code: "wait.kubeletEnded" };
+    if (clock === null) return say`its kubelet has just ended`;
     const { now, since } = clock;
     const [node, lease] = await Promise.all([
       anyServer(context, (server) => kubeOf(context).get<Node>("nodes", machine.name, { server, deadlineMs: CALL_MS }, signal)),
@@ -78,13 +80,14 @@ export async function notReady(machine: NodeMachine, context: ClusterContext, si
         kubeOf(context).get<NodeLease>("leases", machine.name, { server, namespace: "kube-node-lease", deadlineMs: CALL_MS }, signal),
       ),
     ]);
-    if (node === null) return { code: "wait.unknownNode" };
+    if (node === null) return say`the API has no such node`;
     const ready = node.status?.conditions?.find(({ type }) => type === "Ready");
-    if (ready?.status === undefined) return { code: "wait.readyUnstated" };
-    if (ready.status !== "True") return { code: "wait.readyIs", status: ready.status };
+    if (ready?.status === undefined) return say`the API does not say whether it is ready`;
+    if (ready.status !== "True") return say`the API says Ready=${ready.status}`;
     const renewed = Date.parse(lease?.spec?.renewTime ?? "") / 1000;
     // Both by the node's own clock: the kubelet writes the time that it has.
-    if (!(renewed >= since && now - renewed < (lease?.spec?.leaseDurationSeconds ?? LEASE_S))) return { code: "wait.leaseOld" };
+    if (!(renewed >= since && now - renewed < (lease?.spec?.leaseDurationSeconds ?? LEASE_S)))
+      return say`its kubelet has not renewed the node's lease yet`;
     return null;
   } catch (error) {
     signal.throwIfAborted();
@@ -105,7 +108,7 @@ export async function clockOn(
 }
 
 async function anyServer<T>(context: ClusterContext, ask: (server: string) => Promise<T>): Promise<T> {
-  let last: unknown = errorOf("KUBE_UNREACHABLE", { code: "cluster.noApi" }, { code: "cluster.seeStatus" });
+  let last: unknown = errorOf("KUBE_UNREACHABLE", say`the target has no API server`, say`see: firedrill status`);
   for (const server of kubeOf(context).servers) {
     try {
       return await ask(server);

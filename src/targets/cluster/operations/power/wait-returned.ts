@@ -1,4 +1,5 @@
 // After all machines were off: what is back when, and what is kept from it.
+
 import { FiredrillError } from "../../../../core/errors.ts";
 import { isComponentUp, type KubeView } from "../../../../core/kube.ts";
 import { isPodHealthy, type Pod } from "../../../../core/kube-objects.ts";
@@ -6,7 +7,8 @@ import type { Op, ReturningWorkload } from "../../../../core/op.ts";
 import { ownerOf } from "../../../../core/pod-owner.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import type { ClusterView } from "../../../../core/view.ts";
-import { joinTexts, type Message, some, type Text } from "../../../../text/message.ts";
+import { joinTexts, some } from "../../../../text/lists.ts";
+import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -114,12 +116,23 @@ async function notBack(
 ): Promise<FiredrillError> {
   const refused = await refusedPods(kubeOf(context), missing, sinceMs, signal).catch(() => new Map<string, string>());
   const names = missing.map((name): Text => {
-    if (name === "apiservers") return { code: "cold.apiServers" };
+    if (name === "apiservers") return say`API servers`;
     const webhook = refused.get(name);
-    return webhook === undefined ? name : { code: "cold.refused", name, webhook };
+    return webhook === undefined ? name : say`${name}, whose pods are refused because nobody answers webhook "${webhook}"`;
   });
-  const what: Message = { code: "cold.missing", time: formatDuration(op.timeoutMs), names: some(names, 5) };
+  const what: Message = say`not back ${formatDuration(op.timeoutMs)} after the machines were switched on: ${some(names, 5)}`;
   const circle = circleIn(refused, op.webhooks);
-  if (circle === null) return errorOf("NOT_ACCOMPLISHED", what, { code: refused.size > 0 ? "cold.exempt" : "cold.seeEvents" });
-  return errorOf("NOT_ACCOMPLISHED", { code: "cold.circle", what, path: joinTexts([circle.join(" → ")]) }, { code: "cold.exempt" });
+  if (circle === null)
+    return errorOf(
+      "NOT_ACCOMPLISHED",
+      what,
+      refused.size > 0
+        ? say`have the webhook leave out the namespace of the pods that answer it (namespaceSelector); to get past it now, delete its configuration`
+        : say`see why: kubectl get events -A --field-selector type=Warning`,
+    );
+  return errorOf(
+    "NOT_ACCOMPLISHED",
+    say`${what}. They wait for each other: ${joinTexts([circle.join(" → ")])}`,
+    say`have the webhook leave out the namespace of the pods that answer it (namespaceSelector); to get past it now, delete its configuration`,
+  );
 }

@@ -1,8 +1,9 @@
 // Starting an etcd member with settings that are not its own. Manifest and unit are kept, and are what the next plain start goes by.
-import type { FiredrillError } from "../../../../core/errors.ts";
+
+import { FiredrillError } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf, waiting } from "../../../../core/recorded.ts";
-import type { Text } from "../../../../text/message.ts";
+import { say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
@@ -72,12 +73,12 @@ async function startEditedPod(
 
 async function startEditedUnit(on: UnitOn, args: readonly string[], context: ClusterContext, signal: AbortSignal): Promise<string> {
   const { machine, unit } = on;
-  const ask = { timeoutMs: ASK_MS, what: { code: "doing.readUnit", unit } } as const;
+  const ask = { timeoutMs: ASK_MS, what: say`reading how ${unit} starts` } as const;
   // `{ path=/usr/bin/etcd ; argv[]=/usr/bin/etcd --name a ; ignore_errors=no ; … }`
   const shown = await runScript(machine, 'systemctl show -p ExecStart --value "$1"', [unit], ask, signal);
   const { conf, environment } = editedUnit(unit, /argv\[\]=(.*?) ; ignore_errors=/s.exec(shown)?.[1] ?? "", args);
   const folder = additionsOf(unit);
-  await runScript(machine, 'mkdir -p "$1"', [folder], { timeoutMs: ASK_MS, what: { code: "doing.editUnit", unit } }, signal);
+  await runScript(machine, 'mkdir -p "$1"', [folder], { timeoutMs: ASK_MS, what: say`editing ${unit}` }, signal);
   await machine.access.writeFile(`${folder}/${EDITED_ENVIRONMENT}`, environment, 0o600, signal);
   await machine.access.writeFile(`${folder}/${EDITED_FILE}`, conf, 0o644, signal);
   await service(on, "edit_unit", [], signal);
@@ -109,7 +110,7 @@ async function manifestOf(pod: StaticPodOn, signal: AbortSignal): Promise<Buffer
     const found = await pod.machine.access.script('[ -f "$1" ]', [`${folder}/${pod.manifest}`], {}, signal);
     if (found.exitCode === 0) return pod.machine.access.readFile(`${folder}/${pod.manifest}`, signal);
   }
-  throw notEdited(pod, { code: "process.noManifest", folders: [MANIFESTS, HELD, ORIGINAL].join(", ") });
+  throw notEdited(pod, say`there is none in ${[MANIFESTS, HELD, ORIGINAL].join(", ")}`);
 }
 
 /**
@@ -117,7 +118,7 @@ async function manifestOf(pod: StaticPodOn, signal: AbortSignal): Promise<Buffer
  * connections that the leader's snapshot replaces, and then it serves nobody until its request time-out is over, 7 s with a kubeadm cluster's settings.
  */
 async function untilJoined(member: ClusterMember, context: ClusterContext, signal: AbortSignal): Promise<void> {
-  using budget = deadline(waiting({ code: "wait.joined", member: member.name }), JOINED_BUDGET_MS, signal);
+  using budget = deadline(waiting(say`"${member.name}" joining`), JOINED_BUDGET_MS, signal);
   let savedAt: number | null = null;
   try {
     await poll(
@@ -136,8 +137,8 @@ async function untilJoined(member: ClusterMember, context: ClusterContext, signa
     if (!budget.expired()) throw error;
     throw errorOf(
       "TIMED_OUT",
-      { code: "process.notJoined", node: member.machine.name, time: `${JOINED_BUDGET_MS / 1000} s` },
-      { code: "process.seeLog", where: member.service.kind === "unit" ? `journalctl -u ${member.service.unit}` : "/var/log/pods" },
+      say`etcd on ${member.machine.name} was started to join and does not answer after ${`${JOINED_BUDGET_MS / 1000} s`}`,
+      say`look at its log (${member.service.kind === "unit" ? `journalctl -u ${member.service.unit}` : "/var/log/pods"}) on the node, and at its data folder`,
       error,
     );
   }
@@ -151,7 +152,7 @@ async function hasSnapshot({ machine, dataDir }: ClusterMember, signal: AbortSig
 function notEdited({ role, machine }: StaticPodOn, said: Text): FiredrillError {
   return errorOf(
     "TOOL_FAILED",
-    { code: "process.notEdited", role, node: machine.name, said },
-    { code: "process.seeManifests", command: `${machine.access.via} ls -laR /etc/kubernetes/firedrill` },
+    say`the manifest of ${role} on ${machine.name} could not be edited: ${said}`,
+    say`look at /etc/kubernetes on that node: ${`${machine.access.via} ls -laR /etc/kubernetes/firedrill`}`,
   );
 }

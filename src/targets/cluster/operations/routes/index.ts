@@ -1,8 +1,9 @@
 // The host's own network: its service, its routes, and whether pods are still reached.
+
 import { FiredrillError } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf, waiting } from "../../../../core/recorded.ts";
-import type { Message } from "../../../../text/message.ts";
+import { type Message, say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
@@ -29,16 +30,16 @@ export async function performRouteOp(op: RouteOp, machineOf: MachineOf, signal: 
     runScript(machine, `${ROUTE_FUNCTIONS}\n${call} "$@"`, args, { timeoutMs, what }, signal);
   switch (op.op) {
     case "routes.keep":
-      await run("keep_routes", [op.tag, op.service ?? ""], ROUTES_MS, { code: "doing.keepRoutes" });
+      await run("keep_routes", [op.tag, op.service ?? ""], ROUTES_MS, say`writing the routes down`);
       return { node: op.node, kept: `${KEPT_ROUTES}/${op.tag}` };
     case "routes.drop": {
       const clients = (await machine.access.ownConnections(signal)).map(({ client }) => client);
-      return { node: op.node, dropped: Number(await run("drop_routes", clients, ROUTES_MS, { code: "doing.deleteRoutes" })) };
+      return { node: op.node, dropped: Number(await run("drop_routes", clients, ROUTES_MS, say`deleting routes`)) };
     }
     case "routes.bringBack":
       return {
         node: op.node,
-        added: Number(await run("bring_back_routes", [op.tag], SERVICE_MS + ROUTES_MS, { code: "doing.putRoutesBack" })),
+        added: Number(await run("bring_back_routes", [op.tag], SERVICE_MS + ROUTES_MS, say`putting routes back`)),
       };
     case "network.restart":
       return restartNetwork(machine, op.service, signal);
@@ -72,10 +73,10 @@ async function restartNetwork(machine: NodeMachine, service: string, signal: Abo
     machine,
     'systemctl restart --no-block "$1"',
     [service],
-    { timeoutMs: ROUTES_MS, what: { code: "doing.restartService", service } },
+    { timeoutMs: ROUTES_MS, what: say`restarting ${service}` },
     signal,
   );
-  using budget = deadline(waiting({ code: "wait.service", name: service }), SERVICE_MS, signal);
+  using budget = deadline(waiting(say`${service} running again`), SERVICE_MS, signal);
   try {
     await poll(
       async (within) => {
@@ -88,8 +89,8 @@ async function restartNetwork(machine: NodeMachine, service: string, signal: Abo
     if (!budget.expired()) throw error;
     throw errorOf(
       "TIMED_OUT",
-      { code: "network.serviceDown", service, node: machine.name, time: `${SERVICE_MS / 1000} s` },
-      { code: "machine.lookAtIt", command: `${machine.access.via} systemctl status ${service}` },
+      say`${service} on "${machine.name}" does not run again after ${`${SERVICE_MS / 1000} s`}`,
+      say`look at it: ${`${machine.access.via} systemctl status ${service}`}`,
       error,
     );
   }
@@ -130,8 +131,8 @@ async function waitPodsReached(
     const names = waiting.map(({ namespace, pod }) => `${namespace}/${pod}`).join(", ");
     throw errorOf(
       "NOT_ACCOMPLISHED",
-      { code: "network.podsUnreached", node, time: `${timeoutMs / 1000} s`, names },
-      { code: "network.restartPlugin", node, command: `${machineOf(node).access.via} ip route` },
+      say`pods on "${node}" are not reached after ${`${timeoutMs / 1000} s`}: ${names}`,
+      say`restart the pod of your network plugin on "${node}", and see whether its routes come back: ${`${machineOf(node).access.via} ip route`}`,
       error,
     );
   }

@@ -3,6 +3,7 @@ import { chmod, mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { FiredrillError } from "../../../../core/errors.ts";
 import { errorOf } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 import { runScript } from "../../../access/run-script.ts";
 import type { EtcdTools } from "../../../tools/assets.ts";
 import { minorOf, probeTools } from "../../../tools/assets-probe.ts";
@@ -47,8 +48,12 @@ export async function clusterTools(context: ClusterContext, signal: AbortSignal)
   const kept = await probeTools([folder], source, signal);
   const probed = "tools" in kept ? kept : await fetchPrograms(member, program, { folder, source }, signal);
   if ("tools" in probed) return probed.tools;
-  const why = { code: "restore.noEtcd", version: version ?? "?", node: member.machine.name, why: probed.why } as const;
-  throw errorOf("TOOL_MISSING", why, { code: "restore.installEtcd" });
+  const why = say`no etcd ${version ?? "?"} is on this machine, and what "${member.machine.name}" runs ${probed.why}`;
+  throw errorOf(
+    "TOOL_MISSING",
+    why,
+    say`put etcd and etcdctl of that minor release on this machine's PATH, or point FIREDRILL_ASSETS at a folder that has them`,
+  );
 }
 
 /** What the first member that can be reached runs: whoever restores a cluster may have lost some of them. */
@@ -74,13 +79,7 @@ async function fetchPrograms(
   const [script, from] = service.kind === "unit" ? [COPY_PROGRAMS, dirname(service.program)] : [UNPACK_PROGRAMS, image?.name ?? ""];
   await mkdir(folder, { recursive: true, mode: 0o700 });
   try {
-    const names = await runScript(
-      machine,
-      script,
-      [from, IMAGE_FILES],
-      { timeoutMs: COPY_MS, what: { code: "doing.copyPrograms" } },
-      signal,
-    );
+    const names = await runScript(machine, script, [from, IMAGE_FILES], { timeoutMs: COPY_MS, what: say`copying etcd's programs` }, signal);
     for (const name of names.split("\n").filter((line) => line !== "")) {
       await machine.access.fetchFile(`${IMAGE_FILES}/${name}`, join(folder, name), signal);
       await chmod(join(folder, name), 0o700);
@@ -90,7 +89,7 @@ async function fetchPrograms(
       machine,
       'rm -rf "$1"; rmdir "${1%/*}" 2>/dev/null || true',
       [IMAGE_FILES],
-      { timeoutMs: COPY_MS, what: { code: "doing.removePrograms" } },
+      { timeoutMs: COPY_MS, what: say`removing copied programs` },
       signal,
     );
   }

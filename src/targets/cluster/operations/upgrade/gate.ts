@@ -1,10 +1,12 @@
 // Between two nodes of an upgrade: is the one that was upgraded whole, before the next one is touched?
+
 import { FiredrillError } from "../../../../core/errors.ts";
 import { componentOf } from "../../../../core/kube.ts";
 import { isNodeReady, type Node } from "../../../../core/kube-objects.ts";
 import type { Op } from "../../../../core/op.ts";
 import { errorOf, errorText, waiting } from "../../../../core/recorded.ts";
-import { joinTexts, type Message, type Text } from "../../../../text/message.ts";
+import { joinTexts } from "../../../../text/lists.ts";
+import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../../../util/json.ts";
 import { redact } from "../../../../util/redact.ts";
@@ -22,12 +24,12 @@ const CALL_MS = 3000;
 const COMMAND_MS = 60_000;
 /** What is right must stay right this long: an API server that was replaced restarts once more when its etcd does. */
 const HOLDS_MS = 3000;
-const UNKNOWN = { code: "unknown" } as const;
+const UNKNOWN = say`unknown`;
 
 /** Waits until nothing is missing, for a moment; throws NOT_ACCOMPLISHED, naming what is, when the time is up. */
 export async function passGate(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
-  using budget = deadline(waiting({ code: "wait.gate", node: op.node }), op.timeoutMs, signal);
+  using budget = deadline(waiting(say`the gate after ${op.node}`), op.timeoutMs, signal);
   let goodSince: number | null = null;
   for (;;) {
     const missing = await missingAt(op, machine, context, signal).catch((error: unknown): readonly Text[] => {
@@ -44,8 +46,8 @@ export async function passGate(op: GateOp, machine: NodeMachine, context: Cluste
     if (budget.expired() && missing.length > 0) {
       throw errorOf(
         "NOT_ACCOMPLISHED",
-        { code: "gate.shut", node: op.node, time: `${op.timeoutMs / 1000} s`, missing: joinTexts(missing, "list.both") },
-        { code: "gate.rollsBack" },
+        say`the gate after "${op.node}" stays shut after ${`${op.timeoutMs / 1000} s`}: ${joinTexts(missing, ";")}`,
+        say`the upgrade stops here and is rolled back`,
       );
     }
     await sleep(LOOK_EVERY_MS, signal);
@@ -56,8 +58,8 @@ async function missingAt(op: GateOp, machine: NodeMachine, context: ClusterConte
   const node = await kubeOf(context).get<Node>("nodes", op.node, { deadlineMs: CALL_MS }, signal);
   const kubelet = node?.status?.nodeInfo?.kubeletVersion;
   const missing: Text[] = [];
-  if (node === null || !isNodeReady(node)) missing.push({ code: "gate.nodeNotReady", node: op.node });
-  if (kubelet !== op.version) missing.push({ code: "gate.otherKubelet", found: kubelet ?? UNKNOWN, version: op.version });
+  if (node === null || !isNodeReady(node)) missing.push(say`node ${op.node} is not ready`);
+  if (kubelet !== op.version) missing.push(say`its kubelet is ${kubelet ?? UNKNOWN}, not ${op.version}`);
   if (machine.controlPlane) missing.push(...(await missingOfControlPlane(op, context, signal)));
   return missing.length === 0 && op.command !== undefined ? saidBy([...op.command, op.node], op, context, signal) : missing;
 }
@@ -70,8 +72,8 @@ async function saidBy(argv: readonly string[], op: GateOp, context: ClusterConte
   const { exitCode, stdout, stderrTail } = await runTool(file, args, options, signal);
   if (exitCode === 0) return [];
   const said = redact((stderrTail.trim() === "" ? stdout : stderrTail).trim().split("\n").at(-1) ?? "");
-  const failed: Message = { code: "gate.commandFailed", command: printArgv(argv), exitCode };
-  return [said === "" ? failed : { code: "list.of", what: failed, items: said }];
+  const failed: Message = say`"${printArgv(argv)}" ended with exit code ${exitCode}{@failed}`;
+  return [said === "" ? failed : say`${failed}: ${said}`];
 }
 
 async function missingOfControlPlane(op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
@@ -80,17 +82,17 @@ async function missingOfControlPlane(op: GateOp, context: ClusterContext, signal
   const view = await context.look(signal);
   for (const role of ["apiserver", "controller-manager", "scheduler"] as const) {
     const component = componentOf(view.kube, componentName(role, op.node));
-    if (component === undefined || !component.running) missing.push({ code: "gate.componentDown", role, node: op.node });
-    else if (component.ready === false) missing.push({ code: "gate.componentNotReady", role, node: op.node });
+    if (component === undefined || !component.running) missing.push(say`${role} of ${op.node} is down`);
+    else if (component.ready === false) missing.push(say`${role} of ${op.node} is not ready`);
   }
   const asked = await kubeOf(context).raw("/version", { server, deadlineMs: CALL_MS }, signal);
   const version = gitVersion(asked.body);
-  if (version !== op.version) missing.push({ code: "gate.otherServer", found: version ?? UNKNOWN, version: op.version });
+  if (version !== op.version) missing.push(say`its API server is ${version ?? UNKNOWN}, not ${op.version}`);
   for (const { name, answers, alarms } of view.members) {
-    if (!answers) missing.push({ code: "gate.memberSilent", name });
-    if (alarms.length > 0) missing.push({ code: "gate.memberAlarm", name, alarms: alarms.join(", ") });
+    if (!answers) missing.push(say`etcd member ${name} does not answer`);
+    if (alarms.length > 0) missing.push(say`etcd member ${name} has alarm ${alarms.join(", ")}`);
   }
-  if (view.leader === null) missing.push({ code: "upgrade.noLeader" });
+  if (view.leader === null) missing.push(say`etcd has no leader`);
   return missing;
 }
 

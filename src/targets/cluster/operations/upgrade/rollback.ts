@@ -1,6 +1,7 @@
 // Back to before an upgrade. kubeadm has no downgrade, and a newer etcd's data is not an older one's: files and programs come from the copies,
 // etcd from the snapshot that was taken first.
 import type { Op } from "../../../../core/op.ts";
+import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
@@ -31,7 +32,7 @@ export async function rollBack(
   const begun = machines.filter(({ name }) => states.get(name) === "begun");
   const done: string[] = [];
   for (const machine of begun) {
-    await runScript(machine, UPGRADE_END_KUBEADM, [], { timeoutMs: SHORT_MS, what: { code: "doing.endKubeadm" } }, signal);
+    await runScript(machine, UPGRADE_END_KUBEADM, [], { timeoutMs: SHORT_MS, what: say`ending a kubeadm that was left behind` }, signal);
   }
   // The control plane is upgraded from the first node on: without that one nothing of it was touched, or all of it is back already.
   const first = op.controlPlanes[0];
@@ -52,7 +53,13 @@ export async function rollBack(
   // First that one: as soon as its copy is gone, nobody restores etcd a second time, which would lose what was written since.
   for (const machine of machines) {
     if (states.get(machine.name) === "none") continue;
-    await runScript(machine, UPGRADE_DISCARD, [upgradeAside(op.tag)], { timeoutMs: LONG_MS, what: { code: "doing.removeCopy" } }, signal);
+    await runScript(
+      machine,
+      UPGRADE_DISCARD,
+      [upgradeAside(op.tag)],
+      { timeoutMs: LONG_MS, what: say`removing the copy of an upgrade` },
+      signal,
+    );
   }
   await perform({ op: "snapshot.remove", file: op.snapshot }, signal);
   return { was: told, did: done.length === 0 ? "nothing: no upgrade was begun" : done };
@@ -93,17 +100,17 @@ async function rollControlPlaneBack(
 }
 
 async function putBack(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<void> {
-  await runScript(machine, UPGRADE_RESTORE, [upgradeAside(tag), ""], { timeoutMs: LONG_MS, what: { code: "doing.undoUpgrade" } }, signal);
+  await runScript(
+    machine,
+    UPGRADE_RESTORE,
+    [upgradeAside(tag), ""],
+    { timeoutMs: LONG_MS, what: say`putting back what an upgrade changed` },
+    signal,
+  );
   await restartKubelet(machine, signal);
 }
 
 async function stateOf(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<State> {
-  const told = await runScript(
-    machine,
-    UPGRADE_STATE,
-    [upgradeAside(tag)],
-    { timeoutMs: SHORT_MS, what: { code: "doing.findCopy" } },
-    signal,
-  );
+  const told = await runScript(machine, UPGRADE_STATE, [upgradeAside(tag)], { timeoutMs: SHORT_MS, what: say`looking for a copy` }, signal);
   return told === "begun" || told === "copied" ? told : "none";
 }
