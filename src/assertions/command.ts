@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { commandExit } from "../core/command-exit.ts";
 import { duration } from "../core/fields.ts";
+import { commandExit } from "../core/operations/hatches.ts";
 import { recorded } from "../core/recorded.ts";
 import { inherited, inheritKubeconfig } from "../core/surroundings.ts";
 import { type Message, say } from "../text/say.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { StepIntent } from "../core/event.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import { createJournal } from "../runner/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import { messageText } from "../text/say.ts";

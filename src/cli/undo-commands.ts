@@ -1,6 +1,7 @@
 // A run whose target is gone: members and nodes went with it, but what a command of the playbook's did elsewhere may still be in.
 import { existsSync } from "node:fs";
-import { opsSchema } from "../core/op.ts";
+import { isStandaloneCommand } from "../core/operations/hatches.ts";
+import { opsSchema } from "../core/operations/index.ts";
 import { errorText } from "../core/recorded.ts";
 import { readJournal } from "../runner/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
@@ -21,8 +22,7 @@ export async function undoCommands(
   const intents = existsSync(run.journal) ? openIntents(readJournal(run.journal).events) : [];
   for (const { name, undo } of intents) {
     for (const op of opsSchema.safeParse(undo).data ?? []) {
-      // One recorded without surroundings would talk to whatever cluster this shell is set to.
-      if (op.op !== "command.run" || op.surroundings === undefined) continue;
+      if (!isStandaloneCommand(op)) continue;
       try {
         await performHatchOp(op, { prompt: null, connection: () => GONE, dir: io.home }, io.interrupted);
         restored.push(say`"${name}" undone: ${describeHatchOp(op)}`);

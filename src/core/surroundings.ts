@@ -26,3 +26,9 @@ export const inheritKubeconfig: z.ZodDefault<z.ZodBoolean> = z
 export function inherited(inherit: boolean): { readonly inheritKubeconfig?: true } {
   return inherit ? { inheritKubeconfig: true } : {};
 }
+
+/** The surroundings of all commands of one run, and what they are with the kubeconfig of the shell. */
+export interface RunSurroundings {
+  readonly own: Surroundings;
+  readonly shellKubeconfig: string;
+}

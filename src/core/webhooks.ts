@@ -1,7 +1,6 @@
 // Admission webhooks, as far as they can take a cluster down: those that fail closed refuse every request that they cannot be asked about.
 import type { KubeClient } from "./kube.ts";
 import { type KubeObject, selectorFits, type Workload } from "./kube-objects.ts";
-import type { Op } from "./op.ts";
 
 /** In the order in which an API server asks them. */
 export const WEBHOOK_CONFIGURATIONS = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"] as const;
@@ -59,18 +58,6 @@ export async function failClosedWithout(workload: Workload, kube: KubeClient, si
       return closed.length === 0 ? [] : [{ resource, name: metadata.name, webhooks: closed.map(({ name }) => name) }];
     }),
   );
-}
-
-/**
- * The way out of the circle in which a policy engine's own pods are refused because it has none: its webhooks let everything pass, its pods come back, and
- * then they fail closed again.
- */
-export function throughWebhooks(closed: readonly FailClosed[], back: Op, tag: string): readonly Op[] {
-  return [
-    ...closed.map(({ resource, name, webhooks }): Op => ({ op: "kube.openWebhooks", resource, name, webhooks: [...webhooks], tag })),
-    back,
-    ...closed.map(({ resource, name }): Op => ({ op: "kube.closeWebhooks", resource, name })),
-  ];
 }
 
 function nameOf({ metadata }: KubeObject): string {

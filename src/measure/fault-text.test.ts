@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import { en } from "../text/en.ts";
 import { faultText } from "./fault-text.ts";
 

@@ -1,5 +1,5 @@
 // What happened to the cluster, in the words of whoever was woken by it: "etcd leader m1 was killed". Read off the operations, which are in the journal.
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Messages } from "../text/messages.ts";
 
 export interface Fault {

@@ -1,5 +1,5 @@
 // How a run ended, and why. What was not shown is never passed.
-import { backupEvidence } from "../core/backup-evidence.ts";
+import { rehearsalEvidence } from "../core/operations/backups.ts";
 import type { Outcome } from "../core/outcome.ts";
 import type { ObjectiveResult } from "../core/record.ts";
 import { damageIn } from "../core/target.ts";
@@ -82,7 +82,7 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
 function restoredBackups({ steps }: Collected, { backup: say }: Messages): readonly string[] {
   return steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, evidence }) => {
-      const found = op.op === "backup.rehearse" ? backupEvidence(evidence) : null;
+      const found = rehearsalEvidence(op, evidence);
       if (found === null || found.problem !== null) return [];
       const { kubernetes } = found;
       if (kubernetes?.servedInMs == null) return [say.restores(found.keys ?? 0, formatDuration(found.servedInMs ?? 0))];

@@ -1,6 +1,7 @@
 // Steps and faults: which time belongs to which fault, and what came back when.
 import { RECOVERY_KINDS } from "../core/fields.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
+import { factsOf } from "../core/operations/index.ts";
 import type { StepResult } from "../core/record.ts";
 import type { Messages } from "../text/messages.ts";
 import { groupBy } from "../util/group-by.ts";
@@ -66,13 +67,11 @@ function opsOf(step: StepFacts): readonly Op[] {
 
 /** Whether any of its operations leaves the cluster other than it was. */
 function breaks(step: StepFacts): boolean {
-  // A person who is asked something breaks nothing, unless the playbook says whom it takes down.
-  const harmless = (op: string): boolean =>
-    op.startsWith("snapshot.") ||
-    op.startsWith("backup.") ||
-    op.startsWith("wait.") ||
-    (op === "manual.prompt" && step.intent?.victims.length === 0);
-  return step.intent === null || opsOf(step).some(({ op }) => !harmless(op));
+  const harmless = (op: Op): boolean => {
+    const { role } = factsOf(op);
+    return role === "offline" || role === "wait" || (role === "prompt" && step.intent?.victims.length === 0);
+  };
+  return step.intent === null || !opsOf(step).every(harmless);
 }
 
 function faultWindows(collected: Collected): readonly FaultWindow[] {

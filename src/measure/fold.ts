@@ -1,5 +1,6 @@
 // From a journal's events to the record that every report is made of, and to the verdict that the runner writes into the journal.
 import type { RunEvent } from "../core/event.ts";
+import { factsOf } from "../core/operations/index.ts";
 import { exitCode, type Outcome, type Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
 import { en } from "../text/en.ts";
@@ -107,7 +108,7 @@ export function judge(events: Iterable<RunEvent>): Judgement {
 function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly ObjectiveResult[] {
   const proofs = collected.steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, startedAtMs, tookMs }) =>
-      op.op === "snapshot.verify" ? [{ fromMs: startedAtMs, toMs: startedAtMs + tookMs }] : [],
+      factsOf(op).snapshot === "verified" ? [{ fromMs: startedAtMs, toMs: startedAtMs + tookMs }] : [],
     ),
   );
   const sentinel = { check: collected.data, everyMs: collected.sentinel?.everyMs ?? null, proofs };

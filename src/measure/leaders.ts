@@ -1,6 +1,6 @@
 // Who led etcd, and who held a lease: spans from what was seen at each change.
 import type { Act, RunEvent } from "../core/event.ts";
-import type { Op } from "../core/op.ts";
+import { factsOf } from "../core/operations/index.ts";
 import type { LeaderLine, LeaderSpan } from "../core/record.ts";
 import { groupBy } from "../util/group-by.ts";
 
@@ -21,15 +21,9 @@ export function leaderLines(sightings: readonly Sighting[], downed: readonly Dow
 /** Who was taken down by the operations of a run. */
 export function downedBy(acts: readonly Act[]): readonly Downed[] {
   return acts.flatMap(({ op, startedAtMs, tookMs }) => {
-    const member = downs(op);
+    const member = factsOf(op).downs?.(op) ?? null;
     return member === null ? [] : [{ member, atMs: startedAtMs + tookMs }];
   });
-}
-
-function downs(op: Op): string | null {
-  if (op.op === "member.stop" || op.op === "member.pause") return op.member;
-  if (op.op === "node.power") return op.how === "start" || op.how === "unpause" ? null : op.node;
-  return op.op === "container.kill" ? op.pod.replace(/^etcd-/, "") : null;
 }
 
 function spansOf(seen: readonly Sighting[], downed: readonly Downed[]): readonly LeaderSpan[] {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Act } from "../core/event.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { ObjectiveResult } from "../core/record.ts";
 import { en } from "../text/en.ts";
 import { zhCn } from "../text/zh-cn.ts";

@@ -1,8 +1,9 @@
 // What was found in a backup, as names and values: the same on the terminal and in the report.
-import { type BackupEvidence, backupEvidence, type Comparison, comparisonSchema, differences } from "../core/backup-evidence.ts";
+import { type BackupEvidence, type Comparison, comparisonSchema, differences } from "../core/backup-evidence.ts";
+import { backupOperations, rehearsalEvidence } from "../core/operations/backups.ts";
 import type { RunRecord } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
 import { formatCount } from "../text/count.ts";
+import type { Messages } from "../text/messages.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatSize } from "../util/size.ts";
 import { formatInstant } from "./format.ts";
@@ -16,7 +17,7 @@ export interface Rehearsed {
 export function rehearsedIn({ steps }: Pick<RunRecord, "steps">): readonly Rehearsed[] {
   return steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, evidence }) => {
-      const found = op.op === "backup.rehearse" ? backupEvidence(evidence) : null;
+      const found = rehearsalEvidence(op, evidence);
       if (found === null) return [];
       const compared = comparisonSchema.safeParse("compareWith" in op ? op.compareWith : undefined);
       const other = compared.success ? compared.data : null;
@@ -29,7 +30,7 @@ export function rehearsedIn({ steps }: Pick<RunRecord, "steps">): readonly Rehea
 /** Whether that is all it did: what was sampled meanwhile is the frame that a drill runs in, and says nothing. */
 export function onlyRehearsed({ steps }: Pick<RunRecord, "steps">): boolean {
   const acts = steps.flatMap(({ acts }) => acts);
-  return acts.length > 0 && acts.every(({ op }) => op.op.startsWith("backup."));
+  return acts.length > 0 && acts.every(({ op }) => backupOperations.some(({ name }) => name === op.op));
 }
 
 export function backupFacts({ found, comparedWith }: Rehearsed, text: Messages): readonly (readonly [name: string, value: string])[] {

@@ -1,6 +1,6 @@
 // What a run contains that somebody could look for, read off its record: from operations and measurements, never from a drill's name.
 import type { RecoveryKind } from "../core/fields.ts";
-import type { Op } from "../core/op.ts";
+import { factsOf } from "../core/operations/index.ts";
 import type { RunRecord } from "../core/record.ts";
 import { rehearsedIn } from "./backup-facts.ts";
 
@@ -38,7 +38,7 @@ export function traitsOf(record: RunRecord): ReadonlySet<RunTrait> {
   const injected = steps.some(
     (step) => step.kind === "drill" && step.faultAtMs !== null && step.acts.some(({ phase, ok }) => phase === "break" && ok),
   );
-  const did = (op: Op["op"]): boolean => steps.some((step) => step.acts.some((act) => act.ok && act.op.op === op));
+  const snapshots = new Set(steps.flatMap(({ acts }) => acts.filter(({ ok }) => ok).map(({ op }) => factsOf(op).snapshot)));
   const rehearsed = rehearsedIn(record).some(({ found }) => found.problem === null);
   const recovered = (kind: RecoveryKind): boolean =>
     steps.some((step) => step.recoveries.some((one) => one.kind === kind && one.measured !== null && !one.neverLost));
@@ -49,11 +49,11 @@ export function traitsOf(record: RunRecord): ReadonlySet<RunTrait> {
     serviceRecovered: recovered("serviceRestored"),
     redundancyRestored: recovered("redundancyRestored"),
     normalRestored: recovered("normalRestored"),
-    snapshotTaken: did("snapshot.save"),
-    snapshotVerified: did("snapshot.verify") || rehearsed,
-    restored: did("data.restore") || rehearsed,
+    snapshotTaken: snapshots.has("taken"),
+    snapshotVerified: snapshots.has("verified") || rehearsed,
+    restored: snapshots.has("restored") || rehearsed,
     // A crash without a restore says nothing about a backup.
-    restoredDataChecked: did("data.restore") && data?.complete === true,
+    restoredDataChecked: snapshots.has("restored") && data?.complete === true,
     dataChecked: data?.complete === true,
     journalSealed: record.complete,
   };

@@ -2,13 +2,13 @@
 import type { AlarmStage } from "../core/alarm.ts";
 import type { RecoveryKind } from "../core/fields.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
+import { partOf } from "../core/operations/index.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
 import { en } from "../text/en.ts";
 import { type Message, messageText, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { stableStringify } from "../util/json.ts";
-import { componentOf } from "./coverage-components.ts";
 import { OUTCOME_SIGN, promiseLimit, sentenceAlone, VERDICT_SIGN } from "./format.ts";
 import { boundsOf } from "./objective-bounds.ts";
 
@@ -87,9 +87,7 @@ export function summaryOf(record: SummarySource): RunSummary {
   if (!INSTANT.test(startedAt)) throw new Error(`"${startedAt}" is no time`);
   const drilled = record.steps.filter((step) => step.kind === "drill" && step.drill !== null && step.effect !== null);
   const acts = drilled.filter(({ effect }) => effect?.proved === true).flatMap((step) => step.acts);
-  const touched = acts
-    .filter(({ ok, phase }) => ok && (phase === "break" || phase === "recover"))
-    .flatMap(({ op }) => componentOf(op) ?? []);
+  const touched = acts.filter(({ ok, phase }) => ok && (phase === "break" || phase === "recover")).flatMap(({ op }) => partOf(op) ?? []);
   const lost = record.data?.complete === true ? record.data.lost : null;
   return {
     run: run.run,

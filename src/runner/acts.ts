@@ -1,5 +1,6 @@
 import type { ActPhase, EventBody } from "../core/event.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
+import { factsOf } from "../core/operations/index.ts";
 import { errorText, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { type Message, say } from "../text/say.ts";
@@ -74,7 +75,7 @@ export async function performOpsStubbornly(
   const failures: Message[] = [];
   for (const batch of sideBySide(ops)) {
     // Waiting for what could not be started takes two minutes to say what is known already.
-    if (batch.some(({ op }) => op.op.startsWith("wait.")) && failures.length > 0) continue;
+    if (batch.some(({ op }) => factsOf(op).role === "wait") && failures.length > 0) continue;
     const failed = await Promise.all(batch.map((numbered) => stubbornly(context, step, phase, numbered, signal)));
     failures.push(...failed.filter((each) => each !== null));
   }

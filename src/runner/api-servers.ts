@@ -1,5 +1,6 @@
 // API servers that do not answer although they could: nothing that is put back through the API can be, and nothing in it is seen.
 import type { KubeComponentView } from "../core/kube.ts";
+import { waitForApiServers } from "../core/operations/processes.ts";
 import { errorText } from "../core/recorded.ts";
 import type { Residue, Target } from "../core/target.ts";
 import { type ClusterView, memberOf } from "../core/view.ts";
@@ -19,7 +20,7 @@ export async function untilApiReady(target: Target, signal: AbortSignal): Promis
   const waiting = withEtcd(await target.look(signal)).filter(({ running, paused, ready }) => running && !paused && ready !== true);
   if (waiting.length === 0) return null;
   try {
-    await target.perform({ op: "wait.apiReady", components: waiting.map(({ name }) => name) }, signal);
+    await target.perform(waitForApiServers(waiting.map(({ name }) => name)), signal);
     return null;
   } catch (error) {
     signal.throwIfAborted();

@@ -1,7 +1,9 @@
 // What comes after the method: the steady state once more, the data check that counts, cleaning up, and a look for leftovers.
 import type { AssertionChecked, SentinelCheck } from "../core/event.ts";
-import { runLabel, runNamespace } from "../core/kube.ts";
-import type { Op } from "../core/op.ts";
+import { runNamespace } from "../core/kube.ts";
+import { deleteRunKeys } from "../core/operations/etcd.ts";
+import type { Op } from "../core/operations/index.ts";
+import { deleteRunCanaries } from "../core/operations/namespaces.ts";
 import { errorText, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { type Message, say, type Text } from "../text/say.ts";
@@ -98,14 +100,9 @@ export async function lastDataCheck(
 /** What measuring writes: keys in etcd, and canaries in Kubernetes, in a namespace of their own or in the one that the playbook names. */
 export function ownLeftovers(target: Target, runId: string, namespace: string | null): readonly Op[] {
   return [
-    ...(target.capabilities.has("etcd") ? [{ op: "etcd.deletePrefix", prefix: `/firedrill/${runId}/` } as const] : []),
-    ...(target.kube === null ? [] : [canaryLeftovers(runId, namespace)]),
+    ...(target.capabilities.has("etcd") ? [deleteRunKeys(runId)] : []),
+    ...(target.kube === null ? [] : [deleteRunCanaries(runId, namespace)]),
   ];
-}
-
-function canaryLeftovers(runId: string, namespace: string | null): Op {
-  if (namespace === null) return { op: "kube.deleteNamespace", name: runNamespace(runId) };
-  return { op: "kube.deleteCanaries", namespace, run: runLabel(runId) };
 }
 
 /** A run that ended before its method may have checked the steady state with canaries: what was refused leaves nothing behind. */
@@ -118,7 +115,7 @@ async function removeEarlyCanaries(
 ): Promise<void> {
   const found = await target.kube?.get("namespaces", namespace ?? runNamespace(runId), {}, signal).catch(() => null);
   if (found == null) return;
-  await performOpsStubbornly({ target, journal }, "-", "cleanup", [canaryLeftovers(runId, namespace)], signal);
+  await performOpsStubbornly({ target, journal }, "-", "cleanup", [deleteRunCanaries(runId, namespace)], signal);
 }
 
 /** Takes away what procedures left on purpose and what measuring wrote, then looks for anything else of ours. */

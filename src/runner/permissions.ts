@@ -1,6 +1,7 @@
 // What a run asks of the Kubernetes API besides opening and looking at its target, and whether it may: asked for in one pass, before anything is touched.
 import { DELIVER_CONFIGMAPS } from "../core/canary-permissions.ts";
-import { opPermissions } from "../core/op-permissions.ts";
+import { opPermissions } from "../core/operations/index.ts";
+import { canaryCleanup } from "../core/operations/namespaces.ts";
 import { accessText, CANARY_NAMESPACE, mergeAccesses, type Permission } from "../core/permission.ts";
 import type { Expectation, Playbook, Registry } from "../core/playbook.ts";
 import { recorded } from "../core/recorded.ts";
@@ -68,15 +69,11 @@ function cleaning(asked: readonly Permission[], namespace: string | null): reado
     name: namespace ?? undefined,
     purpose: "see whether the run's canaries left anything",
   };
+  const cleanup = opPermissions(canaryCleanup(namespace));
   // Whoever makes canaries of a kind may delete them; all kinds are looked for.
-  const find = opPermissions({ op: "kube.deleteCanaries" }).map((each): Permission => ({ ...each, verbs: ["list"] }));
-  if (namespace !== null) return [look, ...find.map((each) => ({ ...each, namespace }))];
+  if (namespace !== null) return [look, ...cleanup.map((each): Permission => ({ ...each, verbs: ["list"] }))];
   if (!asked.some((each) => each.namespace === CANARY_NAMESPACE)) return [look];
-  return [
-    look,
-    { verbs: ["create"], on: "namespaces", purpose: "make the run's own namespace" },
-    ...opPermissions({ op: "kube.deleteNamespace" }),
-  ];
+  return [look, { verbs: ["create"], on: "namespaces", purpose: "make the run's own namespace" }, ...cleanup];
 }
 
 /** A run's own namespace has a new name each time, so that roles can only allow what is done there everywhere. */

@@ -3,10 +3,11 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, resolve } from "node:path";
 import type { StepPlan } from "../core/drill.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
+import { factsOf } from "../core/operations/index.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import type { Surroundings } from "../core/surroundings.ts";
+import type { RunSurroundings } from "../core/surroundings.ts";
 import type { Target } from "../core/target.ts";
 import { isObject } from "../util/json.ts";
 import { SHIPPED_PREFIX } from "../util/package-files.ts";
@@ -25,13 +26,6 @@ export interface Drilled {
   readonly shell?: Shell;
 }
 
-/** The surroundings of all commands of one run, and what they are with the kubeconfig of the shell. */
-export interface RunSurroundings {
-  readonly own: Surroundings;
-  readonly shellKubeconfig: string;
-}
-
-/** Decides them. */
 export function surroundingsOf({ playbook, target, shell = { cwd: process.cwd(), env: {} } }: Drilled, runId: string): RunSurroundings {
   return {
     own: {
@@ -48,10 +42,9 @@ export function surroundingsOf({ playbook, target, shell = { cwd: process.cwd(),
 export function surroundCommands<D extends Drilled>(drilled: D, surroundings: RunSurroundings): D {
   const { target, registry } = drilled;
   const surround = (op: Op): Op => {
-    if (op.op === "upgrade.gate" && op.command !== undefined) return { ...op, surroundings: op.surroundings ?? surroundings.own };
-    if (op.op !== "command.run" || op.surroundings !== undefined) return op;
-    const kubeconfig = op.inheritKubeconfig === true ? surroundings.shellKubeconfig : null;
-    return { ...op, surroundings: { ...surroundings.own, kubeconfig } };
+    if ("surroundings" in op && op.surroundings !== undefined) return op;
+    const wanted = factsOf(op).surroundings?.(op, surroundings) ?? null;
+    return wanted === null ? op : ({ ...op, surroundings: wanted } as Op);
   };
   const surroundPlan = (plan: StepPlan): StepPlan => ({
     ...plan,

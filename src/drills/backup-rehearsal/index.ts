@@ -2,7 +2,7 @@ import { z } from "zod";
 import { backupEvidence, comparisonSchema } from "../../core/backup-evidence.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
 import { say } from "../../text/say.ts";
 import { unproved } from "../shared/unproved.ts";

@@ -4,7 +4,7 @@ import { duration } from "../../core/fields.ts";
 import { RUN_LABEL } from "../../core/kube.ts";
 import { isMirrorPod, isPodHealthy, type Pod, type Service, selectorFits } from "../../core/kube-objects.ts";
 import type { Op, ReturningWorkload } from "../../core/op.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import type { Permission } from "../../core/permission.ts";
 import { ownerOf } from "../../core/pod-owner.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { commandExit } from "../../core/command-exit.ts";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
+import { commandExit } from "../../core/operations/hatches.ts";
 import { recorded } from "../../core/recorded.ts";
 import { inherited, inheritKubeconfig } from "../../core/surroundings.ts";
 import { say } from "../../text/say.ts";

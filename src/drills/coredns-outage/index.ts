@@ -3,7 +3,7 @@ import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { STEP_LABEL } from "../../core/kube.ts";
 import { type EndpointSlice, isPodHealthy, objectName, type Pod, type Workload } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/op.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube.ts";

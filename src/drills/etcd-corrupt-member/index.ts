@@ -1,7 +1,8 @@
 import { z } from "zod";
-import { corruptedMember, markerKey, mendCorrupted } from "../../core/corrupted-member.ts";
+import { corruptedMember, markerKey } from "../../core/corrupted-member.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
+import { mendCorrupted } from "../../core/operations/data.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { memberOf, processIdentity } from "../../core/view.ts";
 import { joinTexts } from "../../text/lists.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineDrill, type LookContext, type Proof } from "../../core/drill.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { isComponentUp } from "../../core/kube.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { counted, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { type Node, objectName, type PodDisruptionBudget } from "../../core/kube-objects.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube.ts";

@@ -3,7 +3,7 @@ import { canaryNamespace } from "../../core/canaries.ts";
 import { defineDrill, type LookContext, type StepPlan } from "../../core/drill.ts";
 import { type Node, OUT_OF_SERVICE, objectName, type Pod } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/op.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { CANARY_NAMESPACE } from "../../core/permission.ts";
 import { errorOf, inOne, recorded } from "../../core/recorded.ts";
 import { LEDGER_POD } from "../../core/volume-ledger.ts";

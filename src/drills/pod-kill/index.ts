@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { isMirrorPod, objectName, type Pod } from "../../core/kube-objects.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type StepPlan } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
 import { own } from "../shared/own.ts";
 import { seeVersions, type UpgradeSeen } from "./look.ts";
 import { preflight } from "./preflight.ts";

@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import type { Op } from "../../core/op.ts";
-import { opPermissions } from "../../core/op-permissions.ts";
+import { opPermissions } from "../../core/operations/index.ts";
+import { throughWebhooks } from "../../core/operations/webhooks.ts";
 import type { Permission } from "../../core/permission.ts";
-import { DEAD_WEBHOOK, throughWebhooks, WEBHOOK_CONFIGURATIONS } from "../../core/webhooks.ts";
+import { DEAD_WEBHOOK, WEBHOOK_CONFIGURATIONS } from "../../core/webhooks.ts";
 import { own } from "../shared/own.ts";
 import { type Attempt, attemptPod, proveRefused } from "./attempt.ts";
 import { chooseWebhooks } from "./choose.ts";

@@ -1,6 +1,7 @@
 // What a look tells of what drills have left behind, the same for every kind of target. Pure.
-import { mendCorrupted } from "../../core/corrupted-member.ts";
-import type { Op } from "../../core/op.ts";
+
+import { mendCorrupted } from "../../core/operations/data.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { DeadManState, Residue } from "../../core/target.ts";
 import type { ClusterView, LinkView } from "../../core/view.ts";

@@ -2,15 +2,10 @@
 import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../core/kube.ts";
 import type { Workload } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/op.ts";
+import { throughWebhooks } from "../../core/operations/webhooks.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
-import {
-  deadWebhookName,
-  failClosedWithout,
-  throughWebhooks,
-  WEBHOOK_CONFIGURATIONS,
-  type WebhookConfiguration,
-} from "../../core/webhooks.ts";
+import { deadWebhookName, failClosedWithout, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/webhooks.ts";
 import { say } from "../../text/say.ts";
 import { passesByItself } from "./ops-retry.ts";
 

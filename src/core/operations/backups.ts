@@ -1,0 +1,38 @@
+// Booting a backup by itself, on the runner's machine.
+import { z } from "zod";
+import { type BackupEvidence, backupEvidence, comparisonSchema } from "../backup-evidence.ts";
+import type { Act } from "../event.ts";
+import { volumeAccess, volumePermissions, volumePlace } from "../volume-access.ts";
+import { operation, tag } from "./define.ts";
+import type { Op } from "./index.ts";
+
+export const backupOperations = [
+  operation("backup.rehearse", {
+    role: "offline",
+    data: {
+      tag,
+      /** A file, a folder of which the newest is taken, s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH. */
+      from: z.string().min(1),
+      /** How a claim is read. */
+      volume: volumeAccess.optional(),
+      /** Whether one is started on a backup of Kubernetes. */
+      apiServer: z.boolean(),
+      /** A file on the runner's machine. */
+      encryptionConfig: z.string().nullable(),
+      /** For the report. */
+      compareWith: comparisonSchema.nullable(),
+    },
+    permissions: ({ from = "" }) => {
+      const place = volumePlace(from);
+      return place === null ? [] : volumePermissions(place);
+    },
+    part: "backup",
+  }),
+  /** Removes what a rehearsal that was killed has left. */
+  operation("backup.discard", { role: "offline", data: { tag }, permissions: null }),
+] as const;
+
+/** What a rehearsal found in a backup; null for any other operation. */
+export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvidence | null {
+  return op.op === "backup.rehearse" ? backupEvidence(evidence) : null;
+}

@@ -1,0 +1,27 @@
+// kubeadm's certificates: /etc/kubernetes/pki and the kubeconfigs beside it.
+import { z } from "zod";
+import { node, operation, tag } from "./define.ts";
+
+export const certificateOperations = [
+  operation("pki.copyAside", { role: "change", data: { node, tag }, permissions: null, part: null }),
+  operation("pki.renew", { role: "change", data: { node }, permissions: null, part: "certificates" }),
+  /** The API server's certificate, signed again by the same authority with dates that are over. Refuses without a copy under this tag. */
+  operation("pki.expire", {
+    role: "fault",
+    data: { node, tag, serial: z.string().regex(/^[1-7][0-9A-F]{15}$/) },
+    permissions: null,
+    part: null,
+  }),
+  /** Puts the copy back byte for byte, with modes and owners; nothing when there is none. */
+  operation("pki.bringBack", { role: "undo", data: { node, tag }, permissions: null }),
+  operation("pki.discardAside", { role: "change", data: { node, tag }, permissions: null, part: null }),
+  /** Until the servers on a node present these certificates, by the names in NodeCertificate. */
+  operation("wait.served", {
+    role: "wait",
+    data: {
+      node,
+      certificates: z.array(z.strictObject({ name: z.string().min(1), serial: z.string().min(1) })).min(1),
+    },
+    permissions: null,
+  }),
+] as const;

@@ -1,0 +1,50 @@
+// The data folders of etcd members. Every operation here is idempotent.
+import { z } from "zod";
+import { type CorruptedMember, markerKey } from "../corrupted-member.ts";
+import { member, operation, tag } from "./define.ts";
+import type { Op } from "./index.ts";
+
+export const dataOperations = [
+  operation("data.setAside", { role: "fault", data: { member, tag }, permissions: null, part: "etcd-data", batch: () => "all" }),
+  operation("data.copyAside", { role: "change", data: { member, tag }, permissions: null, part: null }),
+  operation("data.bringBack", { role: "undo", data: { member, tag }, permissions: null, batch: () => "all", rewindsEtcd: true }),
+  operation("data.discardAside", { role: "change", data: { member, tag }, permissions: null, part: null, batch: () => "all" }),
+  operation("data.flip", { role: "fault", data: { member, marker: z.string().min(16) }, permissions: null, part: "etcd-data" }),
+  operation("data.restore", {
+    role: "change",
+    data: {
+      member,
+      members: z.array(member),
+      snapshot: z.string(),
+      token: z.string(),
+      /** Added to the revision so that watch caches notice; 0 restores without a bump. */
+      bumpRevision: z.number().int().min(0),
+      markCompacted: z.boolean(),
+    },
+    permissions: null,
+    part: "backup",
+    batch: () => "all",
+    snapshot: "restored",
+  }),
+] as const;
+
+/**
+ * Not by an older copy of the data folder: the member has voted and acknowledged entries since, and a voter that forgets what it acknowledged breaks
+ * raft (its leader makes it panic with "tocommit is out of range"). What differs is taken out of every member's history instead.
+ */
+export function mendCorrupted(corrupted: CorruptedMember, others: readonly string[]): readonly Op[] {
+  const { prefix, member } = corrupted;
+  return [
+    { op: "etcd.disarm", alarm: "CORRUPT" },
+    { op: "etcd.deletePrefix", prefix },
+    { op: "etcd.compact", physical: true },
+    // Anew, because one that refuses to start is tried again at ever longer intervals.
+    { op: "member.stop", member, how: "kill" },
+    { op: "member.start", member },
+    { op: "wait.answers", members: [member, ...others], withLeader: true },
+    { op: "etcd.disarm", alarm: "CORRUPT" },
+    // HashKV at exactly the compacted revision still answers with the hash taken before: move past it.
+    { op: "etcd.put", key: markerKey(corrupted), value: "mended" },
+    { op: "etcd.deletePrefix", prefix },
+  ];
+}

@@ -1,0 +1,37 @@
+// Calls to etcd's API: keys, storage, leadership and membership.
+import { z } from "zod";
+import { member, operation, tag } from "./define.ts";
+import type { Op } from "./index.ts";
+
+export const etcdOperations = [
+  operation("etcd.moveLeader", { role: "change", data: { to: member }, permissions: null, part: "etcd-leadership" }),
+  operation("etcd.put", { role: "change", data: { key: z.string(), value: z.string() }, permissions: null, part: null }),
+  operation("etcd.deletePrefix", { role: "change", data: { prefix: z.string().min(1) }, permissions: null, part: null }),
+  operation("etcd.fill", {
+    role: "fault",
+    data: {
+      prefix: z.string().min(1),
+      maxBytes: z.number().int().positive(),
+      valueBytes: z.number().int().positive(),
+    },
+    permissions: null,
+    part: "etcd-storage",
+  }),
+  operation("etcd.compact", { role: "change", data: { physical: z.boolean() }, permissions: null, part: "etcd-storage" }),
+  operation("etcd.defrag", { role: "change", data: { member }, permissions: null, part: "etcd-storage" }),
+  operation("etcd.disarm", { role: "undo", data: { alarm: z.enum(["NOSPACE", "CORRUPT"]) }, permissions: null }),
+  operation("etcd.memberRemove", { role: "change", data: { member }, permissions: null, part: "etcd-membership" }),
+  operation("etcd.memberAdd", { role: "change", data: { member, learner: z.boolean() }, permissions: null, part: "etcd-membership" }),
+  operation("etcd.memberPromote", { role: "change", data: { member }, permissions: null, part: "etcd-membership" }),
+  /**
+   * Makes `member` a running voter again whatever stage a replacement was interrupted at: its old data comes back while its old
+   * id is still in the member list, else it joins anew as a learner and is promoted.
+   */
+  operation("etcd.reinstate", { role: "undo", data: { member, oldId: z.string(), tag }, permissions: null }),
+  operation("wait.answers", { role: "wait", data: { members: z.array(member), withLeader: z.boolean() }, permissions: null }),
+] as const;
+
+/** Removes the keys that a run wrote to measure. */
+export function deleteRunKeys(runId: string): Op {
+  return { op: "etcd.deletePrefix", prefix: `/firedrill/${runId}/` };
+}

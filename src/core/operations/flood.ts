@@ -1,0 +1,52 @@
+// Overloading the API with simulated clients.
+import { z } from "zod";
+import { FOLLOW, type Permission } from "../permission.ts";
+import { operation, tag } from "./define.ts";
+
+/** Enough for three API servers, and for the machine that asks. */
+export const MOST_CLIENTS = 1024;
+
+export const floodOperations = [
+  /**
+   * Has more and more clients of ours list and watch nodes and pods, until others feel it or there are as many as `clients`. They go on until `kube.endFlood`,
+   * until whoever started them dies, or until `lastsMs` are over.
+   */
+  operation("kube.flood", {
+    role: "fault",
+    data: {
+      tag,
+      /** Past the API's own limits, by a FlowSchema. */
+      exempt: z.boolean(),
+      clients: z.number().int().min(1).max(MOST_CLIENTS),
+      /** How many begin. */
+      from: z.number().int().min(1).max(MOST_CLIENTS),
+      /** Longest they may take to become that many. */
+      timeoutMs: z.number().positive(),
+      lastsMs: z.number().positive(),
+    },
+    permissions: ({ exempt }) => [
+      ...(["clusterroles", "clusterrolebindings"] as const).map(
+        (on): Permission => ({ verbs: ["create"], on, purpose: "let simulated clients list nodes and pods" }),
+      ),
+      // Nobody may give rights that he does not have.
+      ...(["nodes", "pods"] as const).map(
+        (on): Permission => ({ verbs: FOLLOW, on, purpose: "let simulated clients list nodes and pods" }),
+      ),
+      ...(["users", "groups"] as const).map(
+        (on): Permission => ({ verbs: ["impersonate"], on, purpose: "ask the API as simulated clients" }),
+      ),
+      ...(exempt === false ? [] : [{ verbs: ["create"], on: "flowschemas", purpose: "exempt simulated clients from limits" } as const]),
+    ],
+    part: null,
+  }),
+  operation("kube.endFlood", {
+    role: "undo",
+    data: { tag },
+    permissions: () =>
+      (["flowschemas", "clusterrolebindings", "clusterroles"] as const).map((on) => ({
+        verbs: ["delete"],
+        on,
+        purpose: "remove what simulated clients had",
+      })),
+  }),
+] as const;

@@ -1,0 +1,52 @@
+// Switching machines off and on, and waiting for them to come back.
+import { z } from "zod";
+import { node, operation } from "./define.ts";
+
+/** What makes pods, as "demo/web", and how many of them there are. */
+const workload = z.strictObject({ name: z.string().min(1), pods: z.number().int().positive() });
+export type ReturningWorkload = z.output<typeof workload>;
+
+export const powerOperations = [
+  /**
+   * `pause` freezes everything on it, `stop` shuts it down, `start` boots it, with the address it had; `reboot` does both. Each does nothing when
+   * that is how it is.
+   */
+  operation("node.power", {
+    role: "fault",
+    data: { node, how: z.enum(["pause", "unpause", "stop", "start", "reboot"]) },
+    permissions: null,
+    part: "machine",
+    // A zone goes down and comes back as one.
+    batch: ({ how }) => how,
+    downs: (op) => (op.how === "start" || op.how === "unpause" ? null : op.node),
+  }),
+  /**
+   * Until etcd, the API servers, these nodes and these workloads are back after all machines were off, each with when it was; fails, naming what is missing
+   * and what keeps it. A pod counts when its containers started after its machine did: what the API says of it is old until then.
+   */
+  operation("wait.returned", {
+    role: "wait",
+    data: {
+      nodes: z.array(node).min(1),
+      workloads: z.array(workload),
+      /** Webhooks that fail closed, and the workload that answers each: one that waits for itself is a circle. */
+      webhooks: z.array(z.strictObject({ name: z.string().min(1), answeredBy: z.string().min(1) })),
+      timeoutMs: z.number().positive(),
+    },
+    permissions: () => [
+      { verbs: ["get"], on: "nodes", purpose: "wait for nodes" },
+      { verbs: ["get"], on: "leases", namespace: "kube-node-lease", purpose: "see that a node's kubelet renews its lease" },
+      { verbs: ["list"], on: "pods", purpose: "see which pods have started again" },
+      { verbs: ["list"], on: "events", purpose: "see why pods are not created", optional: true },
+    ],
+  }),
+  /** Until the machine runs, its kubelet runs, and the API says that the node is ready. */
+  operation("wait.nodesReady", {
+    role: "wait",
+    data: { nodes: z.array(node).min(1) },
+    permissions: () => [
+      { verbs: ["get"], on: "nodes", purpose: "wait for nodes" },
+      { verbs: ["get"], on: "leases", namespace: "kube-node-lease", purpose: "see that a node's kubelet renews its lease" },
+    ],
+  }),
+] as const;

@@ -1,0 +1,48 @@
+// A node's own network: its routes, and the service that manages them.
+import { z } from "zod";
+import { isObject } from "../../util/json.ts";
+import type { Act } from "../event.ts";
+import { node, operation, tag } from "./define.ts";
+
+/** A systemd unit. */
+const networkService = z.string().regex(/^[A-Za-z][\w.-]*$/);
+const podName = { namespace: z.string().min(1), pod: z.string().min(1) };
+
+export const routeOperations = [
+  /** Writes down a node's routes and routing rules, and the service that looks after its network. */
+  operation("routes.keep", { role: "change", data: { node, tag, service: networkService.nullable() }, permissions: null, part: null }),
+  /** Deletes the routes to pods on other nodes, as a network service does that does not know them. */
+  operation("routes.drop", { role: "fault", data: { node }, permissions: null, part: null }),
+  /** Starts the service if it is down and adds what is missing of what was kept; nothing when nothing was. */
+  operation("routes.bringBack", { role: "undo", data: { node, tag }, permissions: null }),
+  operation("network.restart", { role: "fault", data: { node, service: networkService }, permissions: null, part: null }),
+  /** Until pods on a node answer one of the `observers`, pods on other nodes; fails, naming those that do not. Pods that are gone are not waited for. */
+  operation("wait.podsReached", {
+    role: "wait",
+    data: {
+      node,
+      pods: z.array(z.strictObject({ ...podName, address: z.string().min(1), port: z.number().int().min(1).max(65_535) })).min(1),
+      observers: z.array(z.strictObject({ ...podName, node })).min(1),
+      timeoutMs: z.number().positive(),
+    },
+    permissions: null,
+  }),
+] as const;
+
+export interface PodOutage {
+  readonly node: string;
+  readonly lastedMs: number;
+  readonly limitMs: number;
+}
+
+/** How long a node's pods were unreachable in a step, where they came back without an undo. */
+export function podOutages(acts: readonly Act[]): readonly PodOutage[] {
+  const broke = acts.find(({ op }) => op.op === "routes.drop" || op.op === "network.restart");
+  if (broke === undefined) return [];
+  return acts.flatMap(({ op, phase, ok, startedAtMs, evidence }) => {
+    if (op.op !== "wait.podsReached" || phase !== "recover" || !ok || !isObject(evidence)) return [];
+    const afterMs = evidence["reachedAfterMs"];
+    if (typeof afterMs !== "number") return [];
+    return [{ node: op.node, lastedMs: startedAtMs + afterMs - broke.startedAtMs, limitMs: op.timeoutMs }];
+  });
+}

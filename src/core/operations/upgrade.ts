@@ -1,0 +1,79 @@
+// Upgrading Kubernetes with kubeadm, and rolling back.
+import { z } from "zod";
+import { surroundingsSchema } from "../surroundings.ts";
+import { node, operation, tag } from "./define.ts";
+
+const version = z.string().regex(/^v\d+\.\d+\.\d+$/);
+/** A folder on the node that holds kubeadm, kubelet and kubectl of that version. */
+const binaries = z.string().regex(/^\/[\w./-]+$/);
+/** Checks of kubeadm's that may fail, by the names it gives them. */
+const ignorePreflight = z.array(z.string().regex(/^[A-Za-z0-9_-]+$/));
+
+export const upgradeOperations = [
+  /** `kubeadm upgrade plan VERSION` with the new kubeadm: what it would do, or why it would not. */
+  operation("upgrade.plan", {
+    role: "change",
+    data: { node, version, binaries, ignorePreflight },
+    permissions: null,
+    part: null,
+    batch: () => "all",
+  }),
+  /** Copies manifests, configuration and programs aside, so that a roll back has them. */
+  operation("upgrade.copyAside", { role: "change", data: { node, tag }, permissions: null, part: null, batch: () => "all" }),
+  /**
+   * `kubeadm upgrade apply VERSION` on the first control plane, `kubeadm upgrade node` elsewhere, then kubelet and kubectl. Refuses without a
+   * copy under this tag, which it marks as begun.
+   */
+  operation("upgrade.node", {
+    role: "change",
+    data: {
+      node,
+      version,
+      tag,
+      first: z.boolean(),
+      binaries,
+      ignorePreflight,
+      timeoutMs: z.number().positive(),
+    },
+    permissions: () => [{ verbs: ["list"], on: "pods", purpose: "see that a node is drained before it is upgraded" }],
+    part: "upgrade",
+  }),
+  /**
+   * Until a node is ready in this version, and its API server and every etcd member with it; fails, naming what is missing. With a `command`, a program
+   * on the runner's machine that gets the node's name as its last argument, until that says so, too, by exit code 0.
+   */
+  operation("upgrade.gate", {
+    role: "change",
+    data: {
+      node,
+      version,
+      timeoutMs: z.number().positive(),
+      command: z.array(z.string().min(1)).min(1).optional(),
+      /** Of the command. */
+      surroundings: surroundingsSchema.optional(),
+    },
+    permissions: (op) => [
+      { verbs: ["get"], on: "nodes", name: op.node, purpose: "see that an upgraded node is ready" },
+      { verbs: ["get"], on: "/version", purpose: "see which version an API server is of" },
+    ],
+    part: null,
+    surroundings: (op, { own }) => (op.command === undefined ? null : own),
+  }),
+  /**
+   * Everything as it was before an upgrade: programs, configuration and manifests of these nodes from their copies, etcd from the snapshot.
+   * Nothing when no node has a copy any more.
+   */
+  operation("upgrade.rollBack", {
+    role: "undo",
+    data: {
+      tag,
+      controlPlanes: z.array(node).min(1),
+      workers: z.array(node),
+      snapshot: z.string(),
+      /** Added to the revision, so that no client sees it go backwards. */
+      bumpRevision: z.number().int().positive(),
+    },
+    permissions: null,
+  }),
+  operation("upgrade.discardAside", { role: "change", data: { node, tag }, permissions: null, part: null, batch: () => "all" }),
+] as const;

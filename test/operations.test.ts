@@ -1,0 +1,25 @@
+// What holds for every operation, whichever family defines it.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { z } from "zod";
+import { factsOf, type Op, opSchema, partOf } from "../src/core/operations/index.ts";
+
+const names = opSchema.options.map(({ shape }) => shape.op.value);
+
+// Journals and dead-men on nodes hold this data. The fixture has one JSON Schema a line: append to it at a release, never edit it.
+test("the data of a released operation never changes", () => {
+  const released = readFileSync(new URL("fixtures/released-operations.jsonl", import.meta.url), "utf8")
+    .trim()
+    .split("\n");
+  const current = (z.toJSONSchema(opSchema).oneOf ?? []).map((schema) => JSON.stringify(schema));
+  expect(current.filter((schema) => released.includes(schema))).toEqual(released);
+});
+
+test("no two operations share a name", () => {
+  expect(names).toEqual([...new Set(names)]);
+});
+
+test("an operation from a later version's journal counts as a change to the cluster", () => {
+  const later = { op: "disk.fill" } as unknown as Op;
+  expect([factsOf(later).role, partOf(later)]).toEqual(["change", null]);
+});
