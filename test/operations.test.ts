@@ -1,5 +1,5 @@
 // What holds for every operation, whichever family defines it.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { factsOf, type Op, opSchema, partOf } from "../src/core/operations/index.ts";
@@ -22,4 +22,19 @@ test("no two operations share a name", () => {
 test("an operation from a later version's journal counts as a change to the cluster", () => {
   const later = { op: "disk.fill" } as unknown as Op;
   expect([factsOf(later).role, partOf(later)]).toEqual(["change", null]);
+});
+
+test("only core/operations, targets and drills name an operation, in whole or in part", () => {
+  const src = new URL("../src/", import.meta.url);
+  const files = readdirSync(src, { recursive: true, encoding: "utf8" }).filter(
+    (file) => /(?<!\.test)\.ts$/.test(file) && !/^(core\/operations|targets|drills)\//.test(file),
+  );
+  const banned = new Set(names.flatMap((name) => [name, name.replace(/\..*/, "."), name.replace(/.*\./, ".")]));
+  const problems = files.flatMap((file) => {
+    const code = readFileSync(new URL(file, src), "utf8").replace(/^\s*(\/\/|\/?\*).*$/gm, "");
+    const literals = [...code.matchAll(/["`](\w*\.\w*)(?=["`]|\$\{)/g)].map(([, text = ""]) => text);
+    return literals.filter((text) => banned.has(text)).map((text) => `${file} names "${text}": ask factsOf(op) instead`);
+  });
+  expect(files.length).toBeGreaterThan(100);
+  expect(problems).toEqual([]);
 });

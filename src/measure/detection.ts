@@ -1,6 +1,7 @@
 // Whether an alarm got as far as it should, and how long after the fault.
 import { ALARM_STAGES, type AlarmSeen, type AlarmSight, type AlarmStage } from "../core/alarm.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
+import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { faultText } from "./fault-text.ts";
 import type { Judged } from "./objectives.ts";
@@ -40,7 +41,7 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
   const before = seen.findLast(({ atMs }) => atMs <= window.faultAtMs);
   if (before !== undefined && rank(before.stage) >= 0) return open(say.already(alarm));
 
-  const fault = faultText(window, text);
+  const fault = messageText(faultText(window), text);
   const limit = formatDuration(limitMs);
   const after = seen.filter(({ atMs }) => atMs > window.faultAtMs && atMs < window.untilMs);
   const reached = after.find(({ stage }) => rank(stage) >= rank(of));

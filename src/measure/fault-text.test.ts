@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Op } from "../core/operations/index.ts";
-import { en } from "../text/en.ts";
+import { messageText } from "../text/say.ts";
 import { faultText } from "./fault-text.ts";
 
 const kill = (member: string): Op => ({ op: "member.stop", member, how: "kill" });
@@ -55,5 +55,5 @@ test.each<{ breaks: readonly Op[]; victims?: readonly string[]; says: string }>(
   { breaks: [kill("m1"), { op: "member.start", member: "m1" }], victims: ["m1"], says: 'step "Do it" (m1)' },
   { breaks: [{ op: "command.run", argv: ["true"], timeoutMs: 1 }], says: 'step "Do it"' },
 ])("$says", ({ breaks, victims = [], says }) => {
-  expect(faultText({ stepName: "Do it", victims, breaks, leader: "m1", members: 3 }, en)).toBe(says);
+  expect(messageText(faultText({ stepName: "Do it", victims, breaks, leader: "m1", members: 3 }))).toBe(says);
 });

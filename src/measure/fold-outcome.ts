@@ -133,7 +133,8 @@ function brokenReasons(collected: Collected, closing: Closing): readonly string[
   for (const step of collected.steps.toReversed()) {
     const undone = undoOf(step, collected)?.undone;
     const window = closing.faults.find(({ stepId, isFault }) => stepId === step.id && isFault);
-    const fault = window === undefined ? null : faultInWords(window, closing.text);
+    const inWords = window === undefined ? null : faultInWords(window);
+    const fault = inWords === null ? null : messageText(inWords, closing.text);
     if (undone?.verified === false && !isSettled(step) && step.intent !== null) {
       // The rest of it, such as a program's last words, stands with the step.
       const [why = ""] = undone.because.split("; ").flatMap((part) => part.split(semicolon));

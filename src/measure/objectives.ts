@@ -87,7 +87,7 @@ function judgeRto(
     timelines.map(({ series }) => series.type),
   );
   const { recovered, notRecovered, kept, away } = text.fold.words;
-  const fault = faultText(window, text);
+  const fault = messageText(faultText(window), text);
   const limit = say.limit(formatDuration(limitMs));
   const lost = lostMs === 0 ? {} : { lostMs };
   if (status === "notMeasured") return { ...unmeasured(sentence(say.notMeasuredBecause(recovery.why)), text), ...lost };
@@ -186,7 +186,7 @@ function judgeShare(spec: ObjectiveSpec, atLeast: number, window: FaultWindow, e
   const found = findings.find(({ highShare }) => highShare < atLeast) ?? findings[0];
   if (found === undefined || found.share === null) return unmeasured(say.noRequest, text);
   const limit = say.atLeastWanted(shareText(atLeast));
-  const fact = say.answered(shareText(found.share), found.sampled, found.probe, faultText(window, text), limit);
+  const fact = say.answered(shareText(found.share), found.sampled, found.probe, messageText(faultText(window), text), limit);
   const judged = { measured: shareText(found.share), measuredValue: found.share };
   if (found.lowShare >= atLeast) return { ...judged, verdict: "met", because: sentence(fact) };
   if (found.highShare < atLeast) return { ...judged, verdict: "missed", because: sentence(fact) };

@@ -2,6 +2,7 @@
 
 import { podOutages } from "../core/operations/routes.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { faultText } from "./fault-text.ts";
 import type { Collected } from "./fold-collect.ts";
@@ -15,7 +16,7 @@ export function podsReached({ steps }: Collected, faults: readonly FaultWindow[]
     if (fault === undefined) return [];
     return podOutages(acts).map(({ node, lastedMs, limitMs }) => {
       const limit = objective.limit(formatDuration(limitMs));
-      return sentence(objective.restored(words.podsReached(node), formatDuration(lastedMs), faultText(fault, text), limit));
+      return sentence(objective.restored(words.podsReached(node), formatDuration(lastedMs), messageText(faultText(fault), text), limit));
     });
   });
 }

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { en } from "../text/en.ts";
-import { joinNames } from "./fault-text.ts";
+import { joinNames } from "../text/lists.ts";
+import { messageText } from "../text/say.ts";
 import { measuredText, shareText } from "./words.ts";
 
 test.each([
@@ -26,7 +27,7 @@ test("a sentence begins with a capital, unless with etcd", () => {
 });
 
 test("many names are three and a number", () => {
-  expect(joinNames(["a", "b", "c"], en.fold)).toBe("a, b and c");
-  expect(joinNames(["a", "b", "c", "d", "e"], en.fold)).toBe("a, b, c and 2 more");
-  expect(joinNames([], en.fold)).toBe("");
+  expect(messageText(joinNames(["a", "b", "c"]))).toBe("a, b and c");
+  expect(messageText(joinNames(["a", "b", "c", "d", "e"]))).toBe("a, b, c and 2 more");
+  expect(messageText(joinNames([]))).toBe("");
 });

@@ -3,9 +3,10 @@
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ProbeSummary, Recovery, RunRecord, StepResult } from "../core/record.ts";
-import { joinNames } from "../measure/fault-text.ts";
 import { measuredText, shareText } from "../measure/words.ts";
+import { joinNames } from "../text/lists.ts";
 import type { Messages } from "../text/messages.ts";
+import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Json } from "../util/json.ts";
 
@@ -93,8 +94,8 @@ export function probeLabel({ probe, endpoint }: Pick<ProbeSummary, "probe" | "en
 }
 
 /** A fault and what it took down: "Kill the leader (m2)". */
-export function stepLabel({ name, victims }: Pick<StepResult, "name" | "victims">, { fold, terms }: Messages): string {
-  return victims.length === 0 ? name : terms.stepOn(name, joinNames(victims, fold));
+export function stepLabel({ name, victims }: Pick<StepResult, "name" | "victims">, text: Messages): string {
+  return victims.length === 0 ? name : text.terms.stepOn(name, messageText(joinNames(victims), text));
 }
 
 /** Limit of a promise in the unit of `ObjectiveResult.measuredValue`. */

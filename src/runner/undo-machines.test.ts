@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import type { Op } from "../core/op.ts";
 import type { ClusterView, MachineView } from "../core/view.ts";
 import { messageText } from "../text/say.ts";
-import { machineProblems as problemsOf } from "./undo-machines.ts";
+import { problemMessage, undoProblems as problemsOf } from "./undo.ts";
 
 const machineProblems = (...looked: Parameters<typeof problemsOf>): readonly string[] =>
-  problemsOf(...looked).map((problem) => messageText(problem));
+  problemsOf(...looked).map((problem) => messageText(problemMessage(problem)));
 
 const view = (change: Partial<MachineView>): ClusterView => ({
   clusterId: null,

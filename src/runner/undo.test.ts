@@ -7,10 +7,10 @@ import type { Op } from "../core/op.ts";
 import type { ClusterView, MemberView } from "../core/view.ts";
 import { messageText } from "../text/say.ts";
 import type { Journal } from "./journal.ts";
-import { openIntents, undoProblems as problemsOf, uncleanedIntents, undoStep } from "./undo.ts";
+import { openIntents, problemMessage, undoProblems as problemsOf, uncleanedIntents, undoStep } from "./undo.ts";
 
 const undoProblems = (...looked: Parameters<typeof problemsOf>): readonly string[] =>
-  problemsOf(...looked).map((problem) => messageText(problem));
+  problemsOf(...looked).map((problem) => messageText(problemMessage(problem)));
 
 const up: MemberView = {
   name: "m1",

@@ -1,20 +1,16 @@
 // Putting back what a step broke. The same code runs after success, after an abort, and in another process after the runner died:
 // all it needs is the recorded intent and a target that can be reached.
 import type { RunEvent, StepIntent } from "../core/event.ts";
-import { floodName } from "../core/flood.ts";
-import { componentOf } from "../core/kube.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
+import { factsOf, subjectOf } from "../core/operations/index.ts";
+import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../core/operations/undone.ts";
 import { errorText, type FromMessage, recorded, waiting } from "../core/recorded.ts";
 import type { DeadManState, Residue } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
-import { memberOf } from "../core/view.ts";
-import { deadWebhookName } from "../core/webhooks.ts";
 import { joinTexts } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
-import { stableStringify } from "../util/json.ts";
 import { type ActContext, appendIfPossible, performOpsStubbornly } from "./acts.ts";
-import { machineProblems } from "./undo-machines.ts";
 
 /** Undo's own time where its drill says nothing, ms: it never inherits the deadline or the signal that may be the reason for undoing. */
 export const UNDO_BUDGET_MS = 180_000;
@@ -24,8 +20,8 @@ const ARM_MS = 60_000;
 const VERIFY_BUDGET_MS = 45_000;
 /** The same when an operation has failed for good: one look says what is missing. */
 const VERIFY_FAILED_MS = 5_000;
-/** What runs again and has yet to answer, as after a freeze on a busy machine: waited for as long as the undo has time. */
-const COMING: ReadonlySet<string> = new Set(["{0} is not ready{@yet}", "member {0} is not answering", "could not look: {0}"]);
+/** A process or a machine has one state, so a later operation on it overrides an earlier one. */
+const LAST_COUNTS: ReadonlySet<CheckedPlace> = new Set(["member", "component", "power"]);
 
 const TIMER_STATE = { fired: say`fired`, firing: say`firing{@timer}`, failed: say`failed{@timer}` };
 
@@ -105,8 +101,8 @@ async function verifyUndone(context: ActContext, ops: readonly Op[], budgetMs: n
   const isPatient = budgetMs === VERIFY_BUDGET_MS;
   for (;;) {
     const problems = await lookForProblems(context, ops, budgetMs, signal);
-    const isComing = isPatient && problems.every((problem) => COMING.has(problem.say));
-    if (problems.length === 0 || (isComing ? signal : budget.signal).aborted) return problems;
+    const isPending = isPatient && problems.every((problem) => "pending" in problem);
+    if (problems.length === 0 || (isPending ? signal : budget.signal).aborted) return problems.map(problemMessage);
     await sleep(250, signal).catch(() => undefined);
   }
 }
@@ -116,105 +112,27 @@ async function lookForProblems(
   ops: readonly Op[],
   withinMs: number,
   signal: AbortSignal,
-): Promise<readonly Message[]> {
+): Promise<readonly UndoProblem[]> {
   using limit = deadline("looking at what was undone", withinMs, signal);
   try {
     const [view, residue] = await Promise.all([target.look(limit.signal), target.residue([], limit.signal)]);
     return undoProblems(ops, view, residue);
   } catch (error) {
-    return [say`could not look: ${errorText(error)}`];
+    return [{ pending: say`could not look: ${errorText(error)}` }];
   }
 }
 
 /** What does not (yet) look as these undo operations should leave it; empty when all does. */
-export function undoProblems(ops: readonly Op[], view: ClusterView, residue: readonly Residue[]): readonly Message[] {
-  const problems: Message[] = [];
-  const process = new Map<string, Op["op"]>();
-  for (const op of ops) {
-    if (
-      op.op === "member.start" ||
-      op.op === "member.stop" ||
-      op.op === "member.pause" ||
-      op.op === "member.resume" ||
-      op.op === "etcd.reinstate"
-    ) {
-      process.set(op.member, op.op);
-    }
-  }
-  for (const [name, last] of process) {
-    const member = memberOf(view, name);
-    const up = member?.running === true && !member.paused && member.answers;
-    if (last === "member.stop" ? member?.running === true : last === "member.pause" ? member?.paused !== true : !up) {
-      problems.push(
-        member?.running !== true
-          ? say`member ${name} is down`
-          : member.paused
-            ? say`member ${name} is paused`
-            : say`member ${name} is not answering`,
-      );
-    }
-    if (last === "etcd.reinstate" && (member?.id == null || member.learner)) problems.push(say`member ${name} is not a voting member`);
-  }
-  problems.push(...componentProblems(ops, view), ...kubeProblems(ops, residue), ...machineProblems(ops, view, residue));
-  for (const op of ops) {
-    if (op.op === "links.set") {
-      for (const wanted of op.links) {
-        const link = view.links.find(({ from, to }) => from === wanted.from && to === wanted.to);
-        if (link === undefined || link.cut !== wanted.cut || link.delayMs !== wanted.delayMs || link.rateBytes !== wanted.rateBytes) {
-          problems.push(say`link ${wanted.from}→${wanted.to} is not as it was`);
-        }
-      }
-    }
-    if (
-      op.op === "data.bringBack" &&
-      residue.some((left) => left.kind === "data-aside" && left.what.includes(op.tag) && left.what.includes(op.member))
-    ) {
-      problems.push(say`data of ${op.member} is still set aside`);
-    }
-    if (op.op === "etcd.disarm" && view.members.some((member) => member.alarms.includes(op.alarm)))
-      problems.push(say`alarm ${op.alarm} is still raised`);
-  }
-  return problems;
-}
-
-/** Processes of the Kubernetes layer that are not as the last operation on each should leave them. */
-function componentProblems(ops: readonly Op[], view: ClusterView): readonly Message[] {
-  const last = new Map<string, Op["op"]>();
-  for (const op of ops) if ("component" in op) last.set(op.component, op.op);
-  return [...last].flatMap(([name, op]): readonly Message[] => {
-    const component = componentOf(view.kube, name);
-    if (op === "component.stop") return component?.running === true ? [say`${name} still runs`] : [];
-    if (op === "component.pause") return component?.paused === true ? [] : [say`${name} is not paused`];
-    if (component === undefined || !component.running) return [say`${name} is down`];
-    if (component.paused) return [say`${name} is paused`];
-    // An API server whose etcd is down cannot be ready, and that is not this step's to mend.
-    const etcdUp = component.etcd.length === 0 || component.etcd.some((member) => memberOf(view, member)?.answers === true);
-    return component.ready === false && etcdUp ? [say`${name} is not ready{@yet}`] : [];
+export function undoProblems(ops: readonly Op[], view: ClusterView, residue: readonly Residue[]): readonly UndoProblem[] {
+  return CHECKED_PLACES.flatMap((place) => {
+    const all = ops.filter((op) => factsOf(op).undone?.place === place);
+    const checked = LAST_COUNTS.has(place) ? [...new Map(all.map((op) => [subjectOf(op), op])).values()] : all;
+    return checked.flatMap((op) => factsOf(op).undone?.problems(op, { view, residue }) ?? []);
   });
 }
 
-/** What of the Kubernetes API still carries a mark that these operations should have taken off. */
-function kubeProblems(ops: readonly Op[], residue: readonly Residue[]): readonly Message[] {
-  // A dead-man that is armed names the same operations, and is no mark on an object.
-  const marks = residue.filter(({ kind }) => kind === "node-cordoned" || kind === "scaled");
-  const marked = (wanted: Op): boolean =>
-    marks.some(({ fix }) =>
-      fix.some(
-        (op) =>
-          (op.op === "kube.cordon" && wanted.op === "kube.cordon" && op.node === wanted.node) ||
-          (op.op === "kube.scale" && wanted.op === "kube.scale" && op.namespace === wanted.namespace && op.name === wanted.name),
-      ),
-    );
-  const added = residue.filter(({ kind }) => kind === "webhook" || kind === "flood");
-  const held = (wanted: Op): boolean => added.some(({ fix }) => fix.some((op) => stableStringify(op) === stableStringify(wanted)));
-  return ops.flatMap((op): readonly Message[] => {
-    if (op.op === "kube.cordon" && !op.unschedulable && marked(op)) return [say`node ${op.node} is still cordoned`];
-    if (op.op === "kube.scale" && op.tag === null && marked(op)) return [say`${`${op.namespace}/${op.name}`} is still scaled`];
-    if (op.op === "kube.removeWebhook" && held(op)) return [say`webhook ${deadWebhookName(op.tag)} still refuses every new pod`];
-    if (op.op === "kube.endFlood" && held(op)) return [say`simulated clients still have their rights: ${floodName(op.tag)}`];
-    if (op.op === "kube.closeWebhooks" && held(op)) return [say`webhooks of ${op.name} still let everything pass`];
-    return [];
-  });
+export function problemMessage(problem: UndoProblem): Message {
+  return "pending" in problem ? problem.pending : problem;
 }
 
 /** Steps whose fault may still be in: an intent with neither `step.undone` (verified) nor `step.settled` behind it, or reopened since, last first. */

@@ -20,6 +20,14 @@ export function some(items: readonly Text[], shown = 3): Text {
   return more > 0 ? say`${names} and ${more} more` : names;
 }
 
+/** "a, b and c", or "a, b, c and 2 more" */
+export function joinNames(names: readonly string[]): Text {
+  const list = (listed: readonly string[]): Text => pairUp(listed, (one, other) => say`${one}, ${other}{@names}`);
+  if (names.length > 3) return say`${list(names.slice(0, 3))} and ${names.length - 3} more{@names}`;
+  const last = names.at(-1) ?? "";
+  return names.length < 2 ? last : say`${list(names.slice(0, -1))} and ${last}`;
+}
+
 /** Joins by halves, so that a long list nests only a few levels deep. */
 function pairUp(items: readonly Text[], join: (one: Text, other: Text) => Message): Text {
   if (items.length < 2) return items[0] ?? "";

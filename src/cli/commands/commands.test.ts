@@ -358,8 +358,9 @@ test("commands that need no cluster load none of the heavy clients", { timeout: 
     expect(status, args.join(" ")).toBe(0);
     expect(loaded.length, args.join(" ")).toBeGreaterThan(10);
     const packages = loaded.map((url) => url.split("/node_modules/").at(-1) ?? "");
+    const unwanted = args[0] === "--help" ? [...heavy, "zod"] : heavy;
     expect(
-      packages.filter((name) => heavy.some((one) => name.startsWith(`${one}/`))),
+      packages.filter((name) => unwanted.some((one) => name.startsWith(`${one}/`))),
       args.join(" "),
     ).toEqual([]);
   }

@@ -1,20 +1,33 @@
 // kubeadm's certificates: /etc/kubernetes/pki and the kubeconfigs beside it.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
 import { node, operation, tag } from "./define.ts";
+import { isLeft } from "./undone.ts";
 
 export const certificateOperations = [
-  operation("pki.copyAside", { role: "change", data: { node, tag }, permissions: null, part: null }),
-  operation("pki.renew", { role: "change", data: { node }, permissions: null, part: "certificates" }),
+  operation("pki.copyAside", { role: "change", data: { node, tag }, permissions: null, part: null, procedure: true }),
+  operation("pki.renew", { role: "change", data: { node }, permissions: null, part: "certificates", procedure: true }),
   /** The API server's certificate, signed again by the same authority with dates that are over. Refuses without a copy under this tag. */
   operation("pki.expire", {
     role: "fault",
     data: { node, tag, serial: z.string().regex(/^[1-7][0-9A-F]{15}$/) },
     permissions: null,
     part: null,
+    fault: (op) => say`the API server's certificate on ${op.node} expired`,
   }),
   /** Puts the copy back byte for byte, with modes and owners; nothing when there is none. */
-  operation("pki.bringBack", { role: "undo", data: { node, tag }, permissions: null }),
-  operation("pki.discardAside", { role: "change", data: { node, tag }, permissions: null, part: null }),
+  operation("pki.bringBack", {
+    role: "undo",
+    data: { node, tag },
+    permissions: null,
+    procedure: true,
+    undone: {
+      place: "machine",
+      problems: (op, observed) =>
+        isLeft(observed, "pki-aside", { node: op.node, tag: op.tag }) ? [say`certificates of ${op.node} are still set aside`] : [],
+    },
+  }),
+  operation("pki.discardAside", { role: "change", data: { node, tag }, permissions: null, part: null, procedure: true }),
   /** Until the servers on a node present these certificates, by the names in NodeCertificate. */
   operation("wait.served", {
     role: "wait",

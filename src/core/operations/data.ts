@@ -1,15 +1,42 @@
 // The data folders of etcd members. Every operation here is idempotent.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
 import { type CorruptedMember, markerKey } from "../corrupted-member.ts";
 import { member, operation, tag } from "./define.ts";
 import type { Op } from "./index.ts";
 
 export const dataOperations = [
-  operation("data.setAside", { role: "fault", data: { member, tag }, permissions: null, part: "etcd-data", batch: () => "all" }),
+  operation("data.setAside", {
+    role: "fault",
+    data: { member, tag },
+    permissions: null,
+    part: "etcd-data",
+    batch: () => "all",
+    fault: (op) => ({ harm: "destroyed", names: [op.member], etcd: true }),
+  }),
   operation("data.copyAside", { role: "change", data: { member, tag }, permissions: null, part: null }),
-  operation("data.bringBack", { role: "undo", data: { member, tag }, permissions: null, batch: () => "all", rewindsEtcd: true }),
+  operation("data.bringBack", {
+    role: "undo",
+    data: { member, tag },
+    permissions: null,
+    batch: () => "all",
+    rewindsEtcd: true,
+    undone: {
+      place: "etcd",
+      problems: (op, { residue }) =>
+        residue.some(({ kind, what }) => kind === "data-aside" && what.includes(op.tag) && what.includes(op.member))
+          ? [say`data of ${op.member} is still set aside`]
+          : [],
+    },
+  }),
   operation("data.discardAside", { role: "change", data: { member, tag }, permissions: null, part: null, batch: () => "all" }),
-  operation("data.flip", { role: "fault", data: { member, marker: z.string().min(16) }, permissions: null, part: "etcd-data" }),
+  operation("data.flip", {
+    role: "fault",
+    data: { member, marker: z.string().min(16) },
+    permissions: null,
+    part: "etcd-data",
+    fault: null,
+  }),
   operation("data.restore", {
     role: "change",
     data: {

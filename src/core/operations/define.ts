@@ -1,7 +1,10 @@
 // What the definition of an operation says. The runner, the measurements and the reports ask these facts, never an operation's name.
 import { z } from "zod";
+import type { Message } from "../../text/say.ts";
 import type { Permission } from "../permission.ts";
 import type { RunSurroundings, Surroundings } from "../surroundings.ts";
+import type { Hit } from "./harms.ts";
+import type { UndoCheck } from "./undone.ts";
 
 /** An etcd member, by name. */
 export const member = z.string().min(1);
@@ -36,9 +39,9 @@ export type Known<O> = { readonly [K in keyof O]?: O[K] | undefined };
 /** What an operation is mainly for, and the facts that its definition must then state, if only as null. */
 interface RequiredByRole {
   /** Breaks something. */
-  fault: "part";
+  fault: "part" | "fault";
   /** Puts something back. */
-  undo: never;
+  undo: "undone";
   /** Any other change to the cluster: preparing, maintaining, cleaning up. */
   change: "part";
   /** Works on copies, and leaves the cluster as it is. */
@@ -56,6 +59,12 @@ export interface Facts<O> {
   readonly permissions: ((op: Known<O>) => readonly Permission[]) | null;
   /** The part of a cluster that it drills. */
   readonly part?: ClusterPart | ((op: O) => ClusterPart | null) | null;
+  /** What a report calls it: a sentence to follow "after", or a hit that adds up with others. Null: the report names the step. */
+  readonly fault?: ((op: O) => Message | Hit | null) | null;
+  /** A step that holds it, or a wait, is a procedure: a report names the step instead of its hits. */
+  readonly procedure?: true;
+  /** How to verify an undo that holds it. Null: its own success is enough. */
+  readonly undone?: UndoCheck<O> | null;
   /** Neighbours in a plan with the same name and batch run at once, each on another subject. Without a batch it runs alone. */
   readonly batch?: (op: O) => string | null;
   /** The etcd member that it takes down, and that cannot lead from then on. */

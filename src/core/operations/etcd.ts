@@ -1,7 +1,10 @@
 // Calls to etcd's API: keys, storage, leadership and membership.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
+import { memberOf } from "../view.ts";
 import { member, operation, tag } from "./define.ts";
 import type { Op } from "./index.ts";
+import { memberUpProblems } from "./processes.ts";
 
 export const etcdOperations = [
   operation("etcd.moveLeader", { role: "change", data: { to: member }, permissions: null, part: "etcd-leadership" }),
@@ -16,10 +19,20 @@ export const etcdOperations = [
     },
     permissions: null,
     part: "etcd-storage",
+    fault: () => say`etcd ran out of space`,
   }),
   operation("etcd.compact", { role: "change", data: { physical: z.boolean() }, permissions: null, part: "etcd-storage" }),
   operation("etcd.defrag", { role: "change", data: { member }, permissions: null, part: "etcd-storage" }),
-  operation("etcd.disarm", { role: "undo", data: { alarm: z.enum(["NOSPACE", "CORRUPT"]) }, permissions: null }),
+  operation("etcd.disarm", {
+    role: "undo",
+    data: { alarm: z.enum(["NOSPACE", "CORRUPT"]) },
+    permissions: null,
+    undone: {
+      place: "etcd",
+      problems: ({ alarm }, { view }) =>
+        view.members.some(({ alarms }) => alarms.includes(alarm)) ? [say`alarm ${alarm} is still raised`] : [],
+    },
+  }),
   operation("etcd.memberRemove", { role: "change", data: { member }, permissions: null, part: "etcd-membership" }),
   operation("etcd.memberAdd", { role: "change", data: { member, learner: z.boolean() }, permissions: null, part: "etcd-membership" }),
   operation("etcd.memberPromote", { role: "change", data: { member }, permissions: null, part: "etcd-membership" }),
@@ -27,7 +40,19 @@ export const etcdOperations = [
    * Makes `member` a running voter again whatever stage a replacement was interrupted at: its old data comes back while its old
    * id is still in the member list, else it joins anew as a learner and is promoted.
    */
-  operation("etcd.reinstate", { role: "undo", data: { member, oldId: z.string(), tag }, permissions: null }),
+  operation("etcd.reinstate", {
+    role: "undo",
+    data: { member, oldId: z.string(), tag },
+    permissions: null,
+    undone: {
+      place: "member",
+      problems: (op, observed) => {
+        const found = memberOf(observed.view, op.member);
+        const votes = found?.id != null && !found.learner;
+        return [...memberUpProblems(op, observed), ...(votes ? [] : [say`member ${op.member} is not a voting member`])];
+      },
+    },
+  }),
   operation("wait.answers", { role: "wait", data: { members: z.array(member), withLeader: z.boolean() }, permissions: null }),
 ] as const;
 

@@ -1,7 +1,10 @@
 // Overloading the API with simulated clients.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
+import { floodName } from "../flood.ts";
 import { FOLLOW, type Permission } from "../permission.ts";
 import { operation, tag } from "./define.ts";
+import { isLeft } from "./undone.ts";
 
 /** Enough for three API servers, and for the machine that asks. */
 export const MOST_CLIENTS = 1024;
@@ -38,6 +41,7 @@ export const floodOperations = [
       ...(exempt === false ? [] : [{ verbs: ["create"], on: "flowschemas", purpose: "exempt simulated clients from limits" } as const]),
     ],
     part: null,
+    fault: () => say`simulated clients overloaded the API`,
   }),
   operation("kube.endFlood", {
     role: "undo",
@@ -48,5 +52,10 @@ export const floodOperations = [
         on,
         purpose: "remove what simulated clients had",
       })),
+    undone: {
+      place: "api",
+      problems: (op, observed) =>
+        isLeft(observed, "flood", op) ? [say`simulated clients still have their rights: ${floodName(op.tag)}`] : [],
+    },
   }),
 ] as const;

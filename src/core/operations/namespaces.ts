@@ -1,5 +1,6 @@
 // Whole namespaces. They are saved and restored through etcd, so that each object keeps the uid that its dependents know it by.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
 import { runLabel, runNamespace } from "../kube.ts";
 import { operation } from "./define.ts";
 import type { Op, PartialOp } from "./index.ts";
@@ -10,7 +11,7 @@ export const namespaceOperations = [
   /** Writes everything in a namespace to a file that nobody else may read. */
   operation("etcd.keepNamespace", { role: "change", data: { namespace, file: z.string() }, permissions: null, part: null }),
   /** Adds what is missing of what was kept, once a deletion has ended, and removes the file; nothing without one. */
-  operation("etcd.bringNamespaceBack", { role: "undo", data: { namespace, file: z.string() }, permissions: null }),
+  operation("etcd.bringNamespaceBack", { role: "undo", data: { namespace, file: z.string() }, permissions: null, undone: null }),
   /** The same from a snapshot, and tells what differs from what was kept. */
   operation("etcd.restoreNamespace", {
     role: "change",
@@ -34,6 +35,7 @@ export const namespaceOperations = [
     data: { name: namespace, uid: z.string().min(1) },
     permissions: ({ name }) => [{ verbs: ["get", "delete"], on: "namespaces", name, purpose: "delete a namespace with everything in it" }],
     part: null,
+    fault: ({ name }) => say`namespace ${name} was deleted`,
   }),
   /** Removes a run's canaries from a namespace that is not ours, by their label. */
   operation("kube.deleteCanaries", {

@@ -1,5 +1,7 @@
 // The network between etcd members and between nodes.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
+import type { ClusterView } from "../view.ts";
 import { member, node, operation, tag } from "./define.ts";
 
 const linkState = z.strictObject({
@@ -13,7 +15,21 @@ const linkState = z.strictObject({
 export type LinkState = z.output<typeof linkState>;
 
 export const networkOperations = [
-  operation("links.set", { role: "fault", data: { links: z.array(linkState) }, permissions: null, part: "etcd-network" }),
+  operation("links.set", {
+    role: "fault",
+    data: { links: z.array(linkState) },
+    permissions: null,
+    part: "etcd-network",
+    fault: ({ links }) => {
+      const cuts = links.filter(({ cut }) => cut).map(({ from, to }) => [from, to] as const);
+      return cuts.length === 0 ? null : { harm: "cutOff", names: [], etcd: true, cuts };
+    },
+    undone: {
+      place: "etcd",
+      problems: ({ links }, { view }) =>
+        links.filter((link) => !isLinkSet(view, link)).map(({ from, to }) => say`link ${from}→${to} is not as it was`),
+    },
+  }),
   /**
    * On each `node`, drops what comes from and goes to `peers`; only TCP to and from these ports when there are any, and then only connections that the node
    * opened (outgoing) or that were opened to it (incoming) when `opened` says so. Tagged, so that it is found.
@@ -27,6 +43,34 @@ export const networkOperations = [
     },
     permissions: null,
     part: "node-network",
+    fault: ({ cuts, opened }) => ({
+      harm: "cutOff",
+      names: cuts.map((cut) => cut.node),
+      cuts: cuts.flatMap((cut) =>
+        cut.peers.flatMap((peer) => [
+          ...(opened === "incoming" ? [] : [[cut.node, peer] as const]),
+          ...(opened === "outgoing" ? [] : [[peer, cut.node] as const]),
+        ]),
+      ),
+    }),
   }),
-  operation("network.heal", { role: "undo", data: { tag, nodes: z.array(node).min(1) }, permissions: null }),
+  operation("network.heal", {
+    role: "undo",
+    data: { tag, nodes: z.array(node).min(1) },
+    permissions: null,
+    undone: {
+      place: "machine",
+      problems: (op, { view }) =>
+        op.nodes.filter((name) => hasRules(view, name, op.tag)).map((name) => say`rules of ${op.tag} are still on ${name}`),
+    },
+  }),
 ] as const;
+
+function isLinkSet(view: ClusterView, wanted: LinkState): boolean {
+  const link = view.links.find(({ from, to }) => from === wanted.from && to === wanted.to);
+  return link?.cut === wanted.cut && link.delayMs === wanted.delayMs && link.rateBytes === wanted.rateBytes;
+}
+
+function hasRules(view: ClusterView, machine: string, tagged: string): boolean {
+  return view.machines?.find(({ name }) => name === machine)?.cuts.some((cut) => cut.tag === tagged) === true;
+}

@@ -1,7 +1,9 @@
 // Nodes as places for pods: cordons, drains, labels and taints.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
 import { FOLLOW } from "../permission.ts";
 import { node, operation, tag } from "./define.ts";
+import { isLeft } from "./undone.ts";
 
 export const nodeOperations = [
   /** Taints a node as out of service, so that its pods and volumes can move to others. Refuses one whose machine is not proved to be off. */
@@ -16,6 +18,11 @@ export const nodeOperations = [
     role: "undo",
     data: { node, tag },
     permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: "take that taint off" }],
+    undone: {
+      place: "machine",
+      problems: (op, observed) =>
+        isLeft(observed, "node-fenced", { node: op.node, tag: op.tag }) ? [say`node ${op.node} is still tainted as out of service`] : [],
+    },
   }),
   /** Cordons or uncordons; `tag` is put on the node as a label while we hold it, and taken off again. */
   operation("kube.cordon", {
@@ -23,6 +30,13 @@ export const nodeOperations = [
     data: { node, unschedulable: z.boolean(), tag },
     permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: "cordon and uncordon a node" }],
     part: "nodes",
+    undone: {
+      place: "api",
+      problems: (op, observed) =>
+        !op.unschedulable && isLeft(observed, "node-cordoned", { op: op.op, node: op.node })
+          ? [say`node ${op.node} is still cordoned`]
+          : [],
+    },
   }),
   /** Evicts what is on a node, as kubectl drain does. Ends at `timeoutMs` with what is left in its evidence; does not throw for a budget. */
   operation("kube.drain", {
@@ -50,6 +64,7 @@ export const nodeOperations = [
         : { verbs: ["create"], on: "pods/eviction", purpose: "evict a node's pods" },
     ],
     part: "nodes",
+    fault: (op) => ({ harm: "drained", names: [op.node] }),
   }),
   /**
    * Sets a label of a node, or removes it with null: what it was, and the step's tag, are noted on the node until somebody sets it again. Only with such a
@@ -60,5 +75,6 @@ export const nodeOperations = [
     data: { node, key: z.string().min(1), value: z.string().nullable(), tag },
     permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: "remove a label from nodes, and put it back" }],
     part: null,
+    fault: ({ key, value }) => (value === null ? say`the node label ${key} was removed` : null),
   }),
 ] as const;

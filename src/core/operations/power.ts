@@ -1,5 +1,7 @@
 // Switching machines off and on, and waiting for them to come back.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
+import { POWER_TEXT } from "../view.ts";
 import { node, operation } from "./define.ts";
 
 /** What makes pods, as "demo/web", and how many of them there are. */
@@ -19,6 +21,19 @@ export const powerOperations = [
     // A zone goes down and comes back as one.
     batch: ({ how }) => how,
     downs: (op) => (op.how === "start" || op.how === "unpause" ? null : op.node),
+    fault: (op) => {
+      const harm = ({ pause: "frozen", stop: "switchedOff", reboot: "rebooted", start: null, unpause: null } as const)[op.how];
+      return harm === null ? null : { harm, names: [op.node] };
+    },
+    undone: {
+      place: "power",
+      problems: (op, { view }) => {
+        const machine = view.machines?.find(({ name }) => name === op.node);
+        if (machine === undefined) return [say`the machine of ${op.node} is not to be seen`];
+        const wanted = op.how === "pause" ? "paused" : op.how === "stop" ? "stopped" : "running";
+        return machine.power === wanted ? [] : [say`the machine of ${op.node} is ${POWER_TEXT[machine.power]}`];
+      },
+    },
   }),
   /**
    * Until etcd, the API servers, these nodes and these workloads are back after all machines were off, each with when it was; fails, naming what is missing

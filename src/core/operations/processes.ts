@@ -1,7 +1,11 @@
 // Processes: etcd members, Kubernetes components (API servers, controller managers, schedulers, kubelets) and containers.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
+import { componentOf } from "../kube.ts";
+import { type ClusterView, memberOf } from "../view.ts";
 import { type ClusterPart, member, node, operation } from "./define.ts";
 import type { Op } from "./index.ts";
+import type { Observed, UndoProblem } from "./undone.ts";
 
 const component = z.string().min(1);
 
@@ -14,6 +18,11 @@ export const processOperations = [
     // A member that shuts down hands over its leadership first, so the order of the plan matters.
     batch: ({ how }) => (how === "kill" ? how : null),
     downs: (op) => op.member,
+    fault: (op) => ({ harm: op.how === "kill" ? "killed" : "stopped", names: [op.member], etcd: true }),
+    undone: {
+      place: "member",
+      problems: (op, { view }) => (memberOf(view, op.member)?.running === true ? [memberProblem(view, op.member)] : []),
+    },
   }),
   operation("member.start", {
     role: "undo",
@@ -27,9 +36,27 @@ export const processOperations = [
     permissions: null,
     // etcd lets one member join at a time.
     batch: (op) => (op.joining === true ? null : "all"),
+    procedure: true,
+    undone: { place: "member", problems: memberUpProblems },
   }),
-  operation("member.pause", { role: "fault", data: { member }, permissions: null, part: "etcd-member", downs: (op) => op.member }),
-  operation("member.resume", { role: "undo", data: { member }, permissions: null }),
+  operation("member.pause", {
+    role: "fault",
+    data: { member },
+    permissions: null,
+    part: "etcd-member",
+    downs: (op) => op.member,
+    fault: (op) => ({ harm: "frozen", names: [op.member], etcd: true }),
+    undone: {
+      place: "member",
+      problems: (op, { view }) => (memberOf(view, op.member)?.paused === true ? [] : [memberProblem(view, op.member)]),
+    },
+  }),
+  operation("member.resume", {
+    role: "undo",
+    data: { member },
+    permissions: null,
+    undone: { place: "member", problems: memberUpProblems },
+  }),
   operation("component.stop", {
     role: "fault",
     data: { component, how: z.enum(["term", "kill"]) },
@@ -37,10 +64,37 @@ export const processOperations = [
     part: componentPart,
     // Killed processes are all gone within a second; only those that shut down need an order.
     batch: (op) => (op.how === "kill" && layerOf(op.component) !== "kubelet" ? "kill" : layerOf(op.component)),
+    fault: (op) => ({ harm: op.how === "kill" ? "killed" : "stopped", names: [op.component] }),
+    undone: {
+      place: "component",
+      problems: (op, { view }) => (componentOf(view.kube, op.component)?.running === true ? [say`${op.component} still runs`] : []),
+    },
   }),
-  operation("component.start", { role: "undo", data: { component }, permissions: null, batch: (op) => layerOf(op.component) }),
-  operation("component.pause", { role: "fault", data: { component }, permissions: null, part: componentPart }),
-  operation("component.resume", { role: "undo", data: { component }, permissions: null }),
+  operation("component.start", {
+    role: "undo",
+    data: { component },
+    permissions: null,
+    batch: (op) => layerOf(op.component),
+    procedure: true,
+    undone: { place: "component", problems: componentUpProblems },
+  }),
+  operation("component.pause", {
+    role: "fault",
+    data: { component },
+    permissions: null,
+    part: componentPart,
+    fault: (op) => ({ harm: "frozen", names: [op.component] }),
+    undone: {
+      place: "component",
+      problems: (op, { view }) => (componentOf(view.kube, op.component)?.paused === true ? [] : [say`${op.component} is not paused`]),
+    },
+  }),
+  operation("component.resume", {
+    role: "undo",
+    data: { component },
+    permissions: null,
+    undone: { place: "component", problems: componentUpProblems },
+  }),
   /** SIGKILL to a container's first process, when it is still that very process. */
   operation("container.kill", {
     role: "fault",
@@ -56,6 +110,7 @@ export const processOperations = [
     permissions: null,
     part: "container",
     downs: ({ pod }) => pod.replace(/^etcd-/, ""),
+    fault: (op) => ({ harm: "killed", names: [`${op.pod}/${op.container}`] }),
   }),
   /** Until each of these API servers says on /readyz that it is ready. */
   operation("wait.apiReady", {
@@ -67,6 +122,26 @@ export const processOperations = [
 
 export function waitForApiServers(components: string[]): Op {
   return { op: "wait.apiReady", components };
+}
+
+export function memberUpProblems({ member: name }: { readonly member: string }, { view }: Observed): readonly UndoProblem[] {
+  const found = memberOf(view, name);
+  return found?.running === true && !found.paused && found.answers ? [] : [memberProblem(view, name)];
+}
+
+function memberProblem(view: ClusterView, name: string): UndoProblem {
+  const found = memberOf(view, name);
+  if (found?.running !== true) return say`member ${name} is down`;
+  return found.paused ? say`member ${name} is paused` : { pending: say`member ${name} is not answering` };
+}
+
+function componentUpProblems({ component: name }: { readonly component: string }, { view }: Observed): readonly UndoProblem[] {
+  const found = componentOf(view.kube, name);
+  if (found === undefined || !found.running) return [say`${name} is down`];
+  if (found.paused) return [say`${name} is paused`];
+  // An API server whose etcd is down cannot be ready, and that is not this step's to fix.
+  const etcdUp = found.etcd.length === 0 || found.etcd.some((each) => memberOf(view, each)?.answers === true);
+  return found.ready === false && etcdUp ? [{ pending: say`${name} is not ready{@yet}` }] : [];
 }
 
 /** Controllers need an API server, and a kubelet starts them all: layers go down and come up in order. */

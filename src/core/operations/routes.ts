@@ -1,8 +1,10 @@
 // A node's own network: its routes, and the service that manages them.
 import { z } from "zod";
+import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import type { Act } from "../event.ts";
 import { node, operation, tag } from "./define.ts";
+import { isLeft } from "./undone.ts";
 
 /** A systemd unit. */
 const networkService = z.string().regex(/^[A-Za-z][\w.-]*$/);
@@ -12,10 +14,31 @@ export const routeOperations = [
   /** Writes down a node's routes and routing rules, and the service that looks after its network. */
   operation("routes.keep", { role: "change", data: { node, tag, service: networkService.nullable() }, permissions: null, part: null }),
   /** Deletes the routes to pods on other nodes, as a network service does that does not know them. */
-  operation("routes.drop", { role: "fault", data: { node }, permissions: null, part: null }),
+  operation("routes.drop", {
+    role: "fault",
+    data: { node },
+    permissions: null,
+    part: null,
+    fault: (op) => ({ harm: "unrouted", names: [op.node] }),
+  }),
   /** Starts the service if it is down and adds what is missing of what was kept; nothing when nothing was. */
-  operation("routes.bringBack", { role: "undo", data: { node, tag }, permissions: null }),
-  operation("network.restart", { role: "fault", data: { node, service: networkService }, permissions: null, part: null }),
+  operation("routes.bringBack", {
+    role: "undo",
+    data: { node, tag },
+    permissions: null,
+    undone: {
+      place: "machine",
+      problems: (op, observed) =>
+        isLeft(observed, "routes-kept", { node: op.node, tag: op.tag }) ? [say`routes of ${op.node} have not been put back`] : [],
+    },
+  }),
+  operation("network.restart", {
+    role: "fault",
+    data: { node, service: networkService },
+    permissions: null,
+    part: null,
+    fault: (op) => ({ harm: "networkRestarted", names: [op.node] }),
+  }),
   /** Until pods on a node answer one of the `observers`, pods on other nodes; fails, naming those that do not. Pods that are gone are not waited for. */
   operation("wait.podsReached", {
     role: "wait",

@@ -1,7 +1,11 @@
 // Upgrading Kubernetes with kubeadm, and rolling back.
 import { z } from "zod";
+import { type Message, say } from "../../text/say.ts";
+import { isComponentUp } from "../kube.ts";
 import { surroundingsSchema } from "../surroundings.ts";
+import { memberOf } from "../view.ts";
 import { node, operation, tag } from "./define.ts";
+import type { Observed } from "./undone.ts";
 
 const version = z.string().regex(/^v\d+\.\d+\.\d+$/);
 /** A folder on the node that holds kubeadm, kubelet and kubectl of that version. */
@@ -17,9 +21,17 @@ export const upgradeOperations = [
     permissions: null,
     part: null,
     batch: () => "all",
+    procedure: true,
   }),
   /** Copies manifests, configuration and programs aside, so that a roll back has them. */
-  operation("upgrade.copyAside", { role: "change", data: { node, tag }, permissions: null, part: null, batch: () => "all" }),
+  operation("upgrade.copyAside", {
+    role: "change",
+    data: { node, tag },
+    permissions: null,
+    part: null,
+    batch: () => "all",
+    procedure: true,
+  }),
   /**
    * `kubeadm upgrade apply VERSION` on the first control plane, `kubeadm upgrade node` elsewhere, then kubelet and kubectl. Refuses without a
    * copy under this tag, which it marks as begun.
@@ -37,6 +49,7 @@ export const upgradeOperations = [
     },
     permissions: () => [{ verbs: ["list"], on: "pods", purpose: "see that a node is drained before it is upgraded" }],
     part: "upgrade",
+    procedure: true,
   }),
   /**
    * Until a node is ready in this version, and its API server and every etcd member with it; fails, naming what is missing. With a `command`, a program
@@ -58,6 +71,7 @@ export const upgradeOperations = [
     ],
     part: null,
     surroundings: (op, { own }) => (op.command === undefined ? null : own),
+    procedure: true,
   }),
   /**
    * Everything as it was before an upgrade: programs, configuration and manifests of these nodes from their copies, etcd from the snapshot.
@@ -74,6 +88,30 @@ export const upgradeOperations = [
       bumpRevision: z.number().int().positive(),
     },
     permissions: null,
+    procedure: true,
+    undone: { place: "machine", problems: rollBackProblems },
   }),
-  operation("upgrade.discardAside", { role: "change", data: { node, tag }, permissions: null, part: null, batch: () => "all" }),
+  operation("upgrade.discardAside", {
+    role: "change",
+    data: { node, tag },
+    permissions: null,
+    part: null,
+    batch: () => "all",
+    procedure: true,
+  }),
 ] as const;
+
+/** A roll back is over when its copies are gone, and the control plane that it took apart runs again. */
+function rollBackProblems(
+  op: { readonly tag: string; readonly controlPlanes: readonly string[] },
+  { view, residue }: Observed,
+): readonly Message[] {
+  const copies = residue.filter(({ kind, what }) => kind === "upgrade-aside" && what.includes(` ${op.tag}:`));
+  const silent = op.controlPlanes.filter((member) => memberOf(view, member)?.answers !== true);
+  const down = (view.kube?.components ?? []).filter(({ role }) => role !== "kubelet").filter((component) => !isComponentUp(component));
+  return [
+    ...copies.map(({ what }) => say`not rolled back: ${what}`),
+    ...silent.map((member) => say`member ${member} does not answer`),
+    ...down.map(({ name }) => say`${name} is not up`),
+  ];
+}

@@ -1,8 +1,10 @@
 // Admission webhooks that fail closed.
 import { z } from "zod";
-import { type FailClosed, WEBHOOK_CONFIGURATIONS } from "../webhooks.ts";
+import { say } from "../../text/say.ts";
+import { deadWebhookName, type FailClosed, WEBHOOK_CONFIGURATIONS } from "../webhooks.ts";
 import { operation, tag } from "./define.ts";
 import type { Op } from "./index.ts";
+import { isLeft } from "./undone.ts";
 
 export const webhookOperations = [
   /** A validating webhook of ours that nobody answers and that fails closed: no pod can be created in any namespace. It is found by its tag. */
@@ -11,11 +13,17 @@ export const webhookOperations = [
     data: { tag },
     permissions: () => [{ verbs: ["create"], on: "validatingwebhookconfigurations", purpose: "add a webhook that nobody answers" }],
     part: null,
+    fault: () => say`an admission webhook stopped answering`,
   }),
   operation("kube.removeWebhook", {
     role: "undo",
     data: { tag },
     permissions: () => [{ verbs: ["delete"], on: "validatingwebhookconfigurations", purpose: "remove that webhook again" }],
+    undone: {
+      place: "api",
+      problems: (op, observed) =>
+        isLeft(observed, "webhook", op) ? [say`webhook ${deadWebhookName(op.tag)} still refuses every new pod`] : [],
+    },
   }),
   /**
    * Lets requests pass where these webhooks of a configuration do not answer. What they were is noted on the configuration. Webhooks are never asked about
@@ -42,6 +50,10 @@ export const webhookOperations = [
       { verbs: ["get", "patch"], on: resource, name, purpose: "have a webhook fail closed again" },
       { verbs: ["list"], on: "endpointslices", purpose: "see that somebody answers for a webhook" },
     ],
+    undone: {
+      place: "api",
+      problems: (op, observed) => (isLeft(observed, "webhook", op) ? [say`webhooks of ${op.name} still let everything pass`] : []),
+    },
   }),
   /** Lets requests pass at every webhook that fails closed and has nobody in the cluster to answer it, as `kube.openWebhooks` does. */
   operation("kube.openUnanswered", {
@@ -69,6 +81,7 @@ export const webhookOperations = [
       })),
       { verbs: ["list"], on: "endpointslices", purpose: "see that somebody answers for a webhook" },
     ],
+    undone: null,
   }),
 ] as const;
 

@@ -1,6 +1,8 @@
 // Pods, and the workloads that own them.
 import { z } from "zod";
+import { counted, oneOrMany, say } from "../../text/say.ts";
 import { operation, tag } from "./define.ts";
+import { isLeft } from "./undone.ts";
 
 export const workloadOperations = [
   operation("kube.deletePods", {
@@ -12,6 +14,7 @@ export const workloadOperations = [
     },
     permissions: ({ namespace }) => [{ verbs: ["delete"], on: "pods", namespace, purpose: "delete pods" }],
     part: "pods",
+    fault: ({ pods, namespace }) => say`${counted(pods.length, "pod")} in ${namespace} ${oneOrMany(pods.length, "was", "were")} deleted`,
   }),
   /** Sets the replicas; with a `tag` the prior number is kept on the object for `recover`, with null those marks are taken off. */
   operation("kube.scale", {
@@ -27,5 +30,13 @@ export const workloadOperations = [
       { verbs: ["get", "patch"], on: resource, namespace, name, purpose: "scale a workload down, and back" },
     ],
     part: "pods",
+    fault: ({ name, replicas }) => (replicas === 0 ? { harm: "scaledDown", names: [name] } : null),
+    undone: {
+      place: "api",
+      problems: (op, observed) =>
+        op.tag === null && isLeft(observed, "scaled", { op: op.op, namespace: op.namespace, name: op.name })
+          ? [say`${`${op.namespace}/${op.name}`} is still scaled`]
+          : [],
+    },
   }),
 ] as const;

@@ -1,0 +1,31 @@
+// The harms that add up over a step's operations: two kills read "etcd members m2 and m3 were killed".
+import { type Message, say, type Text } from "../../text/say.ts";
+
+/** Gravest first: a report names only the gravest harm of a step. */
+export const HARMS = {
+  destroyed: (who, many) => (many ? say`${who} lost their data` : say`${who} lost its data`),
+  switchedOff: (who, many) => (many ? say`${who} were switched off` : say`${who} was switched off`),
+  rebooted: (who, many) => (many ? say`${who} were rebooted` : say`${who} was rebooted`),
+  cutOff: (who, many) => (many ? say`${who} were cut off` : say`${who} was cut off`),
+  unrouted: (who, many) => (many ? say`${who} lost their routes to pods` : say`${who} lost its routes to pods`),
+  networkRestarted: (who, many) =>
+    many ? say`the network service of ${who} were restarted` : say`the network service of ${who} was restarted`,
+  killed: (who, many) => (many ? say`${who} were killed` : say`${who} was killed`),
+  stopped: (who, many) => (many ? say`${who} were stopped` : say`${who} was stopped`),
+  frozen: (who, many) => (many ? say`${who} were frozen` : say`${who} was frozen`),
+  drained: (who, many) => (many ? say`${who} were drained` : say`${who} was drained`),
+  scaledDown: (who, many) => (many ? say`${who} were scaled to zero` : say`${who} was scaled to zero`),
+} satisfies Record<string, (who: Text, many: boolean) => Message>;
+
+/** The first can no longer open connections to the second. */
+export type CutPath = readonly [from: string, to: string];
+
+/** What one operation does, and to whom. */
+export interface Hit {
+  readonly harm: keyof typeof HARMS;
+  /** Empty: the step's victims. */
+  readonly names: readonly string[];
+  /** They are etcd members. */
+  readonly etcd?: true;
+  readonly cuts?: readonly CutPath[];
+}
