@@ -21,7 +21,7 @@ import { upgradeOperations } from "./upgrade.ts";
 import { webhookOperations } from "./webhooks.ts";
 import { workloadOperations } from "./workloads.ts";
 
-const OPERATIONS = [
+export const OPERATIONS = [
   ...processOperations,
   ...networkOperations,
   ...routeOperations,

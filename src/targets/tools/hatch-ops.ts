@@ -1,6 +1,7 @@
 // The escape hatches: a program on the runner's machine, and a person. The same on every target.
 import { basename } from "node:path";
-import type { Op } from "../../core/op.ts";
+import { hatchOperations } from "../../core/operations/hatches.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
@@ -8,6 +9,7 @@ import type { Json } from "../../util/json.ts";
 import { type CommandAccess, commandPlace } from "./command-surroundings.ts";
 import { printArgv, runTool } from "./exec.ts";
 import type { NeedCheck } from "./need-checks.ts";
+import { type OpTable, wholeFamily } from "./op-table.ts";
 import { needsCommand } from "./runner-needs.ts";
 
 export type HatchOp = Extract<Op, { op: "command.run" | "manual.prompt" }>;
@@ -15,6 +17,15 @@ export type HatchOp = Extract<Op, { op: "command.run" | "manual.prompt" }>;
 export interface HatchContext extends CommandAccess {
   /** Asks a person and gives the answer; null where there is nobody to ask. */
   readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
+}
+
+/** These operations as part of a target's table. */
+export function hatchOps(context: HatchContext): Pick<OpTable, HatchOp["op"]> {
+  return wholeFamily(hatchOperations, {
+    perform: (op, signal) => performHatchOp(op, context, signal),
+    describe: describeHatchOp,
+    needs: hatchNeeds,
+  });
 }
 
 /** Runs the program, or waits for the person's answer until the operation's own time is up. */

@@ -1,7 +1,6 @@
-// What a kind of target does for each kind of operation. A table instead of a switch: an operation that is added and that a target has no entry for is
-// a type error in that target's table, and what carries one out stands beside what says so in words.
+// What a kind of target does for each operation. A table, so that what carries one out stands beside what describes it.
 import type { Need } from "../../core/need.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op, OpOf } from "../../core/operations/index.ts";
 import type { Json } from "../../util/json.ts";
 import { findNeeds, type NeedCheck } from "./need-checks.ts";
 
@@ -21,7 +20,30 @@ export function needsNothing(): readonly NeedCheck[] {
 }
 
 /** An entry for every kind of operation there is. */
-export type OpTable = { readonly [K in Op["op"]]: OpEntry<Extract<Op, { readonly op: K }>> };
+export type OpTable = { readonly [K in Op["op"]]: OpEntry<OpOf<K>> };
+
+/** The same entry for every operation of a family. */
+export function wholeFamily<Name extends Op["op"]>(
+  family: readonly { readonly name: Name }[],
+  entry: OpEntry<OpOf<NoInfer<Name>>>,
+): Pick<OpTable, Name> {
+  return sameEntry(
+    family.map(({ name }) => name),
+    entry,
+  );
+}
+
+export function sameEntry<Name extends Op["op"]>(names: readonly Name[], entry: OpEntry<OpOf<NoInfer<Name>>>): Pick<OpTable, Name> {
+  return Object.fromEntries(names.map((name) => [name, entry])) as unknown as Pick<OpTable, Name>;
+}
+
+/** An operation that only calls an API, and so is the same on every target. */
+export interface ApiCall<O extends Op, Context> {
+  readonly perform: (op: O, context: Context, signal: AbortSignal) => Promise<Json>;
+  readonly describe: (op: O) => string;
+}
+
+export type ApiCalls<Name extends Op["op"], Context> = { readonly [K in Name]: ApiCall<OpOf<K>, Context> };
 
 /** The entry of an operation. */
 export function entryFor(table: OpTable, op: Op): OpEntry<Op> {
