@@ -36,19 +36,19 @@ const RULES: Readonly<Record<string, Rule>> = {
     node: true,
   },
   "targets/access": { folders: ["core", "text", "util", "targets/tools"], packages: ["zod"], node: true },
-  "targets/layouts": { folders: ["core", "util"], packages: [], node: false },
+  "targets/layouts": { folders: ["core", "text", "util", "targets/tools", "targets/access"], packages: ["zod"], node: true },
   "targets/cluster": {
     folders: ["core", "text", "util", "targets/tools", "targets/etcd", "targets/kube", "targets/access", "targets/layouts"],
     packages: ["zod"],
     node: true,
   },
   "targets/kind": {
-    folders: ["core", "text", "util", "targets/tools", "targets/kube", "targets/access", "targets/cluster"],
+    folders: ["core", "text", "util", "targets/tools", "targets/kube", "targets/access", "targets/layouts", "targets/cluster"],
     packages: ["zod"],
     node: true,
   },
   "targets/profile": {
-    folders: ["core", "text", "util", "playbook", "targets/tools", "targets/kube", "targets/access", "targets/cluster"],
+    folders: ["core", "text", "util", "playbook", "targets/tools", "targets/kube", "targets/access", "targets/layouts", "targets/cluster"],
     packages: ["ical.js", "yaml", "zod"],
     node: true,
   },
@@ -120,6 +120,11 @@ function folderOf(file: string): string {
   return first === "targets" && file.split("/").length > 2 ? `${first}/${second}` : first;
 }
 
+/** A file without its comments. */
+function codeOf(file: string): string {
+  return readFileSync(join(src, file), "utf8").replace(/^\s*(\/\/|\*|\/\*).*$/gm, "");
+}
+
 function importsOf(file: string): readonly string[] {
   const text = readFileSync(join(src, file), "utf8");
   return [...text.matchAll(/(?:^|\s)(?:import|export)\s[^"';]*?from\s+"([^"]+)"|(?:^|\s)import\s+"([^"]+)"|\bimport\("([^"]+)"\)/g)].map(
@@ -154,10 +159,23 @@ test("every import goes downward, and packages are imported by the folder that o
   expect(problems).toEqual([]);
 });
 
+test("only targets/layouts knows a distribution's files, and what keeps a component up", () => {
+  const problems: string[] = [];
+  for (const file of files.filter((name) => folderOf(name) !== "targets/layouts")) {
+    for (const name of importsOf(file)) if (/\/layouts\/[^/]+\//.test(name)) problems.push(`${file} imports ${name}: ask the Layout`);
+    if (!file.startsWith("targets/")) continue;
+    const code = codeOf(file);
+    if (/"static-pod"|"unit"|\bservice\??\.kind\b/.test(code)) problems.push(`${file} asks what keeps a component up: ask its Keeper`);
+    if (folderOf(file) === "targets/cluster" && /\bLAYOUTS\b|\/etc\/kubernetes|\/var\/lib\/(etcd|kubelet)/.test(code))
+      problems.push(`${file} names a distribution or its paths: ask the Layout`);
+  }
+  expect(problems).toEqual([]);
+});
+
 test("process globals and clocks are used where they belong", () => {
   const problems: string[] = [];
   for (const file of files) {
-    const code = readFileSync(join(src, file), "utf8").replace(/^\s*(\/\/|\*|\/\*).*$/gm, "");
+    const code = codeOf(file);
     for (const { pattern, allowed, why } of GLOBALS)
       if (pattern.test(code) && !allowed.includes(file)) problems.push(`${file}: ${String(pattern)}: ${why}`);
   }
@@ -175,7 +193,7 @@ test("a drill asks no target, runner or other drill: shared code never asks whic
     .map(({ name }) => name);
   const problems: string[] = [];
   for (const file of files.filter((name) => !name.startsWith("drills/"))) {
-    const code = readFileSync(join(src, file), "utf8").replace(/^\s*(\/\/|\*|\/\*).*$/gm, "");
+    const code = codeOf(file);
     // Help texts and examples may name a drill; comparing with one may not.
     for (const id of ids.filter((name) => name.startsWith("etcd-")))
       if (new RegExp(`[=!]==\\s*"${id}"|case "${id}"`).test(code)) problems.push(`${file} asks for ${id}`);

@@ -1,4 +1,5 @@
 // What each part says that it asks of the Kubernetes API, against what it asks: neither more nor less.
+
 import { describe, expect, test } from "vitest";
 import { assertions } from "../src/assertions/index.ts";
 import type { Pod } from "../src/core/kube-objects.ts";
@@ -23,6 +24,7 @@ import { workloadReadyShots } from "../src/probes/shots/workload-ready.ts";
 import { clusterMetrics } from "../src/targets/cluster/look/metrics.ts";
 import { waitNodesReady } from "../src/targets/cluster/operations/power/wait-ready.ts";
 import { type KubeOp, performKubeOp } from "../src/targets/kube/ops.ts";
+import { kubeadm } from "../src/targets/layouts/kubeadm/index.ts";
 import { CONTRACT_CASES } from "./support/contract-cases.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { fakeNode } from "./support/fake-node.ts";
@@ -184,7 +186,7 @@ describe("assertions", () => {
       kube.onChange = (type, resource, object) => {
         if (type === "ADDED" && resource === "pods") kube.put("pods", { ...object, spec: { nodeName: "n" } } as Pod);
       };
-      const metrics = clusterMetrics({ machines: [], clients: { names: [] } as never, kube });
+      const metrics = clusterMetrics({ layout: kubeadm, machines: [], clients: { names: [] } as never, kube });
       const target = { ...memoryTarget({ lacks: ["etcd"] }), kube, metrics };
       const context = { target, signal, runId: shotContext().runId, baseline: null, output: () => undefined };
       await assertion.remember?.(params)(context);

@@ -1,17 +1,16 @@
 // Slow peer links on real machines: two containers of the node image, without a cluster on them. Packets are held by the kernel's own queue.
+
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { LinkState, Op } from "../../src/core/op.ts";
 import { dockerNode } from "../../src/targets/access/docker/node.ts";
 import type { NodeMachine } from "../../src/targets/access/node-access.ts";
-import type { ClusterContext } from "../../src/targets/cluster/context.ts";
 import { armOnNode, disarmOnNode, listOnNode } from "../../src/targets/cluster/dead-men/on-node.ts";
 import { compileOps } from "../../src/targets/cluster/dead-men/script.ts";
 import { scanNode } from "../../src/targets/cluster/look/scan.ts";
-import { performCutOp } from "../../src/targets/cluster/operations/network/cuts.ts";
 import type { Json } from "../../src/util/json.ts";
 import { pause } from "../e2e/support/cli.ts";
-import { kubeadmPlaces } from "../support/cluster-places.ts";
+import { nodeScript, operationsOn, usualSetup } from "../support/cluster-places.ts";
 import { needs } from "../support/needs.ts";
 import { image, whyNoKind } from "./support/lab.ts";
 
@@ -57,7 +56,7 @@ describe("slow peer links", needs(missing), () => {
   };
   const set = (change: Partial<LinkState>): Promise<Json> => {
     const links = [{ from, to, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0, ...change }];
-    return performCutOp({ op: "links.set", links }, { machines } as unknown as ClusterContext, machineOf, signal);
+    return operationsOn(machines).perform({ op: "links.set", links }, signal);
   };
   const on = async (name: string, text: string, ...args: readonly string[]): Promise<string> => {
     const { exitCode, stdout, stderr } = await machineOf(name).access.script(text, args, { timeoutMs: 60_000 }, signal);
@@ -104,7 +103,7 @@ describe("slow peer links", needs(missing), () => {
     const { nodes } = told as { readonly nodes: readonly { readonly roundTripMs: Readonly<Record<string, number>> }[] };
     expect(nodes[0]?.roundTripMs[from]).toBeGreaterThanOrEqual(100);
     expect((await ping(20)).middleMs).toBeGreaterThanOrEqual(100);
-    const [seen] = (await scanNode(machineOf(to), signal)).linkDelays;
+    const [seen] = (await scanNode(machineOf(to), usualSetup(machineOf(to)), signal)).linkDelays;
     expect(seen).toMatchObject({ from, delayMs: 50, carriedBytes: expect.any(Number) });
     expect(seen?.heldMs).toBeGreaterThanOrEqual(50);
     await set({});
@@ -131,7 +130,9 @@ describe("slow peer links", needs(missing), () => {
     await on(to, 'kill -9 "$1"', await holder());
     await traffic;
     expect((await ping(10)).middleMs).toBeLessThan(200);
-    expect((await scanNode(machineOf(to), signal)).linkDelays).toMatchObject([{ from, delayMs: 200, heldMs: null }]);
+    expect((await scanNode(machineOf(to), usualSetup(machineOf(to)), signal)).linkDelays).toMatchObject([
+      { from, delayMs: 200, heldMs: null },
+    ]);
     await set({});
     expect(await left()).toBe("0");
   });
@@ -139,8 +140,8 @@ describe("slow peer links", needs(missing), () => {
   test("nobody comes: the dead-man on the node makes the link fast again", async () => {
     await set({ delayMs: 50 });
     const ops: readonly Op[] = [{ op: "links.set", links: [{ from, to, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 }] }];
-    const calls = compileOps(ops, kubeadmPlaces(machines))?.get(to) ?? [];
-    await armOnNode(machineOf(to), { id: "run/step", afterMs: 2_000, ops }, calls, signal);
+    const calls = compileOps(ops, operationsOn(machines))?.get(to) ?? [];
+    await armOnNode(machineOf(to), { id: "run/step", afterMs: 2_000, ops }, nodeScript(calls), signal);
     for (let waited = 0; (await left()) !== "0"; waited += 500) {
       expect(waited, await left()).toBeLessThan(60_000);
       await pause(500);
@@ -151,12 +152,11 @@ describe("slow peer links", needs(missing), () => {
   });
 
   test("a cut stays a cut when its link is slowed by another step, and what roundTripMs would be is not known", async () => {
-    const context = { machines } as unknown as ClusterContext;
     const cuts = [{ node: to, peers: [from], ports: [] }];
-    await performCutOp({ op: "network.cut", tag: "fd-test-1", cuts }, context, machineOf, signal);
+    await operationsOn(machines).perform({ op: "network.cut", tag: "fd-test-1", cuts }, signal);
     expect(await set({ delayMs: 50 })).toMatchObject({ nodes: [{ roundTripMs: { [from]: null } }] });
     expect(await on(from, "timeout 2 bash -c ': <>/dev/tcp/$0/2380' $1 && echo reached || echo not", machineOf(to).address)).toBe("not");
-    await performCutOp({ op: "network.heal", tag: "fd-test-1", nodes: [to] }, context, machineOf, signal);
+    await operationsOn(machines).perform({ op: "network.heal", tag: "fd-test-1", nodes: [to] }, signal);
     expect((await ping(5)).slow).toBe(5);
     await set({});
     expect(await left()).toBe("0");

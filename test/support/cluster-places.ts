@@ -1,12 +1,34 @@
 // Who is where on a cluster that kubeadm made.
+
 import type { NodeMachine } from "../../src/targets/access/node-access.ts";
 import type { ClusterContext } from "../../src/targets/cluster/context.ts";
-import { machineOfContext, memberOfContext } from "../../src/targets/cluster/node-process.ts";
-import { memberAt } from "../../src/targets/cluster/urls.ts";
+import type { NodeScript } from "../../src/targets/cluster/dead-men/script.ts";
+import { type NodeSetup, setupOf } from "../../src/targets/cluster/look/scan.ts";
+import type { NodeCall } from "../../src/targets/cluster/operations/family.ts";
+import { type ClusterOperations, clusterOperations } from "../../src/targets/cluster/operations/index.ts";
+import { machineOfContext, memberAt, memberOfContext } from "../../src/targets/cluster/places.ts";
+import { kubeadm } from "../../src/targets/layouts/kubeadm/index.ts";
+import { fakeNode } from "./fake-node.ts";
 
 /** Every control plane node runs a member of its own. */
-export function kubeadmPlaces(machines: readonly NodeMachine[]): Pick<ClusterContext, "machines" | "members" | "machineOf" | "memberOf"> {
-  const members = machines.filter(({ controlPlane }) => controlPlane).map(memberAt);
+export function kubeadmPlaces(
+  machines: readonly NodeMachine[],
+): Pick<ClusterContext, "layout" | "machines" | "members" | "machineOf" | "memberOf"> {
+  const members = machines.filter(({ controlPlane }) => controlPlane).map((machine) => memberAt(machine, kubeadm));
   const machineOf = machineOfContext({ machines, type: "kind", name: "drill" });
-  return { machines, members, machineOf, memberOf: memberOfContext({ machines, members }) };
+  return { layout: kubeadm, machines, members, machineOf, memberOf: memberOfContext({ layout: kubeadm, machines, members }) };
+}
+
+/** The operations on these machines, with as much of a cluster as the test needs. */
+export function operationsOn(machines: readonly NodeMachine[], context: Partial<ClusterContext> = {}): ClusterOperations {
+  return clusterOperations({ ...kubeadmPlaces(machines), ...context } as ClusterContext);
+}
+
+export function usualSetup(machine: NodeMachine): NodeSetup {
+  return setupOf(machine, kubeadm, []);
+}
+
+/** What a dead-man that makes these calls is written from. */
+export function nodeScript(calls: readonly NodeCall[]): NodeScript {
+  return { calls, shell: operationsOn([]).shell, setup: usualSetup(fakeNode("cp-1")) };
 }

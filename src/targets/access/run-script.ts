@@ -1,11 +1,11 @@
 import { errorOf } from "../../core/recorded.ts";
-import { type Message, say } from "../../text/say.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "./node-access.ts";
 
 const DISK_FULL = /No space left on device|Disk quota exceeded/;
 const STDERR_TAIL_CHARS = 600;
 
-interface ScriptOptions {
+export interface ScriptOptions {
   readonly timeoutMs: number;
   /** What it does, as the subject of a sentence: "setting etcd's data aside". */
   readonly what: Message;
@@ -34,4 +34,14 @@ export async function runScript(
   const failed: Message = say`${what} on node "${node}" ended with exit code ${exitCode}`;
   const lookAtIt: Message = say`look at the node: ${`${machine.access.via} sh`}`;
   throw errorOf("TOOL_FAILED", told === "" ? failed : say`${failed}: ${told}`, lookAtIt);
+}
+
+/** The last line a program said that is not empty, or that it said nothing. */
+export function lastLine(text: string): Text {
+  return text.trim().split("\n").at(-1)?.trim() || say`it said nothing`;
+}
+
+/** The command line as a person would type it to run it on the node. */
+export function commandOn({ access: { via } }: NodeMachine, command: string): string {
+  return via === "" ? command : `${via} ${command}`;
 }

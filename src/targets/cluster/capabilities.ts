@@ -7,6 +7,7 @@ import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { NodeMachine, NodeTools } from "../access/node-access.ts";
+import { noneOf } from "../access/node-needs.ts";
 
 const TOOLS_MS = 10_000;
 
@@ -88,11 +89,6 @@ export async function capabilitiesOf(
 
 function onSome(what: Text, machines: readonly NodeMachine[]): Text | null {
   return machines.length === 0 ? null : say`${what} on ${machines.map(({ name }) => name).join(", ")}{@lack}`;
-}
-
-/** What comes after "no": "perl and no python3". */
-export function noneOf([first = "", ...others]: readonly string[]): Text {
-  return others.reduce<Text>((one, other) => say`${one} and no ${other}`, first);
 }
 
 async function toolsOf({ access, name }: NodeMachine, signal: AbortSignal): Promise<NodeTools | null> {

@@ -6,15 +6,10 @@ import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import type { EtcdClients } from "../etcd/client.ts";
 import type { ExpectedMember } from "../etcd/view.ts";
-import type { StaticRole } from "../layouts/kubeadm/paths.ts";
+import type { Service } from "../layouts/keeper.ts";
+import type { Layout } from "../layouts/layout.ts";
+import type { ControlPlaneRole, ProcessScan } from "../layouts/processes.ts";
 import type { EtcdTools } from "../tools/assets.ts";
-
-/** What keeps a process up: stopping it is how the process is stopped. */
-export type Service =
-  /** `manifest` is a file's name in the kubelet's folder. */
-  | { readonly kind: "static-pod"; readonly manifest: string }
-  /** `program` is the one it runs, by path. */
-  | { readonly kind: "unit"; readonly unit: string; readonly program: string };
 
 /** An etcd member whose machine we get to, as it was found there. */
 export interface ClusterMember extends ExpectedMember {
@@ -24,32 +19,21 @@ export interface ClusterMember extends ExpectedMember {
   readonly dataDir: string;
 }
 
-/** Who is where. Both throw USAGE for a name that stands for nothing. */
+/** Who is where. The functions throw USAGE for a name that stands for nothing. */
 export interface Places {
+  readonly layout: Layout;
   readonly machineOf: MachineOf;
   readonly memberOf: (member: string) => ClusterMember;
 }
 
-/** One process that drills are interested in, as its node counts. */
-export interface NodeProcess {
-  readonly role: StaticRole | "kubelet";
-  readonly pid: number;
-  /** Field 22 of /proc/PID/stat. */
-  readonly startTime: string;
-  /** State T: SIGSTOP. */
-  readonly stopped: boolean;
-}
-
 /** What one look into a node's machine tells, in one short script. */
-export interface NodeScan {
+export interface NodeScan extends ProcessScan {
   /** Boot id of the kernel and start time of process 1: other after every boot, of a machine and of a container. */
   readonly boot: string;
-  /** Oldest first: two of one role while one of them ends. */
-  readonly processes: readonly NodeProcess[];
-  /** Static pods whose manifest is in place, and an etcd service that nothing holds back: they may be started at any moment. */
-  readonly manifests: readonly StaticRole[];
-  /** Static pods whose manifest a drill holds back, and a service that is held. */
-  readonly held: readonly StaticRole[];
+  /** Components that nothing holds down: their keeper may start them at any moment. */
+  readonly manifests: readonly ControlPlaneRole[];
+  /** Components that a drill holds down. */
+  readonly held: readonly ControlPlaneRole[];
   /** Copies of etcd's data that are set aside. */
   readonly dataAsides: readonly { readonly tag: string; readonly path: string }[];
   readonly pkiAsides: readonly string[];
@@ -76,6 +60,8 @@ export interface ClusterContext extends Places {
   readonly look: (signal: AbortSignal) => Promise<ClusterView>;
   /** Throws TARGET_UNREACHABLE when the machine cannot be asked. */
   readonly scan: (machine: NodeMachine, signal: AbortSignal) => Promise<NodeScan>;
+  /** Makes the next look ask for the power of this node again. */
+  readonly forgetPower: (node: string) => void;
   /** Private folder on the runner's machine. */
   readonly dir: string;
   readonly snapshotDir: string;

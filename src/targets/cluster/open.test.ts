@@ -5,6 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { type FakeNode, fakeNode } from "../../../test/support/fake-node.ts";
 import type { Target } from "../../core/target.ts";
 import { kubeconfigText } from "../kube/kubeconfig-text.ts";
+import { kubeadm } from "../layouts/kubeadm/index.ts";
 import { createPki, type Pki } from "../local/pki.ts";
 import { type OpenClusterOptions, openCluster } from "./open.ts";
 
@@ -48,6 +49,7 @@ function controlPlane(name: string): FakeNode {
 
 async function open(other: Partial<OpenClusterOptions> = {}): Promise<Target> {
   const target: Omit<OpenClusterOptions, "tools"> = {
+    layout: kubeadm,
     type: "kind",
     name: "drill",
     machines: nodes,

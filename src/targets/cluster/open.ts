@@ -1,5 +1,6 @@
-// A kubeadm cluster as a target, however its nodes are reached. Opening needs one control plane node's machine and neither etcd nor an API server:
+// A cluster of machines as a target, however its nodes are reached. Opening needs one control plane node's machine and neither etcd nor an API server:
 // it is also what puts a broken cluster back.
+
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterIdentity, Environment } from "../../core/environment.ts";
@@ -15,7 +16,7 @@ import { etcdReader } from "../etcd/reader.ts";
 import { etcdHas } from "../etcd/versions.ts";
 import { openKube } from "../kube/client.ts";
 import { kubeLimits } from "../kube/limits.ts";
-import { API_SERVER_AT_ETCD } from "../layouts/kubeadm/paths.ts";
+import type { Layout } from "../layouts/layout.ts";
 import type { EtcdTools } from "../tools/assets.ts";
 import { capabilitiesOf } from "./capabilities.ts";
 import { connectCluster, type KubeWay } from "./connection/connection.ts";
@@ -24,12 +25,12 @@ import type { ClusterContext } from "./context.ts";
 import { clusterDeadMen } from "./dead-men/dead-men.ts";
 import type { GuardianLaunch } from "./dead-men/guardian.ts";
 import { clusterFacts } from "./look/facts.ts";
-import { createClusterLook, placeOn } from "./look/look.ts";
+import { createClusterLook } from "./look/look.ts";
 import { clusterMachineReader } from "./look/machine-reader.ts";
 import { clusterMetrics } from "./look/metrics.ts";
-import { scanNode } from "./look/scan.ts";
-import { machineOfContext, memberOfContext } from "./node-process.ts";
-import { clusterPerformer } from "./perform.ts";
+import { scanNode, setupOf } from "./look/scan.ts";
+import { clusterOperations } from "./operations/index.ts";
+import { machineOfContext, memberOfContext } from "./places.ts";
 import { clusterPrecautions } from "./precautions/precautions.ts";
 import { residueOfCluster } from "./residue.ts";
 
@@ -37,6 +38,7 @@ import { residueOfCluster } from "./residue.ts";
 export interface OpenClusterOptions {
   readonly type: ClusterContext["type"];
   readonly name: string;
+  readonly layout: Layout;
   /**
    * All nodes that can be reached, and hosts of etcd's that are none; their accesses are disposed of with the target. Without any, the target can do what
    * the API can.
@@ -63,7 +65,7 @@ export interface OpenClusterOptions {
 
 /** Opens it. Throws TARGET_UNREACHABLE when there are control plane nodes and the machine of none can be read. */
 export async function openCluster(options: OpenClusterOptions, signal: AbortSignal): Promise<Target> {
-  const { type, name, dir, environment, throwAway } = options;
+  const { type, name, layout, dir, environment, throwAway } = options;
   const machines = options.machines.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane) || (a.name < b.name ? -1 : 1));
   await using opening = opened();
   for (const { access } of machines) opening.use(access);
@@ -75,6 +77,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
   const kube = connection.kube === null ? null : opening.use(openKube(connection.kube));
   const looking = opening.use(
     createClusterLook({
+      layout,
       machines,
       members: [...members, ...all.filter((each) => !members.some(({ name: known }) => known === each.name))],
       clients,
@@ -98,22 +101,24 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
   const context: ClusterContext = {
     type,
     name,
+    layout,
     machines,
     members,
     machineOf,
-    memberOf: memberOfContext({ members, machines }),
+    memberOf: memberOfContext({ layout, members, machines }),
     clients,
     kube,
     connection: () => connection,
     look: looking.look,
-    scan: (machine, within) => scanNode(machine, within, placeOn(members, machine.name)),
+    scan: (machine, within) => scanNode(machine, setupOf(machine, layout, members), within),
+    forgetPower: looking.forget,
     dir,
     snapshotDir,
     tools: options.tools,
     prompt: options.onPrompt ?? null,
   };
-  const performer = clusterPerformer(context);
-  const deadMen = clusterDeadMen(context, options.guardian);
+  const operations = clusterOperations(context);
+  const deadMen = clusterDeadMen(context, operations, options.guardian);
   const close = opening.keep();
   return {
     type,
@@ -127,7 +132,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     lacks,
     facts: async (signal) => {
       const [found, unoffered] = await Promise.all([
-        clusterFacts({ machines, members, clients, kube, limits: [...access.limits, ...limits], extra: options.facts }, signal),
+        clusterFacts({ layout, machines, members, clients, kube, limits: [...access.limits, ...limits], extra: options.facts }, signal),
         kube === null || connection.kube === null ? [] : kubeLimits(kube, connection.kube, signal),
       ]);
       return { ...found, ...joinLimits(found, limitsOf(...unoffered)) };
@@ -135,28 +140,22 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     look: looking.look,
     etcd: etcdReader(clients),
     kube,
-    machines: machines.length === 0 ? null : clusterMachineReader(machineOf),
-    metrics: clusterMetrics({ machines, clients, kube }),
+    machines: machines.length === 0 ? null : clusterMachineReader(context),
+    metrics: clusterMetrics({ layout, machines, clients, kube }),
     connection: () => connection,
     readBackup: (file, signal) =>
-      backupFor({ own: loginOf(connection), apiServers: [API_SERVER_AT_ETCD] }, join(dir, "scratch"), file, signal),
+      backupFor({ own: loginOf(connection), apiServers: [layout.etcd.apiServerUser] }, join(dir, "scratch"), file, signal),
     restoreRaises: async (signal) => {
       const { members } = await looking.look(signal);
       return members.every(({ version }) => version === null || etcdHas(version, "bumpRevision"));
     },
-    perform: async (op, signal) => {
-      try {
-        return await performer.perform(op, signal);
-      } finally {
-        if (op.op === "node.power") looking.forget(op.node);
-      }
-    },
-    describe: performer.describe,
-    needs: performer.needs,
+    perform: operations.perform,
+    describe: operations.describe,
+    needs: operations.needs,
     armDeadMan: deadMen.arm,
     disarmDeadMan: deadMen.disarm,
     deadMen: deadMen.list,
-    residue: (ignoreTags, signal) => residueOfCluster(context, deadMen, ignoreTags, signal),
+    residue: (ignoreTags, signal) => residueOfCluster(context, operations.families, deadMen, ignoreTags, signal),
     snapshotDir,
     [Symbol.asyncDispose]: close,
   };

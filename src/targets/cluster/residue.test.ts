@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
+import { operationsOn } from "../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../test/support/fake-node.ts";
 import type { ClusterView, MachineView } from "../../core/view.ts";
+import { kubeadm } from "../layouts/kubeadm/index.ts";
 import type { NodeScan } from "./context.ts";
-import { residueOf } from "./residue.ts";
-import { lookForLeftovers, type NodeLeftovers } from "./residue-scan.ts";
+import type { NodeLeftovers } from "./operations/family.ts";
+import { lookForLeftovers, residueOf } from "./residue.ts";
 
 const never = new AbortController().signal;
+const { families } = operationsOn([]);
 const scan = (change: Partial<NodeScan> = {}): NodeScan => ({
   boot: "b",
   processes: (["etcd", "apiserver", "kubelet"] as const).map((role, index) => ({ role, pid: index + 2, startTime: "1", stopped: false })),
@@ -23,8 +26,7 @@ const on = (node: string, change: Partial<NodeScan> = {}, more: Partial<NodeLeft
   via: `fake exec ${node}`,
   scan: scan(change),
   edited: [],
-  keptRoutes: [],
-  upgradeAsides: [],
+  kept: [],
   ...more,
 });
 const machine = (name: string, power: MachineView["power"]): MachineView => ({
@@ -38,7 +40,7 @@ const machine = (name: string, power: MachineView["power"]): MachineView => ({
 function residue(seen: { nodes?: readonly NodeLeftovers[]; machines?: readonly MachineView[]; ignoreTags?: readonly string[] }) {
   const { nodes = [on("cp-1")], machines = [], ignoreTags = [] } = seen;
   const view: ClusterView = { clusterId: "c", leader: "cp-1", members: [], links: [], kube: null, machines };
-  return residueOf({ view, nodes, deadMen: [], keys: [], kube: [], ignoreTags });
+  return residueOf({ families, view, nodes, deadMen: [], keys: [], kube: [], ignoreTags });
 }
 
 test("a clean cluster has none; what a hurried look took for silent is not off when it answered", () => {
@@ -83,7 +85,7 @@ test("rules of one tag on several nodes are healed together, links by themselves
 });
 
 test("routes that were written down are compared and put back; a run in progress keeps its own", () => {
-  const nodes = [on("w-1", {}, { keptRoutes: ["fd-abc-1"] })];
+  const nodes = [on("w-1", {}, { kept: ["/run/firedrill-routes/fd-abc-1"] })];
   const found = (ignoreTags: readonly string[]) => residue({ nodes, ignoreTags }).filter(({ kind }) => kind === "routes-kept");
   expect(found([]).map(({ fix }) => fix)).toEqual([[{ op: "routes.bringBack", node: "w-1", tag: "fd-abc-1" }]]);
   expect(found(["fd-abc-1"])).toEqual([]);
@@ -104,7 +106,7 @@ test("data comes back to a node whose etcd is down and goes from one that runs; 
       machines: [worker],
     }),
   ).toMatchObject([{ fix: [{ op: "data.discardAside", member: "w-1" }] }]);
-  expect(ops([on("cp-1", asides, { upgradeAsides: ["fd-abc-3"] })], ["fd-abc-1", "fd-abc-2"])).toEqual([[]]);
+  expect(ops([on("cp-1", asides, { kept: ["/var/lib/firedrill/upgrade/fd-abc-3"] })], ["fd-abc-1", "fd-abc-2"])).toEqual([[]]);
 });
 
 test("certificates come back for those that read them: whoever runs starts anew, etcd first; what is held back stays down", () => {
@@ -139,7 +141,7 @@ test("certificates come back for those that read them: whoever runs starts anew,
 });
 
 test("copies from before an upgrade are a person's to decide about, and both ways are said in command lines", () => {
-  expect(residue({ nodes: [on("cp-1", {}, { upgradeAsides: ["fd-ab12cd-3"] })] })).toMatchObject([
+  expect(residue({ nodes: [on("cp-1", {}, { kept: ["/var/lib/firedrill/upgrade/fd-ab12cd-3"] })] })).toMatchObject([
     {
       kind: "upgrade-aside",
       what: "cp-1 has copies from before an upgrade, set aside as fd-ab12cd-3: /var/lib/firedrill/upgrade/fd-ab12cd-3; back to before it: firedrill recover ab12cd; to stay where it is: fake exec cp-1 rm -rf /var/lib/firedrill/upgrade/fd-ab12cd-3",
@@ -150,13 +152,13 @@ test("copies from before an upgrade are a person's to decide about, and both way
 
 test("every node that can be asked is searched, and one that is off keeps nobody from it", async () => {
   const [up, off] = [fakeNode("cp-1"), fakeNode("cp-2")];
-  up.onScript = () => "o etcd.yaml\no edited-etcd.yaml\ng fd-abc-1\n";
+  up.onScript = () => "o etcd\no edited-etcd.yaml\nk /var/lib/firedrill/upgrade/fd-abc-1\n";
   off.power = "stopped";
   const looked = async (machineOf: { readonly name: string }) => {
     if (machineOf.name === "cp-2") await off.access.script("", [], {}, never);
     return scan();
   };
-  expect(await lookForLeftovers({ machines: [up, off], scan: looked }, never)).toEqual([
-    on("cp-1", {}, { edited: ["etcd"], upgradeAsides: ["fd-abc-1"] }),
+  expect(await lookForLeftovers({ machines: [up, off], scan: looked, layout: kubeadm }, families, never)).toEqual([
+    on("cp-1", {}, { edited: ["etcd"], kept: ["/var/lib/firedrill/upgrade/fd-abc-1"] }),
   ]);
 });

@@ -1,4 +1,5 @@
 // Making a kind cluster: kind's own work, and then what makes it a target: marker, workloads, record.
+
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { PAUSE_IMAGE } from "../../core/canaries.ts";
@@ -14,6 +15,7 @@ import { pauseImageOn } from "../cluster/look/facts.ts";
 import { openKube } from "../kube/client.ts";
 import { createObject, untilAvailable, untilNodesReady } from "../kube/fill.ts";
 import { demoWorkloads } from "../kube/sample-workloads.ts";
+import { LAYOUTS } from "../layouts/index.ts";
 import { frontOf, kindContainers } from "./cluster.ts";
 import { networkToInstall } from "./config-check.ts";
 import { createFailed, kind } from "./kind-command.ts";
@@ -155,7 +157,7 @@ async function furnish(
   let image = PAUSE_IMAGE;
   try {
     await mark(machines, signal);
-    image = (await pauseImageOn(machines, signal)) ?? image;
+    image = (await pauseImageOn(machines, LAYOUTS.kubeadm, signal)) ?? image;
   } finally {
     for (const { access } of machines) await access[Symbol.asyncDispose]();
   }

@@ -1,9 +1,10 @@
 // What says that a cluster may be broken: on its control planes, because that is where nobody's kubectl apply can copy it to another cluster.
 import { dirname } from "node:path/posix";
 import type { NodeMachine } from "../access/node-access.ts";
-import { DISPOSABLE } from "../cluster/own-paths.ts";
 import type { Manifest } from "../kube/sample-workloads.ts";
 
+/** Present on the control plane nodes of clusters that Firedrill made: they may be broken without approval. */
+const DISPOSABLE = "/etc/kubernetes/firedrill/disposable";
 const WRITE = `mkdir -p "$1" && chmod 700 "$1" && printf '%s\\n' "$3" >"$2"`;
 /** Longest a control plane is waited for when it is only asked whether the marker is there. */
 const ASK_MS = 3000;

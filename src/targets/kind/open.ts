@@ -1,9 +1,11 @@
 // A kind cluster as a target: what docker and kind know of it. The rest is what every kubeadm cluster is.
+
 import type { Target } from "../../core/target.ts";
 import { opened } from "../../util/opened.ts";
 import { cacheFolder } from "../../util/user-folders.ts";
 import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
 import { openCluster } from "../cluster/open.ts";
+import { LAYOUTS } from "../layouts/index.ts";
 import { type EtcdTools, findEtcd } from "../tools/assets.ts";
 import { frontOf, type KindContainer, kindContainers, unknownCluster } from "./cluster.ts";
 import { noteDaemon } from "./fate.ts";
@@ -45,6 +47,7 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
     {
       type: "kind",
       name,
+      layout: LAYOUTS.kubeadm,
       machines,
       kube: { front: frontOf(containers), kubeconfig: null, context: null },
       environment: disposable ? "disposable" : "staging",

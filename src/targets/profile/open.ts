@@ -9,6 +9,7 @@ import { wallNow } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
 import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
 import { openCluster } from "../cluster/open.ts";
+import { LAYOUTS } from "../layouts/index.ts";
 import { findOptions } from "../tools/find-options.ts";
 import { type Chosen, chooseProfile } from "./choose.ts";
 import { freezeWindows } from "./freeze.ts";
@@ -54,6 +55,7 @@ export async function openLooked(
     {
       type: "cluster",
       name,
+      layout: LAYOUTS.kubeadm,
       machines: machines.map(({ machine }) => machine),
       kube: profile.kube === null ? null : { ...profile.kube, ...(isUsable(look) ? {} : OWN_KUBECONFIG), front: look.front ?? "" },
       ...(profile.etcd === null ? {} : { etcd: profile.etcd }),

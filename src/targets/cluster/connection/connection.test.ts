@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import { messageText } from "../../../text/say.ts";
 import { kubeconfigText } from "../../kube/kubeconfig-text.ts";
+import { kubeadm } from "../../layouts/kubeadm/index.ts";
 import { createPki, type Pki } from "../../local/pki.ts";
 import { type ClusterAccess, connectCluster, type KubeWay } from "./connection.ts";
 
@@ -45,7 +46,7 @@ function controlPlane(name: string): FakeNode {
 }
 const connect = async (own: Partial<KubeWay> = {}): Promise<ClusterAccess> => {
   const kube = { front: "https://127.0.0.1:4711", kubeconfig: null, context: null, ...own };
-  open = await connectCluster({ name: "drill", machines: nodes, kube, dir: home }, never);
+  open = await connectCluster({ name: "drill", layout: kubeadm, machines: nodes, kube, dir: home }, never);
   return open;
 };
 const nodeOf = (name: string): FakeNode => nodes.find((node) => node.name === name) ?? fakeNode("none");

@@ -1,9 +1,8 @@
-// What a runner needs to be let in: kubeadm keeps it on every control plane node, and it is read from one that answers into a folder of ours that
+// What a runner needs to be let in: it lies on every control plane node, and it is read from one that answers into a folder of ours that
 // goes away with the target. Key material is never anywhere else: not in arguments, not in logs, not in errors.
 
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-
 import type { KubeConnection } from "../../../core/kube.ts";
 import { errorOf } from "../../../core/recorded.ts";
 import type { Connection } from "../../../core/target.ts";
@@ -14,12 +13,11 @@ import type { NodeMachine } from "../../access/node-access.ts";
 import type { ExpectedMember } from "../../etcd/view.ts";
 import { readKubeconfig } from "../../kube/config.ts";
 import { kubeconfigText } from "../../kube/kubeconfig-text.ts";
-import { PKI } from "../../layouts/kubeadm/paths.ts";
+import type { FoundEtcd, Layout } from "../../layouts/layout.ts";
+import { componentName } from "../../layouts/processes.ts";
 import { openScratchFolder } from "../../tools/scratch-folder.ts";
 import type { ClusterMember } from "../context.ts";
-import { type FoundEtcd, findEtcd } from "../find-etcd.ts";
-import { componentName } from "../own-paths.ts";
-import { apiUrl } from "../urls.ts";
+import { apiUrl } from "../places.ts";
 import { certificate, type EtcdWay, etcdAccess } from "./etcd-access.ts";
 import { type NodeFiles, openNodeFiles } from "./node-files.ts";
 
@@ -38,7 +36,7 @@ export interface ClusterAccess extends AsyncDisposable {
 export interface KubeWay {
   /** URL of what clients use: a load balancer, or the only API server. */
   readonly front: string;
-  /** Null: kubeadm's own is read from a control plane node. */
+  /** Null: the distribution's own is read from a control plane node. */
   readonly kubeconfig: string | null;
   /** Null: the kubeconfig's current one. */
   readonly context: string | null;
@@ -47,6 +45,7 @@ export interface KubeWay {
 /** Where to read, and where to keep it. */
 export interface ClusterAccessOptions {
   readonly name: string;
+  readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
   /** Null: etcd alone. */
   readonly kube: KubeWay | null;
@@ -56,22 +55,20 @@ export interface ClusterAccessOptions {
   readonly dir: string;
 }
 
-const ADMIN = ["/etc/kubernetes/admin.conf", "/etc/kubernetes/super-admin.conf"];
-
 /** Reads from the control plane nodes that answer; from one that is off when none does. Throws TARGET_UNREACHABLE when there is nothing to read. */
 export async function connectCluster(options: ClusterAccessOptions, signal: AbortSignal): Promise<ClusterAccess> {
   const controlPlanes = options.machines.filter(({ controlPlane }) => controlPlane);
   await mkdir(options.dir, { recursive: true, mode: 0o700 });
   const scratch = await openScratchFolder(join(options.dir, "keys"));
   try {
-    const found = await lookForEtcd(options.machines, signal);
+    const found = await lookForEtcd(options, signal);
     const files = controlPlanes.length === 0 ? null : openNodeFiles(controlPlanes, ({ name }) => found.has(name), scratch.path);
     const kube = options.kube === null ? null : await kubeConnection(options, options.kube, controlPlanes, files, scratch.path, signal);
-    const { dir, machines, etcd: way } = options;
+    const { dir, layout, machines, etcd: way } = options;
     // With a kubeconfig of its own an etcd elsewhere is put back also while every control plane is off.
     const unread = files === null || (options.kube?.kubeconfig != null && !controlPlanes.some(({ name }) => found.has(name)));
-    const fingerprint = unread ? await fingerprintFrom(kube, way, found, machines, signal) : await fingerprintOf(files, signal);
-    const etcd = await etcdAccess({ machines, found, way, dir, folder: scratch.path }, signal);
+    const fingerprint = unread ? await fingerprintFrom(kube, way, found, machines, signal) : await fingerprintOf(files, layout, signal);
+    const etcd = await etcdAccess({ layout, machines, found, way, dir, folder: scratch.path }, signal);
     return {
       connection: {
         members: etcd.all.map(({ name, clientUrl }) => ({ name, clientUrl })),
@@ -91,12 +88,15 @@ export async function connectCluster(options: ClusterAccessOptions, signal: Abor
 }
 
 /** What each machine that answers runs. */
-async function lookForEtcd(machines: readonly NodeMachine[], signal: AbortSignal): Promise<ReadonlyMap<string, FoundEtcd | null>> {
+async function lookForEtcd(
+  { layout, machines }: ClusterAccessOptions,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, FoundEtcd | null>> {
   const found = new Map<string, FoundEtcd | null>();
   await Promise.all(
     machines.map(async (machine) => {
       try {
-        found.set(machine.name, await findEtcd(machine, signal));
+        found.set(machine.name, await layout.etcd.find(machine, signal));
       } catch {
         // One that is off is no reason not to open: it may be what has to be put back.
         signal.throwIfAborted();
@@ -120,7 +120,7 @@ async function kubeConnection(
       ? [{ name: "apiserver", url: front }]
       : controlPlanes.map((machine) => ({ name: componentName("apiserver", machine.name), url: apiUrl(machine) }));
   if (kubeconfig !== null) return { kubeconfig, context, servers, front };
-  if (files !== null) return { kubeconfig: await adminKubeconfig(options.name, front, files, folder, signal), context, servers, front };
+  if (files !== null) return { kubeconfig: await adminKubeconfig(options, front, files, folder, signal), context, servers, front };
   throw errorOf(
     "KUBECONFIG_INVALID",
     say`there is no kubeconfig for cluster "${options.name}"`,
@@ -157,20 +157,27 @@ async function fingerprintFrom(
   );
 }
 
-async function fingerprintOf(files: NodeFiles, signal: AbortSignal): Promise<string> {
-  const ca = await files.first([`${PKI}/ca.crt`], signal);
+async function fingerprintOf(files: NodeFiles, { paths }: Layout, signal: AbortSignal): Promise<string> {
+  const file = `${paths.keyPairs.authority}.crt`;
+  const ca = await files.first([file], signal);
   if (ca === null) {
     throw errorOf(
       "TARGET_UNREACHABLE",
-      say`there is no "${`${PKI}/ca.crt`}" on any control plane node that answers`,
+      say`there is no "${file}" on any control plane node that answers`,
       say`only clusters made by kubeadm, as kind's are, can be drilled this way`,
     );
   }
-  return sha256(certificate(ca, `${PKI}/ca.crt`).raw);
+  return sha256(certificate(ca, file).raw);
 }
 
-async function adminKubeconfig(name: string, front: string, files: NodeFiles, folder: string, signal: AbortSignal): Promise<string> {
-  const text = (await files.first(ADMIN, signal))?.toString("utf8") ?? "";
+async function adminKubeconfig(
+  { name, layout: { paths } }: ClusterAccessOptions,
+  front: string,
+  files: NodeFiles,
+  folder: string,
+  signal: AbortSignal,
+): Promise<string> {
+  const text = (await files.first(paths.adminKubeconfigs, signal))?.toString("utf8") ?? "";
   // kubeadm writes each on a line of its own, as base64.
   const part = (name: string): string | undefined => new RegExp(`^\\s*${name}: ["']?([A-Za-z0-9+/=]+)["']?\\s*$`, "m").exec(text)?.[1];
   const [ca, cert, key] = [part("certificate-authority-data"), part("client-certificate-data"), part("client-key-data")];
@@ -181,7 +188,7 @@ async function adminKubeconfig(name: string, front: string, files: NodeFiles, fo
   }
   throw errorOf(
     "KUBECONFIG_INVALID",
-    say`"${ADMIN[0] ?? ""}" on the control plane nodes holds no client certificate`,
+    say`"${paths.adminKubeconfigs[0]}" on the control plane nodes holds no client certificate`,
     say`write it again with: kubeadm kubeconfig user, or kubeadm init phase kubeconfig admin`,
   );
 }

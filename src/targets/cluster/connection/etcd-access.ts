@@ -14,10 +14,10 @@ import { parseJson } from "../../../util/json.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { connectEtcd } from "../../etcd/client.ts";
 import type { ExpectedMember } from "../../etcd/view.ts";
-import { PKI } from "../../layouts/kubeadm/paths.ts";
+import { serviceSchema } from "../../layouts/keeper.ts";
+import type { FoundEtcd, Layout } from "../../layouts/layout.ts";
 import type { ClusterMember } from "../context.ts";
-import { type FoundEtcd, memberFrom } from "../find-etcd.ts";
-import { memberAt } from "../urls.ts";
+import { memberAt, memberFrom } from "../places.ts";
 import { openNodeFiles } from "./node-files.ts";
 
 /** How this machine reaches etcd, where a profile says so. Files by path, on this machine. */
@@ -38,6 +38,7 @@ export interface EtcdAccess {
 }
 
 export interface EtcdAccessOptions {
+  readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
   /** What was found on each machine, null for nothing; one that does not answer is not in it. */
   readonly found: ReadonlyMap<string, FoundEtcd | null>;
@@ -51,8 +52,8 @@ export interface EtcdAccessOptions {
 const CALL_MS = 2_000;
 
 export async function etcdAccess(options: EtcdAccessOptions, signal: AbortSignal): Promise<EtcdAccess> {
-  const { machines, found, way, dir } = options;
-  const members = distinct(membersOn(machines, found, readKnown(dir)));
+  const { way, dir } = options;
+  const members = distinct(membersOn(options, readKnown(dir)));
   const given = way === undefined ? null : { caFile: way.caFile, certFile: way.certFile, keyFile: way.keyFile };
   if (members.length === 0) {
     if (way === undefined)
@@ -70,16 +71,17 @@ function without(why: Message): EtcdAccess {
   return { members: [], all: [], tls: null, limits: [say`No etcd drills: ${why}.`] };
 }
 
-function membersOn(machines: readonly NodeMachine[], found: EtcdAccessOptions["found"], known: readonly Known[]): readonly ClusterMember[] {
+function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readonly Known[]): readonly ClusterMember[] {
   const planes = machines.filter(({ controlPlane, name }) => controlPlane && found.has(name));
-  const stacked = planes.length === 0 || planes.some(({ name }) => found.get(name)?.service.kind === "static-pod");
+  const services = planes.flatMap(({ name }) => found.get(name)?.service ?? []);
+  const stacked = planes.length === 0 || services.some(layout.etcd.isStacked);
   return machines.flatMap((machine) => {
     const etcd = found.get(machine.name);
-    if (etcd !== undefined) return etcd === null ? [] : [memberFrom(machine, etcd)];
+    if (etcd !== undefined) return etcd === null ? [] : [memberFrom(machine, etcd, layout)];
     const before = known.find((each) => each.machine === machine.name);
     if (before !== undefined) return [{ ...before, machine }];
     // One that does not answer is taken to be like the others.
-    return machine.controlPlane && stacked ? [memberAt(machine)] : [];
+    return machine.controlPlane && stacked ? [memberAt(machine, layout)] : [];
   });
 }
 
@@ -92,7 +94,7 @@ function distinct(members: readonly ClusterMember[]): readonly ClusterMember[] {
 /** Gives what is missing, where something is. */
 async function tlsFrom(
   members: readonly ClusterMember[],
-  { found, folder }: EtcdAccessOptions,
+  { layout, found, folder }: EtcdAccessOptions,
   signal: AbortSignal,
 ): Promise<Connection["tls"] | Message> {
   if (members.every(({ clientUrl }) => clientUrl.startsWith("http:"))) return null;
@@ -102,8 +104,10 @@ async function tlsFrom(
     folder,
   );
   const place = (setting: "trusted-ca-file" | "cert-file" | "key-file", usual: string) => (machine: NodeMachine) =>
-    found.get(machine.name)?.settings.get(setting) ?? `${PKI}/etcd/${usual}`;
-  const [caOf, certOf, keyOf] = [place("trusted-ca-file", "ca.crt"), place("cert-file", "server.crt"), place("key-file", "server.key")];
+    found.get(machine.name)?.settings.get(setting) ?? usual;
+  const { etcdAuthority, etcdServer } = layout.paths.keyPairs;
+  const caOf = place("trusted-ca-file", `${etcdAuthority}.crt`);
+  const [certOf, keyOf] = [place("cert-file", `${etcdServer}.crt`), place("key-file", `${etcdServer}.key`)];
   const cas = await files.each(caOf, signal);
   const [ca] = cas;
   if (ca === undefined) return say`the certificate authority of etcd cannot be read`;
@@ -168,10 +172,7 @@ const knownSchema = z.array(
   z.object({
     name: z.string(),
     machine: z.string(),
-    service: z.discriminatedUnion("kind", [
-      z.object({ kind: z.literal("static-pod"), manifest: z.string() }),
-      z.object({ kind: z.literal("unit"), unit: z.string(), program: z.string() }),
-    ]),
+    service: serviceSchema,
     dataDir: z.string(),
     clientUrl: z.string(),
     peerUrl: z.string(),

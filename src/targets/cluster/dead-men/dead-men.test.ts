@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { kubeadmPlaces } from "../../../../test/support/cluster-places.ts";
+import { kubeadmPlaces, operationsOn } from "../../../../test/support/cluster-places.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import type { Op } from "../../../core/op.ts";
 import { deadline } from "../../../util/clock.ts";
@@ -48,7 +48,7 @@ await runGuardian(process.argv[3], async () => ({ perform, [Symbol.asyncDispose]
   );
   return { entry, args: [join(dir, "performed")] };
 }
-const deadMen = () => clusterDeadMen({ ...kubeadmPlaces([node]), dir }, launch());
+const deadMen = () => clusterDeadMen({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), launch());
 const fileOf = (id: string): string => join(dir, "dead-men", `${unitOf(id)}.json`);
 const holderOf = (id: string) => readGuardian(fileOf(id))?.holder ?? { pid: 0, startTime: "" };
 
@@ -72,7 +72,7 @@ test("a node that cannot be asked leaves it to the guardian; without one, arming
   await men.arm({ id: "run/1", afterMs: 600_000, ops: START }, never);
   expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "armed" }]);
   expect(await men.disarm("run/1", never)).toBe(true);
-  const alone = clusterDeadMen({ ...kubeadmPlaces([node]), dir }, null);
+  const alone = clusterDeadMen({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), null);
   await expect(alone.arm({ id: "run/2", afterMs: 1, ops: START }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   await expect(alone.arm({ id: "run/2", afterMs: 1, ops: POWER }, never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
 });

@@ -6,7 +6,8 @@ import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { ClusterContext, Places } from "../context.ts";
-import { placeOn } from "../look/look.ts";
+import { setupOf } from "../look/scan.ts";
+import type { ClusterOperations } from "../operations/index.ts";
 import { armGuardian, disarmGuardian, type GuardianLaunch, listGuardians } from "./guardian.ts";
 import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
 import { compileOps } from "./script.ts";
@@ -22,15 +23,21 @@ export interface DeadMen {
 /** The dead-men of a cluster. Without a `guardian` only what nodes can undo by themselves can be armed. */
 export function clusterDeadMen(
   context: Pick<ClusterContext, "machines" | "members" | "dir" | keyof Places>,
+  operations: Pick<ClusterOperations, "deadMan" | "shell">,
   guardian: GuardianLaunch | null,
 ): DeadMen {
-  const { machines, members, dir, machineOf } = context;
+  const { layout, machines, members, dir, machineOf } = context;
 
   const onNodes = async (deadMan: DeadMan, signal: AbortSignal): Promise<boolean> => {
-    const scripts = compileOps(deadMan.ops, context);
+    const scripts = compileOps(deadMan.ops, operations);
     if (scripts === null) return false;
     try {
-      await Promise.all([...scripts].map(([node, calls]) => armOnNode(machineOf(node), deadMan, calls, signal, placeOn(members, node))));
+      await Promise.all(
+        [...scripts].map(([node, calls]) => {
+          const machine = machineOf(node);
+          return armOnNode(machine, deadMan, { calls, shell: operations.shell, setup: setupOf(machine, layout, members) }, signal);
+        }),
+      );
       return true;
     } catch (error) {
       // All of them or none: half a dead-man would put back half a fault.

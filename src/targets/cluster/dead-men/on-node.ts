@@ -1,5 +1,6 @@
 // Dead-men on nodes: a systemd timer there, or a process that sleeps where there is no systemd. Its unit is a file, so that a reboot of the node does
 // not forget it: the time then counts again from the boot.
+
 import { z } from "zod";
 import { opsSchema } from "../../../core/op.ts";
 import { errorOf } from "../../../core/recorded.ts";
@@ -9,11 +10,10 @@ import { wallNow } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { parseJson } from "../../../util/json.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
-import type { EtcdPlace } from "../look/scan.ts";
-import { lastLine } from "../node-signal.ts";
-import { DEAD_MEN } from "../own-paths.ts";
+import { lastLine } from "../../access/run-script.ts";
+import { DEAD_MEN } from "../../layouts/own-paths.ts";
 import { UNIT_FUNCTIONS, UNITS } from "./functions.ts";
-import { deadManScript, type NodeCall } from "./script.ts";
+import { deadManScript, type NodeScript } from "./script.ts";
 
 const recordSchema = z.strictObject({ id: z.string().min(1), afterMs: z.number(), ops: opsSchema, armedAt: z.string() });
 /** One that fires just now is waited for: its own waits are bounded by 100 s for each process. */
@@ -77,20 +77,14 @@ true
 `;
 
 /** Arms it on one node that has none of the same id. On the node's disk when it returns. */
-export async function armOnNode(
-  machine: NodeMachine,
-  deadMan: DeadMan,
-  calls: readonly NodeCall[],
-  signal: AbortSignal,
-  place?: EtcdPlace,
-): Promise<void> {
+export async function armOnNode(machine: NodeMachine, deadMan: DeadMan, script: NodeScript, signal: AbortSignal): Promise<void> {
   const { access } = machine;
   const unit = unitOf(deadMan.id);
   const dir = `${DEAD_MEN}/${unit}`;
   const { systemd } = await access.tools(signal);
   await call(machine, 'umask 077; mkdir -p "$1"', [dir], ARM_MS, signal);
   const { id, afterMs, ops } = deadMan;
-  await access.writeFile(`${dir}/run.sh`, deadManScript(dir, unit, calls, place), 0o700, signal);
+  await access.writeFile(`${dir}/run.sh`, deadManScript(dir, unit, script), 0o700, signal);
   await access.writeFile(`${dir}/ops.json`, `${JSON.stringify({ id, afterMs, ops, armedAt: wallNow().toISOString() })}\n`, 0o600, signal);
   if (systemd) {
     await access.writeFile(`${UNITS}/${unit}.service`, serviceUnit(dir), 0o644, signal);

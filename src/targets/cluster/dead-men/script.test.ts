@@ -3,15 +3,17 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { kubeadmPlaces } from "../../../../test/support/cluster-places.ts";
+import { nodeScript, operationsOn } from "../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import type { Op } from "../../../core/op.ts";
-import { DEAD_MAN_FUNCTIONS } from "./functions.ts";
-import { compileOps, deadManScript, type NodeCall } from "./script.ts";
+import { kubeadm } from "../../layouts/kubeadm/index.ts";
+import type { NodeCall } from "../operations/family.ts";
+import { deadManFunctions } from "./functions.ts";
+import { compileOps, deadManScript } from "./script.ts";
 
 const machines = [fakeNode("cp-1"), fakeNode("cp-2"), fakeNode("w-1", { controlPlane: false })];
 const compile = (...ops: readonly Op[]) => {
-  const nodes = compileOps(ops, kubeadmPlaces(machines));
+  const nodes = compileOps(ops, operationsOn(machines));
   return nodes === null ? null : Object.fromEntries([...nodes].map(([node, calls]) => [node, calls.map(({ argv }) => argv.join(" "))]));
 };
 const TAG = "fd-abc-1";
@@ -63,8 +65,9 @@ test("an order is kept on one node, and over several it is not left to nodes tha
 
 test("nothing but names gets into a script", () => {
   const call = (word: string): readonly NodeCall[] => [{ node: "cp-1", what: "x", argv: ["heal_rules", word] }];
-  expect(deadManScript("/d", "u", call("firedrill:link:cp-1"))).toContain("'firedrill:link:cp-1'");
-  for (const word of ["a'b", "$(x)", "a;b", "a\nb", ""]) expect(() => deadManScript("/d", "u", call(word)), word).toThrow("cannot be part");
+  expect(deadManScript("/d", "u", nodeScript(call("firedrill:link:cp-1")))).toContain("'firedrill:link:cp-1'");
+  for (const word of ["a'b", "$(x)", "a;b", "a\nb", ""])
+    expect(() => deadManScript("/d", "u", nodeScript(call(word))), word).toThrow("cannot be part");
 });
 
 let root: string;
@@ -75,7 +78,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 function fire(calls: readonly NodeCall[]): void {
-  const script = deadManScript(join(root, "own"), "firedrill-test", calls)
+  const script = deadManScript(join(root, "own"), "firedrill-test", nodeScript(calls))
     .replaceAll("/etc/kubernetes", join(root, "etc"))
     .replaceAll("/etc/systemd/system", join(root, "own"))
     .replaceAll("/var/lib/etcd", join(root, "etcd"));
@@ -126,7 +129,7 @@ test("a dead-man starts a kubelet anew that starts nothing: when the container r
       "sh",
       [
         "-c",
-        `${DEAD_MAN_FUNCTIONS}
+        `${deadManFunctions(kubeadm, operationsOn([]).shell)}
 up=0
 busy=${busyFor}
 dm_processes() { [ "$up" = 1 ] && echo 1; }

@@ -6,9 +6,10 @@ import { join } from "node:path";
 import { createServer } from "node:tls";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { NodeMachine } from "../../access/node-access.ts";
+import { READ_CERTIFICATES } from "../../layouts/kubeadm/pki-scripts.ts";
 import { createPki, type Pki } from "../../local/pki.ts";
 import { runTool } from "../../tools/exec.ts";
-import { parseCertificates, READ_CERTIFICATES, rotationOf } from "./certificates.ts";
+import { parseCertificates, rotationOf } from "./certificates.ts";
 import { servedBy } from "./certificates-served.ts";
 
 const signal = new AbortController().signal;

@@ -1,14 +1,14 @@
 // What certificates a node has, read without any key leaving it: the script prints certificates only.
+
 import { X509Certificate } from "node:crypto";
 import { errorOf } from "../../../core/recorded.ts";
 import type { NodeCertificate } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
-import { API_PORT, ETCD_CLIENT_PORT, ETCD_PEER_PORT, PKI } from "../../layouts/kubeadm/paths.ts";
-import { KUBERNETES } from "../../layouts/kubeadm/pki-scripts.ts";
+import type { Layout } from "../../layouts/layout.ts";
+import { API_PORT, ETCD_CLIENT_PORT, ETCD_PEER_PORT } from "../places.ts";
 import { servedBy, validUntil } from "./certificates-served.ts";
 
-const KUBELET = "/var/lib/kubelet";
 const KUBELET_PORT = 10_250;
 
 /** Which port presents which certificate. Controller manager and scheduler make one up at each start, which is none of kubeadm's. */
@@ -19,32 +19,12 @@ const PORTS: Readonly<Record<string, number>> = {
   "kubelet-server": KUBELET_PORT,
 };
 
-/**
- * Prints "== NAME FILE" and the certificates of each. $1 the pki folder, $2 the folder of kubeconfigs, $3 the kubelet's folder. The names are
- * those of `kubeadm certs check-expiration`. What a file holds besides certificates (the kubelet's holds its key) is cut away here, on the node.
- */
-export const READ_CERTIFICATES = `
-only() { sed -n '/-----BEGIN CERTIFICATE-----/,/-----END CERTIFICATE-----/p'; }
-show() { [ -r "$2" ] && echo "== $1 $2" && only < "$2"; }
-for f in "$1"/*.crt; do show "$(basename "$f" .crt)" "$f"; done
-for f in "$1"/etcd/*.crt; do show "etcd-$(basename "$f" .crt)" "$f"; done
-for f in "$2"/*.conf; do
-  [ -r "$f" ] || continue
-  data=$(sed -n 's/^ *client-certificate-data: *//p' "$f" | head -n 1)
-  [ -n "$data" ] && echo "== $(basename "$f") $f" && echo "$data" | base64 -d | only
-done
-show kubelet-client "$3/pki/kubelet-client-current.pem"
-if [ -r "$3/pki/kubelet-server-current.pem" ]; then show kubelet-server "$3/pki/kubelet-server-current.pem"
-else show kubelet-server "$3/pki/kubelet.crt"; fi
-exit 0
-`;
-
 /** One certificate on a node's disk. */
 export type CertificateFile = Omit<NodeCertificate, "servedSerial" | "servedNotAfter">;
 
-/** Every certificate that kubeadm or the kubelet keeps on a node, with what is presented at those that have a port. */
-export async function readCertificates(machine: NodeMachine, signal: AbortSignal): Promise<readonly NodeCertificate[]> {
-  const files = await readCertificateFiles(machine, signal);
+/** Every certificate that the distribution or the kubelet keeps on a node, with what is presented at those that have a port. */
+export async function readCertificates(machine: NodeMachine, layout: Layout, signal: AbortSignal): Promise<readonly NodeCertificate[]> {
+  const files = await readCertificateFiles(machine, layout, signal);
   return Promise.all(
     files.map(async (file) => {
       const served = await servedAt(machine, file.name, signal);
@@ -54,14 +34,8 @@ export async function readCertificates(machine: NodeMachine, signal: AbortSignal
 }
 
 /** The same without asking any port. */
-export async function readCertificateFiles(machine: NodeMachine, signal: AbortSignal): Promise<readonly CertificateFile[]> {
-  const { access } = machine;
-  const read = await access.script(READ_CERTIFICATES, [PKI, KUBERNETES, KUBELET], { timeoutMs: 10_000 }, signal);
-  if (read.exitCode !== 0) {
-    const said = read.stderr.trim().slice(-300);
-    throw errorOf("TOOL_FAILED", say`the certificates of "${machine.name}" cannot be read: ${said}`, say`look at ${PKI} on the node`);
-  }
-  return parseCertificates(read.stdout);
+export async function readCertificateFiles(machine: NodeMachine, layout: Layout, signal: AbortSignal): Promise<readonly CertificateFile[]> {
+  return parseCertificates(await layout.certificates.read(machine, signal));
 }
 
 /** What the port of a certificate presents now; null when it has none, or nobody answers there. */

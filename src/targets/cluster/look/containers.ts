@@ -3,7 +3,6 @@
 import type { NodeContainer } from "../../../core/target.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import type { NodeAccess } from "../../access/node-access.ts";
-import { RUNTIME_TASKS } from "../../layouts/kubeadm/paths.ts";
 
 const CRICTL_MS = 15_000;
 
@@ -11,10 +10,10 @@ const CRICTL_MS = 15_000;
  * Prints `c ID PID START` for each container and sandbox whose first process lives and is still in its control group: a folder may outlive its
  * container, and a pid be used again. Then, for all folders at once, `ID/config.json:"io.kubernetes.cri.KEY":"VALUE"`: it is asked several times a second
  * while pods come back, on the node that has them to start, and a program run for each container was felt there. Exit code 2 where containerd keeps no
- * such folder.
+ * such folder. $1 is its folder of tasks.
  */
 export const CONTAINERS_SCRIPT: string = `
-cd ${RUNTIME_TASKS} 2>/dev/null || exit 2
+cd "$1" 2>/dev/null || exit 2
 for id in *; do
   pid=
   { read -r pid < "$id/init.pid"; } 2>/dev/null

@@ -1,9 +1,10 @@
 // What one node tells of its programs: asked once a run, so it may take a moment.
 
 import type { NodeMachine } from "../../access/node-access.ts";
-import { HELD, MANIFESTS, STATIC_PODS, type StaticRole } from "../../layouts/kubeadm/paths.ts";
+import type { Layout } from "../../layouts/layout.ts";
+import type { ControlPlaneRole } from "../../layouts/processes.ts";
 import type { NodeScan } from "../context.ts";
-import { type EtcdPlace, scanNode } from "./scan.ts";
+import { type NodeSetup, scanNode } from "./scan.ts";
 
 const DEADLINE_MS = 15_000;
 
@@ -18,20 +19,19 @@ export interface NodeFacts {
   /** The kubelet's configuration; empty when it was not found. */
   readonly kubeletConfig: string;
   /** What a static pod's process was started with; of none that runs, what its manifest says. Empty without either. */
-  readonly args: (role: StaticRole) => readonly string[];
-  readonly image: (role: StaticRole) => string | undefined;
+  readonly args: (role: ControlPlaneRole) => readonly string[];
+  readonly image: (role: ControlPlaneRole) => string | undefined;
 }
 
-const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
-
 /** Prints sections, each below a line `== NAME`. The arguments are pairs of a role and its pid. */
-const FACTS_SCRIPT: string = `
+function factsScript({ paths, shell }: Layout): string {
+  return `
 echo "== kubelet"; kubelet --version 2>/dev/null
 echo "== containerd"; containerd --version 2>/dev/null
 echo "== crio"; crio --version 2>/dev/null
 echo "== runtime"; containerd config dump 2>/dev/null
-echo "== config"; cat ${KUBELET_CONFIG} 2>/dev/null
-${STATIC_PODS.map(({ role, manifest }) => `echo "== manifest ${role}"; cat ${MANIFESTS}/${manifest} 2>/dev/null || cat ${HELD}/${manifest} 2>/dev/null`).join("\n")}
+echo "== config"; cat ${paths.kubeletConfig} 2>/dev/null
+${shell.manifests}
 while [ $# -gt 1 ]; do
   echo "== args $1"
   tr '\\000' '\\n' < "/proc/$2/cmdline" 2>/dev/null
@@ -41,12 +41,13 @@ while [ $# -gt 1 ]; do
 done
 true
 `;
+}
 
 /** Null when the machine does not answer. */
-export async function readNodeFacts(machine: NodeMachine, place: EtcdPlace | undefined, signal: AbortSignal): Promise<NodeFacts | null> {
+export async function readNodeFacts(machine: NodeMachine, setup: NodeSetup, signal: AbortSignal): Promise<NodeFacts | null> {
   try {
-    const scan = await scanNode(machine, signal, place);
-    const { stdout } = await machine.access.script(FACTS_SCRIPT, pidsOf(scan), { timeoutMs: DEADLINE_MS }, signal);
+    const scan = await scanNode(machine, setup, signal);
+    const { stdout } = await machine.access.script(factsScript(setup.layout), pidsOf(scan), { timeoutMs: DEADLINE_MS }, signal);
     return parseNodeFacts(machine.name, stdout);
   } catch {
     signal.throwIfAborted();

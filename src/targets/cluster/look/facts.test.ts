@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import type { EtcdClients } from "../../etcd/client.ts";
+import { kubeadm } from "../../layouts/kubeadm/index.ts";
 import { clusterFacts, constantsOf } from "./facts.ts";
 import { parseNodeFacts } from "./facts-node.ts";
 
@@ -91,6 +92,7 @@ test("versions of what answers: both in the middle of an upgrade; a cluster that
   } as unknown as EtcdClients;
   const facts = await clusterFacts(
     {
+      layout: kubeadm,
       machines: [...nodes, off],
       members: [],
       clients,

@@ -7,17 +7,19 @@ import type { Text } from "../../../text/say.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { EtcdClients } from "../../etcd/client.ts";
-import { MANIFESTS, type StaticRole } from "../../layouts/kubeadm/paths.ts";
+import type { Layout } from "../../layouts/layout.ts";
+import type { ControlPlaneRole } from "../../layouts/processes.ts";
 import { controlPlaneConstants, duration, etcdConstants } from "../../tools/constants.ts";
 import { flagOf } from "../../tools/flag-of.ts";
 import type { ClusterMember } from "../context.ts";
 import { rotationOf } from "./certificates.ts";
 import { type NodeFacts, readNodeFacts, settingsOf } from "./facts-node.ts";
-import { placeOn } from "./look.ts";
+import { setupOf } from "./scan.ts";
 
 const CALL_MS = 2000;
 
 export interface FactsOptions {
+  readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
   readonly members: readonly ClusterMember[];
   readonly clients: EtcdClients;
@@ -30,11 +32,11 @@ export interface FactsOptions {
 
 /** Asks every node once. What cannot be learnt now is left out: a cluster that is down has facts, too. */
 export async function clusterFacts(
-  { machines, members, clients, kube, limits, extra }: FactsOptions,
+  { layout, machines, members, clients, kube, limits, extra }: FactsOptions,
   signal: AbortSignal,
 ): Promise<TargetFacts> {
   const [nodes, etcd, kubernetes] = await Promise.all([
-    Promise.all(machines.map(async (machine) => readNodeFacts(machine, placeOn(members, machine.name), signal))),
+    Promise.all(machines.map(async (machine) => readNodeFacts(machine, setupOf(machine, layout, members), signal))),
     etcdVersions(clients),
     serverVersion(kube, signal),
   ]);
@@ -53,7 +55,7 @@ export async function clusterFacts(
     }),
     constants: constantsOf(found, { kubernetes: kube === null ? null : (version ?? kubelet ?? ""), etcd: etcd ?? "" }),
     ...limitsOf(...limits),
-    sources: known({ kubernetes: sourceOf(found, "apiserver"), etcd: sourceOf(found, "etcd") }),
+    sources: known({ kubernetes: sourceOf(found, layout, "apiserver"), etcd: sourceOf(found, layout, "etcd") }),
   };
   const pauseImage = pauseImageOf(found);
   return {
@@ -66,8 +68,8 @@ export async function clusterFacts(
 }
 
 /** The image that pods can have without pulling it; undefined when no node tells. */
-export async function pauseImageOn(machines: readonly NodeMachine[], signal: AbortSignal): Promise<string | undefined> {
-  const nodes = await Promise.all(machines.map(async (machine) => readNodeFacts(machine, undefined, signal)));
+export async function pauseImageOn(machines: readonly NodeMachine[], layout: Layout, signal: AbortSignal): Promise<string | undefined> {
+  const nodes = await Promise.all(machines.map(async (machine) => readNodeFacts(machine, setupOf(machine, layout, []), signal)));
   return pauseImageOf(nodes.filter((node) => node !== null));
 }
 
@@ -84,7 +86,7 @@ export function constantsOf(
   running: { readonly kubernetes: string | null; readonly etcd: string },
 ): TargetFacts["constants"] {
   // All control plane nodes of kubeadm's have the same settings; the first that has the role tells them.
-  const args = (role: StaticRole): readonly string[] => nodes.map((node) => node.args(role)).find((each) => each.length > 0) ?? [];
+  const args = (role: ControlPlaneRole): readonly string[] => nodes.map((node) => node.args(role)).find((each) => each.length > 0) ?? [];
   const etcdArgs = args("etcd");
   const servers = (flagOf(args("apiserver"), "etcd-servers") ?? "").split(",").filter((url) => url !== "");
   const kubelet = nodes.find(({ kubeletConfig }) => kubeletConfig !== "")?.kubeletConfig;
@@ -118,9 +120,9 @@ function kubeletConstants(text: string): TargetFacts["constants"] {
   };
 }
 
-function sourceOf(nodes: readonly NodeFacts[], role: StaticRole): string | undefined {
+function sourceOf(nodes: readonly NodeFacts[], { paths }: Layout, role: ControlPlaneRole): string | undefined {
   const image = nodes.map((node) => node.image(role)).find((each) => each !== undefined);
-  return image === undefined ? undefined : `${image} (${MANIFESTS})`;
+  return image === undefined ? undefined : `${image} (${paths.manifests})`;
 }
 
 async function etcdVersions(clients: EtcdClients): Promise<string | undefined> {

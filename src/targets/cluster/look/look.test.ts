@@ -6,9 +6,9 @@ import { componentOf } from "../../../core/kube.ts";
 import { memberOf } from "../../../core/view.ts";
 import { deferred } from "../../../util/deferred.ts";
 import type { EtcdClients, MemberStatus } from "../../etcd/client.ts";
-import { memberAt } from "../urls.ts";
-import { holderOf } from "./leases.ts";
-import { type ClusterLook, createClusterLook } from "./look.ts";
+import { kubeadm } from "../../layouts/kubeadm/index.ts";
+import { memberAt } from "../places.ts";
+import { type ClusterLook, createClusterLook, leaseHolder } from "./look.ts";
 
 const never = new AbortController().signal;
 const NODES = ["cp-1", "cp-2", "cp-3"];
@@ -48,7 +48,7 @@ const clients = {
     };
     const members = nodes
       .filter(({ controlPlane }) => controlPlane)
-      .map((node) => ({ id: id(node.name), name: node.name, peerUrls: [memberAt(node).peerUrl], clientUrls: [], learner: false }));
+      .map((node) => ({ id: id(node.name), name: node.name, peerUrls: [memberAt(node, kubeadm).peerUrl], clientUrls: [], learner: false }));
     return { status: async () => status, memberList: async () => ({ clusterId: "c", members }) };
   },
 } as unknown as EtcdClients;
@@ -61,8 +61,8 @@ beforeEach(() => {
   ];
   for (const node of nodes) says(node.name, node.controlPlane ? CONTROL_PLANE : [BOOT, "p kubelet 5 50 S"]);
   kube = fakeKube(NODES.map((name) => `apiserver-${name}`));
-  const members = nodes.filter(({ controlPlane }) => controlPlane).map(memberAt);
-  looking = createClusterLook({ machines: nodes, members, clients, kube });
+  const members = nodes.filter(({ controlPlane }) => controlPlane).map((node) => memberAt(node, kubeadm));
+  looking = createClusterLook({ layout: kubeadm, machines: nodes, members, clients, kube });
 });
 afterEach(() => looking[Symbol.dispose]());
 
@@ -242,8 +242,8 @@ describe("leases", () => {
   });
 
   test("host names in other forms", () => {
-    expect(holderOf("scheduler", "CP-1.example.com_6d1f", nodes)).toBe("scheduler-cp-1");
-    expect(holderOf("scheduler", "w-1_6d1f", nodes)).toBeNull();
-    expect(holderOf("scheduler", "_6d1f", nodes)).toBeNull();
+    expect(leaseHolder("scheduler", "CP-1.example.com_6d1f", nodes)).toBe("scheduler-cp-1");
+    expect(leaseHolder("scheduler", "w-1_6d1f", nodes)).toBeNull();
+    expect(leaseHolder("scheduler", "_6d1f", nodes)).toBeNull();
   });
 });

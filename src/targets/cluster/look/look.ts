@@ -1,6 +1,7 @@
-// What a kubeadm cluster looks like just now, put together from a look into every machine, from what each etcd member says, and from the API
+// What a cluster looks like just now, put together from a look into every machine, from what each etcd member says, and from the API
 // servers. Machines and servers are asked at the same time; only who was down or paused in the look before is first looked for on its machine, so
 // that a process that cannot answer makes one look long and not all of them.
+
 import type { KubeClient, KubeComponentView, KubeRole, KubeView, LeaseView } from "../../../core/kube.ts";
 import type { ClusterView, LinkView } from "../../../core/view.ts";
 import { together } from "../../../util/together.ts";
@@ -8,17 +9,18 @@ import type { NodeMachine } from "../../access/node-access.ts";
 import type { EtcdClients } from "../../etcd/client.ts";
 import { askMember, combine, type ExpectedMember, type Said, type SeenProcess } from "../../etcd/view.ts";
 import { askStanding, type Standing, type StandingOptions } from "../../kube/standing.ts";
-import type { ClusterMember, NodeProcess } from "../context.ts";
-import { componentName } from "../own-paths.ts";
-import { apiUrl } from "../urls.ts";
-import { holderOf } from "./leases.ts";
+import type { Layout } from "../../layouts/layout.ts";
+import { componentName, type Role } from "../../layouts/processes.ts";
+import type { ClusterMember } from "../context.ts";
+import { apiUrl } from "../places.ts";
 import { type MachineWatch, type SeenMachine, watchMachine } from "./machines.ts";
-import type { EtcdPlace } from "./scan.ts";
+import { setupOf } from "./scan.ts";
 
 /** A member, with where it runs as far as its machine can be asked. */
 export type LookedMember = ExpectedMember & Partial<Pick<ClusterMember, "machine" | "service" | "dataDir">>;
 
 export interface LookOptions {
+  readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
   readonly members: readonly LookedMember[];
   readonly clients: EtcdClients;
@@ -37,19 +39,19 @@ export interface ClusterLook extends Disposable {
 const CONTROL_PLANE: readonly Exclude<KubeRole, "kubelet">[] = ["apiserver", "controller-manager", "scheduler"];
 
 /** Nothing is asked before the first look. */
-export function createClusterLook({ machines, members, clients, kube }: LookOptions): ClusterLook {
-  const watches = machines.map((machine) => ({ machine, watch: watchMachine(machine, placeOn(members, machine.name)) }));
+export function createClusterLook({ layout, machines, members, clients, kube }: LookOptions): ClusterLook {
+  const watches = machines.map((machine) => ({ machine, watch: watchMachine(machine, setupOf(machine, layout, members)) }));
   const planes = watches.filter(({ machine }) => machine.controlPlane);
 
   const holders: StandingOptions["holders"] =
     ({ role }) =>
     (identity) =>
-      holderOf(role, identity, machines);
+      leaseHolder(role, identity, machines);
 
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
     const seen = new Map(watches.map(({ machine, watch }) => [machine.name, { watch, now: watch.look(signal) }]));
     /** Whether to ask a server: at once when it was up before, else when the look at its machine has found it up. */
-    const isUp = (node: string, role: NodeProcess["role"]): boolean | Promise<boolean> => {
+    const isUp = (node: string, role: Role): boolean | Promise<boolean> => {
       const found = seen.get(node);
       if (found === undefined) return false;
       return (
@@ -82,12 +84,6 @@ export function createClusterLook({ machines, members, clients, kube }: LookOpti
     forget: (node) => watches.find(({ machine }) => machine.name === node)?.watch.forget(),
     [Symbol.dispose]: () => together(watches.map(({ watch }) => watch))[Symbol.dispose](),
   };
-}
-
-/** Where the etcd of a machine is. */
-export function placeOn(members: readonly LookedMember[], node: string): EtcdPlace | undefined {
-  const { service, dataDir } = members.find(({ machine }) => machine?.name === node) ?? {};
-  return service === undefined || dataDir === undefined ? undefined : { service, dataDir };
 }
 
 /** Pure: the view from what was seen and heard. */
@@ -193,7 +189,7 @@ type Found = Omit<SeenProcess, "name"> & { readonly known: boolean };
 const NONE = { running: false, paused: false, pid: null, startTime: null } as const;
 
 /** A role's process on a machine, as far as that can be told. `known` is false where the machine never answered. */
-function processOn(seen: SeenMachine | undefined, role: NodeProcess["role"]): Found {
+function processOn(seen: SeenMachine | undefined, role: Role): Found {
   if (seen === undefined || seen.power === "stopped" || seen.power === "gone") return { ...NONE, known: true };
   const scan = seen.scan ?? seen.last;
   const frozen = seen.power === "paused";
@@ -215,10 +211,24 @@ function named(name: string, { known, ...process }: Found, answers: boolean): Se
 }
 
 /** True where asking at once is worth it: its process was there in the look before, or its machine was too busy to say. */
-function wasUp(watch: MachineWatch, role: NodeProcess["role"]): boolean {
+function wasUp(watch: MachineWatch, role: Role): boolean {
   const before = watch.before();
   if (before === "off") return false;
   if (before === null) return true;
   const process = before.processes.findLast((each) => each.role === role);
   return process !== undefined && !process.stopped;
+}
+
+/**
+ * The component that holds a leader lease; null when it is no control plane node's. An identity is `<host name>_<uuid>`
+ * (cmd/kube-controller-manager/app/controllermanager.go), and these components live on their node's network, so the host name is the node's.
+ */
+export function leaseHolder(role: LeaseView["role"], identity: string, machines: readonly NodeMachine[]): string | null {
+  const end = identity.lastIndexOf("_");
+  const host = (end < 0 ? identity : identity.slice(0, end)).toLowerCase();
+  const nodes = machines.filter(({ controlPlane }) => controlPlane);
+  // A node may be named by the short or by the full form of its host's name; an exact match goes first.
+  const node =
+    nodes.find(({ name }) => name === host) ?? nodes.find(({ name }) => host.startsWith(`${name}.`) || name.startsWith(`${host}.`));
+  return node === undefined || host === "" ? null : componentName(role, node.name);
 }

@@ -8,7 +8,7 @@ import { expect, test } from "vitest";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import { messageText } from "../../../text/say.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
-import { RUNTIME_TASKS } from "../../layouts/kubeadm/paths.ts";
+import { kubeadm } from "../../layouts/kubeadm/index.ts";
 import { capabilitiesOf } from "../capabilities.ts";
 import { CONTAINERS_SCRIPT, inspected, parseContainers } from "./containers.ts";
 import { clusterMachineReader } from "./machine-reader.ts";
@@ -17,7 +17,7 @@ const never = new AbortController().signal;
 
 /** A reader of nodes whose scripts run on this machine, all at the address of this machine. */
 function reading(nodes: readonly FakeNode[]): ReturnType<typeof clusterMachineReader> {
-  return clusterMachineReader((name) => nodes.find((node) => node.name === name) ?? fakeNode("none"));
+  return clusterMachineReader({ layout: kubeadm, machineOf: (name) => nodes.find((node) => node.name === name) ?? fakeNode("none") });
 }
 function here(name: string, path = process.env["PATH"] ?? ""): FakeNode {
   const node = fakeNode(name, { address: "127.0.0.1" });
@@ -48,7 +48,7 @@ test("containers by the kubelet's names, without sandboxes, and without what onl
     // Its pid belongs to somebody else by now; and one that has ended.
     folder("27c8-other", process.pid, etcd);
     folder("8c94-ended", 2 ** 30, etcd);
-    const script = CONTAINERS_SCRIPT.replace(RUNTIME_TASKS, dir);
+    const script = `set -- ${dir}${CONTAINERS_SCRIPT}`;
     const run = () => parseContainers(execFileSync("/bin/sh", ["-c", script], { encoding: "utf8" }));
     const startTime = processStartTime(process.pid);
     expect(run()).toEqual([{ id: group, namespace: "kube-system", pod: "etcd-cp-1", container: "etcd", pid: process.pid, startTime }]);

@@ -4,7 +4,7 @@ import { errorOf } from "../../../core/recorded.ts";
 import type { MachineReader, NodeContainer } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
-import type { MachineOf } from "../context.ts";
+import type { Places } from "../context.ts";
 import { FIND_NETWORK_SERVICE } from "../operations/routes/scripts.ts";
 import { readCertificates } from "./certificates.ts";
 import { CONTAINERS_SCRIPT, parseContainers, readWithCrictl } from "./containers.ts";
@@ -50,10 +50,10 @@ export async function readNetworkService(
 }
 
 /** Reads on the machines of a cluster. */
-export function clusterMachineReader(machineOf: MachineOf): MachineReader {
+export function clusterMachineReader({ layout, machineOf }: Pick<Places, "layout" | "machineOf">): MachineReader {
   const containers = async (node: string, signal: AbortSignal): Promise<readonly NodeContainer[]> => {
     const { access } = machineOf(node);
-    const { exitCode, stdout } = await access.script(CONTAINERS_SCRIPT, [], { timeoutMs: CONTAINERS_MS }, signal);
+    const { exitCode, stdout } = await access.script(CONTAINERS_SCRIPT, [layout.paths.runtimeTasks], { timeoutMs: CONTAINERS_MS }, signal);
     if (exitCode === 0) return parseContainers(stdout);
     const found = await readWithCrictl(access, signal);
     if (found !== null) return found;
@@ -70,7 +70,7 @@ export function clusterMachineReader(machineOf: MachineOf): MachineReader {
       const container = (await containers(from.node, signal)).find((each) => each.namespace === from.namespace && each.pod === from.pod);
       return container === undefined ? [] : podsReachedFrom(machineOf(from.node), container.pid, pods, withinMs, signal);
     },
-    certificates: (node, signal) => readCertificates(machineOf(node), signal),
+    certificates: (node, signal) => readCertificates(machineOf(node), layout, signal),
     reaches: async (from, to, port, withinMs, signal) => {
       const args = [machineOf(to).address, String(port), (withinMs / 1000).toFixed(1)];
       const { exitCode } = await machineOf(from).access.script(REACH, args, { timeoutMs: withinMs + REACH_MARGIN_MS }, signal);

@@ -9,7 +9,7 @@ import { deadline, monoMs } from "../../../util/clock.ts";
 import { deferred } from "../../../util/deferred.ts";
 import type { NodeMachine, NodePower } from "../../access/node-access.ts";
 import type { NodeScan } from "../context.ts";
-import { type EtcdPlace, scanNode } from "./scan.ts";
+import { type NodeSetup, scanNode } from "./scan.ts";
 
 /** A machine that takes longer to answer is asked after, and then is silent for this look. */
 const ANSWER_MS = 650;
@@ -42,7 +42,7 @@ export interface MachineWatch extends Disposable {
 }
 
 /** Nothing is asked before the first look. */
-export function watchMachine(machine: NodeMachine, place: EtcdPlace | undefined): MachineWatch {
+export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWatch {
   const own = new AbortController();
   let last: NodeScan | null = null;
   let answered = true;
@@ -56,7 +56,7 @@ export function watchMachine(machine: NodeMachine, place: EtcdPlace | undefined)
   let asking: Promise<NodePower | null> | null = null;
 
   const begin = (): Promise<NodeScan | null> => {
-    scanning = scanNode(machine, own.signal, place, GIVE_UP_MS)
+    scanning = scanNode(machine, setup, own.signal, GIVE_UP_MS)
       // What that means is for the machine's power to say.
       .catch(() => null)
       .finally(() => {

@@ -1,5 +1,6 @@
 // Metrics pages of a cluster of machines: etcd and API servers directly, kubelets through the API, and controller managers and schedulers, which
 // listen on their own node only, on the node.
+
 import { errorLine, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube.ts";
 import type { KubeObject } from "../../../core/kube-objects.ts";
@@ -7,8 +8,8 @@ import type { MetricsPage, ReadMetrics } from "../../../core/metrics.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { EtcdClients } from "../../etcd/client.ts";
 import { apiServerPages, getThroughApi, kubeletPages, METRICS_MS, pageOf } from "../../kube/metrics.ts";
-import { PKI } from "../../layouts/kubeadm/paths.ts";
-import { componentName } from "../own-paths.ts";
+import type { Layout } from "../../layouts/layout.ts";
+import { componentName } from "../../layouts/processes.ts";
 
 const PORTS = { "controller-manager": 10257, scheduler: 10259 } as const;
 type NodeRole = keyof typeof PORTS;
@@ -16,8 +17,8 @@ type NodeRole = keyof typeof PORTS;
 const NO_CLIENT = 3;
 const NOT_RUNNING = 4;
 /**
- * Reads the metrics of the program $1, usual port $2, within $3 seconds, with the client certificate $4 that API servers show to kubelets. The
- * certificate at the port was made by the process for itself, and it is on this very machine, so that there is nothing to check it against.
+ * Reads the metrics of the program $1, usual port $2, within $3 seconds, with the client certificate $4 that API servers show to kubelets, or else the kubeconfig $5.
+ * The certificate at the port was made by the process for itself, and it is on this very machine, so that there is nothing to check it against.
  */
 const READ = `
 found=
@@ -35,18 +36,19 @@ url="https://$host:\${port:-$2}"
 if command -v curl >/dev/null; then
   exec curl -sSfk --noproxy '*' --max-time "$3" --cert "$4.crt" --key "$4.key" "$url/metrics"
 elif command -v kubectl >/dev/null; then
-  exec kubectl --kubeconfig /etc/kubernetes/admin.conf --insecure-skip-tls-verify --server "$url" --request-timeout "$3s" get --raw /metrics
+  exec kubectl --kubeconfig "$5" --insecure-skip-tls-verify --server "$url" --request-timeout "$3s" get --raw /metrics
 fi
 exit ${NO_CLIENT}
 `;
 
 /** Reads pages of members, API servers, kubelets and the other two. */
 export function clusterMetrics(options: {
+  readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
   readonly clients: EtcdClients;
   readonly kube: KubeClient | null;
 }): ReadMetrics {
-  const { machines, clients, kube } = options;
+  const { layout, machines, clients, kube } = options;
   const read: ReadMetrics = async (component, process, signal) => {
     if (component === "etcd") {
       const members = clients.names.filter((name) => process === null || name === process);
@@ -59,7 +61,7 @@ export function clusterMetrics(options: {
     if (planes.length === 0) return podPages(kube, component, process, signal);
     const wanted = planes.filter(({ name }) => process === null || process === componentName(component, name));
     return Promise.all(
-      wanted.map((machine) => pageOf(componentName(component, machine.name), () => onNode(machine, component, signal), signal)),
+      wanted.map((machine) => pageOf(componentName(component, machine.name), () => onNode(machine, layout, component, signal), signal)),
     );
   };
   return async (component, process, signal) => {
@@ -74,8 +76,8 @@ export function clusterMetrics(options: {
   };
 }
 
-async function onNode({ access, name }: NodeMachine, role: NodeRole, signal: AbortSignal): Promise<string> {
-  const args = [`kube-${role}`, String(PORTS[role]), String(METRICS_MS / 1000), `${PKI}/apiserver-kubelet-client`];
+async function onNode({ access, name }: NodeMachine, { paths }: Layout, role: NodeRole, signal: AbortSignal): Promise<string> {
+  const args = [`kube-${role}`, String(PORTS[role]), String(METRICS_MS / 1000), paths.keyPairs.kubeletClient, paths.adminKubeconfigs[0]];
   const { exitCode, stdout, stderr } = await access.exec(["sh", "-c", READ, "sh", ...args], { timeoutMs: METRICS_MS * 2 }, signal);
   if (exitCode === 0) return stdout;
   if (exitCode === NOT_RUNNING) throw new Error(`no kube-${role} runs on node "${name}"`);

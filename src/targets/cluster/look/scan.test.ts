@@ -1,8 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { usualSetup } from "../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
+import { kubeadm } from "../../layouts/kubeadm/index.ts";
 import { parseScan, scanNode } from "./scan.ts";
-import { SCAN_SCRIPT } from "./scan-script.ts";
+import { scanScript } from "./scan-script.ts";
 
 const never = new AbortController().signal;
 const BOOT = "b 11-22 7";
@@ -63,15 +65,15 @@ test("rules of iptables and of nft, summed by what they are for; other rules are
 test("a scan without its beginning is none, and rules that cannot be read are not taken for none", async () => {
   const node = fakeNode("cp-1");
   node.onScript = () => "p etcd 90 501 S";
-  await expect(scanNode(node, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
+  await expect(scanNode(node, usualSetup(node), never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   node.onScript = () => `${BOOT}\nx iptables-save`;
-  await expect(scanNode(node, never)).rejects.toThrow(/rules on node "cp-1" cannot be read: iptables-save/);
+  await expect(scanNode(node, usualSetup(node), never)).rejects.toThrow(/rules on node "cp-1" cannot be read: iptables-save/);
   node.onScript = () => BOOT;
-  await expect(scanNode(node, never)).resolves.toMatchObject({ boot: "11-22:7", cuts: [] });
+  await expect(scanNode(node, usualSetup(node), never)).resolves.toMatchObject({ boot: "11-22:7", cuts: [] });
 });
 
 test("the script itself runs in a POSIX shell and finds no node of ours here", () => {
-  const scan = parseScan(execFileSync("sh", { input: `fd_service= fd_data=/var/lib/etcd\n${SCAN_SCRIPT}`, encoding: "utf8" }));
+  const scan = parseScan(execFileSync("sh", { input: `fd_service= fd_data=/var/lib/etcd\n${scanScript(kubeadm)}`, encoding: "utf8" }));
   expect(scan?.boot).toMatch(/^\S+:\d+$/);
   expect(scan).toMatchObject({ manifests: [], held: [], dataAsides: [], cuts: [] });
 });

@@ -3,37 +3,45 @@
 import { errorOf } from "../../../core/recorded.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
-import { ETCD_DATA, STATIC_PODS } from "../../layouts/kubeadm/paths.ts";
-import type { ClusterMember, NodeProcess, NodeScan } from "../context.ts";
+import type { Layout } from "../../layouts/layout.ts";
+import { ruleComment } from "../../layouts/own-paths.ts";
+import { CONTROL_PLANE_ROLES, type NodeProcess, type Role } from "../../layouts/processes.ts";
+import type { ClusterMember, NodeScan } from "../context.ts";
 import { packetsOf } from "../operations/network/rules.ts";
-import { ruleComment } from "../own-paths.ts";
-import { SCAN_SCRIPT } from "./scan-script.ts";
+import { scanScript } from "./scan-script.ts";
 
 const SCAN_DEADLINE_MS = 5000;
-const ROLES: readonly NodeProcess["role"][] = [...STATIC_PODS.map(({ role }) => role), "kubelet"];
+const ROLES: readonly Role[] = [...CONTROL_PLANE_ROLES, "kubelet"];
 const LINK = "link:";
 const DELAY = "delay:";
 const OUR_COMMENT = new RegExp(String.raw`\bcomment "?${ruleComment("")}([^"\s]+)`);
 
-/** Where a machine's own etcd is. */
-export type EtcdPlace = Pick<ClusterMember, "service" | "dataDir">;
+/** What scripts have to know of one machine. */
+export interface NodeSetup {
+  readonly layout: Layout;
+  /** `fd_service` and `fd_data`: what keeps its etcd up, and where the data is. */
+  readonly service: string;
+  readonly dataDir: string;
+}
 
 /** Sets what the script wants from its arguments. */
 const PLACE = "fd_service=$1 fd_data=$2\n";
 
-/** What the script has to know of a machine. Where no etcd was found, one may still be begun as kubeadm does it. */
-export function placeWords(place: EtcdPlace | undefined): readonly [service: string, data: string] {
-  return [place?.service.kind === "unit" ? place.service.unit : "", place?.dataDir ?? ETCD_DATA];
+/** Where no etcd was found, one may still be started in the distribution's usual way. */
+export function setupOf(machine: NodeMachine, layout: Layout, members: readonly Partial<ClusterMember>[]): NodeSetup {
+  const { usual, keeper } = layout.etcd;
+  const { service = usual.service, dataDir = usual.dataDir } = members.find((member) => member.machine?.name === machine.name) ?? {};
+  return { layout, service: keeper({ machine, service }).shellName, dataDir };
 }
 
 /** Asks the machine itself. Throws TARGET_UNREACHABLE when it cannot be asked, or does not say all. */
 export async function scanNode(
   machine: NodeMachine,
+  { layout, service, dataDir }: NodeSetup,
   signal: AbortSignal,
-  place?: EtcdPlace,
   timeoutMs: number = SCAN_DEADLINE_MS,
 ): Promise<NodeScan> {
-  const { exitCode, stdout } = await machine.access.script(`${PLACE}${SCAN_SCRIPT}`, placeWords(place), { timeoutMs }, signal);
+  const { exitCode, stdout } = await machine.access.script(`${PLACE}${scanScript(layout)}`, [service, dataDir], { timeoutMs }, signal);
   const scan = exitCode === 0 ? parseScan(stdout) : null;
   if (scan === null) {
     throw errorOf(
@@ -65,8 +73,8 @@ export function parseScan(text: string): NodeScan | null {
     processes: of("p")
       .flatMap((line) => parseProcess(line) ?? [])
       .toSorted((a, b) => Number(a.startTime) - Number(b.startTime)),
-    manifests: staticRoles(of("m")),
-    held: staticRoles(of("h")),
+    manifests: controlPlaneRoles(of("m")),
+    held: controlPlaneRoles(of("h")),
     dataAsides: asidesIn(of("d")),
     pkiAsides: of("k"),
     cuts: summed(rules.filter(({ tag }) => !tag.startsWith(LINK) && !tag.startsWith(DELAY))).map(([tag, packets]) => ({ tag, packets })),
@@ -105,8 +113,8 @@ function parseProcess(line: string): NodeProcess | null {
   return { role, pid: Number(pid), startTime, stopped: state.toUpperCase() === "T" };
 }
 
-function staticRoles(names: readonly string[]): NodeScan["manifests"] {
-  return STATIC_PODS.flatMap(({ role }) => (names.includes(role) ? [role] : []));
+function controlPlaneRoles(names: readonly string[]): NodeScan["manifests"] {
+  return CONTROL_PLANE_ROLES.filter((role) => names.includes(role));
 }
 
 /** A line of iptables-save -c (`[packets:bytes] -A INPUT … --comment "…"`) or of nft list (`… counter packets N bytes N … comment "…"`). */

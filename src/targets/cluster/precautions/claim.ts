@@ -15,7 +15,7 @@ import { groupBy } from "../../../util/group-by.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { runScript } from "../../access/run-script.ts";
-import { OWN } from "../../layouts/own.ts";
+import { OWN } from "../../layouts/own-paths.ts";
 import type { ClusterContext } from "../context.ts";
 import { type Holder, holderOf, ownHolder, ownView, refuseOther, whoHolds } from "./claim-holder.ts";
 

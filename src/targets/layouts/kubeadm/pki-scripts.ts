@@ -1,10 +1,9 @@
 // Copying kubeadm's certificates aside and bringing them back, in POSIX shell. Unfinished work has a name that begins with a dot beside the copy;
 // the copy takes its own name by one rename, when it is whole and synced. Every step says itself whether it failed: `set -e` counts for nothing
 // in a function whose result somebody asks for.
-import { PKI_ASIDES } from "./paths.ts";
 
-/** Where kubeadm keeps a node's certificates (in `pki`), the kubeconfigs of its components, and its manifests. */
-export const KUBERNETES = "/etc/kubernetes";
+import { PKI_ASIDES } from "../own-paths.ts";
+import { KUBERNETES } from "./paths.ts";
 
 const COPY = `
 copy_pki() {
@@ -84,3 +83,23 @@ export const PKI_BRING_BACK: string = `umask 077\n${RESTORE}\nrestore_pki "$1" "
 export const PKI_DISCARD: string = `${DISCARD}\ndiscard_pki "$1" "$2"\n`;
 /** $1 notes the process, for whoever brings the old certificates back meanwhile; what follows is the program. */
 export const PKI_RENEW = 'mkdir -p -m 700 "$(dirname "$1")" && echo "$$" > "$1" || exit 1; shift; exec "$@"';
+
+/**
+ * Prints "== NAME FILE" and the certificates of each. $1 the pki folder, $2 the folder of kubeconfigs, $3 the kubelet's folder. The names are
+ * those of `kubeadm certs check-expiration`. What a file holds besides certificates (the kubelet's holds its key) is cut away here, on the node.
+ */
+export const READ_CERTIFICATES = `
+only() { sed -n '/-----BEGIN CERTIFICATE-----/,/-----END CERTIFICATE-----/p'; }
+show() { [ -r "$2" ] && echo "== $1 $2" && only < "$2"; }
+for f in "$1"/*.crt; do show "$(basename "$f" .crt)" "$f"; done
+for f in "$1"/etcd/*.crt; do show "etcd-$(basename "$f" .crt)" "$f"; done
+for f in "$2"/*.conf; do
+  [ -r "$f" ] || continue
+  data=$(sed -n 's/^ *client-certificate-data: *//p' "$f" | head -n 1)
+  [ -n "$data" ] && echo "== $(basename "$f") $f" && echo "$data" | base64 -d | only
+done
+show kubelet-client "$3/pki/kubelet-client-current.pem"
+if [ -r "$3/pki/kubelet-server-current.pem" ]; then show kubelet-server "$3/pki/kubelet-server-current.pem"
+else show kubelet-server "$3/pki/kubelet.crt"; fi
+exit 0
+`;

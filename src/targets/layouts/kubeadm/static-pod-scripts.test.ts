@@ -15,8 +15,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { processStartTime } from "../../../util/process-identity.ts";
+import { SIGNAL_SCRIPT } from "../processes.ts";
 import { RUNTIME_TASKS } from "./paths.ts";
-import { EDIT_FUNCTION, MANIFEST_FUNCTIONS, RUNTIME_FUNCTION, SIGNAL_SCRIPT } from "./static-pod-scripts.ts";
+import { EDIT_FUNCTION, MANIFEST_FUNCTIONS, RUNTIME_FUNCTION } from "./static-pod-scripts.ts";
 
 const NAME = "etcd.yaml";
 let root: string;

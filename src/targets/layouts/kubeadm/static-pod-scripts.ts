@@ -66,17 +66,3 @@ runtime_busy() {
   [ -d "${RUNTIME_TASKS}" ] || return 1
   [ $(($(date +%s) - $(stat -c %Y "${RUNTIME_TASKS}"))) -lt 2 ]
 }`;
-
-/** Sends signal $3 to process $1 if it is still the one that started at $2 (field 22 of its stat), looked up right before. */
-export const SIGNAL_SCRIPT = `
-pid=$1 started=$2 name=$3
-{ IFS= read -r stat < "/proc/$pid/stat"; } 2>/dev/null || { echo gone; exit 0; }
-# The second field is the command in parentheses and may hold spaces: what counts begins behind the last one.
-set -f
-set -- \${stat##*) }
-[ "$1" != Z ] && [ "\${20}" = "$started" ] || { echo gone; exit 0; }
-if kill -s "$name" "$pid"; then echo sent
-# It may have ended since it was looked at.
-elif [ -d "/proc/$pid" ]; then exit 1
-else echo gone; fi
-`;

@@ -13,10 +13,10 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { NodeMachine } from "../../../access/node-access.ts";
+import { operationsOn } from "../../../../../test/support/cluster-places.ts";
+import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import { PKI_BRING_BACK, PKI_COPY_ASIDE, PKI_DISCARD, PKI_RENEW } from "../../../layouts/kubeadm/pki-scripts.ts";
 import { runTool } from "../../../tools/exec.ts";
-import { describePkiOp } from "./index.ts";
 
 const signal = new AbortController().signal;
 let root = "";
@@ -134,6 +134,5 @@ test("discarding removes keys for good, whole or half", async () => {
 });
 
 test("describing names the node and the exact command", () => {
-  const machineOf = () => ({ access: { via: "docker exec n1", node: "n1" } }) as NodeMachine;
-  expect(describePkiOp({ op: "pki.renew", node: "n1" }, machineOf)).toBe("docker exec n1 kubeadm certs renew all");
+  expect(operationsOn([fakeNode("n1")]).describe({ op: "pki.renew", node: "n1" })).toBe("fake exec n1 kubeadm certs renew all");
 });

@@ -1,4 +1,5 @@
 // Signed by a real openssl, served by a real server, refused by the client that everybody uses here.
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +9,9 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { fakeApiServer, testPki } from "../../../../../test/support/fake-apiserver.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
 import { openKube } from "../../../kube/client.ts";
-import { PKI, pkiAside } from "../../../layouts/kubeadm/paths.ts";
+import { kubeadm } from "../../../layouts/kubeadm/index.ts";
+import { PKI } from "../../../layouts/kubeadm/paths.ts";
+import { pkiAside } from "../../../layouts/own-paths.ts";
 import { expireCertificate } from "./expire.ts";
 
 const { signal } = new AbortController();
@@ -40,7 +43,7 @@ test("a server that presents it is refused for its date, and for nothing else", 
   using pki = await testPki();
   const node = nodeWith(pki.dir, "server.crt");
   const before = certificateOn(node);
-  expect(await expireCertificate(OP, node, signal)).toMatchObject({ serial: OP.serial });
+  expect(await expireCertificate(OP, node, kubeadm, signal)).toMatchObject({ serial: OP.serial });
   const after = certificateOn(node);
   expect([after.subject, after.subjectAltName, after.issuer, after.keyUsage]).toEqual([
     before.subject,
@@ -67,7 +70,7 @@ test("signs with RSA, as kubeadm does by default, and leaves authorities in betw
   const authority = readFileSync(join(root, "ca.crt"), "utf8");
   writeFileSync(join(root, "apiserver.crt"), `${authority}${authority}`);
   const node = nodeWith(root, "apiserver.crt");
-  await expireCertificate(OP, node, signal);
+  await expireCertificate(OP, node, kubeadm, signal);
   const after = certificateOn(node);
   expect(after.verify(new X509Certificate(authority).publicKey)).toBe(true);
   expect(Date.parse(after.validTo)).toBeLessThan(Date.now() - 80_000_000);
@@ -81,11 +84,11 @@ test("changes nothing without a copy, without the authority's key, and with anot
   const node = nodeWith(pki.dir, "server.crt");
   const before = certificateOn(node).fingerprint256;
   rmSync(join(root, TAG), { recursive: true });
-  await expect(expireCertificate(OP, node, signal)).rejects.toThrow("there is no copy of the certificates");
+  await expect(expireCertificate(OP, node, kubeadm, signal)).rejects.toThrow("there is no copy of the certificates");
   mkdirSync(join(root, TAG));
   copyFileSync(other.file("ca.key"), pki.file("ca.key"));
-  await expect(expireCertificate(OP, node, signal)).rejects.toThrow("its key is another one's");
+  await expect(expireCertificate(OP, node, kubeadm, signal)).rejects.toThrow("its key is another one's");
   rmSync(pki.file("ca.key"));
-  await expect(expireCertificate(OP, node, signal)).rejects.toThrow("the authority's key is not on this node");
+  await expect(expireCertificate(OP, node, kubeadm, signal)).rejects.toThrow("the authority's key is not on this node");
   expect(certificateOn(node).fingerprint256).toBe(before);
 });

@@ -1,14 +1,14 @@
 import { X509Certificate } from "node:crypto";
-
-import type { Op } from "../../../../core/op.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
-import { PKI, pkiAside } from "../../../layouts/kubeadm/paths.ts";
+import type { Layout } from "../../../layouts/layout.ts";
+import { pkiAside } from "../../../layouts/own-paths.ts";
 import { validUntil } from "../../look/certificates-served.ts";
+import type { OpNamed } from "../family.ts";
 import { withDates } from "./expired-certificate.ts";
 
 const DAY_MS = 86_400_000;
@@ -27,23 +27,24 @@ printf %s "$3" | base64 -d | openssl dgst "-$2" -sign "$1" | base64
 
 /** Has the cluster's authority sign the API server's certificate again, with dates that are over. The server has to read it yet. */
 export async function expireCertificate(
-  { node, tag, serial }: Extract<Op, { op: "pki.expire" }>,
+  { node, tag, serial }: OpNamed<"pki.expire">,
   machine: NodeMachine,
+  { paths: { pki, keyPairs } }: Layout,
   signal: AbortSignal,
 ): Promise<Json> {
-  const file = `${PKI}/apiserver.crt`;
+  const file = `${keyPairs.apiServer}.crt`;
   const [text, authority] = await Promise.all(
-    [file, `${PKI}/ca.crt`].map(async (path) => (await machine.access.readFile(path, signal)).toString("utf8")),
+    [file, `${keyPairs.authority}.crt`].map(async (path) => (await machine.access.readFile(path, signal)).toString("utf8")),
   );
   const to = new Date(wallNow().getTime() - EXPIRED_MS);
   const { body, digest, signed } = withDates(new X509Certificate(text ?? ""), serial, new Date(to.getTime() - VALID_MS), to);
-  const args = [`${PKI}/ca.key`, digest, body.toString("base64"), pkiAside(tag)];
+  const args = [`${keyPairs.authority}.key`, digest, body.toString("base64"), pkiAside(tag)];
   const signature = await runScript(machine, SIGN, args, { timeoutMs: 30_000, what: say`signing a certificate` }, signal);
   const certificate = signed(Buffer.from(signature, "base64"));
   if (!certificate.verify(new X509Certificate(authority ?? "").publicKey)) {
     throw errorOf(
       "TOOL_FAILED",
-      say`the authority in "${PKI}" on node "${node}" has not signed the certificate: its key is another one's`,
+      say`the authority in "${pki}" on node "${node}" has not signed the certificate: its key is another one's`,
       say`nothing was changed; compare ca.crt and ca.key on the node`,
     );
   }

@@ -1,97 +1,103 @@
-// What drills do with kubeadm's certificates. Everything happens on the node: no key leaves it, not even into a copy of ours elsewhere.
+// What drills do with a node's certificates. Everything happens on the node: no key leaves it, not even into a copy of ours elsewhere.
 
 import type { Op } from "../../../../core/op.ts";
-import { errorOf } from "../../../../core/recorded.ts";
+import { errorOf, recorded } from "../../../../core/recorded.ts";
+import type { Residue } from "../../../../core/target.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
-import { runScript } from "../../../access/run-script.ts";
-import { PKI, PKI_ASIDES, pkiAside } from "../../../layouts/kubeadm/paths.ts";
-import { KUBERNETES, PKI_BRING_BACK, PKI_COPY_ASIDE, PKI_DISCARD, PKI_RENEW } from "../../../layouts/kubeadm/pki-scripts.ts";
-import { printArgv } from "../../../tools/exec.ts";
-import type { ClusterContext, MachineOf } from "../../context.ts";
+import { needsPrograms } from "../../../access/node-needs.ts";
+import { commandOn } from "../../../access/run-script.ts";
+import type { Layout } from "../../../layouts/layout.ts";
+import { pkiAside } from "../../../layouts/own-paths.ts";
+import { componentName, isRunning } from "../../../layouts/processes.ts";
+import { needsNothing } from "../../../tools/op-table.ts";
+import type { NodeScan, Places } from "../../context.ts";
 import { type CertificateFile, readCertificateFiles, servedAt } from "../../look/certificates.ts";
+import { byGuardian, type Family, type Leftovers, type NodeLeftovers, type OpNamed, skipped } from "../family.ts";
 import { expireCertificate } from "./expire.ts";
 
-export type PkiOp = Extract<Op, { op: `pki.${string}` | "wait.served" }>;
-
-/** A few RSA keys on a slow machine, and a question to the API that may have to run into its deadline. */
-const RENEW_MS = 180_000;
-const COPY_MS = 30_000;
 /** An API server looks at its certificate files once a minute when the file system does not tell it. */
 const SERVED_MS = 75_000;
 const DAY_MS = 86_400_000;
-const RENEW = ["kubeadm", "certs", "renew", "all"];
 
-/** Carries out one operation on a node's certificates; gives what was done. */
-export async function performPkiOp(op: PkiOp, _context: ClusterContext, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  signal.throwIfAborted();
-  const machine = machineOf(op.node);
-  switch (op.op) {
-    case "pki.copyAside": {
-      const did = await run(machine, PKI_COPY_ASIDE, pkiAside(op.tag), signal);
-      return { node: op.node, path: pkiAside(op.tag), did, certificates: remaining(await readCertificateFiles(machine, signal)) };
-    }
-    case "pki.renew":
-      return renew(machine, signal);
-    case "pki.expire":
-      return expireCertificate(op, machine, signal);
-    case "pki.bringBack": {
-      const did = await run(machine, PKI_BRING_BACK, pkiAside(op.tag), signal);
-      return { node: op.node, did, certificates: remaining(await readCertificateFiles(machine, signal)) };
-    }
-    case "pki.discardAside":
-      return { node: op.node, did: await run(machine, PKI_DISCARD, pkiAside(op.tag), signal) };
-    case "wait.served":
-      return waitServed(machine, op.certificates, signal);
-  }
+export function certificateFamily({ layout, machineOf }: Places): Family<`pki.${string}` | "wait.served"> {
+  const { copyAside, renew, bringBack, discardAside } = layout.certificates;
+  const { authority, apiServer } = layout.paths.keyPairs;
+  const daysLeft = async (node: string, signal: AbortSignal): Promise<Json> =>
+    remaining(await readCertificateFiles(machineOf(node), layout, signal));
+  return {
+    operations: {
+      "pki.copyAside": {
+        perform: async (op, signal) => {
+          const did = await copyAside.perform(op, machineOf(op.node), signal);
+          return { node: op.node, path: pkiAside(op.tag), did, certificates: await daysLeft(op.node, signal) };
+        },
+        describe: (op) => copyAside.describe(op, machineOf(op.node)),
+        needs: (op) => copyAside.needs(op, machineOf(op.node)),
+        deadMan: byGuardian,
+      },
+      "pki.renew": {
+        perform: (op, signal) => renewAndCompare(op, machineOf(op.node), layout, signal),
+        describe: (op) => renew.describe(op, machineOf(op.node)),
+        needs: (op) => renew.needs(op, machineOf(op.node)),
+        deadMan: byGuardian,
+      },
+      "pki.expire": {
+        perform: (op, signal) => expireCertificate(op, machineOf(op.node), layout, signal),
+        describe: ({ node, serial }) =>
+          commandOn(
+            machineOf(node),
+            `openssl dgst -sign ${authority}.key; write ${apiServer}.crt with the same names and key, serial ${serial}, valid until yesterday`,
+          ),
+        needs: ({ node }) => [needsPrograms(machineOf(node), ["openssl", "base64"], "sign an expired certificate")],
+        deadMan: byGuardian,
+      },
+      "pki.bringBack": {
+        perform: async (op, signal) => {
+          const did = await bringBack.perform(op, machineOf(op.node), signal);
+          return { node: op.node, did, certificates: await daysLeft(op.node, signal) };
+        },
+        describe: (op) => bringBack.describe(op, machineOf(op.node)),
+        needs: (op) => bringBack.needs(op, machineOf(op.node)),
+        deadMan: ({ op, node, tag }) => ({ calls: [{ node: machineOf(node).name, what: `${op} ${tag}`, argv: ["bring_back_pki", tag] }] }),
+      },
+      "pki.discardAside": {
+        perform: async (op, signal) => ({ node: op.node, did: await discardAside.perform(op, machineOf(op.node), signal) }),
+        describe: (op) => discardAside.describe(op, machineOf(op.node)),
+        needs: (op) => discardAside.needs(op, machineOf(op.node)),
+        deadMan: byGuardian,
+      },
+      "wait.served": {
+        perform: ({ node, certificates }, signal) => waitServed(machineOf(node), layout, certificates, signal),
+        describe: ({ node, certificates }) =>
+          `wait until ${machineOf(node).access.node} presents ${certificates.map(({ name, serial }) => `${name} with serial ${serial}`).join(", ")}`,
+        needs: needsNothing,
+        deadMan: skipped,
+      },
+    },
+    residue: {
+      files: ({ nodes, ignored, memberOn }) =>
+        nodes.flatMap((node) => node.scan.pkiAsides.filter((tag) => !ignored(tag)).map((tag) => pkiResidue(node, tag, memberOn))),
+    },
+  };
 }
 
-/** What `performPkiOp` does, in command lines where there are any. */
-export function describePkiOp(op: PkiOp, machineOf: MachineOf): string {
-  const { via, node } = machineOf(op.node).access;
-  const on = via === "" ? "" : `${via} `;
-  switch (op.op) {
-    case "pki.copyAside":
-      return `${on}cp -a ${KUBERNETES}/pki ${KUBERNETES}/*.conf ${printArgv([pkiAside(op.tag)])}`;
-    case "pki.renew":
-      return `${on}${RENEW.join(" ")}`;
-    case "pki.expire":
-      return `${on}openssl dgst -sign ${PKI}/ca.key; write ${PKI}/apiserver.crt with the same names and key, serial ${op.serial}, valid until yesterday`;
-    case "pki.bringBack":
-      return `${on}cp -a ${printArgv([pkiAside(op.tag)])}/. ${KUBERNETES} (only what differs), then rm -rf ${printArgv([pkiAside(op.tag)])}`;
-    case "pki.discardAside":
-      return `${on}rm -rf ${printArgv([pkiAside(op.tag)])}`;
-    case "wait.served":
-      return `wait until ${node} presents ${op.certificates.map(({ name, serial }) => `${name} with serial ${serial}`).join(", ")}`;
-  }
-}
-
-async function renew(machine: NodeMachine, signal: AbortSignal): Promise<Json> {
-  const before = await readCertificateFiles(machine, signal);
-  const { exitCode, stderr, tookMs } = await machine.access.exec(
-    ["sh", "-c", PKI_RENEW, "sh", `${PKI_ASIDES}/.renewal`, ...RENEW],
-    { timeoutMs: RENEW_MS },
-    signal,
-  );
-  if (exitCode !== 0) {
-    throw errorOf(
-      "TOOL_FAILED",
-      say`"${RENEW.join(" ")}" on "${machine.name}" ended with exit code ${exitCode}: ${tail(stderr)}`,
-      say`without the authority's key (an external authority) kubeadm cannot renew: see kubeadm certs check-expiration`,
-    );
-  }
-  const after = await readCertificateFiles(machine, signal);
+async function renewAndCompare(op: OpNamed<"pki.renew">, machine: NodeMachine, layout: Layout, signal: AbortSignal): Promise<Json> {
+  const before = await readCertificateFiles(machine, layout, signal);
+  const ran = await layout.certificates.renew.perform(op, machine, signal);
+  const after = await readCertificateFiles(machine, layout, signal);
   const serials = new Map(before.map(({ file, serial }) => [file, serial]));
   const renewed = after.filter(({ file, serial }) => serials.get(file) !== serial).map(({ name }) => name);
-  return { node: machine.name, argv: RENEW, exitCode, tookMs: Math.round(tookMs), renewed, certificates: remaining(after) };
+  return { node: machine.name, ...ran, renewed, certificates: remaining(after) };
 }
 
 async function waitServed(
   machine: NodeMachine,
-  certificates: Extract<PkiOp, { op: "wait.served" }>["certificates"],
+  layout: Layout,
+  certificates: OpNamed<"wait.served">["certificates"],
   signal: AbortSignal,
 ): Promise<Json> {
   using budget = deadline("certificates being served", SERVED_MS, signal);
@@ -113,7 +119,7 @@ async function waitServed(
       throw errorOf(
         "TIMED_OUT",
         say`"${machine.name}" still presents ${joinTexts(told)} after ${`${SERVED_MS / 1000} s`}`,
-        say`restart the server that presents it; its certificate is in /etc/kubernetes/pki`,
+        layout.certificates.staleHint,
       );
     }
     await sleep(250, budget.signal).catch(() => undefined);
@@ -132,10 +138,33 @@ function remaining(files: readonly CertificateFile[]): Json {
   }));
 }
 
-async function run(machine: NodeMachine, script: string, aside: string, signal: AbortSignal): Promise<string> {
-  return runScript(machine, script, [KUBERNETES, aside], { timeoutMs: COPY_MS, what: say`copying certificates` }, signal);
+function pkiResidue({ node, scan }: NodeLeftovers, tag: string, memberOn: Leftovers["memberOn"]): Residue {
+  return {
+    kind: "pki-aside",
+    ...recorded("what", say`certificates of ${node} copied aside as ${tag}: ${pkiAside(tag)}`),
+    fix: [{ op: "pki.bringBack", node, tag }, ...startAnew(node, scan, memberOn(node))],
+  };
 }
 
-function tail(text: string): string {
-  return text.trim().split("\n").slice(-3).join("; ").slice(-400);
+/**
+ * Whoever runs may have read the other certificates when it started, and keeps them. All of a node's down first, and started in the order in which
+ * they need one another (why at once: see certificate-renewal). One whose manifest is held back is somebody else's to start.
+ */
+function startAnew(node: string, scan: NodeScan, name: string): readonly Op[] {
+  const etcd = isRunning(scan, "etcd") && !scan.held.includes("etcd");
+  const up = (["apiserver", "controller-manager", "scheduler"] as const).filter(
+    (role) => isRunning(scan, role) && !scan.held.includes(role),
+  );
+  const names = up.map((role) => componentName(role, node));
+  const member: readonly Op[] = [
+    { op: "member.stop", member: name, how: "kill" },
+    { op: "member.start", member: name },
+  ];
+  const ready: Op = { op: "wait.apiReady", components: [componentName("apiserver", node)] };
+  return [
+    ...names.toReversed().map((component): Op => ({ op: "component.stop", component, how: "kill" })),
+    ...(etcd ? member : []),
+    ...names.map((component): Op => ({ op: "component.start", component })),
+    ...(up.includes("apiserver") ? [ready] : []),
+  ];
 }

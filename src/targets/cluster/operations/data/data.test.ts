@@ -1,4 +1,5 @@
 // The scripts are real and run in a real shell: etcd's folder is one in a temporary place.
+
 import { spawnSync } from "node:child_process";
 import {
   copyFileSync,
@@ -16,14 +17,15 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { kubeadmPlaces } from "../../../../../test/support/cluster-places.ts";
+import { kubeadmPlaces, operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import type { Op } from "../../../../core/op.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
 import { readRevisions } from "../../../etcd/database.ts";
 import type { ClusterContext, NodeScan } from "../../context.ts";
-import { type DataOp, describeDataOp, performDataOp } from "./index.ts";
+import type { OpNamed } from "../family.ts";
+import { clusterOperations } from "../index.ts";
 
 const signal = new AbortController().signal;
 const TAG = "fd-ab12-1";
@@ -38,7 +40,7 @@ const here = (text: string): string => text.replaceAll("/var/lib", root).replace
 const data = (): string => join(root, "etcd");
 const aside = (): string => join(data(), `.${TAG}`);
 const db = (): string => join(data(), "member", "snap", "db");
-const perform = (op: DataOp): Promise<Json> => performDataOp(op, context(), signal);
+const perform = (op: Op): Promise<Json> => clusterOperations(context()).perform(op, signal);
 const tagged = (op: "data.setAside" | "data.copyAside" | "data.bringBack" | "data.discardAside"): Promise<Json> =>
   perform({ op, member: "cp-1", tag: TAG });
 
@@ -176,7 +178,7 @@ test("one bit of every marker changes and nothing else, also behind megabytes of
   await expect(perform({ op: "data.flip", member: "cp-1", marker })).rejects.toThrow(/does not contain the marker/);
 });
 
-function restoreOp(change: Partial<Extract<Op, { op: "data.restore" }>> = {}): DataOp {
+function restoreOp(change: Partial<OpNamed<"data.restore">> = {}): Op {
   const snapshot = join(root, "snapshot.db");
   if (!existsSync(snapshot)) writeFileSync(snapshot, "a snapshot");
   return { op: "data.restore", member: "cp-1", members: ["cp-1"], snapshot, token: TAG, bumpRevision: 5, markCompacted: true, ...change };
@@ -265,7 +267,7 @@ test("a restore over data, one without room and one of a broken file are refused
 });
 
 test("a plan shows the command lines", () => {
-  const on = (op: DataOp): string => describeDataOp(op, kubeadmPlaces([machine]));
+  const on = (op: Op): string => operationsOn([machine]).describe(op);
   expect(on({ op: "data.setAside", member: "cp-1", tag: TAG })).toBe(`fake exec cp-1 mv /var/lib/etcd/member /var/lib/etcd/.${TAG}/member`);
   expect(on({ op: "data.bringBack", member: "cp-1", tag: TAG })).toBe(
     `fake exec cp-1 rm -rf /var/lib/etcd/member && fake exec cp-1 mv /var/lib/etcd/.${TAG}/member /var/lib/etcd/member`,

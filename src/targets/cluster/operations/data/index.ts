@@ -1,73 +1,106 @@
 // What drills do to the data of an etcd member while it is down.
 
 import { FiredrillError } from "../../../../core/errors.ts";
-import type { Op } from "../../../../core/op.ts";
 import { errorOf } from "../../../../core/recorded.ts";
+import type { Residue } from "../../../../core/target.ts";
+import { membersOn } from "../../../../core/view.ts";
 import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import { formatSize } from "../../../../util/size.ts";
+import { needsByteSearch, needsNodeSpace } from "../../../access/node-needs.ts";
 import { runScript } from "../../../access/run-script.ts";
+import { asidesResidue } from "../../../etcd/residue.ts";
+import { isRunning } from "../../../layouts/processes.ts";
 import { printArgv } from "../../../tools/exec.ts";
-import type { ClusterContext, ClusterMember, Places } from "../../context.ts";
-import { describeRestore, restoreData } from "./restore.ts";
+import { needsNothing } from "../../../tools/op-table.ts";
+import type { ClusterContext, ClusterMember } from "../../context.ts";
+import { byGuardian, type Family, type Leftovers, type NodeWork, type OpNamed } from "../family.ts";
+import { describeRestore, restoreData, restoreNeeds } from "./restore.ts";
 import { CHANGE_MARKERS, DATA_FOLDER, DATA_FUNCTIONS, FIND_MARKER } from "./scripts.ts";
 
-export type DataOp = Extract<Op, { op: `data.${string}` }>;
+type AsideOp = Extract<OpNamed<`data.${string}`>, { tag: string }>;
 
 /** Copying or deleting gigabytes on a slow disk. */
 const LONG_MS = 600_000;
 const SHORT_MS = 60_000;
 /** What a running etcd may need besides a copy of its data: it reserves write-ahead log in pieces of 64 MB (SegmentSizeBytes). */
-export const HEADROOM_KIB: number = 64 * 1024;
+const HEADROOM_KIB = 64 * 1024;
 const SHOWN_OFFSETS = 20;
 
-/** Carries out one operation on a node's etcd data. Refuses while etcd runs there or may be started, but for `data.discardAside`. */
-export async function performDataOp(op: DataOp, context: ClusterContext, signal: AbortSignal): Promise<Json> {
-  signal.throwIfAborted();
-  const member = context.memberOf(op.member);
-  const { machine, dataDir } = member;
-  // Removing what was set aside does not touch the folder in use, and is done when the drill is over and members run again.
-  if (op.op !== "data.discardAside") await requireStill(member, context, signal);
-  switch (op.op) {
-    case "data.setAside":
-      return setAside(member, op.tag, signal);
-    case "data.copyAside":
-      return copyAside(member, op.tag, signal);
-    case "data.bringBack": {
-      const did = await call(member, "bring_back_data", [op.tag], say`bringing etcd's data back`, signal);
-      return { node: machine.name, path: dataDir, did: did === "back" ? "brought back" : "nothing: nothing was aside" };
-    }
-    case "data.discardAside": {
-      const did = await call(member, "discard_data_aside", [op.tag], say`removing etcd data that was set aside`, signal);
-      return { node: machine.name, path: asideOf(member, op.tag), did: did === "removed" ? "removed" : "nothing: nothing was aside" };
-    }
-    case "data.flip":
-      return flip(member, op.marker, signal);
-    case "data.restore":
-      return restoreData(op, member, context, signal);
-  }
+export function dataFamily(context: ClusterContext): Family<`data.${string}`> {
+  const { memberOf } = context;
+  const commands = ({ member, tag }: AsideOp, argvs: (data: string, aside: string) => readonly (readonly string[])[]): string => {
+    const found = memberOf(member);
+    return argvs(`${found.dataDir}/member`, asideOf(found, tag))
+      .map((argv) => `${found.machine.access.via} ${printArgv(argv)}`)
+      .join(" && ");
+  };
+  const onNode = ({ op, member, tag }: AsideOp, name: string): NodeWork => ({
+    calls: [{ node: memberOf(member).machine.name, what: `${op} ${tag}`, argv: [name, tag] }],
+    ordered: true,
+  });
+  return {
+    operations: {
+      "data.setAside": {
+        perform: async ({ member, tag }, signal) => setAside(await stoppedMember(member, context, signal), tag, signal),
+        describe: (op) => commands(op, (data, aside) => [["mv", data, `${aside}/member`]]),
+        needs: needsNothing,
+        deadMan: byGuardian,
+      },
+      "data.copyAside": {
+        perform: async ({ member, tag }, signal) => copyAside(await stoppedMember(member, context, signal), tag, signal),
+        describe: (op) => commands(op, (data, aside) => [["cp", "-a", data, `${aside}/member`]]),
+        needs: ({ member }) => {
+          const { machine, dataDir } = memberOf(member);
+          return [needsNodeSpace(machine, dataDir, "copy etcd's data", (size) => size + HEADROOM_KIB * 1024, [`${dataDir}/member`])];
+        },
+        deadMan: byGuardian,
+      },
+      "data.bringBack": {
+        perform: async ({ member, tag }, signal) => bringBack(await stoppedMember(member, context, signal), tag, signal),
+        describe: (op) =>
+          commands(op, (data, aside) => [
+            ["rm", "-rf", data],
+            ["mv", `${aside}/member`, data],
+          ]),
+        needs: needsNothing,
+        deadMan: (op) => onNode(op, "dm_bring_back"),
+      },
+      "data.discardAside": {
+        // It doesn't touch the folder in use, and is done when the drill is over and members run again.
+        perform: ({ member, tag }, signal) => discardAside(memberOf(member), tag, signal),
+        describe: (op) => commands(op, (_data, aside) => [["rm", "-rf", aside]]),
+        needs: needsNothing,
+        deadMan: (op) => onNode(op, "discard_data_aside"),
+      },
+      "data.flip": {
+        perform: async ({ member, marker }, signal) => flip(await stoppedMember(member, context, signal), marker, signal),
+        describe: ({ member, marker }) =>
+          `${memberOf(member).machine.access.via}: flip one bit in each "${marker}" in ${databaseOf(memberOf(member))}`,
+        needs: ({ member }) => [needsByteSearch(memberOf(member).machine)],
+        deadMan: byGuardian,
+      },
+      "data.restore": {
+        perform: async (op, signal) => restoreData(op, await stoppedMember(op.member, context, signal), context, signal),
+        describe: (op) => describeRestore(op, context),
+        needs: ({ member, snapshot }, before) => restoreNeeds(memberOf(member), snapshot, before, context),
+        deadMan: byGuardian,
+      },
+    },
+    shell: DATA_FUNCTIONS,
+    residue: { files: dataResidue },
+  };
 }
 
-/** The command line that does the same as `performDataOp`, for a plan. */
-export function describeDataOp(op: DataOp, places: Pick<Places, "memberOf">): string {
-  const member = places.memberOf(op.member);
-  const { via } = member.machine.access;
-  const data = `${member.dataDir}/member`;
-  const aside = "tag" in op ? asideOf(member, op.tag) : "";
-  switch (op.op) {
-    case "data.setAside":
-      return `${via} ${printArgv(["mv", data, `${aside}/member`])}`;
-    case "data.copyAside":
-      return `${via} ${printArgv(["cp", "-a", data, `${aside}/member`])}`;
-    case "data.bringBack":
-      return `${via} ${printArgv(["rm", "-rf", data])} && ${via} ${printArgv(["mv", `${aside}/member`, data])}`;
-    case "data.discardAside":
-      return `${via} ${printArgv(["rm", "-rf", aside])}`;
-    case "data.flip":
-      return `${via}: flip one bit in each "${op.marker}" in ${databaseOf(member)}`;
-    case "data.restore":
-      return describeRestore(op, places);
-  }
+function dataResidue({ view, nodes, memberOn, ignoreTags }: Leftovers): readonly Residue[] {
+  const lone = (view.machines ?? []).filter(({ controlPlane, name }) => !controlPlane && membersOn(view, name).length === 0);
+  // No etcd will ever want data there back.
+  const idle = new Set(lone.map(({ name }) => name));
+  return asidesResidue(
+    nodes.flatMap(({ node, scan }) => scan.dataAsides.map((aside) => ({ ...aside, member: memberOn(node) }))),
+    (name) => idle.has(name) || nodes.some(({ node, scan }) => memberOn(node) === name && isRunning(scan, "etcd")),
+    ignoreTags,
+  );
 }
 
 function asideOf({ dataDir }: ClusterMember, tag: string): string {
@@ -102,6 +135,16 @@ async function copyAside(member: ClusterMember, tag: string, signal: AbortSignal
   if (did === "space") throw noSpace(member, Number(first), Number(second));
   if (did === "already") return { node: machine.name, path, did: "already aside" };
   return { node: machine.name, path, did: "copied", sizeBytes: Number(first) * 1024 };
+}
+
+async function bringBack(member: ClusterMember, tag: string, signal: AbortSignal): Promise<Json> {
+  const did = await call(member, "bring_back_data", [tag], say`bringing etcd's data back`, signal);
+  return { node: member.machine.name, path: member.dataDir, did: did === "back" ? "brought back" : "nothing: nothing was aside" };
+}
+
+async function discardAside(member: ClusterMember, tag: string, signal: AbortSignal): Promise<Json> {
+  const did = await call(member, "discard_data_aside", [tag], say`removing etcd data that was set aside`, signal);
+  return { node: member.machine.name, path: asideOf(member, tag), did: did === "removed" ? "removed" : "nothing: nothing was aside" };
 }
 
 async function flip(member: ClusterMember, marker: string, signal: AbortSignal): Promise<Json> {
@@ -140,16 +183,14 @@ async function flip(member: ClusterMember, marker: string, signal: AbortSignal):
   return { node: machine.name, path: database, flipped: offsets.length, offsets: offsets.slice(0, SHOWN_OFFSETS) };
 }
 
-/** etcd is not there, and nothing would bring it back at any moment: neither a kubelet that has its manifest, nor systemd. */
-async function requireStill({ machine, service, name }: ClusterMember, context: ClusterContext, signal: AbortSignal): Promise<void> {
-  const { processes, manifests } = await context.scan(machine, signal);
-  const runs = processes.some(({ role }) => role === "etcd");
-  if (!runs && !manifests.includes("etcd")) return;
-  const free: Message =
-    service.kind === "unit"
-      ? say`nothing holds ${service.unit} back, so systemd may start it at any moment`
-      : say`its manifest is in place, so the kubelet may start etcd at any moment`;
-  const why = runs ? say`etcd runs there` : free;
+/** The member of this name. Refuses while its etcd runs, or its keeper may start it at any moment. */
+async function stoppedMember(name: string, context: ClusterContext, signal: AbortSignal): Promise<ClusterMember> {
+  const member = context.memberOf(name);
+  const { machine } = member;
+  const scan = await context.scan(machine, signal);
+  const runs = isRunning(scan, "etcd");
+  if (!runs && !scan.manifests.includes("etcd")) return member;
+  const why: Message = runs ? say`etcd runs there` : context.layout.etcd.keeper(member).whyItMayStart;
   throw errorOf(
     "DATA_DIR_UNUSABLE",
     say`the etcd data of node "${machine.name}" must not be touched: ${why}`,

@@ -8,7 +8,6 @@ import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
-import { HELD, MANIFESTS } from "../../../layouts/kubeadm/paths.ts";
 import { type EtcdTools, snapshotTool } from "../../../tools/assets.ts";
 import { minorOf } from "../../../tools/assets-probe.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
@@ -31,38 +30,6 @@ export interface NoRestoreTool {
 }
 
 const ASK_MS = 60_000;
-/** A reference that containerd takes; it must not look like an option. */
-const IMAGE = /^[\w][\w./:@-]*$/;
-/** The image named by the manifest, wherever that is now. */
-const FIND_IMAGE = `
-for file in "$@"; do
-  [ -f "$file" ] || continue
-  sed -n 's/^ *\\(- \\)\\{0,1\\}image: *["'"'"']\\{0,1\\}\\([^"'"'"' ]*\\).*/\\2/p' "$file" | head -n 1
-  exit 0
-done`;
-
-/** What a manifest says of the etcd that it starts. */
-export interface EtcdImage {
-  readonly name: string;
-  /** "3.5.24" of etcd:3.5.24-0; null for a tag that is no version. */
-  readonly version: string | null;
-}
-
-/** Which etcd a member runs, also while it is down: the version, and the image where it has one. */
-export interface MemberProgram {
-  readonly version: string | null;
-  readonly image: EtcdImage | null;
-}
-
-/** The member's own program says its version; a static pod's image has it in its tag. */
-export async function programOf({ machine, service }: ClusterMember, signal: AbortSignal): Promise<MemberProgram> {
-  if (service.kind === "static-pod") {
-    const image = await etcdImage(machine, signal);
-    return { version: image?.version ?? null, image };
-  }
-  const { exitCode, stdout } = await machine.access.script('"$1" --version', [service.program], { timeoutMs: ASK_MS }, signal);
-  return { version: exitCode === 0 ? (/^etcd Version: (\S+)/m.exec(stdout)?.[1] ?? null) : null, image: null };
-}
 
 /**
  * The program on the node's PATH when it is of the same minor release as the node's etcd, else out of the node's own etcd image by containerd, else the
@@ -73,8 +40,8 @@ export async function findRestoreTool(
   context: ClusterContext,
   signal: AbortSignal,
 ): Promise<RestoreTool | NoRestoreTool> {
-  const { machine, service, dataDir } = member;
-  const { image, version: own } = await programOf(member, signal);
+  const { machine, dataDir } = member;
+  const { image, whyNoImage, version: own } = await context.layout.etcd.keeper(member).program(signal);
   const minor = own === null ? null : minorOf(own);
   // Up to 3.5 etcdctl does all that etcdutl does, and the images of 3.4 and many of 3.5 hold nothing else.
   const program = minor === "3.4" || minor === "3.5" ? "etcdctl" : "etcdutl";
@@ -87,18 +54,18 @@ export async function findRestoreTool(
   tried.push(onPath === null ? say`no ${wanted} on its PATH` : say`${`${program} ${onPath}`} on its PATH instead of ${wanted}`);
 
   if (image !== null) {
-    const argv = await inImage(machine, image.name, program, signal);
+    const argv = await inImage(machine, image, program, signal);
     const version = await versionOf(machine, argv([]), signal);
     if (version !== null) {
-      const source = `${program} ${version} of the node's image ${image.name}, run by containerd`;
+      const source = `${program} ${version} of the node's image ${image}, run by containerd`;
       return {
         source,
         program: `${program} ${version}`,
         ready: async () => argv([...bind(RESTORE_FILES, "ro"), ...bind(`${dataDir}/${RESTORE_PART}`, "rw")]),
       };
     }
-    tried.push(say`none that ctr can run in its image ${image.name}`);
-  } else if (service.kind === "static-pod") tried.push(say`no etcd manifest that names an image`);
+    tried.push(say`none that ctr can run in its image ${image}`);
+  } else if (whyNoImage !== null) tried.push(whyNoImage);
   const brought = await runnersOwn(machine, context, minor, signal);
   return "lacks" in brought
     ? {
@@ -151,13 +118,6 @@ export async function ownTools(context: ClusterContext, signal: AbortSignal): Pr
 
 export function noRestoreTool({ name }: Pick<NodeMachine, "name">, { lacks, cure }: NoRestoreTool): FiredrillError {
   return errorOf("TOOL_MISSING", say`nothing on node "${name}" can restore a snapshot: ${lacks}`, cure);
-}
-
-/** The etcd image of a node, also while its manifest is held back. */
-async function etcdImage(machine: NodeMachine, signal: AbortSignal): Promise<EtcdImage | null> {
-  const places = [`${HELD}/etcd.yaml`, `${MANIFESTS}/etcd.yaml`];
-  const name = await runScript(machine, FIND_IMAGE, places, { timeoutMs: ASK_MS, what: say`reading etcd's manifest` }, signal);
-  return IMAGE.test(name) ? { name, version: /:v?(\d+\.\d+\.\d+)/.exec(name)?.[1] ?? null } : null;
 }
 
 /** A folder of the node in a container. */

@@ -1,5 +1,6 @@
 // Restoring a snapshot into etcd's data folder on a node, as etcd's documentation has it: every member from the same file, under its own
 // name, with the same list of members and a new token.
+
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { FiredrillError } from "../../../../core/errors.ts";
@@ -9,15 +10,19 @@ import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import { formatSize, timeForSize } from "../../../../util/size.ts";
 import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
+import { needsNodeSpace } from "../../../access/node-needs.ts";
 import { runScript } from "../../../access/run-script.ts";
+import { RESTORE_TOOL, snapshotBytes } from "../../../etcd/snapshot-needs.ts";
 import { raisedFirst, raiseSnapshot } from "../../../etcd/snapshot-raise.ts";
 import { printArgv } from "../../../tools/exec.ts";
+import type { Found, NeedCheck } from "../../../tools/need-checks.ts";
 import type { ClusterContext, ClusterMember, Places } from "../../context.ts";
+import type { OpNamed } from "../family.ts";
 import { clusterTools } from "../snapshots/cluster-tools.ts";
 import { findRestoreTool, noRestoreTool, type RestoreTool } from "./restore-tool.ts";
 import { CLEAN_RESTORE, FINISH_RESTORE, PREPARE_RESTORE, RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
 
-type RestoreOp = Extract<Op, { op: "data.restore" }>;
+type RestoreOp = OpNamed<"data.restore">;
 
 const SHORT_MS = 60_000;
 /** The restored folder holds one segment of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
@@ -25,8 +30,8 @@ const LOG_SEGMENT_BYTES = 64 * 1024 * 1024;
 const SNAPSHOT: string = `${RESTORE_FILES}/snapshot.db`;
 
 /** What restoring a snapshot takes on its node: the file itself, what becomes of it, and the log beside it. */
-export function restoreBytes(snapshotBytes: number): number {
-  return 2 * snapshotBytes + LOG_SEGMENT_BYTES;
+function restoreBytes(sizeBytes: number): number {
+  return 2 * sizeBytes + LOG_SEGMENT_BYTES;
 }
 
 /** Restores; the data folder must be absent or empty. Where the node's program cannot raise the revision, a raised copy of the snapshot is restored. */
@@ -126,4 +131,29 @@ function failed(machine: NodeMachine, tool: RestoreTool, { exitCode, stderr }: N
   const code = /hash|sha256|snapshot file/i.test(told) ? "SNAPSHOT_INVALID" : "TOOL_FAILED";
   const what: Message = say`restoring on node "${machine.name}" with ${tool.program} ended with exit code ${exitCode}: ${told}`;
   return errorOf(code, what, say`verify the snapshot first: the drill etcd-snapshot does`);
+}
+
+/** Restoring `snapshot` on a node: its tool, and room beside the data that is there. */
+export function restoreNeeds(
+  member: ClusterMember,
+  snapshot: string,
+  before: readonly Op[],
+  context: ClusterContext,
+): readonly NeedCheck[] {
+  const needed = async (_measured: number, signal: AbortSignal): Promise<number> =>
+    restoreBytes(await snapshotBytes(snapshot, before, context.look, signal));
+  return [needsRestoreTool(member, context), needsNodeSpace(member.machine, member.dataDir, "restore a snapshot", needed)];
+}
+
+/** The tool that restores a snapshot there, whichever that is. */
+function needsRestoreTool(member: ClusterMember, context: ClusterContext): NeedCheck {
+  return {
+    on: member.machine.name,
+    what: RESTORE_TOOL,
+    purpose: "restore a snapshot",
+    find: async (signal): Promise<Found> => {
+      const tool = await findRestoreTool(member, context, signal);
+      return "lacks" in tool ? { ok: false, found: tool.lacks, cure: tool.cure } : { ok: true, found: tool.source };
+    },
+  };
 }

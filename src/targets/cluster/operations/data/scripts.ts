@@ -2,7 +2,8 @@
 // folder, which may be a file system of its own: a mount cannot be renamed. Every change takes its final name by one rename, so that whatever is
 // interrupted leaves the old state or the new one, and doing the same again finishes it.
 // Inside the folder: .<tag>/member was set or copied aside; .<tag>/part and .<tag>/discarded are unfinished work. etcd leaves such names alone.
-import { OWN } from "../../../layouts/own.ts";
+
+import { OWN } from "../../../layouts/own-paths.ts";
 
 /** Where a restore works until it is whole, below the data folder. */
 export const RESTORE_PART = ".firedrill-restore";

@@ -1,7 +1,8 @@
 // Which rules make a cut, and which a delay.
+
 import type { OwnConnection } from "../../../access/node-access.ts";
-import { ETCD_PEER_PORT } from "../../../layouts/kubeadm/paths.ts";
-import { ruleComment } from "../../own-paths.ts";
+import { ruleComment } from "../../../layouts/own-paths.ts";
+import { ETCD_PEER_PORT } from "../../places.ts";
 import type { FilterRule } from "./rules.ts";
 
 /** Comment of the rules of the peer link from this member, in the filter of the node it leads to. */

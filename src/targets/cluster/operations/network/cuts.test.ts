@@ -1,17 +1,17 @@
 // The scripts are real and run in a real shell; the packet filters are small stand-ins that keep rules as the real ones print them.
+
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeFilters, linesOf, NFT, program, RESTORE } from "../../../../../test/support/fake-filters.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
-import type { LinkState } from "../../../../core/op.ts";
+import type { LinkState, Op } from "../../../../core/op.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeTools, OwnConnection } from "../../../access/node-access.ts";
-import type { ClusterContext } from "../../context.ts";
 import { peerRules } from "./cut-rules.ts";
-import { type CutOp, describeCutOp, performCutOp } from "./cuts.ts";
 import { parseRoutes } from "./node-routes.ts";
 
 const signal = new AbortController().signal;
@@ -31,7 +31,7 @@ const machineOf = (name: string): NodeMachine => {
   if (machine === undefined) throw new Error(`no ${name}`);
   return machine;
 };
-const perform = (op: CutOp): Promise<Json> => performCutOp(op, { machines } as unknown as ClusterContext, machineOf, signal);
+const perform = (op: Op): Promise<Json> => operationsOn(machines).perform(op, signal);
 const rulesOf = (name: string): readonly string[] => linesOf(join(root, name));
 const marker = (name: string): string => join(root, `${name}-firedrill-cuts`);
 const cut = (from: string, to: string, is = true): LinkState => ({ from, to, cut: is, delayMs: 0, jitterMs: 0, rateBytes: 0 });
@@ -125,7 +125,7 @@ test("connections that were opened in one direction are known by the end that ha
   expect(rules("incoming")).toEqual(["INPUT from destination", "FORWARD from destination", "OUTPUT to source", "FORWARD to source"]);
   const cuts = [{ node: "cp-1", peers: ["worker-1"], ports: [10_250] }];
   expect(await perform({ op: "network.cut", tag: TAG, opened: "outgoing", cuts })).toMatchObject({ nodes: [{ rules: 4 }] });
-  expect(describeCutOp({ op: "network.cut", tag: TAG, opened: "outgoing", cuts }, machineOf)).toContain(
+  expect(operationsOn(machines).describe({ op: "network.cut", tag: TAG, opened: "outgoing", cuts })).toContain(
     "drop TCP ports 10250 of outgoing connections",
   );
 });
@@ -187,7 +187,7 @@ test("a node without a packet filter is refused before anything is touched", asy
 });
 
 test("a packet filter that refuses is an error in its own words, and one node that cannot be reached does not keep others from being healed", async () => {
-  const op: CutOp = { op: "network.cut", tag: TAG, cuts: ["cp-1", "cp-12"].map((node) => ({ node, peers: ["worker-1"], ports: [] })) };
+  const op: Op = { op: "network.cut", tag: TAG, cuts: ["cp-1", "cp-12"].map((node) => ({ node, peers: ["worker-1"], ports: [] })) };
   await perform(op);
   machines = machines.map((each) =>
     each.name === "cp-1" ? { ...each, access: { ...each.access, script: async () => Promise.reject(new Error("powered off")) } } : each,
@@ -200,7 +200,7 @@ test("a packet filter that refuses is an error in its own words, and one node th
 
 test("nothing but addresses and plain names becomes part of a rule", async () => {
   machines = machines.map((each) => (each.name === "worker-1" ? { ...each, address: "10.0.0.1 -j ACCEPT" } : each));
-  const op: CutOp = { op: "network.cut", tag: TAG, cuts: [{ node: "cp-1", peers: ["worker-1"], ports: [] }] };
+  const op: Op = { op: "network.cut", tag: TAG, cuts: [{ node: "cp-1", peers: ["worker-1"], ports: [] }] };
   await expect(perform(op)).rejects.toMatchObject({ code: "USAGE" });
   expect(rulesOf("cp-1")).toEqual([]);
 });
@@ -212,10 +212,10 @@ test("routes are read for networks behind an address, in both families, and neve
 });
 
 test("a plan says on which node what is dropped, and under which comment", () => {
-  expect(describeCutOp({ op: "links.set", links: [cut("cp-1", "cp-12")] }, machineOf)).toBe(
+  expect(operationsOn(machines).describe({ op: "links.set", links: [cut("cp-1", "cp-12")] })).toBe(
     "fake exec cp-12: drop TCP port 2380 dialled by 10.0.0.1 (comment firedrill:link:cp-1)",
   );
-  expect(describeCutOp({ op: "network.heal", tag: TAG, nodes: ["cp-1"] }, machineOf)).toBe(
+  expect(operationsOn(machines).describe({ op: "network.heal", tag: TAG, nodes: ["cp-1"] })).toBe(
     `fake exec cp-1: remove the rules with comment firedrill:${TAG}`,
   );
 });

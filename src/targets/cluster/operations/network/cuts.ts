@@ -1,75 +1,46 @@
 // Cutting and slowing the network of nodes by packet filter rules on the nodes themselves. Every packet is judged on its own, so connections that were
 // established before are cut as well.
-import type { LinkState, Op } from "../../../../core/op.ts";
+
+import type { LinkState } from "../../../../core/op.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, OwnConnection } from "../../../access/node-access.ts";
-import { API_PORT, ETCD_PEER_PORT } from "../../../layouts/kubeadm/paths.ts";
+import { ruleComment } from "../../../layouts/own-paths.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
-import { ruleComment } from "../../own-paths.ts";
-import { delayComment, linkComment, linkRules, ownWayRules, peerRules } from "./cut-rules.ts";
+import { API_PORT } from "../../places.ts";
+import type { OpNamed } from "../family.ts";
+import { linkComment, linkRules, ownWayRules, peerRules } from "./cut-rules.ts";
 import { clearDelays, isSlow, requireHolding, roundTrips, slowLinks } from "./delays.ts";
 import { frontOf, networksBehind } from "./node-routes.ts";
 import { addRules, removeRules } from "./rules.ts";
 
-export type CutOp = Extract<Op, { op: "links.set" | "network.cut" | "network.heal" }>;
-type Cut = Extract<Op, { op: "network.cut" }>["cuts"][number];
+type Cut = OpNamed<"network.cut">["cuts"][number];
 
 const PEERS_MS = 5_000;
 
-/** Carries out one operation on the network of nodes. Nodes are done at the same time; one that cannot be reached does not keep the others waiting. */
-export async function performCutOp(op: CutOp, context: ClusterContext, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  signal.throwIfAborted();
-  switch (op.op) {
-    case "links.set":
-      return setLinks(op.links, machineOf, signal);
-    case "network.cut": {
-      const cuts = op.cuts.map((cut) => ({ ...cut, machine: machineOf(cut.node), peers: cut.peers.map(machineOf) }));
-      return onEach(cuts, async ({ machine, peers, ports }) => {
-        const addresses = await cutOff(machine, peers, ports, context, signal);
-        const comment = ruleComment(op.tag);
-        const spared = await ownWay(machine, peers, ports, signal);
-        const [state] = await addRules(machine, [{ comment, rules: [...spared, ...peerRules(addresses, ports, op.opened)] }], signal);
-        return { node: machine.name, addresses, ports, rules: state?.rules ?? 0 };
-      });
-    }
-    case "network.heal":
-      return onEach(op.nodes.map(machineOf), async (machine) => {
-        const [state] = await removeRules(machine, [ruleComment(op.tag)], signal);
-        return { node: machine.name, rules: state?.rules ?? 0, packets: state?.packets ?? 0 };
-      });
-  }
+/** Nodes are done at the same time; one that cannot be reached does not keep the others waiting. */
+export async function cutNetwork(op: OpNamed<"network.cut">, context: ClusterContext, signal: AbortSignal): Promise<Json> {
+  const { machineOf } = context;
+  const cuts = op.cuts.map((cut) => ({ ...cut, machine: machineOf(cut.node), peers: cut.peers.map(machineOf) }));
+  return onEach(cuts, async ({ machine, peers, ports }) => {
+    const addresses = await cutOff(machine, peers, ports, context, signal);
+    const comment = ruleComment(op.tag);
+    const spared = await ownWay(machine, peers, ports, signal);
+    const [state] = await addRules(machine, [{ comment, rules: [...spared, ...peerRules(addresses, ports, op.opened)] }], signal);
+    return { node: machine.name, addresses, ports, rules: state?.rules ?? 0 };
+  });
 }
 
-/** The same in words and rules, for a plan. */
-export function describeCutOp(op: CutOp, machineOf: MachineOf): string {
-  switch (op.op) {
-    case "links.set":
-      return op.links.map((link) => `${machineOf(link.to).access.via}: ${describeLink(link, machineOf(link.from).address)}`).join("; ");
-    case "network.cut":
-      return op.cuts
-        .map(({ node, peers, ports }) => {
-          const opened = op.opened === undefined ? "" : ` of ${op.opened} connections`;
-          const what = ports.length === 0 ? "everything" : `TCP ports ${ports.join(", ")}${opened}`;
-          return `${machineOf(node).access.via}: drop ${what} from and to ${peers.map((peer) => machineOf(peer).address).join(", ")} and the pods behind (comment ${ruleComment(op.tag)})`;
-        })
-        .join("; ");
-    case "network.heal":
-      return op.nodes.map((node) => `${machineOf(node).access.via}: remove the rules with comment ${ruleComment(op.tag)}`).join("; ");
-  }
+export async function healNetwork(op: OpNamed<"network.heal">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+  return onEach(op.nodes.map(machineOf), async (machine) => {
+    const [state] = await removeRules(machine, [ruleComment(op.tag)], signal);
+    return { node: machine.name, rules: state?.rules ?? 0, packets: state?.packets ?? 0 };
+  });
 }
 
-function describeLink(link: LinkState, address: string): string {
-  const { from, cut, delayMs, jitterMs, rateBytes } = link;
-  const what = `TCP port ${ETCD_PEER_PORT} dialled by ${address}`;
-  if (cut) return `drop ${what} (comment ${linkComment(from)})`;
-  if (!isSlow(link)) return `remove the rules with comments ${linkComment(from)} and ${delayComment(from)}, and let go what is held`;
-  const rate = rateBytes === 0 ? "" : `, ${rateBytes} B/s at most`;
-  return `hold ${what} for ${delayMs}${jitterMs === 0 ? "" : ` ± ${jitterMs}`} ms each way${rate} (NFQUEUE, comment ${delayComment(from)})`;
-}
-
-async function setLinks(links: readonly LinkState[], machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+/** `machineOf` gives the machine of a member. */
+export async function setLinks(links: readonly LinkState[], machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
   const nodes = [...groupBy(links, ({ to }) => to)].map(([to, into]) => ({ machine: machineOf(to), into }));
   for (const { machine, into } of nodes) if (into.some(isSlow)) await requireHolding(machine, signal);
   return onEach(nodes, async ({ machine, into }) => {
@@ -110,7 +81,7 @@ async function cutOff(
   const api = ports.length === 0 || ports.includes(API_PORT);
   const all = others.length > 0 && others.every(({ name }) => peers.some((peer) => peer.name === name));
   const known = new Set(context.machines.map(({ address }) => address));
-  const front = api && all ? (await frontOf(machine, signal)).filter((address) => !known.has(address)) : [];
+  const front = api && all ? (await frontOf(machine, context.layout, signal)).filter((address) => !known.has(address)) : [];
   return [...new Set([...own, ...networks, ...front])];
 }
 

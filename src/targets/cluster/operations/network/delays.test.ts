@@ -1,20 +1,21 @@
 // The scripts are real and run in a real shell; packet filters are stand-ins, and in Perl's place is a process that holds nothing. What holds packets
 // itself is tested on a real machine: test/kind/delay.test.ts.
+
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { nodeScript, operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeFilters, linesOf, NFT, program } from "../../../../../test/support/fake-filters.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import type { LinkState } from "../../../../core/op.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeTools } from "../../../access/node-access.ts";
-import type { ClusterContext } from "../../context.ts";
+import { kubeadm } from "../../../layouts/kubeadm/index.ts";
 import { deadManScript } from "../../dead-men/script.ts";
 import { parseScan } from "../../look/scan.ts";
-import { SCAN_SCRIPT } from "../../look/scan-script.ts";
-import { describeCutOp, performCutOp } from "./cuts.ts";
+import { scanScript } from "../../look/scan-script.ts";
 
 const signal = new AbortController().signal;
 const NODES = [
@@ -37,13 +38,9 @@ echo $queue`;
 
 let root = "";
 let machines: readonly NodeMachine[];
-const machineOf = (name: string): NodeMachine => {
-  const machine = machines.find((each) => each.name === name);
-  if (machine === undefined) throw new Error(`no ${name}`);
-  return machine;
-};
+
 const set = (...links: readonly LinkState[]): Promise<Json> =>
-  performCutOp({ op: "links.set", links: [...links] }, { machines } as unknown as ClusterContext, machineOf, signal);
+  operationsOn(machines).perform({ op: "links.set", links: [...links] }, signal);
 const link = (from: string, to: string, change: Partial<LinkState> = {}): LinkState => ({
   from,
   to,
@@ -158,7 +155,7 @@ test("a process that has got the pid since is not taken for the one that holds, 
   run("cp-3", 'sed "s/ [0-9]* \\([0-9]*\\)$/ 7 \\1/" "$1/cp-1.set" > "$1/x"; mv "$1/x" "$1/cp-1.set"; echo "100.25 1" > "$1/cp-1.seen"', [
     delays("cp-3"),
   ]);
-  expect(parseScan(run("cp-3", SCAN_SCRIPT).stdout)?.linkDelays).toMatchObject([{ from: "cp-1", heldMs: null }]);
+  expect(parseScan(run("cp-3", scanScript(kubeadm)).stdout)?.linkDelays).toMatchObject([{ from: "cp-1", heldMs: null }]);
   await set(link("cp-1", "cp-3"));
   expect([alive().length, held("cp-3"), existsSync(delays("cp-3"))]).toEqual([1, [], false]);
 });
@@ -186,7 +183,7 @@ test("with nft there are chains of our own before everybody's, and the table goe
 
 test("a scan tells slow links from their records; of one whose process is gone nothing is held", async () => {
   await set(slow("cp-1", "cp-3"), slow("cp-12", "cp-3", 20));
-  const scan = () => parseScan(run("cp-3", SCAN_SCRIPT).stdout)?.linkDelays;
+  const scan = () => parseScan(run("cp-3", scanScript(kubeadm)).stdout)?.linkDelays;
   const none = { jitterMs: 0, rateBytes: 0 };
   expect(scan()).toEqual([
     { from: "cp-1", delayMs: 100, ...none, heldMs: null, carriedBytes: 0 },
@@ -206,13 +203,13 @@ test("a dead-man on the node clears cuts and delays of a link by the same functi
   const dir = join(root, "own");
   const calls = ["cp-1", "cp-12"].map((from) => ({ node: "cp-3", what: `links.set ${from} to cp-3`, argv: ["clear_link", from] }));
   run("cp-3", `mkdir ${dir}; : > ${dir}/armed`);
-  run("cp-3", deadManScript(dir, "firedrill-test", calls).replaceAll("/etc/systemd/system", dir));
+  run("cp-3", deadManScript(dir, "firedrill-test", nodeScript(calls)).replaceAll("/etc/systemd/system", dir));
   expect(linesOf(join(dir, "log"))).toEqual(["links.set cp-1 to cp-3: done", "links.set cp-12 to cp-3: done"]);
   expect([held("cp-3"), cut("cp-3"), alive(), existsSync(delays("cp-3"))]).toEqual([[], [], [], false]);
 });
 
 test("a plan says what is held for how long, and under which comment", () => {
-  const describe = (each: LinkState) => describeCutOp({ op: "links.set", links: [each] }, machineOf);
+  const describe = (each: LinkState) => operationsOn(machines).describe({ op: "links.set", links: [each] });
   expect(describe(link("cp-1", "cp-12", { delayMs: 100, jitterMs: 20, rateBytes: 4096 }))).toBe(
     "fake exec cp-12: hold TCP port 2380 dialled by 10.0.0.1 for 100 ± 20 ms each way, 4096 B/s at most (NFQUEUE, comment firedrill:delay:cp-1)",
   );

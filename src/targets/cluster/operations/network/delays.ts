@@ -8,7 +8,7 @@ import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
-import { ETCD_PEER_PORT } from "../../../layouts/kubeadm/paths.ts";
+import { ETCD_PEER_PORT } from "../../places.ts";
 import { delayComment, delayRules } from "./cut-rules.ts";
 import { CLEAR_DELAYS, START_DELAY } from "./delay-scripts.ts";
 import { addRules } from "./rules.ts";

@@ -1,16 +1,18 @@
 // What a node knows of the way to others: networks of pods behind a node, and the load balancer before the API servers.
+
 import { isIP } from "node:net";
 import { say } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
+import type { Layout } from "../../../layouts/layout.ts";
 
 const ASK_MS = 10_000;
 const ROUTES = `
 if command -v ip >/dev/null 2>&1; then ip -o route show; ip -o -6 route show 2>/dev/null; fi
 exit 0`;
-/** Where the kubelet reaches the API: host name, then every address of it. */
+/** Where the kubelet reaches the API by its kubeconfig $1: host name, then every address of it. */
 const FRONT = `
-server=$(sed -n 's|^ *server: *https://||p' /etc/kubernetes/kubelet.conf 2>/dev/null | head -n 1)
+server=$(sed -n 's|^ *server: *https://||p' "$1" 2>/dev/null | head -n 1)
 case $server in
 \\[*) host=\${server#[}; host=\${host%%]*} ;;
 *) host=\${server%%:*} ;;
@@ -42,7 +44,13 @@ export function parseRoutes(text: string, addresses: readonly string[]): readonl
 }
 
 /** Addresses by which the kubelet of this node reaches the API, when its configuration names them. */
-export async function frontOf(machine: NodeMachine, signal: AbortSignal): Promise<readonly string[]> {
-  const told = await runScript(machine, FRONT, [], { timeoutMs: ASK_MS, what: say`reading the kubelet's configuration` }, signal);
+export async function frontOf(machine: NodeMachine, { paths }: Layout, signal: AbortSignal): Promise<readonly string[]> {
+  const told = await runScript(
+    machine,
+    FRONT,
+    [paths.kubeletKubeconfig],
+    { timeoutMs: ASK_MS, what: say`reading the kubelet's configuration` },
+    signal,
+  );
   return [...new Set(told.split("\n").filter((line) => isIP(line) !== 0))];
 }

@@ -6,7 +6,7 @@ import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
-import { CUTS_MARKER, NFT_TABLE } from "../../own-paths.ts";
+import { CUTS_MARKER, NFT_TABLE } from "../../../layouts/own-paths.ts";
 import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
 
 /** Takes what passes one chain with this source or destination; only TCP with this port at that end when there is one. */

@@ -1,17 +1,19 @@
 // The taint that lets a lost node's volumes go. On a node that runs it would have two machines write to one volume, so it is put on only where the machine is
 // proved to be off.
+
 import { FENCE_LABEL, type KubeClient } from "../../../../core/kube.ts";
 import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube-objects.ts";
-import type { Op } from "../../../../core/op.ts";
 import { errorOf, waiting } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
 import { retryingCall } from "../../../kube/ops-retry.ts";
-import type { MachineOf } from "../../context.ts";
+import { needsNothing } from "../../../tools/op-table.ts";
+import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
+import { byGuardian, type Family, type OpNamed } from "../family.ts";
 
-export type FenceOp = Extract<Op, { op: "node.fence" | "node.unfence" }>;
+type FenceOp = OpNamed<"node.fence" | "node.unfence">;
 
 /** A machine may fall silent before it is off: it shuts down its network first. */
 const OFF_MS = 60_000;
@@ -19,15 +21,24 @@ const OFF_MS = 60_000;
 const READY_MS = 90_000;
 const LOOK_EVERY_MS = 500;
 
-/** Puts the taint on a node, or takes it off. A taint of somebody else's stays theirs. */
-export async function performFenceOp(op: FenceOp, kube: KubeClient, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  return op.op === "node.fence" ? fence(op, kube, machineOf, signal) : unfence(op, kube, signal);
-}
-
-export function describeFenceOp({ op, node, tag }: FenceOp): string {
-  return op === "node.fence"
-    ? `PATCH nodes/${node} once its machine is proved to be off: taint ${OUT_OF_SERVICE}=${tag}:NoExecute`
-    : `PATCH nodes/${node} once it is ready: taint ${OUT_OF_SERVICE}=${tag}:NoExecute removed`;
+/** A taint of somebody else's stays theirs. */
+export function nodeFamily(context: ClusterContext): Family<FenceOp["op"]> {
+  return {
+    operations: {
+      "node.fence": {
+        perform: (op, signal) => fence(op, kubeOf(context), context.machineOf, signal),
+        describe: ({ node, tag }) => `PATCH nodes/${node} once its machine is proved to be off: taint ${OUT_OF_SERVICE}=${tag}:NoExecute`,
+        needs: needsNothing,
+        deadMan: byGuardian,
+      },
+      "node.unfence": {
+        perform: (op, signal) => unfence(op, kubeOf(context), signal),
+        describe: ({ node, tag }) => `PATCH nodes/${node} once it is ready: taint ${OUT_OF_SERVICE}=${tag}:NoExecute removed`,
+        needs: needsNothing,
+        deadMan: byGuardian,
+      },
+    },
+  };
 }
 
 async function fence({ node, tag }: FenceOp, kube: KubeClient, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeKube } from "../../../../../test/support/fake-kube.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import { FENCE_LABEL } from "../../../../core/kube.ts";
 import type { Node, Taint } from "../../../../core/kube-objects.ts";
 import { findKubeResidue } from "../../../kube/residue.ts";
-import { performFenceOp } from "./index.ts";
 
 const { signal } = new AbortController();
 const TAG = "fd-ab12-1";
@@ -16,7 +16,7 @@ function cluster(taints: readonly Taint[] = [OTHER], status: "True" | "Unknown" 
   kube.put("nodes", { metadata: { name: "w-1" }, spec: { taints }, status: { conditions: [{ type: "Ready", status }] } } as Node);
   const machine = fakeNode("w-1", { controlPlane: false });
   const fence = async (op: "node.fence" | "node.unfence", tag = TAG) =>
-    performFenceOp({ op, node: "w-1", tag }, kube, () => machine, signal);
+    operationsOn([machine], { kube }).perform({ op, node: "w-1", tag }, signal);
   const seen = () => {
     const [node] = kube.all<Node>("nodes");
     return { taints: node?.spec?.taints, mark: node?.metadata.labels?.[FENCE_LABEL] ?? null };

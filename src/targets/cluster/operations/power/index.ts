@@ -2,15 +2,22 @@
 
 import { FiredrillError } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/op.ts";
-import { errorOf, waiting } from "../../../../core/recorded.ts";
+import { errorOf, recorded, waiting } from "../../../../core/recorded.ts";
+import type { Residue } from "../../../../core/target.ts";
+import type { MachineView } from "../../../../core/view.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
+import { formatDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
 import type { NodeMachine, NodePower } from "../../../access/node-access.ts";
+import { needsNothing } from "../../../tools/op-table.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
+import { byGuardian, type Family, type OpNamed, skipped } from "../family.ts";
+import { waitNodesReady } from "./wait-ready.ts";
+import { waitReturned } from "./wait-returned.ts";
 
-type PowerOp = Extract<Op, { op: "node.power" }>;
+type PowerOp = OpNamed<"node.power">;
 
 /** From power to a machine that can be asked. */
 const BOOT_BUDGET_MS = 60_000;
@@ -25,8 +32,59 @@ const ENDS: Readonly<Record<PowerOp["how"], NodePower>> = {
   reboot: "running",
 };
 
+export function powerFamily(context: ClusterContext): Family<"node.power" | "wait.nodesReady" | "wait.returned"> {
+  const { machineOf } = context;
+  return {
+    operations: {
+      "node.power": {
+        perform: (op, signal) => switchPower(op, context, machineOf, signal).finally(() => context.forgetPower(op.node)),
+        describe: (op) => {
+          // How a machine is powered is the business of its access; what is said in front of a command line tells which kind it is.
+          const docker = machineOf(op.node).access.via.startsWith("docker exec ");
+          const how = op.how === "reboot" ? ["stop", "start"] : [op.how];
+          return docker ? how.map((each) => `docker ${each} ${op.node}`).join(" && ") : `${how.join(", then ")} the machine of ${op.node}`;
+        },
+        needs: needsNothing,
+        deadMan: byGuardian,
+      },
+      "wait.nodesReady": {
+        perform: (op, signal) => waitNodesReady(op, context, machineOf, signal),
+        describe: (op) => `wait until the kubelets of ${op.nodes.join(", ")} run and the API says that their nodes are ready`,
+        needs: needsNothing,
+        deadMan: skipped,
+      },
+      "wait.returned": {
+        perform: (op, signal) => waitReturned(op, context, machineOf, signal),
+        describe: (op) =>
+          `wait until etcd, the API servers, ${op.nodes.join(", ")} and the pods of ${op.workloads.length} workloads are back, at most ${formatDuration(op.timeoutMs)}`,
+        needs: needsNothing,
+        deadMan: skipped,
+      },
+    },
+    residue: {
+      // A machine that answered is not off, whatever a look with less time made of it.
+      power: ({ view, nodes }) =>
+        (view.machines ?? []).filter(({ name }) => !nodes.some(({ node }) => node === name)).flatMap(powerResidue),
+    },
+  };
+}
+
+function powerResidue({ name, power }: MachineView): readonly Residue[] {
+  if (power !== "paused" && power !== "stopped") {
+    const what = power === "gone" ? say`the machine of ${name} is gone` : say`the machine of ${name} does not answer`;
+    return [{ kind: "node-off", ...recorded("what", what), fix: [] }];
+  }
+  const paused = power === "paused";
+  const fix: readonly Op[] = [
+    { op: "node.power", node: name, how: paused ? "unpause" : "start" },
+    { op: "wait.nodesReady", nodes: [name] },
+  ];
+  const what = paused ? say`the machine of ${name} is paused` : say`the machine of ${name} is switched off`;
+  return [{ kind: paused ? "node-paused" : "node-off", ...recorded("what", what), fix }];
+}
+
 /** Carries out `node.power`. Its evidence holds the power before and after, and what tells one boot from the next. */
-export async function performPowerOp(
+export async function switchPower(
   op: PowerOp,
   context: Pick<ClusterContext, "scan">,
   machineOf: MachineOf,

@@ -1,39 +1,140 @@
+// Stopping, starting and freezing etcd members and Kubernetes components, through whatever keeps them up; and killing a container.
+
+import { errorOf } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { ClusterContext } from "../../context.ts";
-import { type ProcessOp, processOf } from "../../node-process.ts";
-import { pausePod, resumePod, startPod, stopPod } from "../../static-pods.ts";
-import { startUnit, stopUnit } from "../../units.ts";
-import type { EtcdTurns } from "./etcd-turns.ts";
+import type { EtcdKeeper, Keeper } from "../../../layouts/keeper.ts";
+import { type Component, componentName, signalOnNode } from "../../../layouts/processes.ts";
+import type { NeedCheck } from "../../../tools/need-checks.ts";
+import { needsNothing } from "../../../tools/op-table.ts";
+import type { ClusterContext, MachineOf, Places } from "../../context.ts";
+import { byGuardian, type ClusterEntry, type Family, type NodeCall, type OpNamed } from "../family.ts";
+import { etcdTurns, servesPeers } from "./etcd-turns.ts";
+import { pauseProcess, resumeProcess } from "./pause.ts";
+import { heldResidue, stalledResidue } from "./residue.ts";
 import { startEdited } from "./start-edited.ts";
 
-/** Carries out one operation on a process that a static pod or a systemd unit keeps up; gives what was observed. */
-export async function performProcessOp(
-  op: ProcessOp,
-  context: ClusterContext & { readonly inTurn: EtcdTurns },
-  signal: AbortSignal,
-): Promise<Json> {
-  const on = processOf(op, context);
-  switch (op.op) {
-    case "member.stop":
-    case "component.stop":
-      return on.kind === "unit" ? stopUnit(on, op.how, context, signal) : stopPod(on, op.how, context, signal);
-    case "component.start":
-      return startPlain(on, context, signal);
-    case "member.start":
-      return context.inTurn(
-        context.memberOf(op.member),
-        () => (op.extraArgs !== undefined || op.joining === true ? startEdited(op, on, context, signal) : startPlain(on, context, signal)),
-        signal,
-      );
-    case "member.pause":
-    case "component.pause":
-      return pausePod(on, context, signal);
-    case "member.resume":
-    case "component.resume":
-      return resumePod(on, context, signal);
-  }
+type ProcessOp = OpNamed<`member.${string}` | `component.${string}`>;
+
+const ROLES = ["apiserver", "controller-manager", "scheduler", "kubelet"] as const;
+
+const RESUME_FUNCTION = `dm_resume() {
+  dm_processes "$1" | while read -r pid start state; do
+    case $state in T|t) dm_signal "$pid" "$start" CONT >/dev/null && echo "SIGCONT to $pid" ;; esac
+  done
+}`;
+
+export function processFamily(context: ClusterContext): Family<ProcessOp["op"] | "container.kill"> {
+  const { machineOf, memberOf } = context;
+  const inTurn = etcdTurns((member) => servesPeers(member, context.clients));
+  const keeperOf = (op: ProcessOp): Keeper => ("member" in op ? memberKeeper(op.member, context) : componentKeeper(op.component, context));
+  const needs = (op: ProcessOp): readonly NeedCheck[] => keeperOf(op).needs;
+  const call = (op: ProcessOp, argv: readonly string[]): NodeCall => ({
+    node: keeperOf(op).machine.name,
+    what: `${op.op} ${"member" in op ? op.member : op.component}`,
+    argv,
+  });
+
+  const stop: ClusterEntry<OpNamed<"member.stop" | "component.stop">> = {
+    perform: (op, signal) => keeperOf(op).stop(op.how, context, signal),
+    describe: (op) => keeperOf(op).describeStop(op.how),
+    needs,
+    deadMan: (op) => {
+      const argv = keeperOf(op).deadMan.stop(op.how);
+      return argv === null ? null : { calls: [call(op, argv)], ordered: true };
+    },
+  };
+  const start: ClusterEntry<ProcessOp> = {
+    perform: (op, signal) => keeperOf(op).start(context, signal),
+    describe: (op) => keeperOf(op).describeStart(),
+    needs,
+    deadMan: (op) => {
+      const { machine, role, deadMan } = keeperOf(op);
+      const waits = deadMan.wait === null ? [] : [{ node: machine.name, what: `${role} runs`, argv: deadMan.wait }];
+      return { calls: [call(op, deadMan.start)], waits };
+    },
+  };
+  const pause: ClusterEntry<ProcessOp> = {
+    perform: (op, signal) => pauseProcess(keeperOf(op), context, signal),
+    describe: (op) => describeSignal(keeperOf(op), "STOP"),
+    needs,
+    deadMan: byGuardian,
+  };
+  const resume: ClusterEntry<ProcessOp> = {
+    perform: (op, signal) => resumeProcess(keeperOf(op), context, signal),
+    describe: (op) => describeSignal(keeperOf(op), "CONT"),
+    needs,
+    deadMan: (op) => ({ calls: [call(op, ["dm_resume", keeperOf(op).role])] }),
+  };
+
+  return {
+    operations: {
+      "member.stop": stop,
+      "member.start": {
+        perform: (op, signal) => {
+          const keeper = memberKeeper(op.member, context);
+          const begin = () => (isEdited(op) ? startEdited(op, keeper, context, signal) : keeper.start(context, signal));
+          return inTurn(memberOf(op.member), begin, signal);
+        },
+        describe: (op) => {
+          if (!isEdited(op)) return start.describe(op);
+          const { member, extraArgs = [], joining = false } = op;
+          const args = joining ? [...extraArgs, "--initial-cluster=MEMBERS", "--initial-cluster-state=existing"] : extraArgs;
+          return memberKeeper(member, context).describeStartWith(args, joining);
+        },
+        needs,
+        deadMan: (op) => (isEdited(op) ? null : start.deadMan(op)),
+      },
+      "member.pause": pause,
+      "member.resume": resume,
+      "component.stop": stop,
+      "component.start": start,
+      "component.pause": pause,
+      "component.resume": resume,
+      "container.kill": {
+        perform: (op, signal) => killContainer(op, machineOf, signal),
+        describe: ({ node, pid, container, namespace, pod }) =>
+          `${machineOf(node).access.via} kill -KILL ${pid} (container ${container} of ${namespace}/${pod})`,
+        needs: needsNothing,
+        deadMan: byGuardian,
+      },
+    },
+    shell: RESUME_FUNCTION,
+    residue: { processes: stalledResidue, starts: ({ nodes, memberOn }) => nodes.flatMap((node) => heldResidue(node, memberOn)) },
+  };
 }
 
-function startPlain(on: ReturnType<typeof processOf>, context: ClusterContext, signal: AbortSignal): Promise<Json> {
-  return on.kind === "unit" ? startUnit(on, context, signal) : startPod(on, context, signal);
+function memberKeeper(member: string, { layout, memberOf }: Places): EtcdKeeper {
+  return requireOnItsNode(layout.etcd.keeper(memberOf(member)));
+}
+
+/** Components are named `<role>-<node>`. Throws USAGE for a name that stands for none. */
+export function componentKeeper(name: string, { layout, machineOf }: Places): Keeper {
+  const role = ROLES.find((each) => name.startsWith(`${each}-`));
+  if (role === undefined) {
+    const names = ROLES.map((each) => componentName(each, "NODE")).join(", ");
+    throw errorOf("USAGE", say`"${name}" is not a component: it begins with no known role`, say`components are named like ${names}`);
+  }
+  return requireOnItsNode(layout.keeper(machineOf(name.slice(role.length + 1)), role));
+}
+
+function requireOnItsNode<K extends Keeper>(keeper: K): K {
+  const { machine, role, controlPlaneOnly } = keeper;
+  if (machine.controlPlane || !controlPlaneOnly) return keeper;
+  throw errorOf("USAGE", say`node "${machine.name}" has no ${role}: it is not a control plane node`, say`name a control plane node`);
+}
+
+function isEdited({ extraArgs, joining }: OpNamed<"member.start">): boolean {
+  return extraArgs !== undefined || joining === true;
+}
+
+function describeSignal({ machine, role }: Component, name: "STOP" | "CONT"): string {
+  return `${machine.access.via} kill -${name} PID-OF-${role}`;
+}
+
+/** SIGKILL to a container's first process, if it is still that very process: a pid that was used again is never hit. */
+async function killContainer(op: OpNamed<"container.kill">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+  const { node, namespace, pod, container, id, pid, startTime } = op;
+  const killed = await signalOnNode(machineOf(node), { pid, startTime }, "KILL", signal);
+  return { node, pod: `${namespace}/${pod}`, container, id, pid, startTime, did: killed ? "SIGKILL" : "nothing: it had ended" };
 }

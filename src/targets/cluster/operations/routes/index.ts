@@ -1,20 +1,21 @@
 // The host's own network: its service, its routes, and whether pods are still reached.
 
 import { FiredrillError } from "../../../../core/errors.ts";
-import type { Op } from "../../../../core/op.ts";
-import { errorOf, waiting } from "../../../../core/recorded.ts";
-import { type Message, say } from "../../../../text/say.ts";
+import { errorOf, recorded, waiting } from "../../../../core/recorded.ts";
+import type { Residue } from "../../../../core/target.ts";
+import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
-import { runScript } from "../../../access/run-script.ts";
-import type { MachineOf } from "../../context.ts";
+import { needsPrograms } from "../../../access/node-needs.ts";
+import { runScript, type ScriptOptions } from "../../../access/run-script.ts";
+import { KEPT_ROUTES } from "../../../layouts/own-paths.ts";
+import type { NeedCheck } from "../../../tools/need-checks.ts";
+import type { Places } from "../../context.ts";
 import { clusterMachineReader, readNetworkService } from "../../look/machine-reader.ts";
-import { KEPT_ROUTES } from "../../own-paths.ts";
+import { byGuardian, type Family, type OpNamed, skipped } from "../family.ts";
 import { ROUTE_FUNCTIONS } from "./scripts.ts";
-
-export type RouteOp = Extract<Op, { op: `routes.${string}` | "network.restart" | "wait.podsReached" }>;
 
 /** ifupdown takes every interface down and asks for its addresses again. */
 const SERVICE_MS = 90_000;
@@ -22,47 +23,77 @@ const ROUTES_MS = 30_000;
 const LOOK_EVERY_MS = 500;
 const DIAL_MS = 1_000;
 
-/** Carries out one operation on the network of a host. */
-export async function performRouteOp(op: RouteOp, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  signal.throwIfAborted();
-  const machine = machineOf(op.node);
-  const run = (call: string, args: readonly string[], timeoutMs: number, what: Message): Promise<string> =>
-    runScript(machine, `${ROUTE_FUNCTIONS}\n${call} "$@"`, args, { timeoutMs, what }, signal);
-  switch (op.op) {
-    case "routes.keep":
-      await run("keep_routes", [op.tag, op.service ?? ""], ROUTES_MS, say`writing the routes down`);
-      return { node: op.node, kept: `${KEPT_ROUTES}/${op.tag}` };
-    case "routes.drop": {
-      const clients = (await machine.access.ownConnections(signal)).map(({ client }) => client);
-      return { node: op.node, dropped: Number(await run("drop_routes", clients, ROUTES_MS, say`deleting routes`)) };
-    }
-    case "routes.bringBack":
-      return {
-        node: op.node,
-        added: Number(await run("bring_back_routes", [op.tag], SERVICE_MS + ROUTES_MS, say`putting routes back`)),
-      };
-    case "network.restart":
-      return restartNetwork(machine, op.service, signal);
-    case "wait.podsReached":
-      return waitPodsReached(op, machineOf, signal);
-  }
+export function routeFamily(places: Places): Family<`routes.${string}` | "network.restart" | "wait.podsReached"> {
+  const { machineOf } = places;
+  const via = (node: string): string => machineOf(node).access.via;
+  const run = (node: string, call: string, args: readonly string[], options: ScriptOptions, signal: AbortSignal): Promise<string> =>
+    runScript(machineOf(node), `${ROUTE_FUNCTIONS}\n${call} "$@"`, args, options, signal);
+  const needsIp = ({ node }: { readonly node: string }): readonly NeedCheck[] => [
+    needsPrograms(machineOf(node), ["ip", "grep", "sed", "tr"], "write routes down and put them back"),
+  ];
+  return {
+    operations: {
+      "routes.keep": {
+        perform: async ({ node, tag, service }, signal) => {
+          await run(node, "keep_routes", [tag, service ?? ""], { timeoutMs: ROUTES_MS, what: say`writing the routes down` }, signal);
+          return { node, kept: `${KEPT_ROUTES}/${tag}` };
+        },
+        describe: ({ node, tag }) => `${via(node)} ip route show table all; ip rule show (written to ${KEPT_ROUTES}/${tag})`,
+        needs: needsIp,
+        deadMan: byGuardian,
+      },
+      "routes.drop": {
+        perform: async ({ node }, signal) => {
+          const clients = (await machineOf(node).access.ownConnections(signal)).map(({ client }) => client);
+          const dropped = await run(node, "drop_routes", clients, { timeoutMs: ROUTES_MS, what: say`deleting routes` }, signal);
+          return { node, dropped: Number(dropped) };
+        },
+        describe: ({ node }) =>
+          `${via(node)} ip route del (each route through a gateway but the default, unless the kernel or a network service made it)`,
+        needs: needsIp,
+        deadMan: byGuardian,
+      },
+      "routes.bringBack": {
+        perform: async ({ node, tag }, signal) => {
+          const options: ScriptOptions = { timeoutMs: SERVICE_MS + ROUTES_MS, what: say`putting routes back` };
+          return { node, added: Number(await run(node, "bring_back_routes", [tag], options, signal)) };
+        },
+        describe: ({ node, tag }) => `${via(node)} ip route add, ip rule add (what is missing of ${KEPT_ROUTES}/${tag})`,
+        needs: needsIp,
+        deadMan: ({ op, node, tag }) => ({
+          calls: [{ node: machineOf(node).name, what: `${op} ${tag}`, argv: ["bring_back_routes", tag] }],
+        }),
+      },
+      "network.restart": {
+        perform: ({ node, service }, signal) => restartNetwork(machineOf(node), service, signal),
+        describe: ({ node, service }) => `${via(node)} systemctl restart ${service}`,
+        needs: ({ node }) => [needsPrograms(machineOf(node), ["systemctl"], "restart the network service")],
+        deadMan: byGuardian,
+      },
+      "wait.podsReached": {
+        perform: (op, signal) => waitPodsReached(op, places, signal),
+        // Pods have other names tomorrow, and a plan that was approved must still match then.
+        describe: ({ node, timeoutMs }) =>
+          `wait until pods on ${machineOf(node).name} are reached from pods on other nodes, ${timeoutMs / 1000} s at most`,
+        needs: ({ observers }) =>
+          observers.map(({ node }) => needsPrograms(machineOf(node), ["nsenter", "bash", "timeout"], "reach pods from a pod")),
+        deadMan: skipped,
+      },
+    },
+    shell: ROUTE_FUNCTIONS,
+    folders: [KEPT_ROUTES],
+    residue: {
+      network: ({ nodes, tagsIn }) => nodes.flatMap((each) => tagsIn(each, KEPT_ROUTES).map((tag) => routesResidue(each.node, tag))),
+    },
+  };
 }
 
-/** The same in command lines, for a plan. Pods have other names tomorrow, and a plan that was approved must still match then. */
-export function describeRouteOp(op: RouteOp, machineOf: MachineOf): string {
-  const { via } = machineOf(op.node).access;
-  switch (op.op) {
-    case "routes.keep":
-      return `${via} ip route show table all; ip rule show (written to ${KEPT_ROUTES}/${op.tag})`;
-    case "routes.drop":
-      return `${via} ip route del (each route through a gateway but the default, unless the kernel or a network service made it)`;
-    case "routes.bringBack":
-      return `${via} ip route add, ip rule add (what is missing of ${KEPT_ROUTES}/${op.tag})`;
-    case "network.restart":
-      return `${via} systemctl restart ${op.service}`;
-    case "wait.podsReached":
-      return `wait until pods on ${op.node} are reached from pods on other nodes, ${op.timeoutMs / 1000} s at most`;
-  }
+function routesResidue(node: string, tag: string): Residue {
+  return {
+    kind: "routes-kept",
+    ...recorded("what", say`routes of ${node} were written down as ${tag} before a drill, and not compared since`),
+    fix: [{ op: "routes.bringBack", node, tag }],
+  };
 }
 
 /** systemd carries it out whether we are still connected or not; then the node may be away for a moment. */
@@ -98,11 +129,11 @@ async function restartNetwork(machine: NodeMachine, service: string, signal: Abo
 }
 
 async function waitPodsReached(
-  { node, pods, observers, timeoutMs }: Extract<RouteOp, { op: "wait.podsReached" }>,
-  machineOf: MachineOf,
+  { node, pods, observers, timeoutMs }: OpNamed<"wait.podsReached">,
+  places: Places,
   signal: AbortSignal,
 ): Promise<Json> {
-  const reader = clusterMachineReader(machineOf);
+  const reader = clusterMachineReader(places);
   const startedMs = monoMs();
   const reached = new Map<string, number>();
   let waiting = [...pods];
@@ -132,7 +163,7 @@ async function waitPodsReached(
     throw errorOf(
       "NOT_ACCOMPLISHED",
       say`pods on "${node}" are not reached after ${`${timeoutMs / 1000} s`}: ${names}`,
-      say`restart the pod of your network plugin on "${node}", and see whether its routes come back: ${`${machineOf(node).access.via} ip route`}`,
+      say`restart the pod of your network plugin on "${node}", and see whether its routes come back: ${`${places.machineOf(node).access.via} ip route`}`,
       error,
     );
   }

@@ -1,12 +1,14 @@
 // The scripts are real and run in a real shell, whose PATH has nothing but stand-ins for ip and systemctl and a few harmless programs.
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
+import type { Op } from "../../../../core/op.ts";
 import type { Json } from "../../../../util/json.ts";
-import { performRouteOp, type RouteOp } from "./index.ts";
 
 const signal = new AbortController().signal;
 const TAG = "fd-ab12-1";
@@ -60,7 +62,7 @@ const RULES = ["0:\tfrom all lookup local ", "20:\tfrom all to 10.244.5.7 lookup
 
 let root = "";
 let node: FakeNode;
-const perform = (op: RouteOp): Promise<Json> => performRouteOp(op, () => node, signal);
+const perform = (op: Op): Promise<Json> => operationsOn([node]).perform(op, signal);
 const linesOf = (file: string): readonly string[] => readFileSync(join(root, file), "utf8").split("\n").filter(Boolean);
 const write = (file: string, lines: readonly string[]): void => writeFileSync(join(root, file), lines.map((line) => `${line}\n`).join(""));
 const kept = (): string => join(root, "kept", TAG);
@@ -164,14 +166,14 @@ test("pods are asked for from another pod, until they answer or are gone; who st
     dialled.push([...args]);
     return answering.join("\n");
   };
-  const op: RouteOp = {
+  const op: Op = {
     op: "wait.podsReached",
     node: "w-1",
     pods: ["a", "b", "c"].map((pod, index) => ({ namespace: "demo", pod, address: `10.244.5.${index + 1}`, port: 80 })),
     observers: [{ node: "w-2", namespace: "demo", pod: "seer" }],
     timeoutMs: 900,
   };
-  const wait = (): Promise<Json> => performRouteOp(op, (name) => (name === "w-1" ? node : observer), signal);
+  const wait = (): Promise<Json> => operationsOn([node, observer]).perform(op, signal);
   await expect(wait()).rejects.toMatchObject({ code: "NOT_ACCOMPLISHED", message: expect.stringMatching(/: demo\/b, demo\/c$/) });
   expect(dialled[0]).toEqual(["100", "1.0", "10.244.5.1", "80", "10.244.5.2", "80", "10.244.5.3", "80"]);
   there = ["a", "b"];

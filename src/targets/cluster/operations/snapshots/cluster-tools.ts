@@ -1,39 +1,19 @@
 // etcd's programs of the cluster's own minor release, on the runner's machine: another minor release may not read its data, or may write what it refuses.
+
 import { chmod, mkdir } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { FiredrillError } from "../../../../core/errors.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { runScript } from "../../../access/run-script.ts";
+import type { EtcdProgram } from "../../../layouts/keeper.ts";
+import { IMAGE_FILES } from "../../../layouts/own-paths.ts";
 import type { EtcdTools } from "../../../tools/assets.ts";
 import { minorOf, probeTools } from "../../../tools/assets-probe.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
-import { IMAGE_FILES } from "../../own-paths.ts";
-import { type MemberProgram, ownTools, programOf } from "../data/restore-tool.ts";
+import { ownTools } from "../data/restore-tool.ts";
 
 const COPY_MS = 120_000;
-
-/** $1 image, $2 folder. Copies its programs there, and prints their names. */
-const UNPACK_PROGRAMS = `
-set -e
-rm -rf "$2"
-mkdir -p "$2/image"
-ctr --namespace k8s.io images mount "$1" "$2/image" >/dev/null
-trap 'ctr --namespace k8s.io images unmount "$2/image" >/dev/null' EXIT
-for program in etcd etcdctl etcdutl; do
-  for folder in usr/local/bin usr/bin bin; do
-    [ ! -f "$2/image/$folder/$program" ] || { cp -L "$2/image/$folder/$program" "$2/$program"; echo "$program"; break; }
-  done
-done`;
-
-/** $1 the folder that a service's etcd is in, $2 folder. The same from there. */
-const COPY_PROGRAMS = `
-set -e
-rm -rf "$2"
-mkdir -p "$2"
-for program in etcd etcdctl etcdutl; do
-  [ ! -f "$1/$program" ] || { cp -L "$1/$program" "$2/$program"; echo "$program"; }
-done`;
 
 /** The runner's own where they are of that release, else those in the image that the nodes run. Throws TOOL_MISSING when there are neither. */
 export async function clusterTools(context: ClusterContext, signal: AbortSignal): Promise<EtcdTools> {
@@ -43,7 +23,7 @@ export async function clusterTools(context: ClusterContext, signal: AbortSignal)
   const { version } = program;
   const own = await ownTools(context, signal);
   if (own !== null && (version === null || minorOf(version) === minorOf(own.version))) return own;
-  const source = program.image === null ? `the programs of ${member.machine.name}` : `image ${program.image.name}`;
+  const source = program.image === null ? `the programs of ${member.machine.name}` : `image ${program.image}`;
   const folder = join(context.dir, `etcd-${version ?? "of-unknown-version"}`);
   const kept = await probeTools([folder], source, signal);
   const probed = "tools" in kept ? kept : await fetchPrograms(member, program, { folder, source }, signal);
@@ -60,7 +40,7 @@ export async function clusterTools(context: ClusterContext, signal: AbortSignal)
 async function anyProgram(context: ClusterContext, signal: AbortSignal) {
   for (const member of context.members) {
     try {
-      const program = await programOf(member, signal);
+      const program = await context.layout.etcd.keeper(member).program(signal);
       if (program.image !== null || program.version !== null) return { member, program };
     } catch (error) {
       signal.throwIfAborted();
@@ -71,12 +51,11 @@ async function anyProgram(context: ClusterContext, signal: AbortSignal) {
 }
 
 async function fetchPrograms(
-  { machine, service }: ClusterMember,
-  { image }: MemberProgram,
+  { machine }: ClusterMember,
+  { copy: { script, from } }: EtcdProgram,
   { folder, source }: { readonly folder: string; readonly source: string },
   signal: AbortSignal,
 ) {
-  const [script, from] = service.kind === "unit" ? [COPY_PROGRAMS, dirname(service.program)] : [UNPACK_PROGRAMS, image?.name ?? ""];
   await mkdir(folder, { recursive: true, mode: 0o700 });
   try {
     const names = await runScript(machine, script, [from, IMAGE_FILES], { timeoutMs: COPY_MS, what: say`copying etcd's programs` }, signal);

@@ -3,8 +3,7 @@ import type { Node, Pod } from "../../../../core/kube-objects.ts";
 import type { Op } from "../../../../core/op.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import type { ClusterContext } from "../../context.ts";
-import { requireDrained } from "../../upgrade-drained.ts";
-import { passGate } from "./gate.ts";
+import { passGate, requireDrained } from "./gate.ts";
 
 const signal = new AbortController().signal;
 const op = { op: "upgrade.gate", node: "cp-1", version: "v1.34.4", timeoutMs: 100 } as const satisfies Op;

@@ -1,22 +1,23 @@
-// Between two nodes of an upgrade: is the one that was upgraded whole, before the next one is touched?
+// The gates of an upgrade: is a node drained before it is touched, and whole before the next one is?
 
+import { drainFilter } from "../../../../core/drain-filter.ts";
 import { FiredrillError } from "../../../../core/errors.ts";
 import { componentOf } from "../../../../core/kube.ts";
-import { isNodeReady, type Node } from "../../../../core/kube-objects.ts";
-import type { Op } from "../../../../core/op.ts";
+import { isNodeReady, type Node, objectName, type Pod } from "../../../../core/kube-objects.ts";
 import { errorOf, errorText, waiting } from "../../../../core/recorded.ts";
-import { joinTexts } from "../../../../text/lists.ts";
+import { joinTexts, some } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../../../util/json.ts";
 import { redact } from "../../../../util/redact.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
+import { componentName } from "../../../layouts/processes.ts";
 import { commandPlace } from "../../../tools/command-surroundings.ts";
 import { printArgv, runTool } from "../../../tools/exec.ts";
 import { type ClusterContext, kubeOf } from "../../context.ts";
-import { componentName } from "../../own-paths.ts";
+import type { OpNamed } from "../family.ts";
 
-type GateOp = Extract<Op, { op: "upgrade.gate" }>;
+type GateOp = OpNamed<"upgrade.gate">;
 
 const LOOK_EVERY_MS = 500;
 const CALL_MS = 3000;
@@ -25,6 +26,24 @@ const COMMAND_MS = 60_000;
 /** What is right must stay right this long: an API server that was replaced restarts once more when its etcd does. */
 const HOLDS_MS = 3000;
 const UNKNOWN = say`unknown`;
+
+const LIST_MS = 15_000;
+const SHOWN = 5;
+/** Consents are the drain's business: here counts what would have gone with all of them. */
+const ALL = { ignoreDaemonSets: true, deleteEmptyDirData: true, force: true };
+
+/** A drain that ran out of time only says so. Throws NOT_ACCOMPLISHED when pods that a drain evicts are still on the node. */
+export async function requireDrained(node: string, context: Pick<ClusterContext, "kube">, signal: AbortSignal): Promise<void> {
+  const query = { fieldSelector: `spec.nodeName=${node}`, deadlineMs: LIST_MS };
+  const { items } = await kubeOf(context).list<Pod>("pods", query, signal);
+  const left = items.filter((pod) => drainFilter(pod, ALL).action === "evict").map(objectName);
+  if (left.length === 0) return;
+  throw errorOf(
+    "NOT_ACCOMPLISHED",
+    say`"${node}" is not drained: ${some(left, SHOWN)} still on it`,
+    say`see which budget stands in the way, or give the drain more time: with: { drainTimeout: 10m }`,
+  );
+}
 
 /** Waits until nothing is missing, for a moment; throws NOT_ACCOMPLISHED, naming what is, when the time is up. */
 export async function passGate(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Json> {

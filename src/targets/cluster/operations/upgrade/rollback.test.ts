@@ -2,8 +2,9 @@ import { expect, test } from "vitest";
 import type { Op } from "../../../../core/op.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
+import { kubeadm } from "../../../layouts/kubeadm/index.ts";
 import { UPGRADE_DISCARD, UPGRADE_END_KUBEADM, UPGRADE_RESTORE, UPGRADE_STATE } from "../../../layouts/kubeadm/upgrade-scripts.ts";
-import { memberAt } from "../../urls.ts";
+import { memberAt } from "../../places.ts";
 import { rollBack } from "./rollback.ts";
 
 const signal = new AbortController().signal;
@@ -46,7 +47,13 @@ function cluster(states: Record<string, State>, failAt: string | null = null) {
   };
   return {
     did,
-    run: async () => rollBack(op, { machineOf, members: ["cp-1", "cp-2"].map((name) => memberAt(machineOf(name))) }, signal, perform),
+    run: async () =>
+      rollBack(
+        op,
+        { layout: kubeadm, machineOf, members: ["cp-1", "cp-2"].map((name) => memberAt(machineOf(name), kubeadm)) },
+        signal,
+        perform,
+      ),
   };
 }
 

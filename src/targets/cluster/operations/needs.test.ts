@@ -1,16 +1,17 @@
 // The scripts are real and run in a real shell: the node is this machine.
+
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { kubeadmPlaces } from "../../../test/support/cluster-places.ts";
-import { type FakeNode, fakeNode } from "../../../test/support/fake-node.ts";
-import { FiredrillError } from "../../core/errors.ts";
-import type { Need } from "../../core/need.ts";
-import type { Op } from "../../core/op.ts";
-import type { ClusterContext } from "./context.ts";
-import { clusterPerformer } from "./perform.ts";
+import { kubeadmPlaces } from "../../../../test/support/cluster-places.ts";
+import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
+import { FiredrillError } from "../../../core/errors.ts";
+import type { Need } from "../../../core/need.ts";
+import type { Op } from "../../../core/op.ts";
+import type { ClusterContext } from "../context.ts";
+import { clusterOperations } from "./index.ts";
 
 const signal = new AbortController().signal;
 const GIB = 1024 ** 3;
@@ -51,7 +52,7 @@ async function needsOf(...ops: readonly Op[]): Promise<readonly Need[]> {
     look: async () => ({ members: [{ dbSizeBytes: GIB }] }),
     tools: async () => Promise.reject(new FiredrillError("TOOL_MISSING", "the runner has no etcd")),
   } as unknown as ClusterContext;
-  return clusterPerformer(context).needs(ops, signal);
+  return clusterOperations(context).needs(ops, signal);
 }
 
 const restore = (member: string): Op => ({

@@ -1,27 +1,13 @@
 // Which etcd a machine runs, and how: read off its process, and where none runs off the manifest or the unit that would start one.
 
-import { errorOf } from "../../core/recorded.ts";
-import { say } from "../../text/say.ts";
-import type { NodeMachine } from "../access/node-access.ts";
-import { ETCD_DATA, HELD, MANIFESTS, ORIGINAL } from "../layouts/kubeadm/paths.ts";
-import { additionsOf, HELD_FILE } from "../layouts/systemd/unit-scripts.ts";
-import type { ClusterMember, Service } from "./context.ts";
-import { memberAt } from "./urls.ts";
+import { errorOf } from "../../../core/recorded.ts";
+import { say } from "../../../text/say.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import { ETCD_SETTINGS, type EtcdSetting, type FoundEtcd } from "../layout.ts";
+import { additionsOf, HELD_FILE } from "../systemd/unit-scripts.ts";
+import { HELD, MANIFESTS, ORIGINAL } from "./paths.ts";
 
-/** Settings that are read; the environment of a process may hold passwords besides. */
-const SETTINGS = [
-  "name",
-  "data-dir",
-  "wal-dir",
-  "advertise-client-urls",
-  "initial-advertise-peer-urls",
-  "cert-file",
-  "key-file",
-  "trusted-ca-file",
-] as const;
-type Setting = (typeof SETTINGS)[number];
-
-const VARIABLES = SETTINGS.map((name) => `ETCD_${name.toUpperCase().replaceAll("-", "_")}`).join("\\|");
+const VARIABLES = ETCD_SETTINGS.map((name) => `ETCD_${name.toUpperCase().replaceAll("-", "_")}`).join("\\|");
 const LINES = `sed -n -e 's/^ *\\(- \\)\\{0,1\\}--*\\([a-z-]*[=: ]\\)/a \\2/p' -e 's/^"\\{0,1\\}\\(${VARIABLES}\\)=/e \\1=/p'`;
 
 /**
@@ -68,12 +54,6 @@ fi
 true
 `;
 
-/** One etcd as a machine tells of it. */
-export interface FoundEtcd {
-  readonly service: Service;
-  readonly settings: ReadonlyMap<Setting, string>;
-}
-
 /** On a busy machine a dozen small programs take their time. */
 const FIND_MS = 30_000;
 
@@ -105,11 +85,11 @@ export function parseEtcds(text: string): readonly Candidate[] {
     .map((part): Candidate => {
       const [head = "", ...lines] = part.split("\n");
       const [from = "", unit = "pod", program = "", state = ""] = head.split(" ");
-      const settings = new Map<Setting, string>();
+      const settings = new Map<EtcdSetting, string>();
       for (const line of lines) {
         const [, kind, key = "", value = ""] = /^([ae]) ([A-Za-z_-]+)[=: ]\s*(.*)$/.exec(line) ?? [];
         const name = kind === "e" ? key.slice("ETCD_".length).toLowerCase().replaceAll("_", "-") : key;
-        const known = SETTINGS.find((each) => each === name);
+        const known = ETCD_SETTINGS.find((each) => each === name);
         if (known !== undefined)
           settings.set(
             known,
@@ -135,23 +115,4 @@ export function chooseEtcd(found: readonly Candidate[]): FoundEtcd | null {
   if (chosen === undefined) return null;
   // An edited start lacks nothing, but a process of a pod's does not say which file it is from.
   return { service: chosen.service, settings: chosen.settings };
-}
-
-/** Pure: the member that it is. What it does not say is as etcd and kubeadm have it. */
-export function memberFrom(machine: NodeMachine, { service, settings }: FoundEtcd): ClusterMember {
-  const usual = memberAt(machine);
-  const name = settings.get("name");
-  const url = (setting: Setting): string | undefined =>
-    settings
-      .get(setting)
-      ?.split(",")
-      .find((each) => /^https?:\/\/(?!localhost|127\.|0\.0\.0\.0|\[::1?\])/.test(each));
-  return {
-    name: name === undefined || name === "default" ? machine.name : name,
-    machine,
-    service,
-    dataDir: settings.get("data-dir")?.replace(/\/+$/, "") ?? ETCD_DATA,
-    clientUrl: url("advertise-client-urls") ?? usual.clientUrl,
-    peerUrl: url("initial-advertise-peer-urls") ?? usual.peerUrl,
-  };
 }

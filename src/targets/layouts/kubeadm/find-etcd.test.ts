@@ -1,12 +1,14 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { fakeNode } from "../../../test/support/fake-node.ts";
-import { chooseEtcd, FIND_ETCD, memberFrom, parseEtcds } from "./find-etcd.ts";
+import { fakeNode } from "../../../../test/support/fake-node.ts";
+import { memberFrom } from "../../cluster/places.ts";
+import { chooseEtcd, FIND_ETCD, parseEtcds } from "./find-etcd.ts";
+import { kubeadm } from "./index.ts";
 
 const machine = fakeNode("store-1", { isNode: false, controlPlane: false, address: "10.0.0.1" });
 const member = (text: string) => {
   const found = chooseEtcd(parseEtcds(text));
-  return found === null ? null : memberFrom(machine, found);
+  return found === null ? null : memberFrom(machine, found, kubeadm);
 };
 
 test("a service that has its settings in the environment, under a name of its own", () => {

@@ -1,27 +1,29 @@
 // Processes that systemd keeps up: a node's kubelet, and an etcd that is a service. systemd starts them again when they end by themselves, so that
 // stopping them is systemd's to do. Pods' containers go on without their kubelet. An etcd is held back besides, until it is started again.
 
-import { errorOf, waiting } from "../../core/recorded.ts";
-import { type Message, say } from "../../text/say.ts";
-import { deadline, monoMs } from "../../util/clock.ts";
-import type { Json } from "../../util/json.ts";
-import { poll } from "../../util/poll.ts";
-import { runScript } from "../access/run-script.ts";
-import { additionsOf, EDITED_FILE, SERVICE_FUNCTIONS } from "../layouts/systemd/unit-scripts.ts";
-import type { ClusterContext } from "./context.ts";
-import type { UnitOn } from "./node-process.ts";
-import { identityOf, lastLine } from "./node-signal.ts";
-import { processesOf } from "./static-pods.ts";
+import { errorOf, waiting } from "../../../core/recorded.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { deadline, monoMs } from "../../../util/clock.ts";
+import type { Json } from "../../../util/json.ts";
+import { poll } from "../../../util/poll.ts";
+import { lastLine, runScript } from "../../access/run-script.ts";
+import { type Component, identityOf, processesOf, type Scanner } from "../processes.ts";
+import { editedUnit } from "./edited.ts";
+import { additionsOf, EDITED_ENVIRONMENT, EDITED_FILE, SERVICE_FUNCTIONS } from "./unit-scripts.ts";
 
-type Scan = Pick<ClusterContext, "scan">;
+export interface Unit extends Component {
+  readonly role: "kubelet" | "etcd";
+  readonly unit: string;
+}
 
 /** systemd kills what does not end within 90 s (DefaultTimeoutStopSec). */
 const SYSTEMCTL_MS = 120_000;
+const ASK_MS = 30_000;
 const BUDGET_MS = 60_000;
 const LOOK_EVERY_MS = 100;
 
 /** Stops it for good: systemd leaves a unit down that it was told to stop. `kill`: SIGKILL first, so that it can say goodbye to nobody. */
-export async function stopUnit(on: UnitOn, how: "term" | "kill", context: Scan, signal: AbortSignal): Promise<Json> {
+export async function stopUnit(on: Unit, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const { machine, unit, role } = on;
   await requireSystemd(on, signal);
@@ -38,7 +40,7 @@ export async function stopUnit(on: UnitOn, how: "term" | "kill", context: Scan, 
 }
 
 /** Starts it and waits until its process is there. An etcd that runs with other settings than its own ends first. */
-export async function startUnit(on: UnitOn, context: Scan, signal: AbortSignal): Promise<Json> {
+export async function startUnit(on: Unit, context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const { machine, role } = on;
   await requireSystemd(on, signal);
@@ -53,6 +55,22 @@ export async function startUnit(on: UnitOn, context: Scan, signal: AbortSignal):
   return { node: machine.name, role, process, tookMs: Math.round(monoMs() - from) };
 }
 
+/** Starts an etcd with a drop-in that changes its settings; gives the identity of its process. */
+export async function startEditedUnit(on: Unit, args: readonly string[], context: Scanner, signal: AbortSignal): Promise<string> {
+  const { machine, unit } = on;
+  const ask = { timeoutMs: ASK_MS, what: say`reading how ${unit} starts` } as const;
+  // `{ path=/usr/bin/etcd ; argv[]=/usr/bin/etcd --name a ; ignore_errors=no ; … }`
+  const shown = await runScript(machine, 'systemctl show -p ExecStart --value "$1"', [unit], ask, signal);
+  const { conf, environment } = editedUnit(unit, /argv\[\]=(.*?) ; ignore_errors=/s.exec(shown)?.[1] ?? "", args);
+  const folder = additionsOf(unit);
+  await runScript(machine, 'mkdir -p "$1"', [folder], { timeoutMs: ASK_MS, what: say`editing ${unit}` }, signal);
+  await machine.access.writeFile(`${folder}/${EDITED_ENVIRONMENT}`, environment, 0o600, signal);
+  await machine.access.writeFile(`${folder}/${EDITED_FILE}`, conf, 0o644, signal);
+  await service(on, "edit_unit", [], signal);
+  await until(on, true, context, signal);
+  return (await processesOf(on, context, signal)).map(identityOf).at(-1) ?? "";
+}
+
 /** Those of SERVICE_FUNCTIONS, and what each does. */
 const SERVICE_CALLS = {
   stop_unit: (unit: string) => say`stopping ${unit}`,
@@ -61,8 +79,8 @@ const SERVICE_CALLS = {
 } as const;
 
 /** Runs one of SERVICE_FUNCTIONS on the unit of an etcd. */
-export async function service(
-  { machine, unit }: UnitOn,
+async function service(
+  { machine, unit }: Unit,
   name: keyof typeof SERVICE_CALLS,
   args: readonly string[],
   signal: AbortSignal,
@@ -72,7 +90,7 @@ export async function service(
 }
 
 /** Waits until its process is there, or gone. */
-export async function until(on: UnitOn, running: boolean, context: Scan, signal: AbortSignal): Promise<void> {
+async function until(on: Unit, running: boolean, context: Scanner, signal: AbortSignal): Promise<void> {
   const { machine, role } = on;
   using budget = deadline(waiting(say`${role} on ${machine.name}`), BUDGET_MS, signal);
   try {
@@ -94,7 +112,7 @@ export async function until(on: UnitOn, running: boolean, context: Scan, signal:
   }
 }
 
-async function systemctl(on: UnitOn, what: "stop" | "start", signal: AbortSignal): Promise<void> {
+async function systemctl(on: Unit, what: "stop" | "start", signal: AbortSignal): Promise<void> {
   const { machine, unit } = on;
   const result = await machine.access.exec(["systemctl", what, unit], { timeoutMs: SYSTEMCTL_MS }, signal);
   if (result.exitCode === 0) return;
@@ -102,11 +120,11 @@ async function systemctl(on: UnitOn, what: "stop" | "start", signal: AbortSignal
   throw errorOf("TOOL_FAILED", say`${command} failed on "${machine.name}": ${lastLine(result.stderr)}`, seeStatus(on));
 }
 
-function seeStatus({ machine, unit }: UnitOn): Message {
+function seeStatus({ machine, unit }: Unit): Message {
   return say`look at it: ${`${machine.access.via} systemctl status ${unit}`}`;
 }
 
-async function requireSystemd({ machine, role }: UnitOn, signal: AbortSignal): Promise<void> {
+async function requireSystemd({ machine, role }: Unit, signal: AbortSignal): Promise<void> {
   if ((await machine.access.tools(signal)).systemd) return;
   throw errorOf(
     "TARGET_LACKS_CAPABILITY",

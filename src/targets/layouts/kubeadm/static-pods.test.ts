@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
-import { kubeadmPlaces } from "../../../test/support/cluster-places.ts";
-import { fakeNode } from "../../../test/support/fake-node.ts";
-import { MANIFESTS } from "../layouts/kubeadm/paths.ts";
-import type { NodeProcess, NodeScan } from "./context.ts";
-import { processOf } from "./node-process.ts";
-import { performPowerOp } from "./operations/power/index.ts";
-import { pausePod, resumePod, startPod, stopPod } from "./static-pods.ts";
+import { kubeadmPlaces } from "../../../../test/support/cluster-places.ts";
+import { fakeNode } from "../../../../test/support/fake-node.ts";
+import type { NodeScan } from "../../cluster/context.ts";
+import { componentKeeper } from "../../cluster/operations/processes/index.ts";
+import { pauseProcess, resumeProcess } from "../../cluster/operations/processes/pause.ts";
+import type { NodeProcess } from "../processes.ts";
+import { MANIFESTS } from "./paths.ts";
+import { etcdPodKeeper } from "./static-pod-keeper.ts";
 
 const never = new AbortController().signal;
 
@@ -62,8 +63,7 @@ function cluster() {
     const seen = { boot: "b", manifests: [], held: [], dataAsides: [], pkiAsides: [], cuts: [], linkCuts: [], linkDelays: [] };
     return { ...seen, processes: [kubelet, ...state.orphans, ...state.etcd] };
   };
-  const pod = processOf({ op: "member.start", member: "cp-1" }, kubeadmPlaces([node]));
-  if (pod.kind !== "static-pod") throw new Error("no static pod");
+  const pod = etcdPodKeeper(node);
   return { node, state, context: { scan }, pod, launch };
 }
 
@@ -71,30 +71,30 @@ test("killed: the manifest goes first, and one that the kubelet starts once more
   const { state, context, pod, launch } = cluster();
   const nothing = (): void => undefined;
   state.next = [nothing, nothing, launch];
-  expect(await stopPod(pod, "kill", context, never)).toMatchObject({ manifest: "moved away", was: ["11@110"] });
+  expect(await pod.stop("kill", context, never)).toMatchObject({ manifest: "moved away", was: ["11@110"] });
   expect([state.signals, state.etcd, state.manifest]).toEqual([["KILL 11", "KILL 12"], [], false]);
-  expect(await stopPod(pod, "kill", context, never)).toMatchObject({ manifest: "already held", goneMs: 0 });
+  expect(await pod.stop("kill", context, never)).toMatchObject({ manifest: "already held", goneMs: 0 });
 });
 
 test("stopped while it is paused: it is let go on, so that it hears what the kubelet tells it", async () => {
   const { state, context, pod } = cluster();
-  await pausePod(pod, context, never);
+  await pauseProcess(pod, context, never);
   state.next = [() => undefined, () => (state.etcd = [])];
-  await stopPod(pod, "term", context, never);
+  await pod.stop("term", context, never);
   expect(state.signals).toEqual(["STOP 11", "CONT 11"]);
 });
 
 test("started: done when a process is there; started again: nothing, and the same process", async () => {
   const { state, context, pod, launch } = cluster();
-  await stopPod(pod, "kill", context, never);
+  await pod.stop("kill", context, never);
   state.next = [() => undefined, () => undefined, launch];
-  expect(await startPod(pod, context, never)).toMatchObject({ manifest: "moved back", process: "12@120" });
-  expect(await startPod(pod, context, never)).toMatchObject({ did: "nothing: it runs", process: "12@120" });
+  expect(await pod.start(context, never)).toMatchObject({ manifest: "moved back", process: "12@120" });
+  expect(await pod.start(context, never)).toMatchObject({ did: "nothing: it runs", process: "12@120" });
 });
 
 test("a kubelet that starts nothing is started anew, but not while the container runtime is at work", { timeout: 20_000 }, async () => {
   const { node, state, context, pod, launch } = cluster();
-  await stopPod(pod, "kill", context, never);
+  await pod.stop("kill", context, never);
   const left: number[] = [];
   node.onExec = (argv) => {
     expect(argv).toEqual(["systemctl", "restart", "kubelet"]);
@@ -103,7 +103,7 @@ test("a kubelet that starts nothing is started anew, but not while the container
     return "";
   };
   state.busy = 3;
-  expect(await startPod(pod, context, never)).toMatchObject({ process: "12@120", kubeletRestarted: true });
+  expect(await pod.start(context, never)).toMatchObject({ process: "12@120", kubeletRestarted: true });
   expect(left).toEqual([-1]);
 });
 
@@ -118,16 +118,16 @@ test("one that runs by an edited manifest ends before the original is put back: 
   // The kubelet ends it at the third look; once the manifest is there again, the new one starts.
   const next = (): void => void (state.manifest && state.etcd.length === 0 && launch());
   state.next = [look, look, ended, ...Array.from({ length: 30 }, () => next)];
-  expect(await startPod(pod, context, never)).toMatchObject({ manifest: "moved back", edited: true, process: "12@120" });
+  expect(await pod.start(context, never)).toMatchObject({ manifest: "moved back", edited: true, process: "12@120" });
 });
 
 test("etcd beside an API server that has lost it: that one ends first, and the manifest comes back while the kubelet is down", async () => {
   const { node, state, context, pod, launch } = cluster();
-  await stopPod(pod, "kill", context, never);
+  await pod.stop("kill", context, never);
   state.signals = [];
   state.orphans = [{ role: "apiserver", pid: 7, startTime: "70", stopped: false }];
   state.next = [() => undefined, launch];
-  expect(await startPod(pod, context, never)).toMatchObject({ manifest: "moved back", process: "12@120", kubeletRestarted: true });
+  expect(await pod.start(context, never)).toMatchObject({ manifest: "moved back", process: "12@120", kubeletRestarted: true });
   expect(state.signals).toEqual(["KILL 7"]);
   expect(state.anew).toBe(1);
   expect(node.calls.filter((call) => call.startsWith("exec"))).toEqual([]);
@@ -139,25 +139,25 @@ test("the old one, started once more by a kubelet that has not noticed, is kille
   state.commands.set("12", "etcd\n--force-new-cluster");
   const whenBack = (): void => void (state.manifest && state.etcd.length === 0 && launch());
   state.next = Array.from({ length: 40 }, () => whenBack);
-  expect(await startPod(pod, context, never)).toMatchObject({ edited: true, process: "13@130" });
+  expect(await pod.start(context, never)).toMatchObject({ edited: true, process: "13@130" });
   expect(state.signals).toEqual(["KILL 11", "KILL 12"]);
 });
 
 test("pause and resume do nothing when that is how it is; what does not run cannot be paused", async () => {
   const { state, context, pod } = cluster();
-  expect(await resumePod(pod, context, never)).toMatchObject({ did: "nothing: it is not paused" });
-  expect(await pausePod(pod, context, never)).toMatchObject({ did: "SIGSTOP" });
-  expect(await pausePod(pod, context, never)).toMatchObject({ did: "nothing: it is paused" });
-  expect(await resumePod(pod, context, never)).toMatchObject({ did: "SIGCONT" });
+  expect(await resumeProcess(pod, context, never)).toMatchObject({ did: "nothing: it is not paused" });
+  expect(await pauseProcess(pod, context, never)).toMatchObject({ did: "SIGSTOP" });
+  expect(await pauseProcess(pod, context, never)).toMatchObject({ did: "nothing: it is paused" });
+  expect(await resumeProcess(pod, context, never)).toMatchObject({ did: "SIGCONT" });
   expect(state.signals).toEqual(["STOP 11", "CONT 11"]);
   state.etcd = [];
-  await expect(pausePod(pod, context, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
+  await expect(pauseProcess(pod, context, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
 });
 
 test("names stand for one process on one node, and nothing else is guessed", () => {
   const machines = [fakeNode("cp-1"), fakeNode("w-1", { controlPlane: false })];
   const of = (component: string) => {
-    const { role, machine } = processOf({ op: "component.start", component }, kubeadmPlaces(machines));
+    const { role, machine } = componentKeeper(component, kubeadmPlaces(machines));
     return [role, machine.name];
   };
   expect([of("controller-manager-cp-1"), of("kubelet-w-1")]).toEqual([
@@ -165,34 +165,4 @@ test("names stand for one process on one node, and nothing else is guessed", () 
     ["kubelet", "w-1"],
   ]);
   for (const name of ["proxy-cp-1", "scheduler-cp-2", "scheduler-w-1"]) expect(() => of(name), name).toThrow();
-});
-
-test("a reboot is a stop and a start, with the power before and after; a node nobody can power is refused", async () => {
-  const { node, context } = cluster();
-  const op = { op: "node.power", node: "cp-1", how: "reboot" } as const;
-  const done = await performPowerOp(op, context, () => node, never);
-  expect(done).toMatchObject({ before: { power: "running", boot: "b" }, after: { power: "running", boot: "b" } });
-  expect(node.calls.filter((call) => call.startsWith("power "))).toEqual(["power stop", "power start"]);
-  const unpowered = { ...node, access: { ...node.access, setPower: null } };
-  await expect(performPowerOp(op, context, () => unpowered, never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
-});
-
-test("a machine whose power nobody can tell is switched on all the same", async () => {
-  const { node, context } = cluster();
-  let on = false;
-  const access: typeof node.access = {
-    ...node.access,
-    power: async () => {
-      if (on) return "running";
-      throw new Error("its login hangs");
-    },
-    setPower: async () => {
-      on = true;
-    },
-  };
-  const op = { op: "node.power", node: "cp-1", how: "start" } as const;
-  expect(await performPowerOp(op, context, () => ({ ...node, access }), never)).toMatchObject({
-    before: { power: null },
-    after: { power: "running" },
-  });
 });

@@ -1,13 +1,9 @@
 // What operations take on a node, asked of the node without changing it.
 
-import { say } from "../../text/say.ts";
-import type { NodeMachine } from "../access/node-access.ts";
-import { runScript } from "../access/run-script.ts";
-import { RESTORE_TOOL } from "../etcd/snapshot-needs.ts";
+import { say, type Text } from "../../text/say.ts";
 import { allOf, type Found, type NeedCheck, type Space } from "../tools/need-checks.ts";
-import { noneOf } from "./capabilities.ts";
-import type { ClusterContext, ClusterMember } from "./context.ts";
-import { findRestoreTool } from "./operations/data/restore-tool.ts";
+import type { NodeMachine } from "./node-access.ts";
+import { runScript } from "./run-script.ts";
 
 const ASK_MS = 60_000;
 
@@ -25,19 +21,6 @@ export function needsPrograms(machine: NodeMachine, names: readonly string[], pu
         found: say`there is no ${noneOf(missing)}`,
         cure: say`install ${allOf(missing)} on the node`,
       };
-    },
-  };
-}
-
-/** The tool that restores a snapshot there, whichever that is. */
-export function needsRestoreTool(member: ClusterMember, context: ClusterContext): NeedCheck {
-  return {
-    on: member.machine.name,
-    what: RESTORE_TOOL,
-    purpose: "restore a snapshot",
-    find: async (signal): Promise<Found> => {
-      const tool = await findRestoreTool(member, context, signal);
-      return "lacks" in tool ? { ok: false, found: tool.lacks, cure: tool.cure } : { ok: true, found: tool.source };
     },
   };
 }
@@ -110,4 +93,9 @@ async function missingOf(machine: NodeMachine, names: readonly string[], signal:
 
 async function ask(machine: NodeMachine, text: string, args: readonly string[], signal: AbortSignal): Promise<string> {
   return runScript(machine, text, args, { timeoutMs: ASK_MS, what: say`looking for what a drill needs` }, signal);
+}
+
+/** What comes after "no": "perl and no python3". */
+export function noneOf([first = "", ...others]: readonly string[]): Text {
+  return others.reduce<Text>((one, other) => say`${one} and no ${other}`, first);
 }

@@ -2,11 +2,11 @@
 // went), and on a control plane it asks the API server beside it, which has lost its etcd and lets each call hang for 34 s, several in a row; and it waits
 // longer each time that a container ended. That API server can do nothing without its etcd: it is ended, so that it refuses at once, and the kubelet begins
 // anew, which forgets whom it waits for.
-import { monoMs } from "../../util/clock.ts";
-import { RUNTIME_FUNCTION } from "../layouts/kubeadm/static-pod-scripts.ts";
-import type { NodeScan } from "./context.ts";
-import type { StaticPodOn } from "./node-process.ts";
-import { signalOnNode } from "./node-signal.ts";
+
+import { monoMs } from "../../../util/clock.ts";
+import { type ProcessScan, signalOnNode } from "../processes.ts";
+import { RUNTIME_FUNCTION } from "./static-pod-scripts.ts";
+import type { StaticPod } from "./static-pods.ts";
 
 /**
  * After this long without a process the kubelet is started anew, which forgets that it waits (CrashLoopBackOff, 10 s to 5 min: a start takes 1 to 3 s
@@ -25,7 +25,7 @@ export const BUSY_MS = 10_000;
 export const ANEW_MS = 120_000;
 
 /** When to free the kubelet, counted from the manifest's return. `anew`: it was started with it. */
-export function nudgesAfterMs({ role }: StaticPodOn, anew: boolean): readonly number[] {
+export function nudgesAfterMs({ role }: StaticPod, anew: boolean): readonly number[] {
   if (role !== "etcd") return NUDGE_AFTER_MS;
   return anew ? NUDGE_ETCD_AFTER_MS.slice(1) : NUDGE_ETCD_AFTER_MS;
 }
@@ -46,7 +46,7 @@ export const KUBELET_ANEW = `with_kubelet_anew() {
 with_kubelet_anew `;
 
 /** Ends the API server beside an etcd that is down. True when there was one: a kubelet that runs there is stuck on it, and has to be started anew. */
-export async function endOrphan(pod: StaticPodOn, scan: NodeScan, signal: AbortSignal): Promise<boolean> {
+export async function endOrphan(pod: StaticPod, scan: ProcessScan, signal: AbortSignal): Promise<boolean> {
   if (pod.role !== "etcd") return false;
   const orphans = scan.processes.filter(({ role, stopped }) => role === "apiserver" && !stopped);
   for (const process of orphans) await signalOnNode(pod.machine, process, "KILL", signal);
@@ -55,10 +55,10 @@ export async function endOrphan(pod: StaticPodOn, scan: NodeScan, signal: AbortS
 
 /** Several static pods of one node are started at once: the first that waits too long frees the kubelet for all of them. */
 const JUST_FREED_MS = 5_000;
-const freedAt = new WeakMap<StaticPodOn["machine"], number>();
+const freedAt = new WeakMap<StaticPod["machine"], number>();
 
 /** Frees it, unless that has just been done. */
-export async function nudge(pod: StaticPodOn, scan: NodeScan, signal: AbortSignal): Promise<void> {
+export async function nudge(pod: StaticPod, scan: ProcessScan, signal: AbortSignal): Promise<void> {
   if (monoMs() - (freedAt.get(pod.machine) ?? Number.NEGATIVE_INFINITY) < JUST_FREED_MS) return;
   freedAt.set(pod.machine, monoMs());
   await endOrphan(pod, scan, signal);
@@ -66,6 +66,6 @@ export async function nudge(pod: StaticPodOn, scan: NodeScan, signal: AbortSigna
 }
 
 /** Whether the node's container runtime is at work just now. */
-export async function isRuntimeBusy({ machine }: StaticPodOn, signal: AbortSignal): Promise<boolean> {
+export async function isRuntimeBusy({ machine }: StaticPod, signal: AbortSignal): Promise<boolean> {
   return (await machine.access.script(`${RUNTIME_FUNCTION}\nruntime_busy`, [], {}, signal)).exitCode === 0;
 }

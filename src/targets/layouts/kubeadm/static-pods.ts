@@ -1,21 +1,35 @@
 // Static pods: stopped by taking their manifest away, so that the kubelet does not start them again, and started by putting the same file back.
 // Whether that worked is read off the processes on the node, never off the API, whose mirror pods say what was and not what is.
 
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
-import { type Message, say } from "../../text/say.ts";
-import { deadline, monoMs } from "../../util/clock.ts";
-import type { Json } from "../../util/json.ts";
-import { poll } from "../../util/poll.ts";
-import { MANIFESTS, ORIGINAL } from "../layouts/kubeadm/paths.ts";
-import { commandOf } from "../layouts/kubeadm/static-pod-args.ts";
-import { MANIFEST_FUNCTIONS } from "../layouts/kubeadm/static-pod-scripts.ts";
-import type { ClusterContext, NodeProcess, NodeScan } from "./context.ts";
-import type { StaticPodOn, UnitOn } from "./node-process.ts";
-import { identityOf, lastLine, signalOnNode } from "./node-signal.ts";
+import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf, waiting } from "../../../core/recorded.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
+import { deadline, monoMs } from "../../../util/clock.ts";
+import type { Json } from "../../../util/json.ts";
+import { poll } from "../../../util/poll.ts";
+import { lastLine } from "../../access/run-script.ts";
+import {
+  type Component,
+  type ControlPlaneRole,
+  identityOf,
+  type NodeProcess,
+  named,
+  ofRole,
+  type ProcessScan,
+  processesOf,
+  type Scanner,
+  signalOnNode,
+} from "../processes.ts";
+import { HELD, MANIFESTS, ORIGINAL } from "./paths.ts";
+import { commandOf, withArguments } from "./static-pod-args.ts";
+import { EDIT_FUNCTION, MANIFEST_FUNCTIONS } from "./static-pod-scripts.ts";
 import { ANEW_MS, BUSY_MS, endOrphan, isRuntimeBusy, KUBELET_ANEW, nudge, nudgesAfterMs } from "./stuck-kubelet.ts";
 
-type Scan = Pick<ClusterContext, "scan">;
+export interface StaticPod extends Component {
+  readonly role: ControlPlaneRole;
+  /** File name in the manifests folder. */
+  readonly manifest: string;
+}
 
 /** A static pod has 30 s to end (kubeadm writes no other grace period, the default is 30 s), and the kubelet looks at its folder at least every 20 s. */
 const STOP_BUDGET_MS = 75_000;
@@ -31,18 +45,8 @@ const SETTLE_MS = 700;
 /** The same after SIGKILL: seen 1.5 s after its end on a busy machine, and whoever kills etcd is about to change its data. */
 const SETTLE_KILLED_MS = 2_000;
 
-/** The processes of a role on a node, by one scan. */
-export async function processesOf(pod: StaticPodOn | UnitOn, context: Scan, signal: AbortSignal): Promise<readonly NodeProcess[]> {
-  return ofRole(pod, await context.scan(pod.machine, signal));
-}
-
-/** Those of its role in a scan, oldest first. */
-export function ofRole({ role }: StaticPodOn | UnitOn, scan: NodeScan): readonly NodeProcess[] {
-  return scan.processes.filter((process) => process.role === role);
-}
-
 /** Takes the manifest away and waits until the process is gone: by the kubelet's SIGTERM, or by SIGKILL. */
-export async function stopPod(pod: StaticPodOn, how: "term" | "kill", context: Scan, signal: AbortSignal): Promise<Json> {
+export async function stopPod(pod: StaticPod, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const before = await context.scan(pod.machine, signal);
   const manifest = await moveManifest("hold_manifest", pod, signal);
@@ -60,7 +64,7 @@ export async function stopPod(pod: StaticPodOn, how: "term" | "kill", context: S
   return { ...named(pod), manifest, how, was: was.map(identityOf), goneMs: Math.round(goneMs), tookMs: Math.round(monoMs() - from) };
 }
 
-async function untilGone(pod: StaticPodOn, how: "term" | "kill", context: Scan, signal: AbortSignal): Promise<number> {
+async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<number> {
   const from = monoMs();
   let goneAt: number | null = null;
   const told = new Set<string>();
@@ -102,7 +106,7 @@ async function untilGone(pod: StaticPodOn, how: "term" | "kill", context: Scan, 
  * Puts the manifest back as it was and waits until a process is there. One that runs by an edited manifest is stopped first: a kubelet that is to
  * replace a pod may start the new one beside the old, which then holds the port.
  */
-export async function startPod(pod: StaticPodOn, context: Scan, signal: AbortSignal): Promise<Json> {
+export async function startPod(pod: StaticPod, context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const scan = await context.scan(pod.machine, signal);
   let before = ofRole(pod, scan);
@@ -129,16 +133,16 @@ export async function startPod(pod: StaticPodOn, context: Scan, signal: AbortSig
   };
 }
 
-async function isEdited(pod: StaticPodOn, signal: AbortSignal): Promise<boolean> {
+async function isEdited(pod: StaticPod, signal: AbortSignal): Promise<boolean> {
   return (await pod.machine.access.script('[ -e "$1/$2" ]', [ORIGINAL, pod.manifest], {}, signal)).exitCode === 0;
 }
 
-async function commandInPlace({ machine, manifest }: StaticPodOn, signal: AbortSignal): Promise<readonly string[]> {
+async function commandInPlace({ machine, manifest }: StaticPod, signal: AbortSignal): Promise<readonly string[]> {
   return commandOf((await machine.access.readFile(`${MANIFESTS}/${manifest}`, signal)).toString("utf8"));
 }
 
 /** What a process has to be to count as the one that was started. */
-export interface Awaited {
+interface Awaited {
   /** One that ran before may be on its way out, and counts when it has stayed a while. */
   readonly mayEnd: boolean;
   /**
@@ -151,10 +155,10 @@ export interface Awaited {
 }
 
 /** Waits until a process of this static pod runs. */
-export async function untilThere(
-  pod: StaticPodOn,
+async function untilThere(
+  pod: StaticPod,
   { mayEnd, command, anew }: Awaited,
-  context: Scan,
+  context: Scanner,
   signal: AbortSignal,
 ): Promise<{ readonly identity: string; readonly nudged: boolean }> {
   const from = monoMs();
@@ -202,58 +206,12 @@ export async function untilThere(
 }
 
 /** Whether a process was started with just this command; one that has gone was not. */
-async function runs({ machine }: StaticPodOn, { pid }: NodeProcess, command: readonly string[], signal: AbortSignal): Promise<boolean> {
+async function runs({ machine }: StaticPod, { pid }: NodeProcess, command: readonly string[], signal: AbortSignal): Promise<boolean> {
   const { exitCode, stdout } = await machine.access.script('tr "\\0" "\\n" < "/proc/$1/cmdline"', [`${pid}`], {}, signal);
   return exitCode === 0 && stdout.trimEnd() === command.join("\n");
 }
 
-/** Holds a static pod's process where it is (SIGSTOP). The kubelet kills it when its liveness probe has failed often enough (about 80 s). */
-export async function pausePod(pod: StaticPodOn | UnitOn, context: Scan, signal: AbortSignal): Promise<Json> {
-  const found = await processesOf(pod, context, signal);
-  const process = found.at(-1);
-  if (process === undefined)
-    throw errorOf("TARGET_UNREACHABLE", say`${pod.role} on ${pod.machine.name} is not running and cannot be paused`, say`start it first`);
-  if (process.stopped) return { ...named(pod), did: "nothing: it is paused", process: identityOf(process) };
-  await signalOnNode(pod.machine, process, "STOP", signal);
-  await untilStopped(pod, process, true, context, signal);
-  return { ...named(pod), did: "SIGSTOP", process: identityOf(process) };
-}
-
-/** Lets every paused process of the role go on (SIGCONT). */
-export async function resumePod(pod: StaticPodOn | UnitOn, context: Scan, signal: AbortSignal): Promise<Json> {
-  const paused = (await processesOf(pod, context, signal)).filter(({ stopped }) => stopped);
-  for (const process of paused) {
-    await signalOnNode(pod.machine, process, "CONT", signal);
-    await untilStopped(pod, process, false, context, signal);
-  }
-  const did = paused.length === 0 ? "nothing: it is not paused" : "SIGCONT";
-  return { ...named(pod), did, processes: paused.map(identityOf) };
-}
-
-const SIGNAL_BUDGET_MS = 10_000;
-
-async function untilStopped(
-  pod: StaticPodOn | UnitOn,
-  process: NodeProcess,
-  wanted: boolean,
-  context: Scan,
-  signal: AbortSignal,
-): Promise<void> {
-  using budget = deadline(
-    waiting(say`${wanted ? "SIGSTOP" : "SIGCONT"} of ${say`${pod.role} on ${pod.machine.name}`}{@signal}`),
-    SIGNAL_BUDGET_MS,
-    signal,
-  );
-  await poll(
-    async (within) => {
-      const now = (await processesOf(pod, context, within)).find((each) => identityOf(each) === identityOf(process));
-      return now === undefined || now.stopped === wanted ? true : undefined;
-    },
-    { everyMs: 50, signal: budget.signal },
-  );
-}
-
-function noKubelet(pod: StaticPodOn, scan: NodeScan): FiredrillError {
+function noKubelet(pod: StaticPod, scan: ProcessScan): FiredrillError {
   const { via } = pod.machine.access;
   const [what, cure]: readonly [Message, Message] = scan.processes.some(({ role }) => role === "kubelet")
     ? [
@@ -267,13 +225,13 @@ function noKubelet(pod: StaticPodOn, scan: NodeScan): FiredrillError {
   return errorOf("TARGET_FAILED_TO_START", what, cure);
 }
 
-function seeKubeletLog({ machine }: StaticPodOn): Message {
+function seeKubeletLog({ machine }: StaticPod): Message {
   return say`look at the kubelet's log: ${`${machine.access.via} journalctl -u kubelet`}`;
 }
 
 async function moveManifest(
   what: "hold_manifest" | "release_manifest",
-  pod: StaticPodOn,
+  pod: StaticPod,
   signal: AbortSignal,
   anew = false,
 ): Promise<string> {
@@ -288,6 +246,50 @@ async function moveManifest(
   );
 }
 
-function named({ machine, role }: StaticPodOn | UnitOn): { readonly node: string; readonly role: string } {
-  return { node: machine.name, role };
+/** Starts it from an edited copy of its manifest; gives the identity of its process. */
+export async function startEditedPod(
+  pod: StaticPod,
+  args: readonly string[],
+  scan: ProcessScan,
+  context: Scanner,
+  signal: AbortSignal,
+): Promise<string> {
+  const anew = await endOrphan(pod, scan, signal);
+  const command = await putEdited(pod, args, anew, signal);
+  return (await untilThere(pod, { mayEnd: false, command, anew }, context, signal)).identity;
+}
+
+/** Gives the command that the process will have. */
+async function putEdited(pod: StaticPod, args: readonly string[], anew: boolean, signal: AbortSignal): Promise<readonly string[]> {
+  const { access } = pod.machine;
+  const text = withArguments((await manifestOf(pod, signal)).toString("utf8"), args);
+  // Beside the manifests, not among them: the kubelet runs whatever lies there.
+  const file = `${ORIGINAL}/edited-${pod.manifest}`;
+  const made = await access.script('mkdir -p -m 0700 "$1"', [ORIGINAL], {}, signal);
+  if (made.exitCode !== 0) throw notEdited(pod, lastLine(made.stderr));
+  await access.writeFile(file, text, 0o600, signal);
+  const result = await access.script(
+    `${EDIT_FUNCTION}\n${anew ? KUBELET_ANEW : ""}edit_manifest "$1" "$2"`,
+    [pod.manifest, file],
+    anew ? { timeoutMs: ANEW_MS } : {},
+    signal,
+  );
+  if (result.exitCode !== 0) throw notEdited(pod, lastLine(result.stderr));
+  return commandOf(text);
+}
+
+async function manifestOf(pod: StaticPod, signal: AbortSignal): Promise<Buffer> {
+  for (const folder of [ORIGINAL, HELD, MANIFESTS]) {
+    const found = await pod.machine.access.script('[ -f "$1" ]', [`${folder}/${pod.manifest}`], {}, signal);
+    if (found.exitCode === 0) return pod.machine.access.readFile(`${folder}/${pod.manifest}`, signal);
+  }
+  throw notEdited(pod, say`there is none in ${[MANIFESTS, HELD, ORIGINAL].join(", ")}`);
+}
+
+function notEdited({ role, machine }: StaticPod, said: Text): FiredrillError {
+  return errorOf(
+    "TOOL_FAILED",
+    say`the manifest of ${role} on ${machine.name} could not be edited: ${said}`,
+    say`look at /etc/kubernetes on that node: ${`${machine.access.via} ls -laR /etc/kubernetes/firedrill`}`,
+  );
 }

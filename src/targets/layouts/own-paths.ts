@@ -1,9 +1,8 @@
-// What Firedrill leaves on a machine while a fault is in, and how it names what it finds there.
-import { BESIDE_MANIFESTS, type StaticRole } from "../layouts/kubeadm/paths.ts";
-import { OWN } from "../layouts/own.ts";
+// What Firedrill leaves on a machine while a fault is in.
 
-/** Present on the control plane nodes of clusters that Firedrill made: they may be broken without approval. */
-export const DISPOSABLE: string = `${BESIDE_MANIFESTS}/disposable`;
+/** What Firedrill keeps on a machine, each tag or id in a folder of its own; survives a reboot. */
+export const OWN = "/var/lib/firedrill";
+
 /** Where programs are for a moment, on their way out of an image. */
 export const IMAGE_FILES: string = `${OWN}/image`;
 /** One folder an armed or fired dead-man, named by its unit. */
@@ -26,7 +25,17 @@ export const KEPT_ROUTES = "/run/firedrill-routes";
 /** Family and name of the table that holds our rules where the filter is nft; with iptables they are in its filter table. */
 export const NFT_TABLE = "inet firedrill";
 
-/** Name of a component of the Kubernetes layer: "apiserver-drill-control-plane2", "kubelet-drill-worker". */
-export function componentName(role: Exclude<StaticRole, "etcd"> | "kubelet", node: string): string {
-  return `${role}-${node}`;
+/** Copies of a node's certificates and kubeconfigs, a folder for each tag. */
+export const PKI_ASIDES: string = `${OWN}/pki`;
+
+/** One of them. A tag is `fd-<run>-<step>`. */
+export function pkiAside(tag: string): string {
+  return `${PKI_ASIDES}/${tag}`;
+}
+
+/** Copies of what an upgrade changes, a folder for each tag. */
+export const UPGRADE_ASIDES: string = `${OWN}/upgrade`;
+
+export function upgradeAside(tag: string): string {
+  return `${UPGRADE_ASIDES}/${tag}`;
 }

@@ -1,0 +1,83 @@
+// What a family of operations tells the rest of the cluster target.
+
+import type { Op } from "../../../core/op.ts";
+import type { Residue } from "../../../core/target.ts";
+import type { ClusterView } from "../../../core/view.ts";
+import type { Json } from "../../../util/json.ts";
+import type { ControlPlaneRole } from "../../layouts/processes.ts";
+import type { OpEntry } from "../../tools/op-table.ts";
+import type { NodeScan } from "../context.ts";
+
+export type OpNamed<K extends string> = Extract<Op, { readonly op: K }>;
+
+/** Carries out any operation, for those that are made of others. */
+export type Perform = (op: Op, signal: AbortSignal) => Promise<Json>;
+
+export interface Family<K extends string = never> {
+  readonly operations: { readonly [Name in OpNamed<K>["op"]]: ClusterEntry<OpNamed<Name>> };
+  /** Defines the shell functions that its `deadMan` entries call. */
+  readonly shell?: string;
+  /** Folders on nodes in which it keeps something for each tag; `Leftovers.tagsIn` lists them. */
+  readonly folders?: readonly string[];
+  /** What it leaves behind, with the operations that mend it, by when they have to run. */
+  readonly residue?: { readonly [Stage in (typeof MENDING_ORDER)[number]]?: (found: Leftovers) => readonly Residue[] };
+}
+
+export interface ClusterEntry<O extends Op> extends OpEntry<O> {
+  /** What nodes do for it without the runner. Null when it takes an API, power or another node. */
+  readonly deadMan: (op: O) => NodeWork | null;
+}
+
+/** A shell function and its arguments, with what it is for in words. */
+export interface NodeCall {
+  readonly node: string;
+  readonly what: string;
+  readonly argv: readonly string[];
+}
+
+export interface NodeWork {
+  readonly calls: readonly NodeCall[];
+  /** Done when everything else is: waiting must not keep the next thing from being put back. */
+  readonly waits?: readonly NodeCall[];
+  /** It must keep its place among the operations on other nodes. */
+  readonly ordered?: true;
+}
+
+/** For an operation that no node can do alone. */
+export function byGuardian(): null {
+  return null;
+}
+
+/** For a wait: on a node the next operation doesn't need it. */
+export function skipped(): NodeWork {
+  return { calls: [] };
+}
+
+/** A machine has to run and be reachable, its kubelet has to run and its files have to be back before anything on it starts. */
+export const MENDING_ORDER = ["power", "network", "peerLinks", "processes", "files", "starts", "byHand"] as const;
+
+/** What a search without a journal found. */
+export interface Leftovers {
+  readonly view: ClusterView;
+  /** Those that answered. */
+  readonly nodes: readonly NodeLeftovers[];
+  /** Tags of steps that are still running. */
+  readonly ignoreTags: readonly string[];
+  readonly ignored: (tag: string) => boolean;
+  /** The member on a machine, or the machine's name where none is known. */
+  readonly memberOn: (node: string) => string;
+  /** The tags in one of `Family.folders`, without those that are ignored. */
+  readonly tagsIn: (node: NodeLeftovers, folder: string) => readonly string[];
+}
+
+/** What one node holds that only a search for leftovers needs, besides what every look tells. */
+export interface NodeLeftovers {
+  readonly node: string;
+  /** What a person puts in front of a command line to run it there. */
+  readonly via: string;
+  readonly scan: NodeScan;
+  /** Whose own settings are kept while others are, or were about to be, in their place. */
+  readonly edited: readonly ControlPlaneRole[];
+  /** Paths of what lies in the families' folders. */
+  readonly kept: readonly string[];
+}

@@ -1,0 +1,62 @@
+// The families of operations on one cluster. The runner and the guardian both go through here, so that they do the same thing.
+
+import type { Need } from "../../../core/need.ts";
+import type { Op } from "../../../core/op.ts";
+import { needsOf } from "../../tools/op-table.ts";
+import type { ClusterContext } from "../context.ts";
+import { certificateFamily } from "./certificates/index.ts";
+import { dataFamily } from "./data/index.ts";
+import type { ClusterEntry, Family, NodeWork, Perform } from "./family.ts";
+import { networkFamily } from "./network/index.ts";
+import { nodeFamily } from "./nodes/index.ts";
+import { powerFamily } from "./power/index.ts";
+import { processFamily } from "./processes/index.ts";
+import { routeFamily } from "./routes/index.ts";
+import { sharedOperations } from "./shared.ts";
+import { snapshotFamily } from "./snapshots/index.ts";
+import { upgradeFamily } from "./upgrade/index.ts";
+
+export interface ClusterOperations {
+  readonly families: readonly Family[];
+  readonly perform: Perform;
+  readonly describe: (op: Op) => string;
+  readonly needs: (ops: readonly Op[], signal: AbortSignal) => Promise<readonly Need[]>;
+  readonly deadMan: (op: Op) => NodeWork | null;
+  /** Defines the shell functions of all families, for a dead-man's script. */
+  readonly shell: string;
+}
+
+export function clusterOperations(context: ClusterContext): ClusterOperations {
+  const perform: Perform = async (op, signal) => {
+    signal.throwIfAborted();
+    return entryOf(op).perform(op, signal);
+  };
+  const families: Family[] = [];
+  const register = <F extends Family>(family: F): F["operations"] => {
+    families.push(family);
+    return family.operations;
+  };
+  // An operation that no family has is a type error here.
+  const table: Family<Op["op"]>["operations"] = {
+    ...register(processFamily(context)),
+    ...register(networkFamily(context)),
+    ...register(routeFamily(context)),
+    ...register(powerFamily(context)),
+    ...register(nodeFamily(context)),
+    ...register(certificateFamily(context)),
+    ...register(dataFamily(context)),
+    ...register(snapshotFamily(context)),
+    ...register(upgradeFamily(context, perform)),
+    ...sharedOperations(context, perform),
+  };
+  // The table's type says that the entry under an operation's name takes that very operation.
+  const entryOf = ({ op }: Op) => table[op] as ClusterEntry<Op>;
+  return {
+    families,
+    perform,
+    describe: (op) => entryOf(op).describe(op),
+    needs: (ops, signal) => needsOf(table, ops, signal),
+    deadMan: (op) => entryOf(op).deadMan(op),
+    shell: families.flatMap(({ shell }) => shell ?? []).join("\n"),
+  };
+}

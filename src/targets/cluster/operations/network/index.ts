@@ -1,0 +1,93 @@
+// Cutting nodes off, and cutting or slowing etcd's peer links.
+
+import type { LinkState } from "../../../../core/op.ts";
+import { recorded } from "../../../../core/recorded.ts";
+import type { Residue } from "../../../../core/target.ts";
+import { say } from "../../../../text/say.ts";
+import { needsPacketFilter } from "../../../access/node-needs.ts";
+import { linkResidue } from "../../../etcd/residue.ts";
+import { ruleComment } from "../../../layouts/own-paths.ts";
+import type { ClusterContext, MachineOf } from "../../context.ts";
+import { ETCD_PEER_PORT } from "../../places.ts";
+import { byGuardian, type Family, type Leftovers } from "../family.ts";
+import { delayComment, linkComment } from "./cut-rules.ts";
+import { cutNetwork, healNetwork, setLinks } from "./cuts.ts";
+import { DELAY_FUNCTIONS } from "./delay-scripts.ts";
+import { isSlow } from "./delays.ts";
+import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
+
+const CUT = { cut: true, delayMs: 0, jitterMs: 0, rateBytes: 0 } as const;
+
+export function networkFamily(context: ClusterContext): Family<"links.set" | "network.cut" | "network.heal"> {
+  const { machineOf, memberOf } = context;
+  /** Peer links are named by members, everything else in the network by machine. */
+  const hostOf: MachineOf = (member) => memberOf(member).machine;
+  return {
+    operations: {
+      "links.set": {
+        perform: ({ links }, signal) => setLinks(links, hostOf, signal),
+        describe: ({ links }) =>
+          links.map((link) => `${hostOf(link.to).access.via}: ${describeLink(link, hostOf(link.from).address)}`).join("; "),
+        needs: ({ links }) => links.map(({ to }) => needsPacketFilter(hostOf(to))),
+        deadMan: ({ links }) => {
+          if (links.some((link) => link.cut || isSlow(link))) return null;
+          return {
+            calls: links.map(({ from, to }) => ({ node: hostOf(to).name, what: `links.set ${from} to ${to}`, argv: ["clear_link", from] })),
+          };
+        },
+      },
+      "network.cut": {
+        perform: (op, signal) => cutNetwork(op, context, signal),
+        describe: (op) =>
+          op.cuts
+            .map(({ node, peers, ports }) => {
+              const opened = op.opened === undefined ? "" : ` of ${op.opened} connections`;
+              const what = ports.length === 0 ? "everything" : `TCP ports ${ports.join(", ")}${opened}`;
+              const addresses = peers.map((peer) => machineOf(peer).address).join(", ");
+              return `${machineOf(node).access.via}: drop ${what} from and to ${addresses} and the pods behind (comment ${ruleComment(op.tag)})`;
+            })
+            .join("; "),
+        needs: ({ cuts }) => cuts.map(({ node }) => needsPacketFilter(machineOf(node))),
+        deadMan: byGuardian,
+      },
+      "network.heal": {
+        perform: (op, signal) => healNetwork(op, machineOf, signal),
+        describe: ({ nodes, tag }) =>
+          nodes.map((node) => `${machineOf(node).access.via}: remove the rules with comment ${ruleComment(tag)}`).join("; "),
+        needs: ({ nodes }) => nodes.map((node) => needsPacketFilter(machineOf(node))),
+        deadMan: ({ op, nodes, tag }) => ({
+          calls: nodes.map((node) => ({ node: machineOf(node).name, what: `${op} ${tag}`, argv: ["heal_rules", ruleComment(tag)] })),
+        }),
+      },
+    },
+    shell: `${HEAL_FUNCTIONS}\n${DELAY_FUNCTIONS}`,
+    residue: {
+      network: cutResidue,
+      peerLinks: ({ nodes, memberOn }) => [
+        ...linkResidue(nodes.flatMap(({ node, scan }) => scan.linkCuts.map(({ from }) => ({ from, to: memberOn(node), ...CUT })))),
+        ...linkResidue(nodes.flatMap(({ node, scan }) => scan.linkDelays.map((delay) => ({ ...delay, to: memberOn(node), cut: false })))),
+      ],
+    },
+  };
+}
+
+function describeLink(link: LinkState, address: string): string {
+  const { from, cut, delayMs, jitterMs, rateBytes } = link;
+  const what = `TCP port ${ETCD_PEER_PORT} dialled by ${address}`;
+  if (cut) return `drop ${what} (comment ${linkComment(from)})`;
+  if (!isSlow(link)) return `remove the rules with comments ${linkComment(from)} and ${delayComment(from)}, and let go what is held`;
+  const rate = rateBytes === 0 ? "" : `, ${rateBytes} B/s at most`;
+  return `hold ${what} for ${delayMs}${jitterMs === 0 ? "" : ` ± ${jitterMs}`} ms each way${rate} (NFQUEUE, comment ${delayComment(from)})`;
+}
+
+function cutResidue({ nodes, ignored }: Leftovers): readonly Residue[] {
+  const byTag = new Map<string, string[]>();
+  for (const { node, scan } of nodes) {
+    for (const { tag } of scan.cuts) if (!ignored(tag)) byTag.set(tag, [...(byTag.get(tag) ?? []), node]);
+  }
+  return [...byTag].map(([tag, on]) => ({
+    kind: "network-cut",
+    ...recorded("what", say`rules of the step ${tag} drop packets on ${on.join(", ")}`),
+    fix: [{ op: "network.heal", tag, nodes: on }],
+  }));
+}

@@ -1,0 +1,66 @@
+// Freezing a process and letting it go on: signals, which work the same whatever keeps it up.
+
+import { errorOf, waiting } from "../../../../core/recorded.ts";
+import { say } from "../../../../text/say.ts";
+import { deadline } from "../../../../util/clock.ts";
+import type { Json } from "../../../../util/json.ts";
+import { poll } from "../../../../util/poll.ts";
+import {
+  type Component,
+  identityOf,
+  type NodeProcess,
+  named,
+  processesOf,
+  type Scanner,
+  signalOnNode,
+} from "../../../layouts/processes.ts";
+
+const SIGNAL_BUDGET_MS = 10_000;
+
+/** Holds a process where it is (SIGSTOP). The kubelet kills a static pod's when its liveness probe has failed often enough (about 80 s). */
+export async function pauseProcess(component: Component, context: Scanner, signal: AbortSignal): Promise<Json> {
+  const found = await processesOf(component, context, signal);
+  const process = found.at(-1);
+  if (process === undefined)
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`${component.role} on ${component.machine.name} is not running and cannot be paused`,
+      say`start it first`,
+    );
+  if (process.stopped) return { ...named(component), did: "nothing: it is paused", process: identityOf(process) };
+  await signalOnNode(component.machine, process, "STOP", signal);
+  await untilStopped(component, process, true, context, signal);
+  return { ...named(component), did: "SIGSTOP", process: identityOf(process) };
+}
+
+/** Lets every paused process of the role go on (SIGCONT). */
+export async function resumeProcess(component: Component, context: Scanner, signal: AbortSignal): Promise<Json> {
+  const paused = (await processesOf(component, context, signal)).filter(({ stopped }) => stopped);
+  for (const process of paused) {
+    await signalOnNode(component.machine, process, "CONT", signal);
+    await untilStopped(component, process, false, context, signal);
+  }
+  const did = paused.length === 0 ? "nothing: it is not paused" : "SIGCONT";
+  return { ...named(component), did, processes: paused.map(identityOf) };
+}
+
+async function untilStopped(
+  component: Component,
+  process: NodeProcess,
+  wanted: boolean,
+  context: Scanner,
+  signal: AbortSignal,
+): Promise<void> {
+  using budget = deadline(
+    waiting(say`${wanted ? "SIGSTOP" : "SIGCONT"} of ${say`${component.role} on ${component.machine.name}`}{@signal}`),
+    SIGNAL_BUDGET_MS,
+    signal,
+  );
+  await poll(
+    async (within) => {
+      const now = (await processesOf(component, context, within)).find((each) => identityOf(each) === identityOf(process));
+      return now === undefined || now.stopped === wanted ? true : undefined;
+    },
+    { everyMs: 50, signal: budget.signal },
+  );
+}

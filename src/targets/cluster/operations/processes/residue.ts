@@ -1,0 +1,61 @@
+// Processes that a drill left down, paused, or running with other settings.
+
+import type { Op } from "../../../../core/op.ts";
+import { recorded } from "../../../../core/recorded.ts";
+import type { Residue } from "../../../../core/target.ts";
+import { say } from "../../../../text/say.ts";
+import { mendProcess } from "../../../etcd/residue.ts";
+import { componentName, isRunning, type Role } from "../../../layouts/processes.ts";
+import type { Leftovers, NodeLeftovers } from "../family.ts";
+
+/** Kubelets that are down and processes that are paused. */
+export function stalledResidue({ view, nodes, memberOn }: Leftovers): readonly Residue[] {
+  const isNode = (node: string): boolean => !(view.machines ?? []).some(({ name, isNode: is }) => name === node && is === false);
+  return [...nodes.filter(({ node }) => isNode(node)).flatMap(kubeletResidue), ...nodes.flatMap((node) => pausedResidue(node, memberOn))];
+}
+
+function kubeletResidue({ node, scan }: NodeLeftovers): readonly Residue[] {
+  if (isRunning(scan, "kubelet")) return [];
+  const name = componentName("kubelet", node);
+  return [{ kind: "component-down", ...recorded("what", say`${name} is down`), fix: mendProcess("component", name, "start") }];
+}
+
+function pausedResidue({ node, scan }: NodeLeftovers, memberOn: Leftovers["memberOn"]): readonly Residue[] {
+  return scan.processes
+    .filter(({ stopped }) => stopped)
+    .map(({ role }) => ({
+      kind: `${kindOf(role)}-paused`,
+      ...recorded("what", say`${nameOf(role, node, memberOn)} is paused{@leftover}`),
+      fix: mend(role, node, "resume", memberOn),
+    }));
+}
+
+/** Components that are held down or have other settings than their own. */
+export function heldResidue({ node, scan, edited }: NodeLeftovers, memberOn: Leftovers["memberOn"]): readonly Residue[] {
+  return [
+    ...edited.map((role) => ({
+      kind: "manifest-edited",
+      ...recorded("what", say`${nameOf(role, node, memberOn)} was started with other settings than its own, which are kept`),
+      fix: mend(role, node, "start", memberOn),
+    })),
+    ...scan.held
+      .filter((role) => !edited.includes(role))
+      .map((role) => ({
+        kind: `${kindOf(role)}-down`,
+        ...recorded("what", say`${nameOf(role, node, memberOn)} is stopped: it is held back on ${node}`),
+        fix: mend(role, node, "start", memberOn),
+      })),
+  ];
+}
+
+function kindOf(role: Role): "member" | "component" {
+  return role === "etcd" ? "member" : "component";
+}
+
+function nameOf(role: Role, node: string, memberOn: Leftovers["memberOn"]): string {
+  return role === "etcd" ? memberOn(node) : componentName(role, node);
+}
+
+function mend(role: Role, node: string, how: "start" | "resume", memberOn: Leftovers["memberOn"]): readonly Op[] {
+  return mendProcess(kindOf(role), nameOf(role, node, memberOn), how);
+}

@@ -1,0 +1,77 @@
+// Snapshots are saved and checked on the runner's machine, with etcd programs of the cluster's own release.
+
+import { basename, join } from "node:path";
+import type { Op } from "../../../../core/op.ts";
+import type { Connection } from "../../../../core/target.ts";
+import { describeSnapshotOp, performSnapshotOp, type SnapshotContext, type SnapshotOp } from "../../../etcd/snapshot.ts";
+import { snapshotNeeds } from "../../../etcd/snapshot-needs.ts";
+import { describeRaise, raiseSnapshot } from "../../../etcd/snapshot-raise.ts";
+import type { EtcdTools } from "../../../tools/assets.ts";
+import type { ClusterContext } from "../../context.ts";
+import { byGuardian, type ClusterEntry, type Family } from "../family.ts";
+import { clusterTools } from "./cluster-tools.ts";
+
+/** For a plan that is printed before the programs were looked for. */
+const TOOLS_BY_NAME: EtcdTools = {
+  version: "",
+  etcd: "etcd",
+  etcdctl: "etcdctl",
+  etcdutl: "etcdutl",
+  source: "PATH",
+  limits: [],
+  can: { bumpRevision: true },
+};
+
+export function snapshotFamily(context: ClusterContext): Family<`snapshot.${string}`> {
+  let found: EtcdTools | null = null;
+  const snapshots = (tools: EtcdTools): SnapshotContext => ({
+    tools,
+    connection: context.connection(),
+    clients: context.clients,
+    scratchDir: join(context.dir, "scratch"),
+  });
+  let finding: Promise<EtcdTools> | null = null;
+  /** Found once, for all who ask meanwhile. Another minor release saves and reads a snapshot as well, as far as it goes. */
+  const programs = async (signal: AbortSignal): Promise<EtcdTools> => {
+    finding ??= clusterTools(context, signal).catch(() => context.tools(signal));
+    try {
+      found = await finding;
+      return found;
+    } catch (error) {
+      finding = null;
+      throw error;
+    }
+  };
+  const snapshotNeedsOf = (op: SnapshotOp, before: readonly Op[]) =>
+    snapshotNeeds(op, before, { tools: programs, look: context.look, scratchDir: join(context.dir, "scratch") });
+  const snapshot: ClusterEntry<SnapshotOp> = {
+    perform: async (op, signal) => performSnapshotOp(op, snapshots(await programs(signal)), signal),
+    describe: (op) => {
+      const { connection, ...rest } = snapshots(found ?? TOOLS_BY_NAME);
+      return describeSnapshotOp(op, { ...rest, connection: withoutFolders(connection) });
+    },
+    needs: snapshotNeedsOf,
+    deadMan: byGuardian,
+  };
+  return {
+    operations: {
+      "snapshot.save": snapshot,
+      "snapshot.verify": snapshot,
+      "snapshot.remove": snapshot,
+      "snapshot.unpack": snapshot,
+      "snapshot.raise": {
+        // Its programs are found when they are needed, which is seldom: a cluster of Kubernetes' is compacted every five minutes.
+        perform: (op, signal) => raiseSnapshot(op, join(context.dir, "scratch"), (inner) => clusterTools(context, inner), signal),
+        describe: describeRaise,
+        needs: snapshotNeedsOf,
+        deadMan: byGuardian,
+      },
+    },
+  };
+}
+
+/** Certificates by name: they are in another private folder each time the cluster is opened, and a plan that was approved must still match then. */
+function withoutFolders({ tls, ...rest }: Connection): Connection {
+  if (tls === null) return { ...rest, tls };
+  return { ...rest, tls: { caFile: basename(tls.caFile), certFile: basename(tls.certFile), keyFile: basename(tls.keyFile) } };
+}

@@ -1,0 +1,93 @@
+// Upgrading node by node, and the way back. How one node is upgraded is the layout's to know.
+
+import { recorded } from "../../../../core/recorded.ts";
+import type { Residue } from "../../../../core/target.ts";
+import { say } from "../../../../text/say.ts";
+import { commandOn } from "../../../access/run-script.ts";
+import { UPGRADE_ASIDES, upgradeAside } from "../../../layouts/own-paths.ts";
+import { printArgv } from "../../../tools/exec.ts";
+import { needsNothing } from "../../../tools/op-table.ts";
+import { needsCommand } from "../../../tools/runner-needs.ts";
+import type { ClusterContext } from "../../context.ts";
+import { restoreNeeds } from "../data/restore.ts";
+import { byGuardian, type Family, type NodeLeftovers, type Perform } from "../family.ts";
+import { passGate, requireDrained } from "./gate.ts";
+import { rollBack } from "./rollback.ts";
+
+export function upgradeFamily(context: ClusterContext, perform: Perform): Family<`upgrade.${string}`> {
+  const { machineOf, members } = context;
+  const { upgrade } = context.layout;
+  return {
+    operations: {
+      "upgrade.plan": {
+        perform: (op, signal) => upgrade.plan.perform(op, machineOf(op.node), signal),
+        describe: (op) => upgrade.plan.describe(op, machineOf(op.node)),
+        needs: (op) => upgrade.plan.needs(op, machineOf(op.node)),
+        deadMan: byGuardian,
+      },
+      "upgrade.copyAside": {
+        perform: (op, signal) => upgrade.copyAside.perform(op, machineOf(op.node), signal),
+        describe: (op) => upgrade.copyAside.describe(op, machineOf(op.node)),
+        needs: (op) => upgrade.copyAside.needs(op, machineOf(op.node)),
+        deadMan: byGuardian,
+      },
+      "upgrade.node": {
+        perform: async (op, signal) => {
+          const machine = machineOf(op.node);
+          await requireDrained(op.node, context, signal);
+          return upgrade.node.perform(op, machine, signal);
+        },
+        describe: (op) => upgrade.node.describe(op, machineOf(op.node)),
+        needs: (op) => [
+          ...upgrade.node.needs(op, machineOf(op.node)),
+          ...members.flatMap(({ machine, dataDir }) => (machine.name === op.node ? upgrade.etcdNeeds(machine, dataDir) : [])),
+        ],
+        deadMan: byGuardian,
+      },
+      "upgrade.gate": {
+        perform: (op, signal) => passGate(op, machineOf(op.node), context, signal),
+        describe: ({ node, version, command }) =>
+          [
+            `wait until ${node} is ready with kubelet ${version}`,
+            machineOf(node).controlPlane ? ", its API server too, and every etcd member is healthy" : "",
+            command === undefined ? "" : `, and ${printArgv([...command, node])} ends with exit code 0`,
+          ].join(""),
+        needs: ({ command, surroundings }) => (command === undefined ? [] : [needsCommand(command, surroundings)]),
+        deadMan: byGuardian,
+      },
+      "upgrade.rollBack": {
+        perform: (op, signal) => rollBack(op, context, signal, perform),
+        describe: ({ controlPlanes, workers, tag, snapshot }) =>
+          `where the upgrade was begun (${[...controlPlanes, ...workers].join(", ")}): stop the control plane, put back ${upgradeAside(tag)}, restore etcd from ${printArgv([snapshot])} on ${controlPlanes.join(", ")}, start what was stopped`,
+        needs: ({ controlPlanes, snapshot }, before) => [
+          ...controlPlanes.flatMap((node) => upgrade.rollBackNeeds(machineOf(node))),
+          ...members.flatMap((member) => restoreNeeds(member, snapshot, before, context)),
+        ],
+        deadMan: byGuardian,
+      },
+      "upgrade.discardAside": {
+        perform: async ({ node, tag }, signal) => ({ node, did: await upgrade.discard(machineOf(node), tag, signal) }),
+        describe: ({ node, tag }) => commandOn(machineOf(node), `rm -rf ${printArgv([upgradeAside(tag)])}`),
+        needs: needsNothing,
+        deadMan: byGuardian,
+      },
+    },
+    folders: [UPGRADE_ASIDES],
+    residue: {
+      byHand: ({ nodes, tagsIn }) => nodes.flatMap((node) => tagsIn(node, UPGRADE_ASIDES).map((tag) => upgradeResidue(node, tag))),
+    },
+  };
+}
+
+/** Whether to go back or on is a person's to say, and both are said: the way back needs the snapshot, which the run's journal knows of. */
+function upgradeResidue({ node, via }: NodeLeftovers, tag: string): Residue {
+  const run = tag.split("-")[1] ?? "RUN";
+  return {
+    kind: "upgrade-aside",
+    ...recorded(
+      "what",
+      say`${node} has copies from before an upgrade, set aside as ${tag}: ${upgradeAside(tag)}; back to before it: firedrill recover ${run}; to stay where it is: ${via} rm -rf ${upgradeAside(tag)}`,
+    ),
+    fix: [],
+  };
+}

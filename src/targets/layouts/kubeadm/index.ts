@@ -1,0 +1,40 @@
+// kubeadm: the control plane is static pods, and the kubelet a systemd unit. etcd is a static pod too, or a unit that somebody else set up.
+
+import type { Layout } from "../layout.ts";
+import { etcdUnitKeeper, kubeletKeeper } from "../systemd/unit-keeper.ts";
+import { kubeadmCertificates } from "./certificates.ts";
+import { findEtcd } from "./find-etcd.ts";
+import { KUBELET, KUBERNETES, MANIFESTS, PKI, RUNTIME_TASKS } from "./paths.ts";
+import { DEAD_MAN_FUNCTIONS, LIST_EDITED, LIST_PROCESSES, PRINT_MANIFESTS } from "./shell.ts";
+import { etcdPodKeeper, staticPodKeeper } from "./static-pod-keeper.ts";
+import { kubeadmUpgrade } from "./upgrade.ts";
+
+export const kubeadm: Layout = {
+  keeper: (machine, role) => (role === "kubelet" ? kubeletKeeper(machine) : staticPodKeeper(machine, role)),
+  etcd: {
+    find: findEtcd,
+    keeper: ({ machine, service }) =>
+      service.kind === "unit" ? etcdUnitKeeper(machine, service.unit, service.program) : etcdPodKeeper(machine),
+    usual: { service: { kind: "static-pod", manifest: "etcd.yaml" }, dataDir: "/var/lib/etcd" },
+    isStacked: ({ kind }) => kind === "static-pod",
+    apiServerUser: "kube-apiserver-etcd-client",
+  },
+  paths: {
+    manifests: MANIFESTS,
+    pki: PKI,
+    keyPairs: {
+      authority: `${PKI}/ca`,
+      apiServer: `${PKI}/apiserver`,
+      kubeletClient: `${PKI}/apiserver-kubelet-client`,
+      etcdAuthority: `${PKI}/etcd/ca`,
+      etcdServer: `${PKI}/etcd/server`,
+    },
+    adminKubeconfigs: [`${KUBERNETES}/admin.conf`, `${KUBERNETES}/super-admin.conf`],
+    kubeletKubeconfig: `${KUBERNETES}/kubelet.conf`,
+    kubeletConfig: `${KUBELET}/config.yaml`,
+    runtimeTasks: RUNTIME_TASKS,
+  },
+  shell: { processes: LIST_PROCESSES, edited: LIST_EDITED, manifests: PRINT_MANIFESTS, deadMan: DEAD_MAN_FUNCTIONS },
+  certificates: kubeadmCertificates,
+  upgrade: kubeadmUpgrade,
+};

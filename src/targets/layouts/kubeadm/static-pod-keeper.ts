@@ -1,0 +1,94 @@
+// The kubelet as a keeper: it runs what has a manifest in its folder.
+
+import { say } from "../../../text/say.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import { runScript } from "../../access/run-script.ts";
+import type { EtcdKeeper, EtcdProgram, Keeper } from "../keeper.ts";
+import type { ControlPlaneRole } from "../processes.ts";
+import { HELD, MANIFESTS, ORIGINAL, STATIC_PODS } from "./paths.ts";
+import { type StaticPod, startEditedPod, startPod, stopPod } from "./static-pods.ts";
+
+const ASK_MS = 60_000;
+
+/** A reference that containerd takes; it must not look like an option. */
+const IMAGE = /^[\w][\w./:@-]*$/;
+/** The image named by the manifest, wherever that is now. */
+const FIND_IMAGE = `
+for file in "$@"; do
+  [ -f "$file" ] || continue
+  sed -n 's/^ *\\(- \\)\\{0,1\\}image: *["'"'"']\\{0,1\\}\\([^"'"'"' ]*\\).*/\\2/p' "$file" | head -n 1
+  exit 0
+done`;
+
+/** $1 image, $2 folder. Copies its programs there, and prints their names. */
+const UNPACK_PROGRAMS = `
+set -e
+rm -rf "$2"
+mkdir -p "$2/image"
+ctr --namespace k8s.io images mount "$1" "$2/image" >/dev/null
+trap 'ctr --namespace k8s.io images unmount "$2/image" >/dev/null' EXIT
+for program in etcd etcdctl etcdutl; do
+  for folder in usr/local/bin usr/bin bin; do
+    [ ! -f "$2/image/$folder/$program" ] || { cp -L "$2/image/$folder/$program" "$2/$program"; echo "$program"; break; }
+  done
+done`;
+
+export function staticPodKeeper(machine: NodeMachine, role: ControlPlaneRole): Keeper {
+  const pod = staticPod(machine, role);
+  const { manifest } = pod;
+  const { via } = machine.access;
+  return {
+    machine,
+    role,
+    controlPlaneOnly: true,
+    needs: [],
+    stop: (how, scanner, signal) => stopPod(pod, how, scanner, signal),
+    start: (scanner, signal) => startPod(pod, scanner, signal),
+    describeStop: (how) => {
+      const away = `${via} mv ${MANIFESTS}/${manifest} ${HELD}/${manifest}`;
+      return how === "kill" ? `${away} && ${via} kill -KILL PID-OF-${role}` : `${away} (the kubelet ends its container)`;
+    },
+    describeStart: () => `${via} mv ${HELD}/${manifest} ${MANIFESTS}/${manifest} (the kubelet starts its container)`,
+    deadMan: { stop: (how) => ["dm_stop", manifest, role, how], start: ["release_manifest", manifest], wait: ["dm_await", role] },
+  };
+}
+
+export function etcdPodKeeper(machine: NodeMachine): EtcdKeeper {
+  const pod = staticPod(machine, "etcd");
+  const { manifest } = pod;
+  return {
+    ...staticPodKeeper(machine, "etcd"),
+    startWith: (args, scan, scanner, signal) => startEditedPod(pod, args, scan, scanner, signal),
+    describeStartWith: (args, joining) => {
+      const then = joining ? "; once it has joined, the original is put back" : "";
+      return `${machine.access.via} mv ${HELD}/${manifest} ${ORIGINAL}/${manifest}, and ${MANIFESTS}/${manifest} with ${args.join(" ")} in its place${then}`;
+    },
+    program: (signal) => programOf(pod, signal),
+    whyItMayStart: say`its manifest is in place, so the kubelet may start etcd at any moment`,
+    log: "/var/log/pods",
+    shellName: "",
+  };
+}
+
+function staticPod(machine: NodeMachine, role: ControlPlaneRole): StaticPod {
+  return { machine, role, manifest: STATIC_PODS.find((each) => each.role === role)?.manifest ?? `${role}.yaml` };
+}
+
+/** The image has the version in its tag: "3.5.24" of etcd:3.5.24-0. */
+async function programOf({ machine, manifest }: StaticPod, signal: AbortSignal): Promise<EtcdProgram> {
+  const places = [`${HELD}/${manifest}`, `${MANIFESTS}/${manifest}`];
+  const image = await runScript(machine, FIND_IMAGE, places, { timeoutMs: ASK_MS, what: say`reading etcd's manifest` }, signal);
+  if (!IMAGE.test(image))
+    return {
+      version: null,
+      image: null,
+      whyNoImage: say`no etcd manifest that names an image`,
+      copy: { script: UNPACK_PROGRAMS, from: "" },
+    };
+  return {
+    version: /:v?(\d+\.\d+\.\d+)/.exec(image)?.[1] ?? null,
+    image,
+    whyNoImage: null,
+    copy: { script: UNPACK_PROGRAMS, from: image },
+  };
+}

@@ -1,0 +1,119 @@
+// How a distribution lays out its nodes. Code outside this folder learns paths and procedures from here, and from nowhere else.
+
+import type { Op } from "../../core/op.ts";
+import type { Message } from "../../text/say.ts";
+import type { Json } from "../../util/json.ts";
+import type { NodeMachine } from "../access/node-access.ts";
+import type { NeedCheck } from "../tools/need-checks.ts";
+import type { EtcdKeeper, Keeper, Service } from "./keeper.ts";
+import type { Role } from "./processes.ts";
+
+export interface Layout {
+  readonly keeper: (machine: NodeMachine, role: Exclude<Role, "etcd">) => Keeper;
+  readonly etcd: EtcdLayout;
+  readonly paths: LayoutPaths;
+  readonly shell: LayoutShell;
+  readonly certificates: CertificateProcedures;
+  readonly upgrade: UpgradeProcedures;
+}
+
+interface EtcdLayout {
+  /** The etcd of a machine; null for none. Throws TARGET_UNREACHABLE when it cannot be asked. */
+  readonly find: (machine: NodeMachine, signal: AbortSignal) => Promise<FoundEtcd | null>;
+  readonly keeper: (member: { readonly machine: NodeMachine; readonly service: Service }) => EtcdKeeper;
+  /** Assumed on a node where none could be found. */
+  readonly usual: { readonly service: Service; readonly dataDir: string };
+  /** Whether the distribution runs such a member on every control plane node. */
+  readonly isStacked: (service: Service) => boolean;
+  /** Common name of the certificate that API servers show etcd. */
+  readonly apiServerUser: string;
+}
+
+/** Settings that are read; the environment of a process may hold passwords besides. */
+export const ETCD_SETTINGS = [
+  "name",
+  "data-dir",
+  "wal-dir",
+  "advertise-client-urls",
+  "initial-advertise-peer-urls",
+  "cert-file",
+  "key-file",
+  "trusted-ca-file",
+] as const;
+export type EtcdSetting = (typeof ETCD_SETTINGS)[number];
+
+/** One etcd as a machine tells of it. */
+export interface FoundEtcd {
+  readonly service: Service;
+  readonly settings: ReadonlyMap<EtcdSetting, string>;
+}
+
+interface LayoutPaths {
+  readonly manifests: string;
+  /** The folder of the cluster's certificates. */
+  readonly pki: string;
+  /** Each without its ending, `.crt` or `.key`. API servers show `kubeletClient` to kubelets. */
+  readonly keyPairs: Readonly<Record<"authority" | "apiServer" | "kubeletClient" | "etcdAuthority" | "etcdServer", string>>;
+  /** The usual one first. */
+  readonly adminKubeconfigs: readonly [string, ...string[]];
+  readonly kubeletKubeconfig: string;
+  readonly kubeletConfig: string;
+  /** containerd's folder of running tasks. */
+  readonly runtimeTasks: string;
+}
+
+/** Parts of POSIX scripts that run on a node. */
+interface LayoutShell {
+  /**
+   * Prints `p ROLE PID START STATE` for each process, `m ROLE` for what may start at any moment and `h ROLE` for what is held down. Runs several times a
+   * second, so it must not fork. It has `fd_service`, `fd_data`, and `fd_stat PID`, which sets `state` and `start`.
+   */
+  readonly processes: string;
+  /** Prints `o ROLE` for each component whose own settings are replaced. */
+  readonly edited: string;
+  /** Prints each component's manifest below a line `== manifest ROLE`. */
+  readonly manifests: string;
+  /**
+   * Defines the functions that keepers name, `bring_back_pki TAG`, and `dm_bring_back TAG`, which calls `bring_back_data` only while etcd is held down.
+   * They have `fd_service`, `dm_processes ROLE` and `dm_signal PID START SIGNAL`.
+   */
+  readonly deadMan: string;
+}
+
+/** The distribution's part of an operation on one node. */
+export interface Procedure<K extends Op["op"], Result = Json> {
+  readonly perform: (op: Extract<Op, { op: K }>, machine: NodeMachine, signal: AbortSignal) => Promise<Result>;
+  readonly describe: (op: Extract<Op, { op: K }>, machine: NodeMachine) => string;
+  readonly needs: (op: Extract<Op, { op: K }>, machine: NodeMachine) => readonly NeedCheck[];
+}
+
+export interface CertificateProcedures {
+  /** Gives each certificate in PEM below a line `== NAME FILE`, and never a key. */
+  readonly read: (machine: NodeMachine, signal: AbortSignal) => Promise<string>;
+  /** What to do about a server that still presents its old certificate. */
+  readonly staleHint: Message;
+  readonly copyAside: Procedure<"pki.copyAside">;
+  readonly renew: Procedure<"pki.renew", Readonly<Record<string, Json>>>;
+  readonly bringBack: Procedure<"pki.bringBack">;
+  readonly discardAside: Procedure<"pki.discardAside">;
+}
+
+/** Whether a node has a copy from before an upgrade, and whether the upgrade was begun there. */
+export type UpgradeState = "none" | "copied" | "begun";
+
+export interface UpgradeProcedures {
+  readonly plan: Procedure<"upgrade.plan">;
+  readonly copyAside: Procedure<"upgrade.copyAside">;
+  readonly node: Procedure<"upgrade.node">;
+  /** What upgrading takes besides on a node that runs etcd. */
+  readonly etcdNeeds: (machine: NodeMachine, dataDir: string) => readonly NeedCheck[];
+  /** What a control plane node needs to run its old version again. */
+  readonly rollBackNeeds: (machine: NodeMachine) => readonly NeedCheck[];
+  readonly stateOf: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<UpgradeState>;
+  /** Ends an upgrade that outlived its runner. */
+  readonly abort: (machine: NodeMachine, signal: AbortSignal) => Promise<unknown>;
+  /** Puts the copy's files and programs back; what is held down stays down. */
+  readonly putBack: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<void>;
+  /** Removes the copy; says what it did. */
+  readonly discard: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<string>;
+}

@@ -1,0 +1,95 @@
+// The processes that drills act on, whatever keeps them up.
+
+import { errorOf } from "../../core/recorded.ts";
+import { say } from "../../text/say.ts";
+import type { NodeMachine } from "../access/node-access.ts";
+import { lastLine } from "../access/run-script.ts";
+
+export const CONTROL_PLANE_ROLES = ["etcd", "apiserver", "controller-manager", "scheduler"] as const;
+export type ControlPlaneRole = (typeof CONTROL_PLANE_ROLES)[number];
+export type Role = ControlPlaneRole | "kubelet";
+
+/** One role on one machine. */
+export interface Component {
+  readonly machine: NodeMachine;
+  readonly role: Role;
+}
+
+/** One process that drills are interested in, as its node counts. */
+export interface NodeProcess {
+  readonly role: Role;
+  readonly pid: number;
+  /** Field 22 of /proc/PID/stat. */
+  readonly startTime: string;
+  /** State T: SIGSTOP. */
+  readonly stopped: boolean;
+}
+
+export interface ProcessScan {
+  /** Oldest first: two of one role while one of them ends. */
+  readonly processes: readonly NodeProcess[];
+}
+
+export interface Scanner {
+  /** Throws TARGET_UNREACHABLE when the machine cannot be asked. */
+  readonly scan: (machine: NodeMachine, signal: AbortSignal) => Promise<ProcessScan>;
+}
+
+/** Name of a component of the Kubernetes layer: "apiserver-drill-control-plane2", "kubelet-drill-worker". */
+export function componentName(role: Exclude<Role, "etcd">, node: string): string {
+  return `${role}-${node}`;
+}
+
+/** The processes of a role on a node, by one scan. */
+export async function processesOf(component: Component, context: Scanner, signal: AbortSignal): Promise<readonly NodeProcess[]> {
+  return ofRole(component, await context.scan(component.machine, signal));
+}
+
+/** Those of its role in a scan, oldest first. */
+export function ofRole({ role }: Component, scan: ProcessScan): readonly NodeProcess[] {
+  return scan.processes.filter((process) => process.role === role);
+}
+
+export function named({ machine, role }: Component): { readonly node: string; readonly role: string } {
+  return { node: machine.name, role };
+}
+
+/** Sends signal $3 to process $1 if it is still the one that started at $2 (field 22 of its stat), looked up right before. */
+export const SIGNAL_SCRIPT = `
+pid=$1 started=$2 name=$3
+{ IFS= read -r stat < "/proc/$pid/stat"; } 2>/dev/null || { echo gone; exit 0; }
+# The second field is the command in parentheses and may hold spaces: what counts begins behind the last one.
+set -f
+set -- \${stat##*) }
+[ "$1" != Z ] && [ "\${20}" = "$started" ] || { echo gone; exit 0; }
+if kill -s "$name" "$pid"; then echo sent
+# It may have ended since it was looked at.
+elif [ -d "/proc/$pid" ]; then exit 1
+else echo gone; fi
+`;
+
+/** Sends a signal to exactly this process on a node; false when it is gone, so that a pid that was used again is never hit. */
+export async function signalOnNode(
+  machine: NodeMachine,
+  process: Pick<NodeProcess, "pid" | "startTime">,
+  name: "KILL" | "TERM" | "STOP" | "CONT",
+  signal: AbortSignal,
+): Promise<boolean> {
+  const result = await machine.access.script(SIGNAL_SCRIPT, [`${process.pid}`, process.startTime, name], {}, signal);
+  const said = result.stdout.trim();
+  if (result.exitCode === 0 && (said === "sent" || said === "gone")) return said === "sent";
+  throw errorOf(
+    "TOOL_FAILED",
+    say`${`SIG${name}`} could not be sent to process ${process.pid} on "${machine.name}": ${lastLine(result.stderr)}`,
+    say`a process that Firedrill may not signal needs root on the node`,
+  );
+}
+
+/** What a process is recognised by, for evidence: "412@8123". */
+export function identityOf({ pid, startTime }: Pick<NodeProcess, "pid" | "startTime">): string {
+  return `${pid}@${startTime}`;
+}
+
+export function isRunning(scan: ProcessScan, role: Role): boolean {
+  return scan.processes.some((process) => process.role === role);
+}

@@ -1,0 +1,63 @@
+// systemd as a keeper, of the kubelet and of an etcd that is a service.
+
+import { dirname } from "node:path";
+import { say } from "../../../text/say.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import { needsPrograms } from "../../access/node-needs.ts";
+import type { EtcdKeeper, Keeper } from "../keeper.ts";
+import { startEditedUnit, startUnit, stopUnit, type Unit } from "./units.ts";
+
+const ASK_MS = 60_000;
+
+/** $1 the folder that a service's etcd is in, $2 folder. Copies its programs there, and prints their names. */
+const COPY_PROGRAMS = `
+set -e
+rm -rf "$2"
+mkdir -p "$2"
+for program in etcd etcdctl etcdutl; do
+  [ ! -f "$1/$program" ] || { cp -L "$1/$program" "$2/$program"; echo "$program"; }
+done`;
+
+export function kubeletKeeper(machine: NodeMachine): Keeper {
+  return {
+    ...unitKeeper({ machine, role: "kubelet", unit: "kubelet" }),
+    needs: [needsPrograms(machine, ["systemctl"], "stop and start the kubelet")],
+    deadMan: { stop: () => null, start: ["dm_start_kubelet"], wait: null },
+  };
+}
+
+/** `program` is the one that the unit runs, by path. */
+export function etcdUnitKeeper(machine: NodeMachine, unit: string, program: string): EtcdKeeper {
+  const etcd: Unit = { machine, role: "etcd", unit };
+  const keeper = unitKeeper(etcd);
+  return {
+    ...keeper,
+    needs: [needsPrograms(machine, ["systemctl"], "stop and start etcd")],
+    describeStop: (how) => `${keeper.describeStop(how)} (and keep it from being started)`,
+    deadMan: { stop: (how) => ["stop_unit", unit, how], start: ["release_unit", unit], wait: ["dm_await", "etcd"] },
+    startWith: (args, _scan, scanner, signal) => startEditedUnit(etcd, args, scanner, signal),
+    describeStartWith: (args) => `${keeper.describeStart()} (with ${args.join(" ")} for this start)`,
+    program: async (signal) => {
+      const { exitCode, stdout } = await machine.access.script('"$1" --version', [program], { timeoutMs: ASK_MS }, signal);
+      const version = exitCode === 0 ? (/^etcd Version: (\S+)/m.exec(stdout)?.[1] ?? null) : null;
+      return { version, image: null, whyNoImage: null, copy: { script: COPY_PROGRAMS, from: dirname(program) } };
+    },
+    whyItMayStart: say`nothing holds ${unit} back, so systemd may start it at any moment`,
+    log: `journalctl -u ${unit}`,
+    shellName: unit,
+  };
+}
+
+function unitKeeper(on: Unit): Omit<Keeper, "needs" | "deadMan"> {
+  const { machine, role, unit } = on;
+  const { via } = machine.access;
+  return {
+    machine,
+    role,
+    controlPlaneOnly: false,
+    stop: (how, scanner, signal) => stopUnit(on, how, scanner, signal),
+    start: (scanner, signal) => startUnit(on, scanner, signal),
+    describeStop: (how) => `${how === "kill" ? `${via} systemctl kill -s KILL ${unit} && ` : ""}${via} systemctl stop ${unit}`,
+    describeStart: () => `${via} systemctl start ${unit}`,
+  };
+}
