@@ -9,10 +9,8 @@ import type { Json } from "../../src/util/json.ts";
 import { seeded } from "../../src/util/random.ts";
 import { byKey, type FakeCluster, type FakeMember, fakeCluster, followers, hashOf, leaderData, member, settle } from "./fake-cluster.ts";
 import { type FakeControlPlane, type FakeShape, fakeControlPlane, planeView, settlePlane } from "./fake-components.ts";
-import { isPlaneOp, performPlane } from "./fake-kube-ops.ts";
-import { isMachineOp, performMachine, refuseUnreachable } from "./fake-machine-ops.ts";
 import { type FakeMachines, type FakeSite, machineReader, machineViews, settleMachines } from "./fake-machines.ts";
-import { performFake } from "./fake-ops.ts";
+import { performFake } from "./fake-operations/index.ts";
 
 export interface MemoryTarget extends Target {
   readonly cluster: FakeCluster;
@@ -52,15 +50,6 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
     if (site !== null) settleMachines(site);
   };
   settleAll();
-  const carryOut = (op: Op): Json => {
-    if (isMachineOp(op)) {
-      if (site === null) throw new Error(`no machines in this target: ${op.op}`);
-      return performMachine(site, op);
-    }
-    if (!isPlaneOp(op)) return performFake(cluster, op);
-    if (plane === null) throw new Error(`no Kubernetes in this target: ${op.op}`);
-    return performPlane(plane, cluster, op);
-  };
   const performed: Op[] = [];
   const deadMen = new Map<string, DeadMan>();
   return {
@@ -90,8 +79,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
     perform: async (op, signal): Promise<Json> => {
       signal.throwIfAborted();
       performed.push(op);
-      if (site !== null) refuseUnreachable(site, op);
-      const evidence = carryOut(op);
+      const evidence = performFake(op, cluster, plane, site);
       settleAll();
       return evidence;
     },

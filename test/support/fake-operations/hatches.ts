@@ -1,0 +1,14 @@
+import { FiredrillError } from "../../../src/core/errors.ts";
+import type { hatchOperations } from "../../../src/core/operations/hatches.ts";
+import type { Fakes } from "./world.ts";
+
+export const hatchFakes: Fakes<typeof hatchOperations> = {
+  "command.run": (op, { cluster }) => {
+    const [verb = "", name = ""] = op.argv;
+    if (verb === "set") cluster.switches.add(name);
+    if (verb === "unset") cluster.switches.delete(name);
+    if (verb === "has" && !cluster.switches.has(name)) throw new FiredrillError("TOOL_FAILED", `"has ${name}" ended with exit code 1`);
+    return { argv: op.argv, exitCode: 0 };
+  },
+  "manual.prompt": () => ({ answer: "done" }),
+};

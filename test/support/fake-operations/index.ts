@@ -1,0 +1,70 @@
+// What each operation does to the fake cluster: as idempotent as the real ones have to be, and as strict about order.
+
+import type { OPERATIONS, Op } from "../../../src/core/operations/index.ts";
+import type { Json } from "../../../src/util/json.ts";
+import { type FakeCluster, settle } from "../fake-cluster.ts";
+import type { FakeControlPlane } from "../fake-components.ts";
+import { type FakeSite, machineUp, nodeOf } from "../fake-machines.ts";
+import { backupFakes } from "./backups.ts";
+import { certificateFakes } from "./certificates.ts";
+import { dataFakes } from "./data.ts";
+import { etcdFakes } from "./etcd.ts";
+import { floodFakes } from "./flood.ts";
+import { hatchFakes } from "./hatches.ts";
+import { namespaceFakes } from "./namespaces.ts";
+import { networkFakes } from "./network.ts";
+import { nodeFakes } from "./nodes.ts";
+import { powerFakes } from "./power.ts";
+import { processFakes } from "./processes.ts";
+import { routeFakes } from "./routes.ts";
+import { snapshotFakes } from "./snapshots.ts";
+import { upgradeFakes } from "./upgrade.ts";
+import { webhookFakes } from "./webhooks.ts";
+import { workloadFakes } from "./workloads.ts";
+import type { Fakes, FakeWorld } from "./world.ts";
+
+const FAKES: Fakes<typeof OPERATIONS> = {
+  ...processFakes,
+  ...networkFakes,
+  ...routeFakes,
+  ...powerFakes,
+  ...dataFakes,
+  ...etcdFakes,
+  ...snapshotFakes,
+  ...backupFakes,
+  ...certificateFakes,
+  ...upgradeFakes,
+  ...nodeFakes,
+  ...workloadFakes,
+  ...namespaceFakes,
+  ...webhookFakes,
+  ...floodFakes,
+  ...hatchFakes,
+};
+
+export function performFake(op: Op, cluster: FakeCluster, plane: FakeControlPlane | null, site: FakeSite | null): Json {
+  const world: FakeWorld = {
+    cluster,
+    get plane() {
+      if (plane === null) throw new Error(`no Kubernetes in this target: ${op.op}`);
+      return plane;
+    },
+    get site() {
+      if (site === null) throw new Error(`no machines in this target: ${op.op}`);
+      return site;
+    },
+    perform: (inner) => performFake(inner, cluster, plane, site),
+  };
+  if (site !== null) refuseUnreachable(site, op);
+  const evidence = (FAKES[op.op] as (op: Op, world: FakeWorld) => Json)(op, world);
+  settle(cluster);
+  return evidence;
+}
+
+/** Processes and data on a machine that is off or frozen cannot be reached. */
+function refuseUnreachable(site: FakeSite, op: Op): void {
+  if (!/^(member|component|data)\./.test(op.op)) return;
+  const process = "member" in op ? op.member : "component" in op ? op.component : undefined;
+  const node = process === undefined ? undefined : nodeOf(site, process);
+  if (node !== undefined) machineUp(site, node);
+}

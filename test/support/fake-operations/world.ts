@@ -1,0 +1,41 @@
+// What fake operations act on.
+
+import { FiredrillError } from "../../../src/core/errors.ts";
+import { STEP_LABEL } from "../../../src/core/kube.ts";
+import type { KubeObject } from "../../../src/core/kube-objects.ts";
+import type { Op, OpOf } from "../../../src/core/operations/index.ts";
+import type { Json } from "../../../src/util/json.ts";
+import { type FakeCluster, type FakeData, member } from "../fake-cluster.ts";
+import type { FakeControlPlane } from "../fake-components.ts";
+import type { FakeSite } from "../fake-machines.ts";
+
+/** Reading a layer that the target lacks throws. */
+export interface FakeWorld {
+  readonly cluster: FakeCluster;
+  readonly plane: FakeControlPlane;
+  readonly site: FakeSite;
+  /** For an operation that is made of others. */
+  readonly perform: (op: Op) => Json;
+}
+
+/** One entry for each operation of a family. */
+export type Fakes<Family extends readonly { readonly name: Op["op"] }[]> = {
+  readonly [Name in Family[number]["name"]]: (op: OpOf<Name>, world: FakeWorld) => Json;
+};
+
+export function reachApi({ kube }: FakeControlPlane): FakeControlPlane["kube"] {
+  if (kube.servers.every((name) => kube.down.has(name))) throw new FiredrillError("KUBE_UNREACHABLE", "no API server answers");
+  return kube;
+}
+
+export function stored(cluster: FakeCluster, name: string): FakeData {
+  const data = member(cluster, name).data;
+  if (data === null) throw new Error(`${name} has no data`);
+  return data;
+}
+
+/** With our mark, or without it. */
+export function marked(object: KubeObject, mark: string | null): KubeObject {
+  const { [STEP_LABEL]: _, ...labels } = object.metadata.labels ?? {};
+  return { ...object, metadata: { ...object.metadata, labels: mark === null ? labels : { ...labels, [STEP_LABEL]: mark } } };
+}
