@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import type { BoundDrill, LookContext, StepPlan } from "../src/core/drill.ts";
-import { type Op, opsSchema } from "../src/core/op.ts";
+import { type Op, opsSchema } from "../src/core/operations/index.ts";
 import { drills } from "../src/drills/index.ts";
 import { isObject, type Json } from "../src/util/json.ts";
 import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";

@@ -3,8 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { assertions } from "../src/assertions/index.ts";
 import type { Pod } from "../src/core/kube-objects.ts";
-import type { Op } from "../src/core/operations/index.ts";
-import { opPermissions } from "../src/core/operations/index.ts";
+import { type Op, opPermissions } from "../src/core/operations/index.ts";
 import { accessesOf, CANARY_NAMESPACE, covers, type KubeAccess, type Permission, sayAccess } from "../src/core/permission.ts";
 import { drills } from "../src/drills/index.ts";
 import { probes } from "../src/probes/index.ts";

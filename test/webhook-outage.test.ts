@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import type { StepPlan } from "../src/core/drill.ts";
 import { STEP_LABEL, WEBHOOKS_ANNOTATION } from "../src/core/kube.ts";
 import type { EndpointSlice, KubeObject, Workload } from "../src/core/kube-objects.ts";
-import type { Op } from "../src/core/op.ts";
+import type { Op } from "../src/core/operations/index.ts";
 import { accessesOf, covers, sayAccess } from "../src/core/permission.ts";
 import { DEAD_WEBHOOK, type WebhookConfiguration } from "../src/core/webhooks.ts";
 import { webhookOutage } from "../src/drills/webhook-outage/index.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import { type Finding, rememberAll } from "../core/assertion.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import { monoMs } from "../util/clock.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { assertions } from "./index.ts";

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { Json } from "../util/json.ts";
 import type { Pair } from "./apart.ts";
-import type { Op } from "./op.ts";
+import type { Op } from "./operations/index.ts";
 import type { Permission } from "./permission.ts";
 import type { FromMessage } from "./recorded.ts";
 import type { StandsThere } from "./stands-there.ts";

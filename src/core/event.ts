@@ -6,7 +6,7 @@ import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { Environment } from "./environment.ts";
 import type { ObjectiveSpec } from "./objective.ts";
-import type { Op } from "./op.ts";
+import type { Op } from "./operations/index.ts";
 import type { Outcome, Verdict } from "./outcome.ts";
 import type { Plan, PlannedStep } from "./plan.ts";
 import type { FromMessage } from "./recorded.ts";

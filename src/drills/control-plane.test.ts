@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, names, perform, pids, plane, planOf, proofOf, start, why } from "../../test/support/drill-steps.ts";
 import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 
 const CONTROL_PLANE = [1, 2, 3]

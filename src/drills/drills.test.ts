@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { lookAt, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { StepPlan } from "../core/drill.ts";
 import { FiredrillError } from "../core/errors.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 import { drills } from "./index.ts";
 

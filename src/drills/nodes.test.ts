@@ -5,7 +5,7 @@ import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Pod, PodDisruptionBudget, Toleration } from "../core/kube-objects.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 
 describe("draining a node", () => {

@@ -1,9 +1,9 @@
 // Networks that are cut between nodes, and between members of etcd. The rest is in test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, perform, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
-import { type MemoryTarget } from "../../test/support/memory-target.ts";
+import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 
 const machines = (): MemoryTarget => kubernetes("kubeadm");

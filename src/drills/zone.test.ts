@@ -4,7 +4,7 @@ import { kubernetes, names, perform, plane, planOf, proofOf, why } from "../../t
 import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import type { KubeObject } from "../core/kube-objects.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import { messageText } from "../text/say.ts";
 
 // cp-1 and w-1 are in zone a.

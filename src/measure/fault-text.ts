@@ -1,8 +1,7 @@
 // What happened to the cluster, in the words of whoever was woken by it: "etcd leader m1 was killed". Read off the operations, which are in the journal.
 
 import { type CutPath, HARMS, type Hit } from "../core/operations/harms.ts";
-import type { Op } from "../core/operations/index.ts";
-import { factsOf } from "../core/operations/index.ts";
+import { factsOf, type Op } from "../core/operations/index.ts";
 import { joinNames } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 

@@ -1,7 +1,6 @@
 // Steps and faults: which time belongs to which fault, and what came back when.
 import { RECOVERY_KINDS } from "../core/fields.ts";
-import type { Op } from "../core/operations/index.ts";
-import { factsOf } from "../core/operations/index.ts";
+import { factsOf, type Op } from "../core/operations/index.ts";
 import type { StepResult } from "../core/record.ts";
 import type { Messages } from "../text/messages.ts";
 import { groupBy } from "../util/group-by.ts";

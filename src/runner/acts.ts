@@ -1,6 +1,5 @@
 import type { ActPhase, EventBody } from "../core/event.ts";
-import type { Op } from "../core/operations/index.ts";
-import { factsOf } from "../core/operations/index.ts";
+import { factsOf, type Op } from "../core/operations/index.ts";
 import { errorText, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { type Message, say } from "../text/say.ts";

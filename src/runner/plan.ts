@@ -1,6 +1,6 @@
 import { type BoundDrill, type Drill, type LookContext, type StepPlan, victimsOf } from "../core/drill.ts";
 import { KUBE_ROLES, type KubeRole } from "../core/kube.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { MethodStep, Playbook, Registry } from "../core/playbook.ts";
 import { errorOf } from "../core/recorded.ts";

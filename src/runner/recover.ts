@@ -1,7 +1,7 @@
 // Putting right what a dead runner left: from its journal when there is one, by looking at the target (sweep.ts) when there is not.
 import { existsSync } from "node:fs";
 import type { RunEvent, RunStarted, StepIntent } from "../core/event.ts";
-import { opsSchema } from "../core/op.ts";
+import { opsSchema } from "../core/operations/index.ts";
 import { exitCode } from "../core/outcome.ts";
 import { recorded } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import { sideBySide } from "./side-by-side.ts";
 
 const places = (ops: readonly Op[]): readonly (readonly number[])[] => sideBySide(ops).map((batch) => batch.map(({ index }) => index));

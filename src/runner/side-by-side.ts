@@ -1,7 +1,6 @@
 // Which operations are carried out at once: the same thing done to several processes or folders that have nothing to do with each other. A static
 // pod takes a kubelet seconds to start, and whoever brings three members back by hand does not wait for the first before going to the second.
-import type { Op } from "../core/operations/index.ts";
-import { factsOf, subjectOf } from "../core/operations/index.ts";
+import { factsOf, type Op, subjectOf } from "../core/operations/index.ts";
 
 export interface Numbered {
   /** Place in the plan. */

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
 import type { EventBody } from "../core/event.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Registry } from "../core/playbook.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import type { Journal } from "./journal.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { assertions } from "../assertions/index.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
 import { drills } from "../drills/index.ts";
 import { parsePlaybook } from "../playbook/parse.ts";

@@ -1,7 +1,7 @@
 // Putting right what is found on a target by looking: no journal is needed.
 import type { RunEvent } from "../core/event.ts";
 import type { Webhook } from "../core/notice.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import { errorOf, errorText } from "../core/recorded.ts";
 import { damageIn, type Residue, type Target } from "../core/target.ts";
 import { type Message, say, type Text } from "../text/say.ts";

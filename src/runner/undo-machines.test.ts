@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { ClusterView, MachineView } from "../core/view.ts";
 import { messageText } from "../text/say.ts";
 import { problemMessage, undoProblems as problemsOf } from "./undo.ts";

@@ -3,7 +3,7 @@ import { memoryTarget } from "../../test/support/memory-target.ts";
 import { intent, journal } from "../../test/support/synthetic-run.ts";
 import type { EventBody, RunEvent } from "../core/event.ts";
 import type { KubeComponentView } from "../core/kube.ts";
-import type { Op } from "../core/op.ts";
+import type { Op } from "../core/operations/index.ts";
 import type { ClusterView, MemberView } from "../core/view.ts";
 import { messageText } from "../text/say.ts";
 import type { Journal } from "./journal.ts";

@@ -1,8 +1,7 @@
 // Putting back what a step broke. The same code runs after success, after an abort, and in another process after the runner died:
 // all it needs is the recorded intent and a target that can be reached.
 import type { RunEvent, StepIntent } from "../core/event.ts";
-import type { Op } from "../core/operations/index.ts";
-import { factsOf, subjectOf } from "../core/operations/index.ts";
+import { factsOf, type Op, subjectOf } from "../core/operations/index.ts";
 import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../core/operations/undone.ts";
 import { errorText, type FromMessage, recorded, waiting } from "../core/recorded.ts";
 import type { DeadManState, Residue } from "../core/target.ts";

@@ -1,6 +1,6 @@
 import { access, rename, rm } from "node:fs/promises";
 import { expect, it } from "vitest";
-import type { Op } from "../../src/core/op.ts";
+import type { Op } from "../../src/core/operations/index.ts";
 import { connectEtcd, type EtcdClients } from "../../src/targets/etcd/client.ts";
 import { type EtcdOp, type EtcdOpContext, performEtcdOp } from "../../src/targets/etcd/ops.ts";
 import { etcdReader } from "../../src/targets/etcd/reader.ts";
@@ -14,7 +14,7 @@ const exists = (path: string): Promise<boolean> =>
     () => false,
   );
 
-/** Process and data operations over plain processes: what reinstating needs, with the contracts of core/op.ts. */
+/** Process and data operations over plain processes: what reinstating needs, with the contracts of core/operations. */
 function contextOf(cluster: PlainEtcd, clients: EtcdClients): EtcdOpContext {
   const perform = async (op: Op): Promise<Json> => {
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- what is not here must not be asked for

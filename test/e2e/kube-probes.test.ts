@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Shot } from "../../src/core/event.ts";
 import { componentOf, isComponentUp, runNamespace } from "../../src/core/kube.ts";
-import type { Op } from "../../src/core/op.ts";
+import type { Op } from "../../src/core/operations/index.ts";
 import { type ProbeSpec, SHOT } from "../../src/core/probe.ts";
 import type { Target } from "../../src/core/target.ts";
 import { type ProbeRun, startProbes } from "../../src/probes/client.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import type { LinkState } from "../../src/core/op.ts";
+import type { LinkState } from "../../src/core/operations/network.ts";
 import type { Target } from "../../src/core/target.ts";
 import type { ClusterView } from "../../src/core/view.ts";
 import { memberOf, processIdentity } from "../../src/core/view.ts";

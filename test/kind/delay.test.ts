@@ -2,7 +2,8 @@
 
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { LinkState, Op } from "../../src/core/op.ts";
+import type { Op } from "../../src/core/operations/index.ts";
+import type { LinkState } from "../../src/core/operations/network.ts";
 import { dockerNode } from "../../src/targets/access/docker/node.ts";
 import type { NodeMachine } from "../../src/targets/access/node-access.ts";
 import { armOnNode, disarmOnNode, listOnNode } from "../../src/targets/cluster/dead-men/on-node.ts";

@@ -1,7 +1,7 @@
 // Steps of single drills on the in-memory target, for tests of what is special about one.
 import { expect } from "vitest";
 import type { BoundDrill, Proof, StepPlan } from "../../src/core/drill.ts";
-import type { Op } from "../../src/core/op.ts";
+import type { Op } from "../../src/core/operations/index.ts";
 import { drills } from "../../src/drills/index.ts";
 import type { Json } from "../../src/util/json.ts";
 import type { FakeShape } from "./fake-components.ts";

@@ -2,7 +2,7 @@
 import type { LookContext } from "../../src/core/drill.ts";
 import type { ClusterIdentity, Environment } from "../../src/core/environment.ts";
 import type { Need } from "../../src/core/need.ts";
-import type { Op } from "../../src/core/op.ts";
+import type { Op } from "../../src/core/operations/index.ts";
 import { CAPABILITIES, type Capability, type DeadMan, type EtcdReader, type Target } from "../../src/core/target.ts";
 import type { ClusterView, LinkView, MemberView } from "../../src/core/view.ts";
 import type { Json } from "../../src/util/json.ts";

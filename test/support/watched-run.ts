@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { defineDrill } from "../../src/core/drill.ts";
 import type { RunEvent, StepIntent } from "../../src/core/event.ts";
-import type { Op } from "../../src/core/op.ts";
+import type { Op } from "../../src/core/operations/index.ts";
 import type { Registry } from "../../src/core/playbook.ts";
 import type { Precautions } from "../../src/core/precautions.ts";
 import type { DeadMan, Target } from "../../src/core/target.ts";

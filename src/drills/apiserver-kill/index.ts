@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { prepareServers, proveGone, seeComponents, waitReady } from "../shared/components.ts";
 
 /** Ends API servers and keeps them down. */

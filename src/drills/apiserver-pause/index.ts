@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { prepareServers, proveStopped, seeComponents, waitReady } from "../shared/components.ts";
 
 /** Freezes API servers: they accept connections and never answer. */

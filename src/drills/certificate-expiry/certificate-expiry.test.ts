@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { lookAt, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { certificateExpiry } from "./index.ts";
 
 const { signal } = new AbortController();

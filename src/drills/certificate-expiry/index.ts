@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { chooseControlPlane, controlPlaneNode, type RenewalState } from "../shared/certified-node.ts";

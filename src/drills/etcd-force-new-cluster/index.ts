@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
 import { joinTexts } from "../../text/lists.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { size } from "../../core/fields.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import type { Capability } from "../../core/target.ts";
 import { say } from "../../text/say.ts";

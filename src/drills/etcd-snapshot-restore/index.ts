@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import { databaseBytes } from "../../core/view.ts";
 import { type Message, say } from "../../text/say.ts";

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { leaderData } from "../../../test/support/fake-cluster.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { loadRegistry } from "../../cli/registry.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { createJournal, readJournal } from "../../runner/journal.ts";
 import { runMethod } from "../../runner/method.ts";

@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import type { Namespace } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
-import { opPermissions } from "../../core/operations/index.ts";
+import { type Op, opPermissions } from "../../core/operations/index.ts";
 import type { PersistentVolume } from "../../core/persistent-volume.ts";
 import { errorOf, inOne, recorded } from "../../core/recorded.ts";
 import { databaseBytes } from "../../core/view.ts";

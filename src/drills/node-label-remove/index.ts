@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { type DaemonSet, type Node, objectName, type Workload } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
-import { opPermissions } from "../../core/operations/index.ts";
+import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { errorOf, inOne, recorded } from "../../core/recorded.ts";
 import type { StandsThere } from "../../core/stands-there.ts";
 import { some } from "../../text/lists.ts";

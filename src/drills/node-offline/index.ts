@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { defineDrill, type LookContext, type Proof, type StepPlan } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
-import { opPermissions } from "../../core/operations/index.ts";
+import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { errorOf, recorded } from "../../core/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";

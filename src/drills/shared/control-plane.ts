@@ -1,5 +1,5 @@
 // The control plane above etcd, for procedures that change etcd's data under it: what to stop first and start last.
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { componentsOf, runs } from "./component-view.ts";
 import { waitReady } from "./components.ts";

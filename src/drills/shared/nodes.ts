@@ -3,7 +3,7 @@
 import type { LookContext } from "../../core/drill.ts";
 import { componentOf, isComponentUp, KUBE_ROLES, type KubeComponentView } from "../../core/kube.ts";
 import { isNodeReady, type Node } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { Permission } from "../../core/permission.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { MachineReader } from "../../core/target.ts";

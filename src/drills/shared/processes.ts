@@ -1,10 +1,9 @@
 // What the drills that take processes down have in common.
 
 import type { LookContext, Proof } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
-import type { ClusterView } from "../../core/view.ts";
-import { memberOf, processIdentity } from "../../core/view.ts";
+import { type ClusterView, memberOf, processIdentity } from "../../core/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { serversWithout } from "./component-view.ts";

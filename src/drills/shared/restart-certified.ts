@@ -1,4 +1,4 @@
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { RenewalState } from "./certified-node.ts";
 import { waitReady } from "./components.ts";
 import { waitFor } from "./processes.ts";

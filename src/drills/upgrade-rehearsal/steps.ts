@@ -1,4 +1,4 @@
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { UpgradeState } from "./preflight.ts";
 
 /** More than could be written during an upgrade: 1500 writes a second for a week. */

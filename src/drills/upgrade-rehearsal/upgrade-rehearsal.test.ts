@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { lookAt, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import type { Proof, StepPlan } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { Json } from "../../util/json.ts";
 import { upgradeRehearsal } from "./index.ts";
 

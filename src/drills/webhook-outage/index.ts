@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import type { Op } from "../../core/op.ts";
-import { opPermissions } from "../../core/operations/index.ts";
+import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { throughWebhooks } from "../../core/operations/webhooks.ts";
 import type { Permission } from "../../core/permission.ts";
 import { DEAD_WEBHOOK, WEBHOOK_CONFIGURATIONS } from "../../core/webhooks.ts";

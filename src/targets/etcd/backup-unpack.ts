@@ -1,7 +1,7 @@
 // Compressed backups are restored from an unpacked copy, which is deleted with everything else that a step leaves.
 import { open, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Backup } from "../../core/target.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -12,7 +12,7 @@ import { openScratchFolder } from "../tools/scratch-folder.ts";
 import { type EtcdLogins, requireLogins } from "./auth.ts";
 import { packingAt, readBackup } from "./backup.ts";
 
-type UnpackOp = Extract<Op, { op: "snapshot.unpack" }>;
+type UnpackOp = OpOf<"snapshot.unpack">;
 
 const PROGRAMS = { gzip: ["gzip", "-dc"], zip: ["unzip", "-p"], zstd: ["zstd", "-dc"] } as const;
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as zlib from "node:zlib";
 import { afterAll, expect, test } from "vitest";
 import { databaseFile, snapshotOf, zipOf } from "../../../test/support/backup-files.ts";
-import type { Packing } from "../../core/op.ts";
+import type { Packing } from "../../core/operations/snapshots.ts";
 import { readBackup } from "./backup.ts";
 import { unpackBackup } from "./backup-unpack.ts";
 

@@ -2,7 +2,7 @@
 import { createReadStream } from "node:fs";
 import { open, stat } from "node:fs/promises";
 import { FiredrillError } from "../../core/errors.ts";
-import type { Packing } from "../../core/op.ts";
+import type { Packing } from "../../core/operations/snapshots.ts";
 import { errorOf, errorText } from "../../core/recorded.ts";
 import type { Backup } from "../../core/target.ts";
 import { type Message, say } from "../../text/say.ts";

@@ -1,5 +1,5 @@
 // What etcd operations share: who answers, who leads, and how long to keep trying.
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf, errorText, waiting } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";

@@ -2,7 +2,7 @@
 import { stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { THIS_MACHINE } from "../../core/need.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { type ClusterView, databaseBytes } from "../../core/view.ts";
 import { type EtcdTools, snapshotTool } from "../tools/assets.ts";
 import type { NeedCheck } from "../tools/need-checks.ts";

@@ -3,7 +3,7 @@
 import { constants } from "node:fs";
 import { copyFile, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
@@ -19,8 +19,8 @@ import { startScratchMember } from "./scratch-member.ts";
 import { failureOf, restoreScratch } from "./scratch-restore.ts";
 import { readTrailer, renewTrailer } from "./snapshot-trailer.ts";
 
-type RestoreOp = Extract<Op, { op: "data.restore" }>;
-export type RaiseOp = Extract<Op, { op: "snapshot.raise" }>;
+type RestoreOp = OpOf<"data.restore">;
+export type RaiseOp = OpOf<"snapshot.raise">;
 
 /**
  * More than any etcd writes: its guide has a three-member cluster "complete more than 30,000 requests per second under heavy load". Raising costs the same

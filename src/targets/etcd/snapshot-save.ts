@@ -2,7 +2,7 @@
 // checking it costs no second pass over a database of many gigabytes.
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
@@ -14,7 +14,7 @@ import { etcdToolEnv } from "../tools/tool-env.ts";
 import type { SnapshotContext } from "./snapshot.ts";
 import { readTrailer, type Trailer, trailerTally } from "./snapshot-trailer.ts";
 
-type SaveOp = Extract<Op, { op: "snapshot.save" }>;
+type SaveOp = OpOf<"snapshot.save">;
 
 /** Without asking first, a member that is down would hold the save until its limit: `snapshot save` waits for a connection for ever. */
 const STATUS_MS = 15_000;

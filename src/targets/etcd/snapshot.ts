@@ -1,6 +1,6 @@
 // Snapshot operations.
 import { lstat, rm } from "node:fs/promises";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
 import { type Message, messageText, say } from "../../text/say.ts";

@@ -1,7 +1,7 @@
 // A run's canaries in a namespace that the playbook names: found and taken away by their label, as the namespace itself stays.
 import { type KubeClient, RUN_LABEL } from "../../core/kube.ts";
 import type { KubeObject } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
 import { counted, say } from "../../text/say.ts";
@@ -12,7 +12,7 @@ import { passesByItself, retryingCall } from "./ops-retry.ts";
 /** Deployments before the pods that they would make again. */
 const KINDS = ["deployments", "pods", "configmaps"] as const;
 
-export async function deleteCanaries(op: Extract<Op, { op: "kube.deleteCanaries" }>, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+export async function deleteCanaries(op: OpOf<"kube.deleteCanaries">, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const { namespace, run } = op;
   const deleted: string[] = [];
   for (const resource of KINDS) {

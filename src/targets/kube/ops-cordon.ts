@@ -1,13 +1,13 @@
 import { type KubeClient, STEP_LABEL } from "../../core/kube.ts";
 import type { Node } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
-type CordonOp = Extract<Op, { op: "kube.cordon" }>;
+type CordonOp = OpOf<"kube.cordon">;
 
 /**
  * Cordons a node and puts the step's tag on it in one write, or takes both off. A node that somebody else cordoned stays theirs: it gets

@@ -1,5 +1,5 @@
 import type { KubeClient } from "../../core/kube.ts";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
@@ -7,7 +7,7 @@ import { retryingCall } from "./ops-retry.ts";
 const AT_ONCE = 32;
 
 /** Deletes pods, each only if it is still that very one. */
-export async function deletePods(op: Extract<Op, { op: "kube.deletePods" }>, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+export async function deletePods(op: OpOf<"kube.deletePods">, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const { namespace, gracePeriodSeconds } = op;
   const grace = gracePeriodSeconds === null ? {} : { gracePeriodSeconds };
   const left = [...op.pods.entries()];

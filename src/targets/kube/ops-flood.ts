@@ -3,13 +3,13 @@ import { bystanderGroup, floodGroup, floodName } from "../../core/flood.ts";
 import { type KubeClient, type KubeConnection, STEP_LABEL } from "../../core/kube.ts";
 import type { KubeObject, KubeResource } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { endFlood, startFlood } from "./flood-process.ts";
 import { retryingCall } from "./ops-retry.ts";
 
-type FloodOp = Extract<Op, { op: "kube.flood" }>;
+type FloodOp = OpOf<"kube.flood">;
 
 /** In the order in which they go: the API is slow for everybody as long as the flood is exempt from its limits. */
 export const FLOOD_RESOURCES = ["flowschemas", "clusterrolebindings", "clusterroles"] as const;

@@ -1,12 +1,12 @@
 import { type KubeClient, LABELS_ANNOTATION, UNLABELLED_LABEL } from "../../core/kube.ts";
 import type { Node } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
-type LabelOp = Extract<Op, { op: "kube.labelNode" }>;
+type LabelOp = OpOf<"kube.labelNode">;
 
 /** Labels that a step has taken from a node, with what they were. */
 export function removedLabels({ metadata }: Node): Readonly<Record<string, string>> {

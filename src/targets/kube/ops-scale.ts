@@ -1,12 +1,12 @@
 import { type KubeClient, REPLICAS_ANNOTATION, STEP_LABEL } from "../../core/kube.ts";
 import type { Workload } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
-type ScaleOp = Extract<Op, { op: "kube.scale" }>;
+type ScaleOp = OpOf<"kube.scale">;
 
 /**
  * Sets a workload's replicas. With a tag, the tag and the number it had are put on it in the same write; with null they are taken off, and

@@ -2,7 +2,7 @@
 
 import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../core/kube.ts";
 import type { EndpointSlice } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
+import type { OpOf } from "../../core/operations/index.ts";
 import { errorOf, waiting } from "../../core/recorded.ts";
 import { type AdmissionWebhook, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/webhooks.ts";
 import { say } from "../../text/say.ts";
@@ -10,8 +10,8 @@ import { deadline, sleep } from "../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";
 
-type OpenOp = Extract<Op, { op: "kube.openWebhooks" }>;
-type CloseOp = Extract<Op, { op: "kube.closeWebhooks" }>;
+type OpenOp = OpOf<"kube.openWebhooks">;
+type CloseOp = OpOf<"kube.closeWebhooks">;
 
 /** By then there are pods again that are ready. A webhook that checks leases too has ended the controller managers, which make them: those come back first. */
 const ANSWERED_MS = 240_000;

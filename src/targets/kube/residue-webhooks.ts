@@ -1,7 +1,7 @@
 // Webhooks that drills have left in a cluster, or left open, and workloads that come back only around webhooks of their own.
 import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../core/kube.ts";
 import type { Workload } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { throughWebhooks } from "../../core/operations/webhooks.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { KEPT_ANNOTATION, REPLICAS_ANNOTATION, RUN_LABEL, STEP_LABEL } from "../../core/kube.ts";
 import type { KubeObject, KubeResource } from "../../core/kube-objects.ts";
-import { opsSchema } from "../../core/op.ts";
+import { opsSchema } from "../../core/operations/index.ts";
 import { type KubeOp, performKubeOp } from "./ops.ts";
 import { findKubeResidue } from "./residue.ts";
 

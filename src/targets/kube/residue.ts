@@ -10,7 +10,7 @@ import {
   UNLABELLED_LABEL,
 } from "../../core/kube.ts";
 import { type KubeObject, type Namespace, type Node, objectName, type Workload } from "../../core/kube-objects.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { Permission } from "../../core/permission.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";

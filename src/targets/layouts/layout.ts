@@ -1,6 +1,6 @@
 // How a distribution lays out its nodes. Code outside this folder learns paths and procedures from here, and from nowhere else.
 
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { NodeMachine } from "../access/node-access.ts";

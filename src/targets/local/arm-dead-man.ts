@@ -1,5 +1,5 @@
 import { FiredrillError } from "../../core/errors.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import type { DeadMan } from "../../core/target.ts";
 import { type CommandAccess, surroundedArgv } from "../tools/command-surroundings.ts";
 import type { Control } from "./control-client.ts";

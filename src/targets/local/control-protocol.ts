@@ -1,7 +1,7 @@
 // What is said over a supervisor's socket: one request a connection, one line of JSON each way.
 
 import { z } from "zod";
-import { type Op, opSchema } from "../../core/op.ts";
+import { type Op, type OpOf, opSchema } from "../../core/operations/index.ts";
 import type { DeadManState } from "../../core/target.ts";
 import type { LinkView } from "../../core/view.ts";
 import type { Message } from "../../text/say.ts";
@@ -9,10 +9,10 @@ import type { Json } from "../../util/json.ts";
 import { deadManSchema } from "./dead-men.ts";
 import type { ProcessState } from "./supervised-process.ts";
 
-export type MemberOp = Extract<Op, { op: "member.start" | "member.stop" | "member.pause" | "member.resume" }>;
-export type ComponentOp = Extract<Op, { op: "component.start" | "component.stop" | "component.pause" | "component.resume" }>;
+export type MemberOp = OpOf<"member.start" | "member.stop" | "member.pause" | "member.resume">;
+export type ComponentOp = OpOf<"component.start" | "component.stop" | "component.pause" | "component.resume">;
 /** Operations only the owner of the processes can carry out. */
-export type ProcessOp = MemberOp | ComponentOp | Extract<Op, { op: "links.set" }>;
+export type ProcessOp = MemberOp | ComponentOp | OpOf<"links.set">;
 
 export const requestSchema = z.discriminatedUnion("method", [
   z.strictObject({ method: z.literal("status") }),

@@ -4,7 +4,7 @@
 import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { errorLine } from "../../core/errors.ts";
-import { type Op, opsSchema } from "../../core/op.ts";
+import { type Op, opsSchema } from "../../core/operations/index.ts";
 import type { DeadMan, DeadManState } from "../../core/target.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { deadline, sleep, wallNow } from "../../util/clock.ts";

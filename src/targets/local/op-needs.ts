@@ -1,5 +1,5 @@
 // What the operations on a local target take: its programs, which may have gone since it was made, and room on the disk.
-import type { Op } from "../../core/op.ts";
+import type { Op, OpOf } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { needsRestoreTool, snapshotBytes } from "../etcd/snapshot-needs.ts";
 import type { NeedCheck } from "../tools/need-checks.ts";
@@ -35,7 +35,7 @@ export function memberNeeds({ target }: LocalNeeds): readonly NeedCheck[] {
   return [needsProgram(target.tools.etcd, "start etcd again")];
 }
 
-export function componentNeeds({ component }: Extract<Op, { op: "component.start" }>, { target }: LocalNeeds): readonly NeedCheck[] {
+export function componentNeeds({ component }: OpOf<"component.start">, { target }: LocalNeeds): readonly NeedCheck[] {
   const { kubernetes } = target;
   const spec = kubernetes === null ? undefined : componentSpecs(kubernetes).find(({ name }) => name === component);
   return kubernetes === null || spec === undefined ? [] : [needsProgram(programOf(spec.role, kubernetes), `start ${component} again`)];

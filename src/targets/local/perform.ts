@@ -2,7 +2,7 @@
 
 import { FiredrillError } from "../../core/errors.ts";
 import type { Need } from "../../core/need.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";

@@ -3,7 +3,7 @@ import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { BackupContents, BackupEvidence } from "../../core/backup-evidence.ts";
 import { FiredrillError } from "../../core/errors.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op, OpOf } from "../../core/operations/index.ts";
 import { errorWhat } from "../../core/recorded.ts";
 import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
@@ -23,7 +23,7 @@ import type { KubeTools } from "../tools/kube-assets.ts";
 import { readContents } from "./rehearse-contents.ts";
 
 export type BackupOp = Extract<Op, { op: `backup.${string}` }>;
-export type RehearseOp = Extract<Op, { op: "backup.rehearse" }>;
+export type RehearseOp = OpOf<"backup.rehearse">;
 
 export interface RehearsalContext {
   readonly tools: EtcdTools;

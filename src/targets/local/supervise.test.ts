@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type FakeTarget, fakeTarget, freshHome } from "../../../test/support/fake-target.ts";
-import type { LinkState } from "../../core/op.ts";
+import type { LinkState } from "../../core/operations/network.ts";
 import { say } from "../../text/say.ts";
 import { poll } from "../../util/poll.ts";
 import { isAlive, processStartTime, signalExactly } from "../../util/process-identity.ts";

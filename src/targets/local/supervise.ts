@@ -3,7 +3,7 @@
 
 import { rmSync } from "node:fs";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
-import type { Op } from "../../core/op.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { every, monoMs } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
 import type { Json } from "../../util/json.ts";

@@ -1,7 +1,7 @@
 // The escape hatches: a program on the runner's machine, and a person. The same on every target.
 import { basename } from "node:path";
 import { hatchOperations } from "../../core/operations/hatches.ts";
-import type { Op } from "../../core/operations/index.ts";
+import type { Op, OpOf } from "../../core/operations/index.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
@@ -12,7 +12,7 @@ import type { NeedCheck } from "./need-checks.ts";
 import { type OpTable, wholeFamily } from "./op-table.ts";
 import { needsCommand } from "./runner-needs.ts";
 
-export type HatchOp = Extract<Op, { op: "command.run" | "manual.prompt" }>;
+export type HatchOp = OpOf<"command.run" | "manual.prompt">;
 
 export interface HatchContext extends CommandAccess {
   /** Asks a person and gives the answer; null where there is nobody to ask. */

@@ -5,7 +5,7 @@ import type { Transform } from "node:stream";
 import { pipeline } from "node:stream";
 import * as zlib from "node:zlib";
 import { FiredrillError } from "../../core/errors.ts";
-import type { Packing } from "../../core/op.ts";
+import type { Packing } from "../../core/operations/snapshots.ts";
 import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 

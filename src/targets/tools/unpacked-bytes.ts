@@ -1,5 +1,5 @@
 import { open } from "node:fs/promises";
-import type { Packing } from "../../core/op.ts";
+import type { Packing } from "../../core/operations/snapshots.ts";
 
 /** Databases of Kubernetes shrink to a fifth and less; where a file does not tell its content's size, that is what is reckoned with. */
 const USUAL_RATIO = 5;

@@ -1,6 +1,6 @@
 // What a guardian's process does with its life.
 import { errorLine } from "../../../core/errors.ts";
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import type { Target } from "../../../core/target.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
 import { processStartTime } from "../../../util/process-identity.ts";

@@ -5,7 +5,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, 
 import { dirname, join } from "node:path";
 import { execPath } from "node:process";
 import { z } from "zod";
-import { opsSchema } from "../../../core/op.ts";
+import { opsSchema } from "../../../core/operations/index.ts";
 import { errorOf, waiting } from "../../../core/recorded.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";

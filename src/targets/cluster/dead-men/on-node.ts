@@ -2,7 +2,7 @@
 // not forget it: the time then counts again from the boot.
 
 import { z } from "zod";
-import { opsSchema } from "../../../core/op.ts";
+import { opsSchema } from "../../../core/operations/index.ts";
 import { errorOf } from "../../../core/recorded.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { nodeScript, operationsOn } from "../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import { kubeadm } from "../../layouts/kubeadm/index.ts";
 import type { NodeCall } from "../operations/family.ts";
 import { deadManFunctions } from "./functions.ts";

@@ -1,6 +1,6 @@
 // A dead-man's operations as a shell script for each node they concern: it runs there without us, without the network and without the API.
 
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import { errorOf } from "../../../core/recorded.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeSetup } from "../look/scan.ts";

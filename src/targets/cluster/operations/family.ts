@@ -1,6 +1,6 @@
 // What a family of operations tells the rest of the cluster target.
 
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import type { Residue } from "../../../core/target.ts";
 import type { ClusterView } from "../../../core/view.ts";
 import type { Json } from "../../../util/json.ts";

@@ -1,7 +1,7 @@
 // The families of operations on one cluster. The runner and the guardian both go through here, so that they do the same thing.
 
 import type { Need } from "../../../core/need.ts";
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import { needsOf } from "../../tools/op-table.ts";
 import type { ClusterContext } from "../context.ts";
 import { certificateFamily } from "./certificates/index.ts";

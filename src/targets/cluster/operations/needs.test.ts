@@ -9,7 +9,7 @@ import { kubeadmPlaces } from "../../../../test/support/cluster-places.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import type { Need } from "../../../core/need.ts";
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import type { ClusterContext } from "../context.ts";
 import { clusterOperations } from "./index.ts";
 

@@ -1,6 +1,6 @@
 // Operations that touch no node: they go through etcd's API or Kubernetes', or run beside the runner, as on any target.
 
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import { errorOf } from "../../../core/recorded.ts";
 import { say } from "../../../text/say.ts";
 import { describeEtcdOp, type EtcdOp, performEtcdOp } from "../../etcd/ops.ts";

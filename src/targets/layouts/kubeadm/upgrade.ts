@@ -1,7 +1,7 @@
 // Upgrading nodes with kubeadm, and what a roll back needs to have before.
 
 import { FiredrillError } from "../../../core/errors.ts";
-import type { Op } from "../../../core/op.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import { errorAs, errorOf } from "../../../core/recorded.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import type { Json } from "../../../util/json.ts";

@@ -1,6 +1,6 @@
 // What drills do with a node's certificates. Everything happens on the node: no key leaves it, not even into a copy of ours elsewhere.
 
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import { errorOf, recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { joinTexts } from "../../../../text/lists.ts";

@@ -19,7 +19,7 @@ import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces, operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
 import { readRevisions } from "../../../etcd/database.ts";

@@ -4,7 +4,7 @@
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { FiredrillError } from "../../../../core/errors.ts";
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";

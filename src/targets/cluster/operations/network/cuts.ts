@@ -1,7 +1,7 @@
 // Cutting and slowing the network of nodes by packet filter rules on the nodes themselves. Every packet is judged on its own, so connections that were
 // established before are cut as well.
 
-import type { LinkState } from "../../../../core/op.ts";
+import type { LinkState } from "../../../../core/operations/network.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import type { Json } from "../../../../util/json.ts";

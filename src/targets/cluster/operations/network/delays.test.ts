@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { nodeScript, operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeFilters, linesOf, NFT, program } from "../../../../../test/support/fake-filters.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
-import type { LinkState } from "../../../../core/op.ts";
+import type { LinkState } from "../../../../core/operations/network.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeTools } from "../../../access/node-access.ts";
 import { kubeadm } from "../../../layouts/kubeadm/index.ts";

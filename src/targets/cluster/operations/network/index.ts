@@ -1,6 +1,6 @@
 // Cutting nodes off, and cutting or slowing etcd's peer links.
 
-import type { LinkState } from "../../../../core/op.ts";
+import type { LinkState } from "../../../../core/operations/network.ts";
 import { recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { say } from "../../../../text/say.ts";

@@ -1,7 +1,7 @@
 // Power of nodes: done and answered by whoever powers the machine, so that it also works for one that is off.
 
 import { FiredrillError } from "../../../../core/errors.ts";
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import { errorOf, recorded, waiting } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import type { MachineView } from "../../../../core/view.ts";

@@ -3,7 +3,7 @@
 import { FiredrillError } from "../../../../core/errors.ts";
 import { isComponentUp, type KubeView } from "../../../../core/kube.ts";
 import { isPodHealthy, type Pod } from "../../../../core/kube-objects.ts";
-import type { ReturningWorkload } from "../../../../core/op.ts";
+import type { ReturningWorkload } from "../../../../core/operations/power.ts";
 import { ownerOf } from "../../../../core/pod-owner.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import type { ClusterView } from "../../../../core/view.ts";

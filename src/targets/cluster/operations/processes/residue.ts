@@ -1,6 +1,6 @@
 // Processes that a drill left down, paused, or running with other settings.
 
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import { recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { say } from "../../../../text/say.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import type { Json } from "../../../../util/json.ts";
 
 const signal = new AbortController().signal;

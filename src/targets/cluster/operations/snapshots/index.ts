@@ -1,7 +1,7 @@
 // Snapshots are saved and checked on the runner's machine, with etcd programs of the cluster's own release.
 
 import { basename, join } from "node:path";
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import type { Connection } from "../../../../core/target.ts";
 import { describeSnapshotOp, performSnapshotOp, type SnapshotContext, type SnapshotOp } from "../../../etcd/snapshot.ts";
 import { snapshotNeeds } from "../../../etcd/snapshot-needs.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Node, Pod } from "../../../../core/kube-objects.ts";
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import type { ClusterContext } from "../../context.ts";
 import { passGate, requireDrained } from "./gate.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
 import { kubeadm } from "../../../layouts/kubeadm/index.ts";

@@ -1,7 +1,7 @@
 // Back to before an upgrade. Kubernetes has no downgrade, and a newer etcd's data is not an older one's: files and programs come from the copies,
 // etcd from the snapshot that was taken first.
 
-import type { Op } from "../../../../core/op.ts";
+import type { Op } from "../../../../core/operations/index.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import type { UpgradeProcedures, UpgradeState } from "../../../layouts/layout.ts";
