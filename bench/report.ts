@@ -1,5 +1,6 @@
 // From a journal of a million samples to the page: folding and rendering, against merely parsing the same lines.
 import { foldRun } from "../src/measure/fold.ts";
+import { printRecord } from "../src/measure/print-record.ts";
 import { renderHtml } from "../src/report/html.ts";
 import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, row } from "../test/support/synthetic-run.ts";
 import { compare, type Group, timed } from "./compare.ts";
@@ -35,7 +36,7 @@ export const reportGroup: Group = {
       untilMs: (SHOTS / rows.length) * (rows[0]?.everyMs ?? 0),
     });
     const lines = events.map((event) => JSON.stringify(event));
-    const pageBytes = (): number => Buffer.byteLength(renderHtml(foldRun(events, { head: "", problem: null }), {}));
+    const pageBytes = (): number => Buffer.byteLength(renderHtml(printRecord(foldRun(events, { head: "", problem: null })), {}));
     return [
       await compare(
         {

@@ -6,7 +6,7 @@ import { generateKey, parsePublicKey, parseSigner } from "../src/evidence/keys.t
 import type { KnownKey } from "../src/evidence/known-keys.ts";
 import { writeTranslated } from "../src/evidence/reports.ts";
 import { recordReview, reviewedRun } from "../src/evidence/review-run.ts";
-import { zhCn } from "../src/text/zh-cn.ts";
+import { CHINESE } from "../src/text/languages.ts";
 import { failures, signedRun } from "./support/signed-run.ts";
 
 // The sample runs are of this version, and judged by it every difference is a change. What another version says is tested in released.test.ts.
@@ -55,7 +55,7 @@ function flipsOf(bytes: Buffer): readonly Flip[] {
 // Made while the tests are collected: its files are the list of tests.
 const run = signedRun();
 afterAll(() => run[Symbol.dispose]());
-writeTranslated(run.dir, zhCn);
+writeTranslated(run.dir, CHINESE);
 const keys = [...run.keys, reviewed()];
 const FILES = readdirSync(run.dir).toSorted();
 

@@ -6,12 +6,12 @@ import { array, assert, boolean, constantFrom, integer, option, property, record
 import { expect, test } from "vitest";
 import type { EventBody, RunEvent } from "../src/core/event.ts";
 import { recordOf } from "../src/evidence/reports.ts";
-import { foldRun } from "../src/measure/fold.ts";
 import { renderMarkdown } from "../src/report/markdown.ts";
 import { renderSummary } from "../src/report/terminal-summary.ts";
-import { en } from "../src/text/en.ts";
-import { zhCn } from "../src/text/zh-cn.ts";
+import { CHINESE } from "../src/text/languages.ts";
+import { ENGLISH } from "../src/text/say.ts";
 import { impossibleIn, impossibleText } from "./support/impossible.ts";
+import { printedRun } from "./support/printed-run.ts";
 import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, row, SENTINEL_OK } from "./support/synthetic-run.ts";
 
 const END_MS = 40_000;
@@ -109,12 +109,12 @@ test("no journal gives an impossible report", () => {
   assert(
     property(journal, (drawn) => {
       const events = eventsOf(drawn);
-      for (const text of [en, zhCn]) {
-        const folded = foldRun(events, { head: "", problem: null, text });
+      for (const text of [ENGLISH, CHINESE]) {
+        const folded = printedRun(events, { head: "", problem: null, language: text });
         expect(impossibleIn(folded)).toEqual([]);
-        expect(impossibleText(renderSummary(folded, { color: false, width: 100, text }) + renderMarkdown(folded, undefined, text))).toEqual(
-          [],
-        );
+        expect(
+          impossibleText(renderSummary(folded, { color: false, width: 100, language: text }) + renderMarkdown(folded, undefined, text)),
+        ).toEqual([]);
       }
     }),
     { seed: 15, numRuns: 60 },

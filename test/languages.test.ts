@@ -10,17 +10,17 @@ import * as render from "../src/cli/commands/report/render.ts";
 import { conclude } from "../src/cli/commands/run.ts";
 import type { Io } from "../src/cli/io.ts";
 import type { RunDone } from "../src/cli/run-many.ts";
-import { CAPABILITIES } from "../src/core/target.ts";
 import { drills } from "../src/drills/index.ts";
 import { recordOf, renderRun } from "../src/evidence/reports.ts";
-import { foldRun } from "../src/measure/fold.ts";
 import { displayWidth } from "../src/report/columns.ts";
 import { sentenceAlone } from "../src/report/format.ts";
 import { plainProgress } from "../src/report/progress-plain.ts";
 import { renderSummary } from "../src/report/terminal-summary.ts";
 import { readJournal } from "../src/runner/journal.ts";
-import { en } from "../src/text/en.ts";
-import { zhCn } from "../src/text/zh-cn.ts";
+import { CHINESE } from "../src/text/languages.ts";
+import { ENGLISH } from "../src/text/say.ts";
+import { printedRun } from "./support/printed-run.ts";
+import { sentencesInSource } from "./support/sentences.ts";
 import { sampleRuns, signedRun } from "./support/signed-run.ts";
 import { crashRun, down, NOT_SAMPLED, SENTINEL_OK } from "./support/synthetic-run.ts";
 
@@ -28,16 +28,10 @@ const samples = fileURLToPath(new URL("./fixtures/runs/", import.meta.url));
 const HAN = /[\u4e00-\u9fff]/;
 
 /** Pieces of our own English of two words or more, as they stand in a page. */
-function englishPieces(value: unknown, byName = false): readonly string[] {
-  if (typeof value === "string") return value.includes(" ") ? [value] : [];
-  if (typeof value !== "function") return Object.values(value as object).flatMap((inner) => englishPieces(inner, byName));
-  const say = value as (...slots: readonly unknown[]) => string;
-  // The sentence of a message takes one object, all others take their places in order.
-  const said = byName ? say(new Proxy({}, { get: () => "\ue000" })) : say(...Array.from({ length: value.length }, () => "\ue000"));
-  return said.split("\ue000").filter((piece) => /[a-z]+ [a-z]+ [a-z]/i.test(piece));
-}
-
-const PIECES = [...englishPieces({ ...en, lang: {} })].map((piece) => piece.trim()).filter((piece) => /[a-z]{2}/i.test(piece));
+const PIECES = [...sentencesInSource().said.keys()].flatMap((sentence) => {
+  const pieces = sentence.split(/\{[^}]*\}/).map((piece) => piece.trim());
+  return pieces.filter((piece) => (pieces.length === 1 ? /[a-z]{2}.* / : /[a-z]+ [a-z]+ [a-z]/i).test(piece));
+});
 
 /** Our own English in a page, but for what the journal has word for word: that was recorded. */
 function leftInEnglish(page: string, recorded: string): readonly string[] {
@@ -57,11 +51,11 @@ function tags(html: string): readonly string[] {
 test.each(sampleRuns)("%s in Chinese", (run) => {
   const dir = join(samples, run);
   const recorded = readFileSync(join(dir, "events.jsonl"), "utf8");
-  const [english, chinese] = [renderRun(dir, "html", en), renderRun(dir, "html", zhCn)];
+  const [english, chinese] = [renderRun(dir, "html", ENGLISH), renderRun(dir, "html", CHINESE)];
   expect(leftInEnglish(english, "").length).toBeGreaterThan(60);
   expect(leftInEnglish(chinese, recorded)).toEqual([]);
-  expect(leftInEnglish(renderRun(dir, "md", zhCn), recorded)).toEqual([]);
-  expect(leftInEnglish(renderRun(dir, "github", zhCn), recorded)).toEqual([]);
+  expect(leftInEnglish(renderRun(dir, "md", CHINESE), recorded)).toEqual([]);
+  expect(leftInEnglish(renderRun(dir, "github", CHINESE), recorded)).toEqual([]);
   expect(tags(chinese)).toEqual(tags(english));
   expect(chinese).toContain('<html lang="zh-CN">');
   expect(chinese).toContain("均保留记录时的原文");
@@ -69,7 +63,7 @@ test.each(sampleRuns)("%s in Chinese", (run) => {
 
 test("formats that machines read do not change with the language", () => {
   const dir = join(samples, sampleRuns[0] ?? "");
-  for (const format of ["json", "junit", "ctrf", "oscal"]) expect(renderRun(dir, format, zhCn)).toBe(renderRun(dir, format, en));
+  for (const format of ["json", "junit", "ctrf", "oscal"]) expect(renderRun(dir, format, CHINESE)).toBe(renderRun(dir, format, ENGLISH));
 });
 
 test.each([
@@ -85,7 +79,7 @@ test.each([
 ] as const)("the end of a run in Chinese: %s", (_, options) => {
   const events = crashRun(options);
   const recorded = JSON.stringify(events);
-  const [english, chinese] = [en, zhCn].map((text) => foldRun(events, { head: "", problem: null, text }));
+  const [english, chinese] = [ENGLISH, CHINESE].map((text) => printedRun(events, { head: "", problem: null, language: text }));
   if (english === undefined || chinese === undefined) throw new Error("unreachable");
   expect({ ...chinese, reasons: [], verdict: "", objectives: [], notShown: [], steps: [] }).toEqual({
     ...english,
@@ -98,7 +92,7 @@ test.each([
   expect(chinese.objectives.map(({ verdict }) => verdict)).toEqual(english.objectives.map(({ verdict }) => verdict));
   expect(leftInEnglish(JSON.stringify(chinese), recorded)).toEqual([]);
   for (const width of [60, 80]) {
-    const summary = renderSummary(chinese, { color: false, width, text: zhCn });
+    const summary = renderSummary(chinese, { color: false, width, language: CHINESE });
     expect(leftInEnglish(summary, recorded)).toEqual([]);
     for (const line of summary.split("\n")) expect(displayWidth(line), line).toBeLessThanOrEqual(width);
   }
@@ -107,7 +101,7 @@ test.each([
 test("progress in Chinese", () => {
   const dir = join(samples, sampleRuns[0] ?? "");
   let told = "";
-  const progress = plainProgress({ write: (text) => void (told += text) }, {}, zhCn);
+  const progress = plainProgress({ write: (text) => void (told += text) }, {}, CHINESE);
   for (const event of readJournal(join(dir, "events.jsonl")).events) progress.event(event);
   expect(leftInEnglish(told, readFileSync(join(dir, "events.jsonl"), "utf8"))).toEqual([]);
   expect(told).toContain("故障已生效");
@@ -141,14 +135,14 @@ async function ran(command: Command, args: readonly string[], cwd: string, env: 
 
 test.each([true, false])("the end of a command that ran: people read Chinese, --json (%s) is English", async (json) => {
   const dir = join(samples, sampleRuns[0] ?? "");
-  const [record, shown] = [recordOf(dir), recordOf(dir, zhCn)];
+  const [record, shown] = [recordOf(dir), recordOf(dir, CHINESE)];
   const playbook = { name: "x", title: "x", file: "x" } as unknown as RunDone["playbook"];
   const done = { playbook, exitCode: 0, dir, record, shown, seed: 1 };
   let out = "";
   await conclude(
     ioOf((text) => void (out += text), samples, {}),
     [done, done],
-    { json, repeat: 1, text: zhCn },
+    { json, repeat: 1, language: CHINESE },
   );
   if (json) expect(out).not.toMatch(HAN);
   else expect(out).toMatch(/报告：.*\/report\.zh-CN\.html[\s\S]*2 份演练手册：通过 2 次/);
@@ -194,7 +188,7 @@ test("a Chinese page beside the English one, which stays as it was signed", asyn
   await ran(render, [run.dir], run.root, {});
   expect(run.verify()).toMatchObject({ ok: true });
   expect(run.read("report.zh-CN.md").toString()).toMatch(HAN);
-  expect(run.read("report.zh-CN.html").toString()).toBe(renderRun(run.dir, "html", zhCn));
+  expect(run.read("report.zh-CN.html").toString()).toBe(renderRun(run.dir, "html", CHINESE));
   expect(recordOf(run.dir).verdict).not.toMatch(HAN);
 });
 
@@ -206,7 +200,7 @@ test("the index in Chinese stands beside the English one", async () => {
   const english = readFileSync(join(dir, "index.html"), "utf8");
   expect(await ran(index, ["--lang", "zh-CN", dir], run.root, {})).toContain("reports/index.zh-CN.html：1 次运行");
   const chinese = readFileSync(join(dir, "index.zh-CN.html"), "utf8");
-  expect(chinese).toContain(sentenceAlone(recordOf(run.dir, zhCn), zhCn));
+  expect(chinese).toContain(sentenceAlone(recordOf(run.dir, CHINESE), CHINESE));
   expect(readFileSync(join(dir, "index.html"), "utf8")).toBe(english);
   expect(readFileSync(join(dir, "index.json"), "utf8")).not.toMatch(HAN);
   // Drills have the names that playbooks know them by, and an etcd leader is called that in Chinese, too.
@@ -214,19 +208,6 @@ test("the index in Chinese stands beside the English one", async () => {
     readFileSync(join(run.dir, "../ledger.jsonl"), "utf8") + JSON.stringify([...drills.map(({ title }) => title), "etcd leader"]);
   expect(leftInEnglish(chinese, recorded)).toEqual([]);
   expect(tags(chinese)).toEqual(tags(english));
-});
-
-test("what a node needs is translated by the words that targets have for it", () => {
-  const targets = fileURLToPath(new URL("../src/targets/", import.meta.url));
-  const names = readdirSync(targets, { recursive: true, encoding: "utf8" }).filter((name) => /(?<!\.test)\.ts$/.test(name));
-  const source = names.map((name) => readFileSync(join(targets, name), "utf8")).join("\n");
-  // These two are put together from a verb and a name.
-  const known = Object.keys(zhCn.words).filter((words) => !words.startsWith("stop and start "));
-  expect(known.filter((words) => !source.includes(`"${words}"`))).toEqual([]);
-});
-
-test("every capability has Chinese words, and no others have", () => {
-  expect(Object.keys(zhCn.words)).toEqual(Object.values(CAPABILITIES));
 });
 
 test("whatever checks, drills and the runner see, and what is left, is recorded as a message, so that it can be told in Chinese", () => {

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { recordOf, renderRun } from "../src/evidence/reports.ts";
 import { type OscalRun, renderOscal } from "../src/report/oscal.ts";
-import { en } from "../src/text/en.ts";
+import { ENGLISH } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
 import { hostileRecord, RECORDS } from "./fixtures/record.ts";
 import { needs } from "./support/needs.ts";
@@ -56,7 +56,7 @@ test("every sample's document is taken, and one over all of them with their file
   const files: OscalRun["files"] = [{ name: "run.json", href: "RUN/run.json", sha256: sha256("x") }];
   const all = runs.map((dir): OscalRun => ({ record: recordOf(dir), files }));
   const documents = {
-    ...Object.fromEntries(runs.map((dir) => [basename(dir), JSON.parse(renderRun(dir, "oscal", en)) as unknown])),
+    ...Object.fromEntries(runs.map((dir) => [basename(dir), JSON.parse(renderRun(dir, "oscal", ENGLISH)) as unknown])),
     quarter: JSON.parse(renderOscal(all, "2026Q4")) as unknown,
   };
   expect(refusals(documents)).toEqual(none(Object.keys(documents)));
@@ -80,7 +80,7 @@ interface Document {
 
 /** A document that is good, spoiled in one place. */
 function spoiled(spoil: (document: Document) => void): unknown {
-  const document = JSON.parse(renderRun(runs[0] ?? "", "oscal", en)) as Document;
+  const document = JSON.parse(renderRun(runs[0] ?? "", "oscal", ENGLISH)) as Document;
   spoil(document);
   return document;
 }

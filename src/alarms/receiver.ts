@@ -5,8 +5,8 @@ import type { Alerting } from "../core/alarm.ts";
 import { errorLine, FiredrillError } from "../core/errors.ts";
 import { markup } from "../report/markup.ts";
 import { parseLang } from "../text/lang.ts";
-import type { Messages } from "../text/messages.ts";
-import { textOf } from "../text/text-of.ts";
+import { LANGUAGES } from "../text/languages.ts";
+import { type Language, messageText, say } from "../text/say.ts";
 import { textOf as bodyOf } from "../util/http-page.ts";
 import { firingIn } from "./alertmanager.ts";
 
@@ -64,25 +64,26 @@ export async function openReceiver({ host, port }: NonNullable<Alerting["receive
 }
 
 async function answer(request: IncomingMessage, handlers: ReceiverHandlers): Promise<Answer> {
-  const text = textOf(parseLang((request.headers["accept-language"] ?? "").split(/[,;]/)[0] ?? "") ?? "en");
-  const say = text.terminal.answer;
+  const language = LANGUAGES[parseLang((request.headers["accept-language"] ?? "").split(/[,;]/)[0] ?? "") ?? "en"];
   if (request.method === "GET") {
     const policy = "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
     const headers = { "Content-Type": "text/html; charset=utf-8", "Content-Security-Policy": policy };
-    return { status: 200, body: page(handlers.arrived(), text), headers };
+    return { status: 200, body: page(handlers.arrived(), language), headers };
   }
   if (request.method !== "POST") return { status: 405, body: "", headers: { Allow: "GET, POST" } };
-  if (Number(request.headers["content-length"] ?? 0) > MOST_BYTES) return { status: 413, body: say.tooLarge };
+  if (Number(request.headers["content-length"] ?? 0) > MOST_BYTES)
+    return { status: 413, body: messageText(say`That is larger than any webhook.`, language) };
   const body = await bodyOf(request, MOST_BYTES);
   if (request.url === "/acknowledge") {
     const form = new URLSearchParams(body);
     const by = (form.get("by") ?? "").trim().slice(0, LONGEST_NAME);
-    if (by === "") return { status: 400, body: say.nameless };
-    if (!handlers.onAcknowledged(form.get("alert") ?? "", by)) return { status: 404, body: say.unknown };
+    if (by === "") return { status: 400, body: messageText(say`Say who you are: by=NAME.`, language) };
+    if (!handlers.onAcknowledged(form.get("alert") ?? "", by))
+      return { status: 404, body: messageText(say`No such alarm has been raised.`, language) };
     return { status: 303, body: "", headers: { Location: "/" } };
   }
   const firing = firingIn(body);
-  if (firing === null) return { status: 400, body: say.notWebhook };
+  if (firing === null) return { status: 400, body: messageText(say`This is not an Alertmanager webhook (version 4).`, language) };
   for (const labels of firing) handlers.onAlert(labels);
   return { status: 200, body: "" };
 }
@@ -91,17 +92,18 @@ function send(response: ServerResponse, { status, body, headers = { "Content-Typ
   response.writeHead(status, headers).end(body === "" ? "" : `${body}\n`);
 }
 
-function page(arrived: readonly Arrived[], { lang, terminal: { answer: say } }: Messages): string {
+function page(arrived: readonly Arrived[], language: Language): string {
   const form = (alert: string) => markup`<form method="post" action="/acknowledge"><input type="hidden" name="alert" value="${alert}">
-<label>${say.name} <input name="by" required maxlength="${LONGEST_NAME}" autocomplete="name"></label> <button>${say.button}</button></form>`;
+<label>${say`Your name`} <input name="by" required maxlength="${LONGEST_NAME}" autocomplete="name"></label> <button>${say`Acknowledge`}</button></form>`;
   const list = arrived.map(
-    ({ alert, by }) => markup`<li><strong>${alert}</strong> ${by === null ? form(alert) : say.answered(by)}</li>
+    ({ alert, by }) => markup`<li><strong>${alert}</strong> ${by === null ? form(alert) : say`acknowledged by ${by}`}</li>
 `,
   );
-  return markup`<!doctype html>
-<html lang="${lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${say.title}</title><style>body{font:1.1rem/1.6 system-ui;max-width:40rem;margin:2rem auto;padding:0 1rem}</style></head>
-<body><h1>${say.title}</h1>
-${arrived.length === 0 ? markup`<p>${say.none}</p>` : markup`<p>${say.about}</p><ul>${list}</ul>`}
-</body></html>`.markup;
+  const html = markup`<!doctype html>
+<html lang="${language.lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${say`Alarms of this drill`}</title><style>body{font:1.1rem/1.6 system-ui;max-width:40rem;margin:2rem auto;padding:0 1rem}</style></head>
+<body><h1>${say`Alarms of this drill`}</h1>
+${arrived.length === 0 ? markup`<p>${say`No alarm has arrived yet.`}</p>` : markup`<p>${say`Firedrill received these alarms. Say that you have seen them: that is what the drill waits for.`}</p><ul>${list}</ul>`}
+</body></html>`;
+  return messageText(html.markup, language);
 }

@@ -3,8 +3,7 @@ import { appendFileSync, statSync } from "node:fs";
 import { errorLine } from "../core/errors.ts";
 import type { RunRecord } from "../core/record.ts";
 import { annotations, renderStepSummary, SUMMARY_BYTES } from "../report/github.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+import { ENGLISH, type Language } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
 /** Over 1 MiB GitHub drops the summary of a step whole, with what others wrote there. Bytes. */
@@ -13,7 +12,7 @@ const GITHUB_LIMIT_BYTES = 1024 * 1024;
 /** What the job's summary is made of: the records in the language of `text`. */
 interface Summary {
   readonly records: readonly RunRecord[];
-  readonly text: Messages;
+  readonly language: Language;
 }
 
 /** Appends the runs to $GITHUB_STEP_SUMMARY and prints annotations, when that variable is set; to standard error when standard output is JSON. */
@@ -21,7 +20,7 @@ export function tellGithub(
   io: Pick<Io, "env" | "stdout" | "stderr">,
   records: readonly RunRecord[],
   json: boolean,
-  summary: Summary = { records, text: en },
+  summary: Summary = { records, language: ENGLISH },
 ): void {
   const file = io.env["GITHUB_STEP_SUMMARY"];
   if (file === undefined || file === "" || records.length === 0) return;
@@ -32,7 +31,7 @@ export function tellGithub(
       io.stderr.write("the job's summary has no room left for these runs; their reports are in their folders\n");
       return;
     }
-    appendFileSync(file, `${renderStepSummary(summary.records, summary.text)}\n`);
+    appendFileSync(file, `${renderStepSummary(summary.records, summary.language)}\n`);
   } catch (error) {
     io.stderr.write(`the job's summary could not be written: ${errorLine(error)}\n`);
   }

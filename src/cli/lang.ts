@@ -1,6 +1,6 @@
 // In which language a command speaks: asked for by a flag, by Firedrill's own variable, or by the locale.
 import { LANGS, type Lang, parseLang } from "../text/lang.ts";
-import type { Messages } from "../text/messages.ts";
+import { ENGLISH, type Language } from "../text/say.ts";
 import { type CommandHelp, type OptionHelp, type ParsedOptions, usage } from "./command.ts";
 import type { Io } from "./io.ts";
 
@@ -15,7 +15,7 @@ export const LANG_OPTION: OptionHelp = {
 /** Locale variables, the first that is set decides (POSIX, 8.2). */
 const LOCALE = ["LC_ALL", "LC_MESSAGES", "LANG"] as const;
 
-/** The language asked for. USAGE for a --lang that there is no catalogue of; any other wish for one is English. */
+/** The language asked for. USAGE for a --lang without a dictionary; any other wish for one is English. */
 export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Lang {
   const flag = options.text("lang");
   if (flag !== undefined) {
@@ -27,9 +27,8 @@ export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOp
   return parseLang(named ?? "") ?? "en";
 }
 
-/** The catalogue of the language asked for. */
-export async function textFor(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Promise<Messages> {
+/** The language asked for, with its dictionary. */
+export async function languageFor(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Promise<Language> {
   const lang = langOf(io, help, options);
-  const { textOf } = await import("../text/text-of.ts");
-  return textOf(lang);
+  return lang === "en" ? ENGLISH : (await import("../text/languages.ts")).LANGUAGES[lang];
 }

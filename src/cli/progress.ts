@@ -1,14 +1,14 @@
 import type { Progress } from "../report/progress.ts";
-import type { Messages } from "../text/messages.ts";
+import type { Language } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
 /** The progress display that fits: JSON when asked, a live view on a terminal, plain lines elsewhere. */
 export async function openProgress(
   io: Io,
-  options: { readonly json: boolean; readonly quiet: boolean; readonly verbose?: boolean; readonly text: Messages },
+  options: { readonly json: boolean; readonly quiet: boolean; readonly verbose?: boolean; readonly language: Language },
 ): Promise<Progress> {
   if (options.json) return (await import("../report/progress-plain.ts")).jsonProgress(io.stdout);
   if (io.isTTY && !options.quiet)
-    return (await import("../report/progress-tty.ts")).ttyProgress(io.stdout.columns, options.text, options.verbose);
-  return (await import("../report/progress-plain.ts")).plainProgress(io.stdout, options, options.text);
+    return (await import("../report/progress-tty.ts")).ttyProgress(io.stdout.columns, options.language, options.verbose);
+  return (await import("../report/progress-plain.ts")).plainProgress(io.stdout, options, options.language);
 }

@@ -7,8 +7,8 @@ import type { Signer } from "../evidence/keys.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import type { Recovered, RecoverOptions } from "../runner/sweep.ts";
 import { targetText } from "../targets/index.ts";
-import type { Messages } from "../text/messages.ts";
-import { type Message, messageText, say, type Text } from "../text/say.ts";
+import { joinTexts } from "../text/lists.ts";
+import { type Language, type Message, messageText, say, type Text } from "../text/say.ts";
 import type { Io } from "./io.ts";
 import { destroyTarget } from "./open-target.ts";
 import { openTargetOf } from "./run-target.ts";
@@ -21,10 +21,10 @@ export async function recoverInAnyCase(
   active: ActiveRun,
   signer: Signer | null,
   print: (line: Text) => void,
-  text: Messages,
+  language: Language,
 ): Promise<Recovered> {
   try {
-    return await recoverOne(io, active, signer, print, text);
+    return await recoverOne(io, active, signer, print, language);
   } catch (error) {
     io.interrupted.throwIfAborted();
     const why = error instanceof FiredrillError ? errorAndCure(error) : errorText(error);
@@ -43,9 +43,8 @@ async function recoverOne(
   active: ActiveRun,
   signer: Signer | null,
   print: (line: Text) => void,
-  text: Messages,
+  language: Language,
 ): Promise<Recovered> {
-  const told = text.terminal.recover;
   const { pendingOf, recoverRun } = await import("../runner/recover.ts");
   const mended: string[] = [];
   const target = await openTargetOf(io, active, (what) => void mended.push(what));
@@ -53,18 +52,18 @@ async function recoverOne(
   if ("gone" in target && target.gone) {
     const { undoCommands } = await import("./undo-commands.ts");
     const { restored, left } = await undoCommands(io, active);
-    await closeLost(io, active, say`the target is gone: ${target.why}`, signer, text);
-    print(told.targetGone(active.run, where));
+    await closeLost(io, active, say`the target is gone: ${target.why}`, signer, language);
+    print(say`${active.run}: its target ${where} no longer exists`);
     const gone: Message = say`the target no longer exists, and nothing of it is left`;
     return { run: active.run, target: where, restored: [gone, ...restored], left, dir: null };
   }
   if ("gone" in target) {
-    const pending = pendingOf(active).map((what) => messageText(what, text));
-    const left: Message = say`${target.why}; not done: ${pending.join(text.fold.semicolon) || say`nothing to undo`}; if its machines are gone for good: firedrill recover --forget ${active.run}`;
+    const pending = pendingOf(active).map((what) => messageText(what, language));
+    const left: Message = say`${target.why}; not done: ${joinTexts(pending, ";") || say`nothing to undo`}; if its machines are gone for good: firedrill recover --forget ${active.run}`;
     return { run: active.run, target: where, restored: [], left: [left], dir: null };
   }
   await using opened = target;
-  const webhooks = webhooksFor(io, opened, text);
+  const webhooks = webhooksFor(io, opened, language);
   const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print, webhooks };
   const first = await recoverRun(active, opened, options);
   const recovered = first.left.length === 0 ? first : ((await withMoreInReach(io, active, opened, options)) ?? first);
@@ -73,12 +72,12 @@ async function recoverOne(
     const dir = dirname(recovered.dir);
     writeReports(dir);
     sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
-    writeTranslated(dir, text);
-    print(text.terminal.summary.report(`${dir}/${reportPage(text)}`));
+    writeTranslated(dir, language);
+    print(say`Report: ${`${dir}/${reportPage(language)}`}`);
   }
   if (active.target.throwAway && recovered.left.length === 0) {
     await destroyTarget(io, { ...active.target, force: false }, io.interrupted);
-    print(told.takenDown(active.target.name));
+    print(say`disposable cluster ${active.target.name} deleted`);
   }
   return { ...recovered, restored: [...mended, ...recovered.restored] };
 }
@@ -98,7 +97,7 @@ async function withMoreInReach(io: Io, active: ActiveRun, before: Target, option
 }
 
 /** Closes a run that nobody undoes any more, and says so in its report and the ledger. */
-export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Signer | null, text: Messages): Promise<void> {
+export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Signer | null, language: Language): Promise<void> {
   const { closeUnrecovered } = await import("../runner/recover.ts");
   const journal = closeUnrecovered(active, why, {
     home: io.home,
@@ -111,5 +110,5 @@ export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Si
   const dir = dirname(journal);
   writeReports(dir);
   sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
-  writeTranslated(dir, text);
+  writeTranslated(dir, language);
 }

@@ -12,8 +12,8 @@ import type { CountersignedPlan } from "../evidence/approval/two-people.ts";
 import type { Signer } from "../evidence/keys.ts";
 import type { Progress } from "../report/progress.ts";
 import { targetText, typeOf } from "../targets/index.ts";
-import type { Messages } from "../text/messages.ts";
-import { messageText } from "../text/say.ts";
+import { known } from "../text/layout.ts";
+import { type Language, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { groupBy } from "../util/group-by.ts";
 import { freshSeed } from "../util/random.ts";
@@ -45,7 +45,7 @@ export interface RunManyOptions {
   /** Whole commands. */
   readonly verbose?: boolean;
   /** The language of progress and of the report beside the English one. */
-  readonly text: Messages;
+  readonly language: Language;
 }
 
 export interface RunDone {
@@ -101,19 +101,16 @@ function endsAll(exitCode: number): boolean {
 
 async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyOptions): Promise<readonly RunDone[]> {
   const progress = await openProgress(io, options);
-  const told = options.text.terminal.run;
-  const say = (text: string): void => progress.line({ kind: "detail", text });
-  const title = ({ title, file }: Playbook): void => progress.line({ kind: "phase", text: told.title(title, file) });
+  const tell = (text: Text): void => progress.line({ kind: "detail", text });
+  const title = ({ title, file }: Playbook): void => progress.line({ kind: "phase", text: say`${known(title)} (${file})` });
   if (playbooks.length === 1) playbooks.forEach(title);
   let keep = options.keep;
-  const used = await useTarget(io, options.target, spec, (line) => say(messageText(line, options.text)), io.interrupted).catch(
-    async (error: unknown) => {
-      if (error instanceof FiredrillError && error.code === "GUARD_REFUSED") await noteRefused(io, playbooks, options, error);
-      progress.line({ kind: "bad", text: messageText(errorText(error), options.text) });
-      await progress.end();
-      throw error;
-    },
-  );
+  const used = await useTarget(io, options.target, spec, tell, io.interrupted).catch(async (error: unknown) => {
+    if (error instanceof FiredrillError && error.code === "GUARD_REFUSED") await noteRefused(io, playbooks, options, error);
+    progress.line({ kind: "bad", text: errorText(error) });
+    await progress.end();
+    throw error;
+  });
   try {
     const done: RunDone[] = [];
     for (const [number, playbook] of playbooks.entries()) {
@@ -126,7 +123,7 @@ async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyO
       if (done.some(({ exitCode }) => endsAll(exitCode))) break;
       const last = done.at(-1);
       if (number + 1 === playbooks.length || last === undefined) continue;
-      const health = await healthBetween(io, used.target, progress, options.text);
+      const health = await healthBetween(io, used.target, progress);
       if (health) continue;
       // What comes next would be measured on a cluster that is not whole: that is as bad as leaving something broken.
       done.splice(-1, 1, { ...last, exitCode: EXIT.leftBroken });
@@ -135,7 +132,8 @@ async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyO
     keep ||= done.some(({ exitCode }) => exitCode === EXIT.leftBroken);
     return done;
   } finally {
-    if (used.target.throwAway) say(keep ? told.kept(used.target.name) : told.takingDown);
+    if (used.target.throwAway)
+      tell(keep ? say`kept: firedrill status, firedrill down ${used.target.name}` : say`deleting the disposable cluster`);
     await used.release(keep);
     await progress.end();
   }
@@ -157,14 +155,14 @@ async function noteRefused(
   }
 }
 
-async function healthBetween(io: Io, target: Target, progress: Progress, text: Messages): Promise<boolean> {
+async function healthBetween(io: Io, target: Target, progress: Progress): Promise<boolean> {
   const { provedHealthy } = await import("../runner/health.ts");
   const { healthy, because, tookMs } = await provedHealthy(target, io.interrupted);
   const took = formatDuration(Math.round(tookMs / 100) * 100);
   progress.line(
     healthy
-      ? { kind: "detail", text: text.terminal.run.healthy(took, messageText(because, text)) }
-      : { kind: "bad", text: text.terminal.run.notHealthy(took, messageText(because, text)) },
+      ? { kind: "detail", text: say`healthy again after ${took}: ${because}` }
+      : { kind: "bad", text: say`not healthy after ${took}, so the next playbook is not run: ${because}` },
   );
   return healthy;
 }
@@ -194,25 +192,25 @@ async function runOnce(
       repeat: options.repeat > 1 ? { index, of: options.repeat } : null,
       shell: io,
       onEvent: progress.event,
-      webhooks: webhooksFor(io, target, options.text),
+      webhooks: webhooksFor(io, target, options.language),
     },
     io.interrupted,
   );
   let record: RunRecord | null = null;
   let shown: RunRecord | null = null;
   if (result.dir === null) {
-    progress.line({ kind: "bad", text: messageText(result.why ?? result.reasons.join("; "), options.text) });
+    progress.line({ kind: "bad", text: result.why ?? result.reasons.join("; ") });
   } else {
     const { writeReports, writeTranslated } = await import("../evidence/reports.ts");
     try {
       record = writeReports(result.dir);
       const { sealFolder } = await import("./signing.ts");
       sealFolder(io, result.dir, options.signer, (text) => progress.line({ kind: "bad", text }));
-      shown = writeTranslated(result.dir, options.text);
+      shown = writeTranslated(result.dir, options.language);
     } catch (error) {
       progress.line({
         kind: "bad",
-        text: options.text.terminal.run.notWritten(messageText(errorText(error), options.text), relative(io.cwd, result.dir)),
+        text: say`cannot write the reports: ${errorText(error)}; the journal is complete, so try again later: firedrill report render ${relative(io.cwd, result.dir)}`,
       });
     }
   }

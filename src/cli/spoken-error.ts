@@ -2,12 +2,11 @@
 
 import { type ErrorOptions_, FiredrillError } from "../core/errors.ts";
 import { errorText } from "../core/recorded.ts";
-import type { Messages } from "../text/messages.ts";
-import { messageText } from "../text/say.ts";
+import { type Language, messageText, say } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
 import { type CommandHelp, parseOptions } from "./command.ts";
 import type { Io } from "./io.ts";
-import { LANG_OPTION, textFor } from "./lang.ts";
+import { LANG_OPTION, languageFor } from "./lang.ts";
 
 export interface Spoken {
   readonly error: unknown;
@@ -19,24 +18,24 @@ export interface Spoken {
 export async function spokenError(error: unknown, help: CommandHelp, args: readonly string[], io: Pick<Io, "env">): Promise<Spoken> {
   const isExpected = error instanceof FiredrillError || error instanceof DeadlineError;
   if (!isExpected || !help.options.includes(LANG_OPTION)) return { error };
-  const text = await languageOf(help, args, io);
-  if (text === null || text.lang === "en") return { error };
-  if (error instanceof DeadlineError) return { error: new FiredrillError("TIMED_OUT", messageText(errorText(error), text)) };
+  const language = await languageOf(help, args, io);
+  if (language === null || language.lang === "en") return { error };
+  if (error instanceof DeadlineError) return { error: new FiredrillError("TIMED_OUT", messageText(errorText(error), language)) };
   const { said, cure, hint } = error;
   const options: ErrorOptions_ = {
     cause: error,
-    ...(hint === undefined ? {} : { hint: cure === undefined ? hint : messageText(cure, text) }),
+    ...(hint === undefined ? {} : { hint: cure === undefined ? hint : messageText(cure, language) }),
   };
   return {
-    error: new FiredrillError(error.code, said === undefined ? error.message : messageText(said, text), options),
-    ...(cure === undefined ? {} : { next: text.terminal.run.todo }),
+    error: new FiredrillError(error.code, said === undefined ? error.message : messageText(said, language), options),
+    ...(cure === undefined ? {} : { next: messageText(say`next: `, language) }),
   };
 }
 
 /** Null where the arguments are what is wrong. */
-async function languageOf(help: CommandHelp, args: readonly string[], io: Pick<Io, "env">): Promise<Messages | null> {
+async function languageOf(help: CommandHelp, args: readonly string[], io: Pick<Io, "env">): Promise<Language | null> {
   try {
-    return await textFor(io, help, parseOptions(help, args));
+    return await languageFor(io, help, parseOptions(help, args));
   } catch {
     return null;
   }

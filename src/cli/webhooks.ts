@@ -8,19 +8,18 @@ import type { Target } from "../core/target.ts";
 import { webhookBody } from "../report/webhook-body.ts";
 import { agentThrough } from "../targets/kube/agents.ts";
 import { proxyFor } from "../targets/kube/proxy.ts";
-import type { Messages } from "../text/messages.ts";
-import { say } from "../text/say.ts";
+import { type Language, say } from "../text/say.ts";
 import { systemCode } from "../util/write-error.ts";
 import type { Io } from "./io.ts";
 
 type Surroundings = Pick<Io, "cwd" | "env">;
 
 /** Everybody who is told of a run on this target. What is wrong with one shows when it is sent to: it must not keep anything from being undone. */
-export function webhooksFor(io: Surroundings, target: Pick<Target, "webhooks">, text: Messages): readonly Webhook[] {
+export function webhooksFor(io: Surroundings, target: Pick<Target, "webhooks">, language: Language): readonly Webhook[] {
   const sources = [...(target.webhooks ?? []), ...ownWebhook(io.env)];
   return sources.map(({ url, format }, index) => ({
     name: `webhook ${index + 1} (${format})`,
-    send: (notice, signal) => post(urlOf(url, io), webhookBody(notice, knownFormat(format), text), signal),
+    send: (notice, signal) => post(urlOf(url, io), webhookBody(notice, knownFormat(format), language), signal),
   }));
 }
 

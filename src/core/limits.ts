@@ -1,8 +1,7 @@
 // What cannot be done with the programs and machines that were found, one sentence each. The English words are the record; what they were made from is
 // kept beside them, for readers of other languages.
-import type { Messages } from "../text/messages.ts";
 import { messageText, type Text } from "../text/say.ts";
-import { storedMessage } from "../text/stored.ts";
+import { recordedText } from "./recorded.ts";
 
 export interface Limits {
   readonly limits: readonly string[];
@@ -20,10 +19,7 @@ export function joinLimits(...all: readonly Partial<Limits>[]): Limits {
   return limitsOf(...all.flatMap(({ limits = [], limitTexts = limits }) => limitTexts));
 }
 
-/** The sentences in the words of a language. English is what was recorded. */
-export function limitsIn({ limits, limitTexts = limits }: Limits, text: Messages): readonly string[] {
-  if (text.lang === "en" || limitTexts.length !== limits.length) return limits;
-  return limits.map((recorded, index) => {
-    return messageText(storedMessage(limitTexts[index]) ?? recorded, text);
-  });
+/** Limits that were read from a journal. */
+export function recordedLimits({ limits, limitTexts = limits }: Limits): readonly Text[] {
+  return limitTexts.length === limits.length ? limits.map((english, index) => recordedText(english, limitTexts[index])) : limits;
 }

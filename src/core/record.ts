@@ -18,7 +18,7 @@ export interface Measured {
   readonly resolutionMs: number;
 }
 
-export interface Recovery {
+export interface Recovery<Words = string> {
   readonly kind: RecoveryKind;
   /** From the fault to the last return. null: never seen within the time allowed, or not measured; `why` says which. */
   readonly measured: Measured | null;
@@ -26,7 +26,7 @@ export interface Recovery {
   readonly longest?: Measured;
   /** true: the thing was never lost, the value is an upper bound of what could have been missed. */
   readonly neverLost: boolean;
-  readonly why: string;
+  readonly why: Words;
   /** The same moment counted from the start of undo or of the recovery procedure; null when it came before that. */
   readonly sinceRepairMs: number | null;
 }
@@ -77,7 +77,7 @@ export interface ProbeSummary {
   readonly strip: readonly StripSegment[];
 }
 
-export interface StepResult {
+export interface StepResult<Words = string> {
   readonly id: string;
   readonly name: string;
   readonly kind: "drill" | "undo" | "hold" | "check";
@@ -100,10 +100,10 @@ export interface StepResult {
     readonly after: Json;
     readonly atMs?: number;
   } | null;
-  readonly undo: { readonly verified: boolean; readonly because: string } | null;
+  readonly undo: { readonly verified: boolean; readonly because: Words } | null;
   readonly acts: readonly Act[];
-  readonly recoveries: readonly Recovery[];
-  readonly problem: string | null;
+  readonly recoveries: readonly Recovery<Words>[];
+  readonly problem: Words | null;
 }
 
 /** From the first to the last of sightings of one holder in a row, without a fault between them; ms since run start. */
@@ -122,13 +122,13 @@ export interface LeaderLine {
   readonly spans: readonly LeaderSpan[];
 }
 
-export interface ObjectiveResult {
+export interface ObjectiveResult<Words = string> {
   readonly spec: ObjectiveSpec;
   readonly verdict: Verdict;
   /** e.g. "RTO ≤ 5 s". */
-  readonly promise: string;
+  readonly promise: Words;
   /** e.g. "1.24 s ± 20 ms"; "14 writes". */
-  readonly measured: string;
+  readonly measured: Words;
   readonly measuredValue: number | null;
   /** No interruption was seen: `measuredValue` is the longest that may have gone unseen. */
   readonly unseen?: true;
@@ -137,10 +137,11 @@ export interface ObjectiveResult {
   /** Of an inconclusive one: time that was not sampled, when that is why, ms. */
   readonly lostMs?: number;
   /** Why this verdict, in one sentence. */
-  readonly because: string;
+  readonly because: Words;
 }
 
-export interface RunRecord {
+/** `Words` is `Text` as the fold gives it, and `string` once it is printed in a language. */
+export interface RunRecord<Words = string> {
   readonly schema: "firedrill.dev/run/v1";
   readonly run: RunStarted;
   readonly startedAt: string;
@@ -148,7 +149,7 @@ export interface RunRecord {
   readonly durationMs: number;
   /** The journal is sealed and its chain holds. */
   readonly complete: boolean;
-  readonly journal: { readonly events: number; readonly head: string; readonly problem: string | null };
+  readonly journal: { readonly events: number; readonly head: string; readonly problem: Words | null };
   readonly plan: Plan | null;
   readonly planDigest: string | null;
   readonly facts: TargetFacts | null;
@@ -156,15 +157,15 @@ export interface RunRecord {
   readonly leftBroken: boolean;
   readonly exitCode: number;
   /** Why this outcome: most important first. */
-  readonly reasons: readonly string[];
+  readonly reasons: readonly Words[];
   /** The verdict in one sentence with the worst number. */
-  readonly verdict: string;
+  readonly verdict: Words;
   /** Who approved the run, and who ran it; absent where nobody had to. */
   readonly approval?: UsedApproval;
   readonly guards: readonly GuardChecked[];
   readonly assertions: readonly AssertionChecked[];
-  readonly objectives: readonly ObjectiveResult[];
-  readonly steps: readonly StepResult[];
+  readonly objectives: readonly ObjectiveResult<Words>[];
+  readonly steps: readonly StepResult<Words>[];
   readonly probes: readonly ProbeSummary[];
   /** Leaders and lease holders, as far as the journal tells. */
   readonly leaders: readonly LeaderLine[];
@@ -180,5 +181,5 @@ export interface RunRecord {
   readonly recoveredLater: boolean;
   readonly notes: readonly { readonly kind: string; readonly text: string }[];
   /** What this run does not show. */
-  readonly notShown: readonly string[];
+  readonly notShown: readonly Words[];
 }

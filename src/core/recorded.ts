@@ -1,6 +1,7 @@
 // Sentences for the journal. The English words are the record and never change; the message they were made from serves readers of other languages.
-import type { Messages } from "../text/messages.ts";
-import { isMessage, type Message, messageText, say, type Text } from "../text/say.ts";
+
+import { known } from "../text/layout.ts";
+import { atPrint, isMessage, type Message, messageText, say, type Text } from "../text/say.ts";
 import { storedMessage } from "../text/stored.ts";
 import { DeadlineError, type Waited } from "../util/clock.ts";
 import { type ErrorCode, type ErrorOptions_, errorLine, FiredrillError } from "./errors.ts";
@@ -71,21 +72,17 @@ export function inOne(first: Message, ...others: readonly Text[]): Message {
   return others.reduce<Message>((one, other) => say`${one}; ${other}`, first);
 }
 
-/** The recorded sentence in the words of a language. English is what was recorded, whatever the catalogue says by now. */
-export function sentenceIn<Field extends string>(
-  data: Readonly<Record<Field, string>> & FromMessage,
-  field: Field,
-  text: Messages,
-): string {
-  return text.lang === "en" ? data[field] : messageText(storedMessage(data.message) ?? data[field], text);
+/** A sentence read from a journal. In English it is what was recorded; other languages print the message that was stored beside it. */
+export function recordedText(english: string, stored: unknown): Text {
+  const message = storedMessage(stored);
+  return message === undefined ? english : atPrint((language) => (language.lang === "en" ? english : messageText(message, language)));
 }
 
-/** The same data with its sentence in the words of a language, and without what that was made from. */
-export function translated<Field extends string, T extends Readonly<Record<Field, string>> & FromMessage>(
-  data: T,
-  field: Field,
-  text: Messages,
-): Omit<T, "message"> {
-  const { message: _, ...kept } = { ...data, [field]: sentenceIn(data, field, text) };
-  return kept;
+/** The same for a problem, of which there may be none. */
+export function recordedProblem({ problem, message }: FromMessage & { readonly problem: string | null }): Text | null {
+  return problem === null ? null : recordedText(problem, message);
+}
+
+export function checkTitle({ title, titleMessage }: { readonly title: string; readonly titleMessage?: Message | undefined }): Text {
+  return titleMessage === undefined ? known(title) : recordedText(title, titleMessage);
 }

@@ -9,9 +9,7 @@ import type { PlannedPlaybook } from "../report/index-history.ts";
 import { indexJson } from "../report/index-json.ts";
 import { type IndexInput, indexModel } from "../report/index-model.ts";
 import { renderIndex } from "../report/index-page.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
-import { type Message, say } from "../text/say.ts";
+import { ENGLISH, type Language, type Message, say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { isFolder } from "../util/is-folder.ts";
 import { isObject, parseJson } from "../util/json.ts";
@@ -91,25 +89,25 @@ function anchorsOf(runs: readonly IndexEntry[]): Anchors {
 }
 
 /** The index's files: name to text. The page is in the language of `text`, index.json in English. */
-export function indexFiles(input: IndexInput, text: Messages = en): Readonly<Record<"index.html" | "index.json", string>> {
+export function indexFiles(input: IndexInput, language: Language = ENGLISH): Readonly<Record<"index.html" | "index.json", string>> {
   const model = indexModel(input);
-  return { "index.html": renderIndex(model, text), "index.json": indexJson(model) };
+  return { "index.html": renderIndex(model, language), "index.json": indexJson(model) };
 }
 
 /** Writes index.html and index.json, and in another language than English a page beside them; gives the path of the page to read. */
-export function writeIndex(reportsDir: string, input: IndexInput, text: Messages = en): string {
+export function writeIndex(reportsDir: string, input: IndexInput, language: Language = ENGLISH): string {
   for (const [name, content] of Object.entries(indexFiles(input))) writeFileAtomic(join(reportsDir, name), content, 0o644);
-  if (text.lang === "en") return join(reportsDir, "index.html");
-  const page = join(reportsDir, `index.${text.lang}.html`);
-  const runs = input.runs.map((entry) => ({ ...entry, sentence: () => sentenceOf(reportsDir, entry, text) }));
-  writeFileAtomic(page, indexFiles({ ...input, runs }, text)["index.html"], 0o644);
+  if (language.lang === "en") return join(reportsDir, "index.html");
+  const page = join(reportsDir, `index.${language.lang}.html`);
+  const runs = input.runs.map((entry) => ({ ...entry, sentence: () => sentenceOf(reportsDir, entry, language) }));
+  writeFileAtomic(page, indexFiles({ ...input, runs }, language)["index.html"], 0o644);
   return page;
 }
 
 /** run.json has a run's sentence in English alone: in another language it is made from the journal. */
-function sentenceOf(reportsDir: string, { dir, record }: IndexEntry, text: Messages): string {
+function sentenceOf(reportsDir: string, { dir, record }: IndexEntry, language: Language): string {
   try {
-    return sentenceAlone(recordOf(join(reportsDir, dir), text), text);
+    return sentenceAlone(recordOf(join(reportsDir, dir), language), language);
   } catch {
     // A journal that gives no record is told of by `report verify`.
     return record.text;

@@ -5,6 +5,7 @@ import { FiredrillError } from "../core/errors.ts";
 import type { RunEvent } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
 import { foldRun } from "../measure/fold.ts";
+import { printRecord } from "../measure/print-record.ts";
 import { csvLines } from "../report/csv.ts";
 import { renderCtrf } from "../report/ctrf.ts";
 import { renderStepSummary } from "../report/github.ts";
@@ -13,11 +14,9 @@ import { renderJunit } from "../report/junit.ts";
 import { renderMarkdown } from "../report/markdown.ts";
 import { renderOscal } from "../report/oscal.ts";
 import { readJournal } from "../runner/journal.ts";
-import { en } from "../text/en.ts";
 import { LANGS } from "../text/lang.ts";
-import type { Messages } from "../text/messages.ts";
-import { type Message, messageText } from "../text/say.ts";
-import { textOf } from "../text/text-of.ts";
+import { LANGUAGES } from "../text/languages.ts";
+import { ENGLISH, type Language, type Message, type Text } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { digestsText, parseDigests, readRedactedJournal } from "./redact/read.ts";
 
@@ -37,10 +36,10 @@ const TRANSLATED = ["html", "md"] as const;
 const SPOKEN: ReadonlySet<string> = new Set(["html", "md", "github"]);
 
 /** Every format of one record, by the name that `--format` takes. */
-const RENDERERS: Readonly<Record<string, (record: RunRecord, text: Messages) => string>> = {
-  html: (record, text) => renderHtml(record, { text }),
-  md: (record, text) => renderMarkdown(record, undefined, text),
-  github: (record, text) => renderStepSummary([record], text),
+const RENDERERS: Readonly<Record<string, (record: RunRecord, language: Language) => string>> = {
+  html: (record, language) => renderHtml(record, { language }),
+  md: (record, language) => renderMarkdown(record, undefined, language),
+  github: (record, language) => renderStepSummary([record], language),
   junit: renderJunit,
   ctrf: renderCtrf,
   oscal: (record) => renderOscal([{ record, files: [] }], null),
@@ -65,25 +64,25 @@ function eventsOf(dir: string): Events {
 }
 
 /** Folds the journal in a run's folder to its record, in English unless told otherwise. Throws RUN_UNKNOWN when there is none. */
-export function recordOf(dir: string, text: Messages = en): RunRecord {
-  return fold(eventsOf(dir), text);
+export function recordOf(dir: string, language: Language = ENGLISH): RunRecord {
+  return printRecord(fold(eventsOf(dir)), language);
 }
 
-function fold({ events, head, problem }: Events, text: Messages): RunRecord {
-  return foldRun(events, { head, problem: problem === null ? null : messageText(problem, text), text });
+function fold({ events, head, problem }: Events): RunRecord<Text> {
+  return foldRun(events, { head, problem });
 }
 
 /** One format of the run in a folder, in a language; those that machines read are English always. Throws RUN_UNKNOWN without a journal. */
-export function renderRun(dir: string, format: string, text: Messages): string {
-  const spoken = SPOKEN.has(format) ? text : en;
+export function renderRun(dir: string, format: string, language: Language): string {
+  const spoken = SPOKEN.has(format) ? language : ENGLISH;
   return renderAs(recordOf(dir, spoken), format, spoken);
 }
 
-/** One format of a record: html, md, github, junit, ctrf, oscal or json. The record has to be folded in the same language. */
-export function renderAs(record: RunRecord, format: string, text: Messages = en): string {
+/** One format of a record: html, md, github, junit, ctrf, oscal or json. The record has to be printed in the same language. */
+export function renderAs(record: RunRecord, format: string, language: Language = ENGLISH): string {
   const render = Object.hasOwn(RENDERERS, format) ? RENDERERS[format] : undefined;
   if (render === undefined) throw new FiredrillError("USAGE", `there is no format "${format}"`, { hint: `use ${FORMATS.join(", ")}` });
-  return render(record, text);
+  return render(record, language);
 }
 
 /** Every shot of a run as CSV, line by line. */
@@ -97,22 +96,23 @@ export function samplesCsv(dir: string): Iterable<string> {
  */
 export function derivedFiles(dir: string): ReadonlyMap<string, string> {
   const read = eventsOf(dir);
-  return filesOf(dir, read, fold(read, en));
+  return filesOf(dir, read, fold(read));
 }
 
-function filesOf(dir: string, read: Events, record: RunRecord): ReadonlyMap<string, string> {
+function filesOf(dir: string, read: Events, folded: RunRecord<Text>): ReadonlyMap<string, string> {
+  const record = printRecord(folded);
   const files = Object.entries(FILES).map(([name, format]) => [name, renderAs(record, format)] as const);
-  return new Map([...files, [DIGESTS_FILE, digestsText(read.events, read.head)], ...translationsIn(dir, read)]);
+  return new Map([...files, [DIGESTS_FILE, digestsText(read.events, read.head)], ...translationsIn(dir, folded)]);
 }
 
 /** Reports in other languages that are in a folder already, as they have to be. */
-function translationsIn(dir: string, read: Events): readonly (readonly [name: string, content: string])[] {
+function translationsIn(dir: string, folded: RunRecord<Text>): readonly (readonly [name: string, content: string])[] {
   return LANGS.flatMap((lang) => {
     const there = TRANSLATED.filter((format) => lang !== "en" && existsSync(join(dir, `report.${lang}.${format}`)));
     if (there.length === 0) return [];
-    const text = textOf(lang);
-    const record = fold(read, text);
-    return there.map((format) => [`report.${lang}.${format}`, renderAs(record, format, text)] as const);
+    const language = LANGUAGES[lang];
+    const record = printRecord(folded, language);
+    return there.map((format) => [`report.${lang}.${format}`, renderAs(record, format, language)] as const);
   });
 }
 
@@ -122,23 +122,24 @@ function translationsIn(dir: string, read: Events): readonly (readonly [name: st
  */
 export function writeReports(dir: string): RunRecord {
   const read = eventsOf(dir);
-  const record = fold(read, en);
+  const record = fold(read);
   for (const [name, content] of filesOf(dir, read, record)) writeFileAtomic(join(dir, name), content, REPORT_MODE);
-  return record;
+  return printRecord(record);
 }
 
 /**
  * Writes the report in another language beside the English one, as report.LANG.html and report.LANG.md, and gives the record in that
  * language; null in English, where there is nothing to write.
  */
-export function writeTranslated(dir: string, text: Messages): RunRecord | null {
-  if (text.lang === "en") return null;
-  const record = recordOf(dir, text);
-  for (const format of TRANSLATED) writeFileAtomic(join(dir, `report.${text.lang}.${format}`), renderAs(record, format, text), REPORT_MODE);
+export function writeTranslated(dir: string, language: Language): RunRecord | null {
+  if (language.lang === "en") return null;
+  const record = recordOf(dir, language);
+  for (const format of TRANSLATED)
+    writeFileAtomic(join(dir, `report.${language.lang}.${format}`), renderAs(record, format, language), REPORT_MODE);
   return record;
 }
 
 /** Name of the page that is for people who read this language. */
-export function reportPage({ lang }: Messages): string {
+export function reportPage({ lang }: Language): string {
   return lang === "en" ? "report.html" : `report.${lang}.html`;
 }

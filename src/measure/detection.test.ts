@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun, held, RTO_5S } from "../../test/support/synthetic-run.ts";
 import type { AlarmSeen } from "../core/alarm.ts";
 import type { EventBody } from "../core/event.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { RunRecord } from "../core/record.ts";
-import { zhCn } from "../text/zh-cn.ts";
-import { foldRun } from "./fold.ts";
+import { CHINESE } from "../text/languages.ts";
 
 const WHOLE = { head: "h".repeat(64), problem: null };
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
@@ -21,7 +21,7 @@ function fold(objective: ObjectiveSpec, sights: readonly Sight[], proved = true)
     const atMs = second * 1000;
     return [atMs, { type: "alarm.seen", data: { alert: "EtcdDown", stage, atMs, resolutionMs: 0, ...over } }];
   });
-  return foldRun(crashRun({ started: { objectives: [RTO_5S, objective] }, behave: held(10_000, 11_240), proved, more }), WHOLE);
+  return printedRun(crashRun({ started: { objectives: [RTO_5S, objective] }, behave: held(10_000, 11_240), proved, more }), WHOLE);
 }
 
 const QUIET: Sight = [5, "quiet"];
@@ -167,6 +167,6 @@ test("says it in Chinese", () => {
     started: { objectives: [told(10_000)] },
     more: [[18_000, { type: "alarm.seen", data: { alert: "EtcdDown", stage: "received", atMs: 18_000, resolutionMs: 0 } }]],
   });
-  const [judged] = foldRun(events, { ...WHOLE, text: zhCn }).objectives;
+  const [judged] = printedRun(events, { ...WHOLE, language: CHINESE }).objectives;
   expect(judged).toMatchObject({ promise: "告警送达 ≤ 10 s", because: "etcd 成员 m2 被强制终止后 8 s 告警“EtcdDown”送达（上限 10 s）。" });
 });

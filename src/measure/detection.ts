@@ -1,12 +1,34 @@
 // Whether an alarm got as far as it should, and how long after the fault.
 import { ALARM_STAGES, type AlarmSeen, type AlarmSight, type AlarmStage } from "../core/alarm.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
-import { messageText } from "../text/say.ts";
+import { sentence } from "../text/layout.ts";
+import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { faultText } from "./fault-text.ts";
 import type { Judged } from "./objectives.ts";
 import type { Evidence, FaultWindow } from "./recovery.ts";
 import { tidy } from "./timeline.ts";
+
+const STAGE_TEXT = {
+  pending: say`pending`,
+  firing: say`firing`,
+  received: say`delivered`,
+  acknowledged: say`acknowledged`,
+};
+
+export const REACHED_TEXT = {
+  pending: (alarm: Text) => say`alarm ${alarm} was pending`,
+  firing: (alarm: Text) => say`alarm ${alarm} fired`,
+  received: (alarm: Text) => say`alarm ${alarm} was delivered`,
+  acknowledged: (alarm: Text) => say`alarm ${alarm} was acknowledged`,
+};
+
+const MISSING_TEXT = {
+  pending: (alarm: Text) => say`alarm ${alarm} stayed quiet`,
+  firing: (alarm: Text) => say`alarm ${alarm} did not fire`,
+  received: (alarm: Text) => say`alarm ${alarm} was not delivered`,
+  acknowledged: (alarm: Text) => say`nobody acknowledged alarm ${alarm}`,
+};
 
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
 
@@ -26,70 +48,73 @@ function withoutOld(seen: readonly AlarmSeen[]): readonly AlarmSeen[] {
 
 /** One verdict. Missed is an alarm that had all the time it was promised, and one that no rule could have raised. */
 export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWindow, evidence: Evidence): Judged {
-  const { text } = evidence;
-  const { detection: say, objective, sentence, quoted } = text.fold;
-  const alarm = quoted(alert);
-  const open = (because: string): Judged => ({
+  const alarm = say`"${alert}"`;
+  const open = (because: Text): Judged => ({
     verdict: "inconclusive",
-    measured: objective.notMeasured,
+    measured: say`not measured`,
     measuredValue: null,
     because: sentence(because),
   });
   const seen = withoutOld(evidence.alarms.filter((one) => one.alert === alert).toSorted((a, b) => a.atMs - b.atMs));
   const last = seen.at(-1);
-  if (last === undefined || last.atMs < window.faultAtMs) return open(say.notLooked(alarm));
+  if (last === undefined || last.atMs < window.faultAtMs) return open(say`nothing followed alarm ${alarm} after the fault`);
   const before = seen.findLast(({ atMs }) => atMs <= window.faultAtMs);
-  if (before !== undefined && rank(before.stage) >= 0) return open(say.already(alarm));
+  if (before !== undefined && rank(before.stage) >= 0)
+    return open(say`alarm ${alarm} was raised before the fault, so it shows nothing about it`);
 
-  const fault = messageText(faultText(window), text);
+  const fault = faultText(window);
   const limit = formatDuration(limitMs);
   const after = seen.filter(({ atMs }) => atMs > window.faultAtMs && atMs < window.untilMs);
   const reached = after.find(({ stage }) => rank(stage) >= rank(of));
   if (reached !== undefined)
-    return timed(
-      reached,
-      window.faultAtMs,
-      limitMs,
-      (time) => {
-        const what =
-          reached.stage === "acknowledged" && reached.by !== undefined ? say.acknowledgedBy(alarm, reached.by) : say.reached[of](alarm);
-        return objective.restored(what, time, fault, objective.limit(limit));
-      },
-      evidence,
-    );
+    return timed(reached, window.faultAtMs, limitMs, (time) => {
+      const what =
+        reached.stage === "acknowledged" && reached.by !== undefined
+          ? say`alarm ${alarm} was acknowledged by ${reached.by}`
+          : REACHED_TEXT[of](alarm);
+      return say`${what} ${time} after ${fault} (${say`limit ${limit}`})`;
+    });
 
   if (last.stage === "noRule") {
-    return { verdict: "missed", measured: say.never, measuredValue: null, because: sentence(say.noRule(alarm)) };
+    return {
+      verdict: "missed",
+      measured: say`never`,
+      measuredValue: null,
+      because: sentence(say`nobody was told: Prometheus has no alerting rule ${alarm}`),
+    };
   }
   const furthest = furthestOf(after);
-  const missing = say.missing[of](alarm);
+  const missing = MISSING_TEXT[of](alarm);
   const watchedMs = Math.min(last.atMs, window.untilMs) - window.faultAtMs;
-  if (watchedMs < limitMs) return open(say.tooShort(missing, formatDuration(watchedMs), fault, objective.limit(limit)));
+  if (watchedMs < limitMs)
+    return open(say`${missing} in the ${formatDuration(watchedMs)} that were watched after ${fault} (${say`limit ${limit}`})`);
   // Whoever was told has to answer, whether the fault is still in or not.
   const wasTold = furthest !== undefined && rank(furthest.stage) >= rank("received");
   const heldMs = (window.repairsAtMs[0] ?? Number.POSITIVE_INFINITY) - window.faultAtMs;
-  if (!wasTold && heldMs < limitMs) return open(say.undoneEarly(missing, formatDuration(heldMs), limit));
-  if (last.stage === "unread" && rank(of) < rank("received")) return open(say.unread(alarm, last.why ?? text.fold.noReason));
-  const fact = say.notWithin(missing, limit, fault);
-  const told = furthest === undefined ? fact : say.gotTo(fact, say.stage[furthest.stage], formatDuration(furthest.atMs - window.faultAtMs));
-  return { verdict: "missed", measured: objective.moreThan(limit), measuredValue: null, because: sentence(told) };
+  if (!wasTold && heldMs < limitMs)
+    return open(say`${missing}, but the fault was in for only ${formatDuration(heldMs)}: hold it for at least ${limit}`);
+  if (last.stage === "unread" && rank(of) < rank("received"))
+    return open(say`Prometheus did not say how alarm ${alarm} was doing: ${last.why ?? say`no reason given`}`);
+  const fact = say`${missing} within ${limit} after ${fault}`;
+  const told =
+    furthest === undefined
+      ? fact
+      : say`${fact}; it was ${STAGE_TEXT[furthest.stage]} after ${formatDuration(furthest.atMs - window.faultAtMs)}`;
+  return { verdict: "missed", measured: say`more than ${limit}`, measuredValue: null, because: sentence(told) };
 }
 
-function timed(
-  { atMs, resolutionMs }: AlarmSeen,
-  faultAtMs: number,
-  limitMs: number,
-  tell: (time: string) => string,
-  { text }: Evidence,
-): Judged {
-  const { objective, sentence } = text.fold;
+function timed({ atMs, resolutionMs }: AlarmSeen, faultAtMs: number, limitMs: number, tell: (time: string) => Text): Judged {
   const highMs = tidy(atMs - faultAtMs);
   const lowMs = tidy(Math.max(0, highMs - resolutionMs));
   const time = formatDuration(highMs);
   const judged = { measured: time, measuredValue: highMs, resolution: tidy(highMs - lowMs) };
   if (highMs <= limitMs) return { ...judged, verdict: "met", because: sentence(tell(time)) };
   if (lowMs > limitMs) return { ...judged, verdict: "missed", because: sentence(tell(time)) };
-  return { ...judged, verdict: "inconclusive", because: sentence(objective.onBothSides(tell(time), formatDuration(lowMs), time)) };
+  return {
+    ...judged,
+    verdict: "inconclusive",
+    because: sentence(say`${tell(time)}; the true value lies between ${formatDuration(lowMs)} and ${time}`),
+  };
 }
 
 /** The first sight of the last stage that was reached. */

@@ -2,6 +2,7 @@
 
 import { type CutPath, HARMS, type Hit } from "../core/operations/harms.ts";
 import { factsOf, type Op } from "../core/operations/index.ts";
+import { known } from "../text/layout.ts";
 import { joinNames } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 
@@ -18,7 +19,10 @@ export interface Fault {
 /** The fault, to stand after "after". A step whose operations have no words for it is called by its name. */
 export function faultText(fault: Fault): Message {
   const { stepName, victims } = fault;
-  return faultInWords(fault) ?? (victims.length === 0 ? say`step "${stepName}"{@fault}` : say`step "${stepName}" (${joinNames(victims)})`);
+  return (
+    faultInWords(fault) ??
+    (victims.length === 0 ? say`step "${known(stepName)}"{@fault}` : say`step "${known(stepName)}" (${joinNames(victims)})`)
+  );
 }
 
 /** What happened to whom, a sentence without its end; null when the operations have no words for it. */

@@ -1,6 +1,9 @@
 // What a run does not show, made from what it did. A reader should not have to guess the limits of a measurement.
 import type { ObjectiveResult, ProbeSummary } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { recordedProblem } from "../core/recorded.ts";
+import { known } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { groupBy } from "../util/group-by.ts";
 import type { Collected } from "./fold-collect.ts";
@@ -15,35 +18,34 @@ export function notShown(
   collected: Collected,
   rows: readonly Timeline[],
   probes: readonly ProbeSummary[],
-  objectives: readonly ObjectiveResult[],
-  text: Messages,
-): readonly string[] {
-  const { clock, identity } = text.fold.notShown;
+  objectives: readonly ObjectiveResult<Text>[],
+): readonly Text[] {
   return [
-    ...effects(collected, text),
-    ...probeLimits(probes, objectives, text),
-    ...sampling(rows, text),
-    ...dataLimits(collected, text),
-    ...surroundings(collected, text),
-    clock,
-    identity,
+    ...effects(collected),
+    ...probeLimits(probes, objectives),
+    ...sampling(rows),
+    ...dataLimits(collected),
+    ...surroundings(collected),
+    say`All durations come from one monotonic clock on the runner; dates and times are those of its wall clock, which was not checked against another.`,
+    say`The operator's name is what the runner's system says; nobody's identity was checked.`,
   ];
 }
 
-function effects(collected: Collected, { fold: { notShown: say } }: Messages): readonly string[] {
+function effects(collected: Collected): readonly Text[] {
   return collected.steps
     .filter((step) => injectedAt(step) !== null && step.effect?.proved !== true)
-    .map((step) => say.effect(nameOf(step, collected)));
+    .map(
+      (step) => say`Whether "${known(nameOf(step, collected))}" had its effect: it was not proved, so what followed may have other causes.`,
+    );
 }
 
-function probeLimits(probes: readonly ProbeSummary[], objectives: readonly ObjectiveResult[], text: Messages): readonly string[] {
-  const say = text.fold.notShown;
-  const limits: string[] = [];
+function probeLimits(probes: readonly ProbeSummary[], objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
+  const limits: Text[] = [];
   const whole = [...groupBy(probes, ({ probe }) => probe).values()];
-  if (whole.length === 0) limits.push(say.noProbe);
+  if (whole.length === 0) limits.push(say`No probe ran: nothing is known about service during the drill.`);
   const wanted = new Set(objectives.flatMap(({ spec }) => spec.probes));
   const absent = [...wanted].filter((probe) => !probes.some((summary) => summary.probe === probe && summary.ok + summary.failed > 0));
-  if (absent.length > 0) limits.push(say.nothingSampled(quotedList(absent, text)));
+  if (absent.length > 0) limits.push(say`Nothing was sampled by probe ${quotedList(absent)}.`);
   // Probes with the same limits share a sentence.
   for (const alike of groupBy(whole, ([row]) => `${row?.everyMs} ${row?.deadlineMs}`).values()) {
     const row = alike[0]?.[0];
@@ -51,12 +53,7 @@ function probeLimits(probes: readonly ProbeSummary[], objectives: readonly Objec
     const names = alike.flatMap(([each]) => each?.probe ?? []);
     const { everyMs, deadlineMs } = row;
     limits.push(
-      say.resolution(
-        quotedList(names, text),
-        formatDuration(everyMs),
-        formatDuration(deadlineMs),
-        formatDuration(outageThresholdMs(everyMs)),
-      ),
+      say`Pauses up to ${formatDuration(outageThresholdMs(everyMs))} without a failed request are not told from noise: asked every ${formatDuration(everyMs)}, waited up to ${formatDuration(deadlineMs)} (${quotedList(names)}).`,
     );
   }
   const many = whole
@@ -65,44 +62,60 @@ function probeLimits(probes: readonly ProbeSummary[], objectives: readonly Objec
       endpoints: rows.map(({ endpoint }) => endpoint).filter((endpoint) => endpoint !== "any"),
     }))
     .filter(({ endpoints }) => endpoints.length > 1);
-  for (const [endpoints, alike] of groupBy(many, (each) => each.endpoints.join(text.fold.comma))) {
+  for (const alike of groupBy(many, (each) => each.endpoints.join()).values()) {
+    const endpoints = listNames(alike[0]?.endpoints ?? []);
     const names = alike.map(({ probe }) => probe);
-    limits.push(say.anyEndpoint(quotedList(names, text), endpoints));
+    limits.push(
+      say`Service by ${quotedList(names)} means that any of ${endpoints} answered; a client bound to one of them sees that one's row.`,
+    );
   }
   return limits;
 }
 
-function sampling(rows: readonly Timeline[], { fold: { notShown: say } }: Messages): readonly string[] {
+function sampling(rows: readonly Timeline[]): readonly Text[] {
   let worst = 0;
-  let probe = "";
+  let probe: Text = "";
   for (const { series, unsampled, untilMs } of rows) {
     if (untilMs <= series.t0Ms) continue;
     const share = overlapMs(unsampled, series.t0Ms, untilMs) / (untilMs - series.t0Ms);
     if (share > worst) {
       worst = share;
-      probe = series.endpoint === "-" || series.endpoint === "any" ? series.probe : say.rowAt(series.probe, series.endpoint);
+      probe = series.endpoint === "-" || series.endpoint === "any" ? series.probe : say`${series.probe} (${series.endpoint})`;
     }
   }
   if (worst === 0) return [];
-  return [say.stalled(shareText(worst), probe)];
+  return [
+    say`What happened while the runner itself stood still: up to ${shareText(worst)} of the time was not sampled (probe "${probe}").`,
+  ];
 }
 
-function dataLimits(collected: Collected, { fold: { notShown: say, noReason } }: Messages): readonly string[] {
+function dataLimits(collected: Collected): readonly Text[] {
   const { data, sentinel, residue, steps } = collected;
-  const limits: string[] = [];
-  if (sentinel === null) limits.push(say.noSentinel);
-  else if (data === null) limits.push(say.sentinelUnchecked);
-  else if (data.complete) limits.push(say.sentinelOnly);
-  else limits.push(say.checkUnfinished(data.problem ?? noReason));
-  if (residue === null && steps.some(({ intent }) => intent !== null)) limits.push(say.noScan);
+  const limits: Text[] = [];
+  if (sentinel === null) limits.push(say`Loss of acknowledged writes: no sentinel was written during the drill.`);
+  else if (data === null) limits.push(say`Loss of acknowledged writes: the sentinel's writes were not checked.`);
+  else if (data.complete)
+    limits.push(
+      say`Only the sentinel's own writes were compared one by one; other keys by each member's hash of the key space, which shows that members agree, not that nothing is missing.`,
+    );
+  else limits.push(say`Loss of acknowledged writes: the check did not finish (${recordedProblem(data) ?? say`no reason given`}).`);
+  if (residue === null && steps.some(({ intent }) => intent !== null))
+    limits.push(say`Whether anything was left behind: no scan was made at the end.`);
   return limits;
 }
 
-function surroundings(collected: Collected, { fold: { notShown: say } }: Messages): readonly string[] {
+function surroundings(collected: Collected): readonly Text[] {
   const { target, repeat } = collected.run;
-  const limits: string[] = [];
-  if (target.type === "local") limits.push(say.oneMachine);
-  if (target.type === "kind") limits.push(say.containers);
-  if (repeat === null || repeat.of === 1) limits.push(say.oneSample);
+  const limits: Text[] = [];
+  if (target.type === "local")
+    limits.push(
+      say`All members ran on one machine, sharing its disk, memory and clock: failures of real machines, disks and networks are not shown, and times may differ from yours.`,
+    );
+  if (target.type === "kind")
+    limits.push(
+      say`All nodes were containers on one machine, sharing its kernel, disk, memory and clock: failures of real machines, disks and networks are not shown, and times may differ from yours.`,
+    );
+  if (repeat === null || repeat.of === 1)
+    limits.push(say`One run is one sample: elections are timed at random, so another run will give another number.`);
   return limits;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import {
   all,
   type CrashOptions,
@@ -13,12 +14,11 @@ import {
 } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { RunRecord } from "../core/record.ts";
-import { foldRun } from "./fold.ts";
 
 const WHOLE = { head: "h".repeat(64), problem: null };
 
 function fold(options: CrashOptions = {}): RunRecord {
-  return foldRun(crashRun(options), WHOLE);
+  return printedRun(crashRun(options), WHOLE);
 }
 
 function withObjectives(...objectives: readonly ObjectiveSpec[]): Pick<CrashOptions, "started"> {

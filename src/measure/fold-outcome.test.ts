@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { type CrashOptions, crashRun, down, intent, journal, runStarted, SENTINEL_OK } from "../../test/support/synthetic-run.ts";
 import type { RunEvent } from "../core/event.ts";
 import type { PlannedStep } from "../core/plan.ts";
 import type { RunRecord } from "../core/record.ts";
-import { foldRun } from "./fold.ts";
 
 const WHOLE = { head: "h".repeat(64), problem: null };
 
 function fold(options: CrashOptions = {}): RunRecord {
-  return foldRun(crashRun(options), WHOLE);
+  return printedRun(crashRun(options), WHOLE);
 }
 
 test.each<{ name: string; options: CrashOptions; outcome: string; exitCode: number; says: string }>([
@@ -226,7 +226,7 @@ test.each<{ name: string; events: readonly RunEvent[]; outcome: string; exitCode
     reason: "etcd member m2 was killed, and no undo was recorded.",
   },
 ])("ended by an event: $name", ({ events, outcome, exitCode, reason }) => {
-  const record = foldRun(events, WHOLE);
+  const record = printedRun(events, WHOLE);
   expect({ outcome: record.outcome, exitCode: record.exitCode, reason: record.reasons[0] }).toEqual({ outcome, exitCode, reason });
 });
 

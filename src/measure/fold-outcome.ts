@@ -1,10 +1,14 @@
 // How a run ended, and why. What was not shown is never passed.
+
+import type { AssertionChecked } from "../core/event.ts";
 import { rehearsalEvidence } from "../core/operations/backups.ts";
 import type { Outcome } from "../core/outcome.ts";
 import type { ObjectiveResult } from "../core/record.ts";
+import { checkTitle, recordedProblem, recordedText } from "../core/recorded.ts";
 import { damageIn } from "../core/target.ts";
-import type { Messages } from "../text/messages.ts";
-import { messageText } from "../text/say.ts";
+import { known, reword, sentence } from "../text/layout.ts";
+import { distinct, joinTexts, listNames } from "../text/lists.ts";
+import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { faultInWords } from "./fault-text.ts";
 import type { Collected, StepFacts } from "./fold-collect.ts";
@@ -19,11 +23,11 @@ export interface Ending {
   /** Ended by a guard's stop condition. */
   readonly byGuard: boolean;
   /** First thing that does not hold in the journal itself; null when there is nothing to say. */
-  readonly problem: string | null;
+  readonly problem: Text | null;
   /** What a drill measured by itself and was run for, of a run that passed; null when there is no such thing. */
-  readonly found: string | null;
+  readonly found: Text | null;
   /** Why, most important first, each a sentence. */
-  readonly reasons: readonly string[];
+  readonly reasons: readonly Text[];
 }
 
 /** From this share of the time not sampled, a machine is so busy that what took too long may have taken long for that reason. */
@@ -33,40 +37,46 @@ const BUSY_SHARE = 0.2;
 export interface Closing {
   readonly finished: boolean;
   /** First thing that does not hold in a journal that should be whole; null when there is nothing to say. */
-  readonly problem: string | null;
+  readonly problem: Text | null;
   /** Time after the first fault that was not sampled, ms, and its share. */
   readonly lost: { readonly ms: number; readonly share: number };
   /** What each step broke. */
   readonly faults: readonly FaultWindow[];
   /** A sentence for each thing that people need for a repair and could not reach. */
-  readonly lifelines: readonly string[];
-  /** The language of the reasons. */
-  readonly text: Messages;
+  readonly lifelines: readonly Text[];
 }
 
 /** Applies the outcome rules: what events say first, then failed, then inconclusive, then passed. */
-export function decide(collected: Collected, objectives: readonly ObjectiveResult[], closing: Closing): Ending {
-  const { text } = closing;
+export function decide(collected: Collected, objectives: readonly ObjectiveResult<Text>[], closing: Closing): Ending {
   const broken = brokenReasons(collected, closing);
   const failures = failureReasons(collected, objectives, closing);
   const doubts = doubtReasons(collected, objectives, closing);
   const met = objectives.filter(({ verdict }) => verdict === "met").map(({ because }) => because);
-  const ended = endedByEvent(collected, text);
+  const ended = endedByEvent(collected);
   const judged: Outcome = failures.length > 0 ? "failed" : doubts.length > 0 ? "inconclusive" : "passed";
   // Putting it back is part of the drill.
   const outcome = ended?.outcome ?? (judged === "passed" && broken.length > 0 ? "failed" : judged);
   const told = objectives.some(({ lostMs = 0 }) => lostMs > 0);
   const busy =
-    outcome === "passed" || told || closing.lost.share < BUSY_SHARE ? [] : [text.fold.reason.busy(formatDuration(closing.lost.ms))];
+    outcome === "passed" || told || closing.lost.share < BUSY_SHARE
+      ? []
+      : [
+          say`This machine was busy: ${formatDuration(closing.lost.ms)} were not sampled, which may be why something took too long. Close other programs and run it again.`,
+        ];
   const reasons =
     outcome === "refused" ? [] : [...failures, ...doubts, ...(outcome === "passed" ? [] : closing.lifelines), ...busy, ...met];
-  const reached = podsReached(collected, closing.faults, text);
-  const restored = [...restoredBackups(collected, text), ...reached];
+  const reached = podsReached(collected, closing.faults);
+  const restored = [...restoredBackups(collected), ...reached];
   if (outcome === "passed") reasons.unshift(...restored);
-  if (outcome === "passed" && objectives.length === 0 && restored.length === 0) reasons.push(text.fold.reason.noObjective);
+  if (outcome === "passed" && objectives.length === 0 && restored.length === 0)
+    reasons.push(say`No objective was set. Every check held, and every fault was shown to work.`);
   // Beside the headline, and never in its place.
   if (outcome === "passed") reasons.push(...closing.lifelines);
-  reasons.push(...(collected.residue ?? []).flatMap(({ harmless, what }) => (harmless === true ? [text.fold.sentence(what)] : [])));
+  reasons.push(
+    ...(collected.residue ?? []).flatMap(({ harmless, what, message }) =>
+      harmless === true ? [sentence(recordedText(what, message))] : [],
+    ),
+  );
   return {
     outcome,
     leftBroken: broken.length > 0,
@@ -74,43 +84,47 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
     problem: closing.problem,
     found: outcome === "passed" ? (reached[0] ?? null) : null,
     // What a journal says is worth as much as the journal: whether it is whole comes before everything that is read from it.
-    reasons: [...new Set([...notWhole(closing), ...broken, ...(ended?.reasons ?? []), ...reasons])],
+    reasons: distinct([...notWhole(closing), ...broken, ...(ended?.reasons ?? []), ...reasons]),
   };
 }
 
 /** What a rehearsal of a backup is run for. */
-function restoredBackups({ steps }: Collected, { backup: say }: Messages): readonly string[] {
+function restoredBackups({ steps }: Collected): readonly Text[] {
   return steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, evidence }) => {
       const found = rehearsalEvidence(op, evidence);
       if (found === null || found.problem !== null) return [];
       const { kubernetes } = found;
-      if (kubernetes?.servedInMs == null) return [say.restores(found.keys ?? 0, formatDuration(found.servedInMs ?? 0))];
+      if (kubernetes?.servedInMs == null)
+        return [say`The backup restores: etcd served ${counted(found.keys ?? 0, "key")} after ${formatDuration(found.servedInMs ?? 0)}.`];
       const objects = Object.values(kubernetes.objects).reduce((sum, count) => sum + count, 0);
-      return [say.restoresKubernetes(objects, formatDuration(kubernetes.servedInMs))];
+      return [say`The backup restores: an API server served ${counted(objects, "object")} after ${formatDuration(kubernetes.servedInMs)}.`];
     }),
   );
 }
 
 function endedByEvent(
   collected: Collected,
-  { fold: { reason, sentence } }: Messages,
-): { readonly outcome: Outcome; readonly byGuard: boolean; readonly reasons: readonly string[] } | null {
+): { readonly outcome: Outcome; readonly byGuard: boolean; readonly reasons: readonly Text[] } | null {
   const { aborted } = collected;
+  const why = aborted === null ? "" : recordedText(aborted.reason, aborted.message);
   if (aborted !== null && (aborted.by === "signal" || aborted.by === "stop")) {
-    return { outcome: "aborted", byGuard: false, reasons: [sentence(reason.stopped(aborted.reason))] };
+    return { outcome: "aborted", byGuard: false, reasons: [sentence(say`the drill was stopped (${why})`)] };
   }
   const touched = collected.steps.some((step) => step.intent !== null || step.acts.length > 0);
   if (!touched) {
-    const guards = collected.guards.filter(({ ok }) => !ok).map(({ detail }) => sentence(reason.guardRefused(detail)));
-    const before = collected.assertions
+    const guards = collected.guards
+      .filter(({ ok }) => !ok)
+      .map(({ detail, message }) => sentence(say`the drill did not start: ${recordedText(detail, message)}`));
+    const before = checksOf(collected)
       .filter(({ phase, ok }) => phase === "before" && !ok)
-      .map(({ title, observed }) => sentence(reason.notHealthyBefore(title, observed)));
+      .map(({ title, observed }) => sentence(say`the cluster was unhealthy before the drill: check "${title}" failed: ${observed}`));
     if (guards.length + before.length > 0) return { outcome: "refused", byGuard: true, reasons: [...guards, ...before] };
   }
-  if (aborted?.by === "guard" && !touched) return { outcome: "refused", byGuard: true, reasons: [sentence(aborted.reason)] };
-  if (aborted?.by === "guard") return { outcome: "aborted", byGuard: true, reasons: [sentence(reason.guardStopped(aborted.reason))] };
-  if (aborted?.by === "error") return { outcome: "error", byGuard: false, reasons: [sentence(reason.couldNotGoOn(aborted.reason))] };
+  if (aborted?.by === "guard" && !touched) return { outcome: "refused", byGuard: true, reasons: [sentence(why)] };
+  if (aborted?.by === "guard") return { outcome: "aborted", byGuard: true, reasons: [sentence(say`a guard stopped the drill: ${why}`)] };
+  if (aborted?.by === "error")
+    return { outcome: "error", byGuard: false, reasons: [sentence(say`the drill stopped because of an error: ${why}`)] };
   return null;
 }
 
@@ -125,114 +139,144 @@ export function isOpen(step: StepFacts, collected: Collected): boolean {
 }
 
 /** The gravest first: what is known to be still in, then faults, the last one first, then what was only begun. */
-function brokenReasons(collected: Collected, closing: Closing): readonly string[] {
-  const { reason, semicolon, sentence } = closing.text.fold;
-  const failed: string[] = [];
-  const faults: string[] = [];
-  const begun: string[] = [];
+function brokenReasons(collected: Collected, closing: Closing): readonly Text[] {
+  const failed: Text[] = [];
+  const faults: Text[] = [];
+  const begun: Text[] = [];
   for (const step of collected.steps.toReversed()) {
     const undone = undoOf(step, collected)?.undone;
     const window = closing.faults.find(({ stepId, isFault }) => stepId === step.id && isFault);
-    const inWords = window === undefined ? null : faultInWords(window);
-    const fault = inWords === null ? null : messageText(inWords, closing.text);
+    const fault = window === undefined ? null : faultInWords(window);
     if (undone?.verified === false && !isSettled(step) && step.intent !== null) {
       // The rest of it, such as a program's last words, stands with the step.
-      const [why = ""] = undone.because.split("; ").flatMap((part) => part.split(semicolon));
-      failed.push(sentence(fault === null ? reason.leftBroken(nameOf(step, collected), why) : reason.faultLeftIn(fault, why)));
+      const why = reword(recordedText(undone.because, undone.message), (words) => words.split(/; |；/)[0] ?? "");
+      failed.push(
+        sentence(
+          fault === null ? say`"${known(nameOf(step, collected))}" was not undone: ${why}` : say`${fault}, and the undo failed: ${why}`,
+        ),
+      );
     } else if (isOpen(step, collected)) {
-      if (fault === null) begun.push(sentence(reason.leftOpen(nameOf(step, collected))));
-      else faults.push(sentence(reason.faultLeftOpen(fault)));
+      if (fault === null) begun.push(sentence(say`"${known(nameOf(step, collected))}" was started, and no undo was recorded`));
+      else faults.push(sentence(say`${fault}, and no undo was recorded`));
     }
   }
   // What an undo that failed left behind is what that undo says already.
-  return [...failed, ...faults, ...begun, ...(failed.length > 0 ? [] : leftBehind(collected, closing))];
+  return [...failed, ...faults, ...begun, ...(failed.length > 0 ? [] : leftBehind(collected))];
 }
 
-function leftBehind(collected: Collected, { text }: Closing): readonly string[] {
-  const { reason, sentence, semicolon } = text.fold;
+function leftBehind(collected: Collected): readonly Text[] {
   const residue = damageIn(collected.residue ?? []);
   if (residue.length === 0) return [];
-  const shown = residue.slice(0, 3).map(({ what }) => what);
+  const shown = residue.slice(0, 3).map(({ what, message }) => recordedText(what, message));
   const more = residue.length - shown.length;
-  const what = shown.join(semicolon);
-  return [sentence(more > 0 ? reason.leftBehindMore(what, more) : reason.leftBehind(what))];
+  const what = joinTexts(shown, ";");
+  return [
+    sentence(more > 0 ? say`the drill left something behind: ${what} and ${more} more` : say`the drill left something behind: ${what}`),
+  ];
 }
 
-function failureReasons(collected: Collected, objectives: readonly ObjectiveResult[], { finished, text }: Closing): readonly string[] {
-  const { reason, sentence, comma, words } = text.fold;
+function failureReasons(collected: Collected, objectives: readonly ObjectiveResult<Text>[], { finished }: Closing): readonly Text[] {
   const { data } = collected;
   const reasons = objectives.filter(({ verdict }) => verdict === "missed").map(({ because }) => because);
   if (data?.wentBackwards === true) {
-    reasons.push(sentence(messageText(wentBackwards(data), text)));
+    reasons.push(sentence(wentBackwards(data)));
   }
   if (data !== null && data.mismatched > 0) {
-    reasons.push(sentence(words.mismatched(data.mismatched)));
+    reasons.push(sentence(say`${counted(data.mismatched, "acknowledged write")} came back with another value or a lower revision`));
   }
   // A hash that could not be read is not a different one.
   if (data !== null && !data.hashesAgree && new Set(Object.values(data.hashes)).size > 1) {
     const hashes = Object.entries(data.hashes).map(([member, hash]) => `${member} ${hash}`);
-    reasons.push(reason.hashesDiffer(hashes.join(comma)));
+    reasons.push(say`Members hold different data at the same revision: ${listNames(hashes)}.`);
   }
   const isUndone = collected.steps.every((step) => !isOpen(step, collected));
-  if (collected.recoverStarted !== null && !collected.diedBeforeFinish && isUndone) reasons.push(reason.putBackLater);
+  if (collected.recoverStarted !== null && !collected.diedBeforeFinish && isUndone)
+    reasons.push(say`The cluster was still broken when the run ended. Another process repaired it later.`);
   const left = finished ? redundancyAtTheEnd(collected) : null;
   // What is not undone is missing at the end, of course.
-  if (left !== null && isUndone) reasons.push(sentence(reason.notRedundant(left)));
+  if (left !== null && isUndone) reasons.push(sentence(say`full redundancy was not back when the run ended: ${left}`));
   for (const step of collected.steps) {
-    if (step.effect?.failed === true) reasons.push(sentence(reason.notAccomplished(nameOf(step, collected), step.effect.because)));
+    if (step.effect?.failed === true)
+      reasons.push(
+        sentence(
+          say`"${known(nameOf(step, collected))}" could not be completed: ${recordedText(step.effect.because, step.effect.message)}`,
+        ),
+      );
   }
-  for (const { phase, title, observed, ok, unclear } of collected.assertions) {
+  for (const { phase, title, observed, ok, unclear } of checksOf(collected)) {
     if (phase !== "before" && !ok && unclear !== true)
-      reasons.push(sentence(phase === "after" ? reason.checkFailedAfter(title, observed) : reason.checkFailedDuring(title, observed)));
+      reasons.push(
+        sentence(
+          phase === "after"
+            ? say`check "${title}" failed after the drill: ${observed}`
+            : say`check "${title}" failed during the drill: ${observed}`,
+        ),
+      );
   }
   return reasons;
 }
 
 /** What was missing when the run looked last, after everything had been undone; null: nothing was, or nobody waited for it. */
-function redundancyAtTheEnd({ observed, aborted, recoverStarted }: Collected): string | null {
+function redundancyAtTheEnd({ observed, aborted, recoverStarted }: Collected): Text | null {
   if (aborted !== null || recoverStarted !== null) return null;
   const last = observed.findLast(({ what }) => what === "redundancyLost" || what === "redundancyRestored");
-  return last === undefined || last.ok ? null : last.detail;
+  return last === undefined || last.ok ? null : recordedText(last.detail, last.message);
 }
 
-function notWhole({ problem, text: { fold } }: Closing): readonly string[] {
-  return problem === null ? [] : [fold.sentence(fold.reason.journalNotWhole(problem))];
+function notWhole({ problem }: Closing): readonly Text[] {
+  return problem === null ? [] : [sentence(say`the journal is damaged or incomplete: ${problem}`)];
 }
 
-function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult[], closing: Closing): readonly string[] {
-  const { reason, sentence, noReason } = closing.text.fold;
+function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult<Text>[], closing: Closing): readonly Text[] {
   const reasons = [...notWhole(closing)];
   if (collected.diedBeforeFinish) {
-    reasons.push(sentence(reason.runnerDied));
-  } else if (!closing.finished) reasons.push(reason.notFinished);
+    reasons.push(sentence(say`the firedrill process died during the drill, and a later one undid the faults`));
+  } else if (!closing.finished) reasons.push(say`The run did not finish: its journal stops in the middle.`);
   const faults = collected.steps.filter((step) => injectedAt(step) !== null);
   for (const step of faults) {
     if (step.effect?.proved === true || step.effect?.failed === true) continue;
-    const name = nameOf(step, collected);
-    reasons.push(sentence(step.effect === null ? reason.effectUnchecked(name) : reason.effectUnproved(name, step.effect.because)));
+    const name = known(nameOf(step, collected));
+    reasons.push(
+      sentence(
+        step.effect === null
+          ? say`nobody checked whether "${name}" took effect`
+          : say`"${name}" had no confirmed effect: ${recordedText(step.effect.because, step.effect.message)}`,
+      ),
+    );
   }
-  for (const { phase, title, observed, unclear } of collected.assertions) {
-    if (phase !== "before" && unclear === true) reasons.push(sentence(reason.checkUnclear(title, observed)));
+  for (const { phase, title, observed, unclear } of checksOf(collected)) {
+    if (phase !== "before" && unclear === true) reasons.push(sentence(say`check "${title}" could not be judged: ${observed}`));
   }
   const planned = collected.plan?.steps ?? [];
   for (const step of collected.steps) {
     // One that did not get to its end says so already.
     if (step.finished?.ok === false && step.effect?.failed !== true)
-      reasons.push(sentence(reason.stepFailed(nameOf(step, collected), step.finished.problem ?? noReason)));
+      reasons.push(
+        sentence(say`step "${known(nameOf(step, collected))}" failed: ${recordedProblem(step.finished) ?? say`no reason given`}`),
+      );
   }
   const begun = new Set(collected.steps.filter(({ started }) => started !== null).map(({ id }) => id));
-  const never = planned.filter(({ id }) => !begun.has(id)).map(({ name }) => name);
-  if (never.length > 0) reasons.push(reason.neverBegan(quotedList(never, closing.text)));
+  const never = planned.filter(({ id }) => !begun.has(id)).map(({ name }) => known(name));
+  if (never.length > 0) reasons.push(say`Never ran: ${quotedList(never)}.`);
   else if (faults.length === 0 && (collected.plan === null || planned.some(({ kind }) => kind === "drill")))
-    reasons.push(reason.nothingBroken);
+    reasons.push(say`Nothing was broken, so this run shows nothing.`);
   const open = objectives.filter(({ verdict }) => verdict === "inconclusive");
   const lostMs = Math.max(0, ...open.map((objective) => objective.lostMs ?? 0));
   // Whoever has to repair a cluster first does not run the drill again.
-  if (lostMs > 0 && closing.finished) reasons.push(reason.tooBusy(formatDuration(lostMs)));
+  if (lostMs > 0 && closing.finished)
+    reasons.push(say`This machine was too busy to measure: ${formatDuration(lostMs)} were lost. Close other programs and run it again.`);
   reasons.push(...open.map(({ because }) => because));
   const { data } = collected;
   if (data !== null && data.lost > 0 && !objectives.some(({ spec }) => spec.promise.kind.startsWith("rpo"))) {
-    reasons.push(sentence(reason.lostWithoutObjective(data.lost)));
+    reasons.push(
+      sentence(say`${counted(data.lost, "acknowledged write")} ${oneOrMany(data.lost, "was", "were")} lost, and no objective sets a limit`),
+    );
   }
   return reasons;
+}
+
+function checksOf({
+  assertions,
+}: Collected): readonly (Omit<AssertionChecked, "title" | "observed"> & Record<"title" | "observed", Text>)[] {
+  return assertions.map((check) => ({ ...check, title: checkTitle(check), observed: recordedText(check.observed, check.message) }));
 }

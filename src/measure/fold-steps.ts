@@ -2,7 +2,8 @@
 import { RECOVERY_KINDS } from "../core/fields.ts";
 import { factsOf, type Op } from "../core/operations/index.ts";
 import type { StepResult } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { recordedProblem, recordedText } from "../core/recorded.ts";
+import type { Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import type { Collected, StepFacts } from "./fold-collect.ts";
 import { windowOf } from "./objectives.ts";
@@ -17,7 +18,7 @@ export interface MeasuredRun {
 }
 
 /** Turns samples into timelines and steps into fault windows; findings made from them are in the language of `text`. */
-export function measureRun(collected: Collected, text: Messages): MeasuredRun {
+export function measureRun(collected: Collected): MeasuredRun {
   const timelines = new Map<string, Timeline>();
   const rows: Timeline[] = [];
   for (const [probe, endpoints] of groupBy(collected.series, ({ probe }) => probe)) {
@@ -38,7 +39,6 @@ export function measureRun(collected: Collected, text: Messages): MeasuredRun {
       wholeAtEnd: wholeAtEnd(collected),
       recoveredForMs: run.rules.recoveredForMs,
       endMs,
-      text,
     },
     rows,
   };
@@ -117,7 +117,7 @@ export function nameOf(step: StepFacts, collected: Collected): string {
 }
 
 /** Everything about each step that began, in order, with its recoveries. */
-export function foldSteps(collected: Collected, evidence: Evidence): readonly StepResult[] {
+export function foldSteps(collected: Collected, evidence: Evidence): readonly StepResult<Text>[] {
   return collected.steps.map((step) => {
     const window = evidence.windows.find(({ stepId }) => stepId === step.id);
     const planned = plannedOf(step, collected);
@@ -135,13 +135,13 @@ export function foldSteps(collected: Collected, evidence: Evidence): readonly St
       repairStartedAtMs: window?.repairsAtMs[0] ?? undone?.startedAtMs ?? null,
       repairedAtMs,
       effect: step.effect,
-      undo: undone === null ? null : { verified: undone.verified, because: undone.because },
+      undo: undone === null ? null : { verified: undone.verified, because: recordedText(undone.because, undone.message) },
       acts: step.acts,
       recoveries:
         window === undefined || !window.isFault
           ? []
           : RECOVERY_KINDS.map((kind) => findRecovery(kind, window, boundProbes(window, collected, evidence), evidence).recovery),
-      problem: step.finished?.problem ?? null,
+      problem: step.finished && recordedProblem(step.finished),
     };
   });
 }

@@ -1,20 +1,32 @@
 import type { ObjectiveResult } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { continued, sentence } from "../text/layout.ts";
+import { counted, messageText, oneOrMany, say, type Text } from "../text/say.ts";
 import type { Ending } from "./fold-outcome.ts";
+
+const OUTCOME_WORD = {
+  passed: say`Passed`,
+  failed: say`Failed`,
+  inconclusive: say`Inconclusive`,
+  refused: say`Refused`,
+  aborted: say`Aborted`,
+  error: say`Error`,
+};
 
 /**
  * What happened to the service, with the number that is closest to or furthest beyond what was promised, and what was lost, whatever the outcome. A cluster that is
  * still broken comes before everything; then a journal that is not whole, since all else is only what the rest of it says.
  */
-export function verdictSentence(ending: Ending, objectives: readonly ObjectiveResult[], lost: number, text: Messages): string {
-  const { verdict: say, reason, sentence, twoSentences } = text.fold;
+export function verdictSentence(ending: Ending, objectives: readonly ObjectiveResult<Text>[], lost: number): Text {
   const { outcome, leftBroken, problem } = ending;
-  const first = ending.reasons[problem === null ? 0 : 1] ?? say.noReason;
-  const journal = problem === null ? null : sentence(reason.journalNotWhole(problem));
-  if (leftBroken) return journal === null ? say.leftBroken(say.goOn(first)) : twoSentences(say.leftBroken(say.goOn(first)), journal);
-  const word = say.word[outcome];
+  const first = ending.reasons[problem === null ? 0 : 1] ?? say`no reason was recorded.`;
+  const journal = problem === null ? null : sentence(say`the journal is damaged or incomplete: ${problem}`);
+  if (leftBroken) {
+    const broken = say`Still broken: ${continued(first)}`;
+    return journal === null ? broken : say`${broken} ${journal}{@sentences}`;
+  }
+  const word = OUTCOME_WORD[outcome];
   // That nothing can be concluded needs no other reason.
-  if (journal !== null && outcome === "inconclusive") return say.says(word, say.goOn(journal));
+  if (journal !== null && outcome === "inconclusive") return say`${word}: ${continued(journal)}`;
   const wanted = outcome === "failed" ? "missed" : outcome === "passed" ? "met" : null;
   const ranked = objectives.filter(({ verdict }) => verdict === wanted).toSorted((a, b) => strain(b) - strain(a));
   const worst =
@@ -22,33 +34,37 @@ export function verdictSentence(ending: Ending, objectives: readonly ObjectiveRe
   // That clients noticed nothing says less than what the drill itself was run to find out.
   const calm = worst === undefined || !isOutage(worst);
   const headline = (calm ? ending.found : null) ?? worst?.because ?? first;
-  const loss = outcome === "refused" ? null : lossIn(objectives, lost, text);
-  const most = loss === null || loss === headline ? say.goOn(headline) : twoSentences(say.goOn(headline), loss);
-  return say.says(word, problem === null ? most : say.damaged(reason.journalNotWhole(problem), most));
+  const loss = outcome === "refused" ? null : lossIn(objectives, lost);
+  const most =
+    loss === null || messageText(loss) === messageText(headline) ? continued(headline) : say`${continued(headline)} ${loss}{@sentences}`;
+  return say`${word}: ${problem === null ? most : say`${say`the journal is damaged or incomplete: ${problem}`}. What is left of it says: ${most}`}`;
 }
 
 /** What was lost, against the limit that it strains most; null when nothing was. */
-function lossIn(objectives: readonly ObjectiveResult[], lost: number, { fold }: Messages): string | null {
+function lossIn(objectives: readonly ObjectiveResult<Text>[], lost: number): Text | null {
   if (lost === 0) return null;
   const [judged] = objectives.filter((one) => isLoss(one) && (one.measuredValue ?? 0) > 0).toSorted((a, b) => strain(b) - strain(a));
-  return judged?.because ?? fold.sentence(fold.reason.lostWithoutObjective(lost));
+  return (
+    judged?.because ??
+    sentence(say`${counted(lost, "acknowledged write")} ${oneOrMany(lost, "was", "were")} lost, and no objective sets a limit`)
+  );
 }
 
-function isService({ spec: { promise } }: ObjectiveResult): boolean {
+function isService({ spec: { promise } }: ObjectiveResult<Text>): boolean {
   return promise.kind === "availability" || (promise.kind === "rto" && promise.of === "serviceRestored");
 }
 
 /** An interruption that was seen says more than one that may have gone unseen. */
-function isOutage(one: ObjectiveResult): boolean {
+function isOutage(one: ObjectiveResult<Text>): boolean {
   return isService(one) && one.spec.promise.kind === "rto" && one.unseen !== true;
 }
 
-function isLoss({ spec: { promise } }: ObjectiveResult): boolean {
+function isLoss({ spec: { promise } }: ObjectiveResult<Text>): boolean {
   return promise.kind === "rpo-time" || promise.kind === "rpo-writes";
 }
 
 /** How much of what was promised is used up: 1 is exactly at the limit. */
-function strain({ spec: { promise }, measuredValue, verdict }: ObjectiveResult): number {
+function strain({ spec: { promise }, measuredValue, verdict }: ObjectiveResult<Text>): number {
   if (measuredValue === null) return verdict === "missed" ? Number.POSITIVE_INFINITY : 0;
   switch (promise.kind) {
     case "rto":

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import {
   all,
   type CrashOptions,
@@ -13,12 +14,12 @@ import {
 } from "../../test/support/synthetic-run.ts";
 import type { RunEvent } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
-import { foldRun, judge } from "./fold.ts";
+import { judge } from "./fold.ts";
 
 const WHOLE = { head: "h".repeat(64), problem: null };
 
 function fold(options: CrashOptions = {}): RunRecord {
-  return foldRun(crashRun(options), WHOLE);
+  return printedRun(crashRun(options), WHOLE);
 }
 
 test("a leader crash with held requests passes, with the number in the verdict", () => {
@@ -51,7 +52,7 @@ test("judge and fold give the same verdict", () => {
     { data: { ...SENTINEL_OK, mismatched: 1 } },
   ]) {
     const events = crashRun(options);
-    const { outcome, leftBroken, reasons, objectives } = foldRun(events, WHOLE);
+    const { outcome, leftBroken, reasons, objectives } = printedRun(events, WHOLE);
     const verdicts = Object.fromEntries(objectives.map(({ spec, verdict }) => [spec.id, verdict]));
     expect(judge(events.slice(0, -2))).toMatchObject({ outcome, leftBroken, reasons, verdicts });
   }
@@ -59,7 +60,7 @@ test("judge and fold give the same verdict", () => {
 
 test("killed between intent and act: left broken, never passed, not complete", () => {
   const events = crashRun().filter((event) => event.atMs < 9997);
-  expect(foldRun(events, WHOLE)).toMatchObject({
+  expect(printedRun(events, WHOLE)).toMatchObject({
     complete: false,
     outcome: "inconclusive",
     leftBroken: true,
@@ -71,13 +72,17 @@ test("killed between intent and act: left broken, never passed, not complete", (
 
 test("killed while breaking: the fault began with the first act", () => {
   const events = crashRun().filter((event) => event.atMs < 10_105);
-  expect(foldRun(events, WHOLE)).toMatchObject({ outcome: "inconclusive", leftBroken: true, steps: [{ faultAtMs: 10_000, effect: null }] });
+  expect(printedRun(events, WHOLE)).toMatchObject({
+    outcome: "inconclusive",
+    leftBroken: true,
+    steps: [{ faultAtMs: 10_000, effect: null }],
+  });
 });
 
 test("every prefix of a good journal folds, and none of them passes", () => {
   const events = crashRun();
   for (let length = 1; length < events.length; length++) {
-    const record = foldRun(events.slice(0, length), WHOLE);
+    const record = printedRun(events.slice(0, length), WHOLE);
     expect([length, record.complete, record.outcome]).not.toEqual([length, false, "passed"]);
     expect(record.complete).toBe(false);
   }
@@ -91,14 +96,14 @@ test("a run that died and was recovered by another process is not left broken, a
     [51_000, { type: "step.undone", data: { step: "s1", verified: true, because: "looked", startedAtMs: 50_100 } }],
     [52_000, { type: "residue.scanned", data: { found: [] } }],
   ]);
-  expect(foldRun(later, WHOLE)).toMatchObject({
+  expect(printedRun(later, WHOLE)).toMatchObject({
     complete: true,
     outcome: "inconclusive",
     leftBroken: false,
     exitCode: 3,
     recoveredLater: true,
   });
-  expect(foldRun(later, WHOLE).reasons[0]).toBe("The firedrill process died during the drill, and a later one undid the faults.");
+  expect(printedRun(later, WHOLE).reasons[0]).toBe("The firedrill process died during the drill, and a later one undid the faults.");
 });
 
 test("of a cluster that was given up nobody says that it was repaired", () => {
@@ -106,7 +111,7 @@ test("of a cluster that was given up nobody says that it was repaired", () => {
     ...crashRun({ undoVerified: false }).map((event) => [event.atMs, event] as const),
     [50_000, { type: "recover.started", data: { by: "bob", reason: "forgotten by bob" } }],
   ]);
-  const record = foldRun(events, WHOLE);
+  const record = printedRun(events, WHOLE);
   expect(record.leftBroken).toBe(true);
   expect([record.verdict, ...record.reasons].join(" ")).not.toContain("repaired");
 });
@@ -117,24 +122,24 @@ test("putting back later what a finished run left broken does not make it a pass
     [50_000, { type: "recover.started", data: { by: "bob", reason: "left broken" } }],
     [51_000, { type: "step.undone", data: { step: "s1", verified: true, because: "looked", startedAtMs: 50_100 } }],
   ]);
-  expect(foldRun(events, WHOLE)).toMatchObject({ outcome: "failed", leftBroken: false, exitCode: 1 });
+  expect(printedRun(events, WHOLE)).toMatchObject({ outcome: "failed", leftBroken: false, exitCode: 1 });
 });
 
 test("a damaged chain is not complete and cannot pass", () => {
-  const record = foldRun(crashRun(), { head: "x", problem: "line 7 does not follow from the line before it" });
+  const record = printedRun(crashRun(), { head: "x", problem: "line 7 does not follow from the line before it" });
   expect(record).toMatchObject({
     complete: false,
     outcome: "inconclusive",
     reasons: ["The journal is damaged or incomplete: line 7 does not follow from the line before it.", expect.anything()],
   });
-  expect(foldRun(crashRun().slice(0, -1), WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
+  expect(printedRun(crashRun().slice(0, -1), WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
 });
 
 test("what a damaged chain leaves is said after that it is damaged, whatever it is", () => {
   const problem = "line 7 does not follow from the line before it";
   const chain = `the journal is damaged or incomplete: ${problem}`;
   const said = (events: readonly RunEvent[]): readonly string[] => {
-    const { verdict, reasons } = foldRun(events, { head: "x", problem });
+    const { verdict, reasons } = printedRun(events, { head: "x", problem });
     return [verdict, ...reasons.slice(0, 2)];
   };
   const sentence = `The journal is damaged or incomplete: ${problem}.`;
@@ -156,11 +161,11 @@ test("what a damaged chain leaves is said after that it is damaged, whatever it 
 
 test("a seal that counts wrong does not hold", () => {
   const events = crashRun().map((event): RunEvent => (event.type === "run.sealed" ? { ...event, data: { events: 3 } } : event));
-  expect(foldRun(events, WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
+  expect(printedRun(events, WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
 });
 
 test("a journal without its first line says so", () => {
-  expect(() => foldRun([], WHOLE)).toThrow('does not begin with "run.started"');
+  expect(() => printedRun([], WHOLE)).toThrow('does not begin with "run.started"');
 });
 
 test("endpoints: the row that is up when any is comes first, and a dead endpoint does not fail it", () => {
@@ -193,16 +198,16 @@ test("the redundancy probe is preferred to looking now and then, unless its hold
 test("redundancy never seen lost is bounded by the first look; seen lost and never restored is a null with a reason", () => {
   const without = (...what: readonly string[]): readonly RunEvent[] =>
     crashRun().filter((event) => event.type !== "observed" || !what.includes(event.data.what));
-  expect(foldRun(without("redundancyLost"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
+  expect(printedRun(without("redundancyLost"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
     neverLost: true,
     measured: { valueMs: 16_500, lowMs: 0 },
     sinceRepairMs: null,
   });
-  expect(foldRun(without("redundancyRestored"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
+  expect(printedRun(without("redundancyRestored"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
     measured: null,
     why: expect.stringContaining("2 of 3 voters") as string,
   });
-  expect(foldRun(without("redundancyLost", "redundancyRestored"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
+  expect(printedRun(without("redundancyLost", "redundancyRestored"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
     measured: null,
     why: "it was not sampled after the fault",
   });
@@ -268,7 +273,7 @@ test("what a run does not show is said", () => {
       expect.stringContaining("Pauses up to 500 ms"),
     ]),
   );
-  expect(foldRun(journal([[0, { type: "run.started", data: runStarted() }]]), WHOLE).notShown.join("\n")).toContain("No probe ran");
+  expect(printedRun(journal([[0, { type: "run.started", data: runStarted() }]]), WHOLE).notShown.join("\n")).toContain("No probe ran");
 });
 
 test("a million shots fold", () => {

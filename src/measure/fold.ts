@@ -3,14 +3,12 @@ import type { RunEvent } from "../core/event.ts";
 import { factsOf } from "../core/operations/index.ts";
 import { exitCode, type Outcome, type Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+import { messageText, say, type Text } from "../text/say.ts";
 import { type Collected, collect } from "./fold-collect.ts";
 import { notShown } from "./fold-not-shown.ts";
 import { type Closing, decide } from "./fold-outcome.ts";
 import { foldSteps, type MeasuredRun, measureRun } from "./fold-steps.ts";
 import { verdictSentence } from "./fold-verdict.ts";
-import { translate } from "./fold-words.ts";
 import { summarizeProbe } from "./gaps.ts";
 import { downedBy, leaderLines } from "./leaders.ts";
 import { lifelineReasons } from "./lifelines.ts";
@@ -23,9 +21,7 @@ export interface JournalState {
   /** Digest of the last whole line. */
   readonly head: string;
   /** First thing that does not hold; null when the chain is whole. */
-  readonly problem: string | null;
-  /** The language of what the fold says; English without it. What was recorded stays as it was recorded. */
-  readonly text?: Messages;
+  readonly problem: Text | null;
 }
 
 export interface Judgement {
@@ -42,19 +38,17 @@ export interface Judgement {
  * Folds a journal to the record. Takes also the journal of a run that was killed: what is missing is said, and never counts as good.
  * Throws JOURNAL_DAMAGED only when the first line is missing.
  */
-export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunRecord {
-  const text = journal.text ?? en;
-  const collected = translate(collect(events), text);
-  const measured = measureRun(collected, text);
+export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunRecord<Text> {
+  const collected = collect(events);
+  const measured = measureRun(collected);
   const objectives = judgeAll(collected, measured);
   const finished = collected.finished !== null;
   const ending = decide(collected, objectives, {
     finished,
-    problem: journal.problem ?? (finished && !collected.sealed ? text.fold.reason.sealMissing : null),
+    problem: journal.problem ?? (finished && !collected.sealed ? say`its seal is missing` : null),
     lost: lostSinceFault(measured),
     faults: measured.evidence.windows,
-    lifelines: lifelineReasons(measured.evidence, text),
-    text,
+    lifelines: lifelineReasons(measured.evidence),
   });
   const probes = measured.rows.map(summarizeProbe);
   return {
@@ -72,7 +66,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     leftBroken: ending.leftBroken,
     exitCode: exitCode(ending),
     reasons: ending.reasons,
-    verdict: verdictSentence(ending, objectives, collected.data?.lost ?? 0, text),
+    verdict: verdictSentence(ending, objectives, collected.data?.lost ?? 0),
     guards: collected.guards,
     ...(collected.approval === null ? {} : { approval: collected.approval }),
     // Versions up to 0.1.0 stopped the clock before the last look, so a check that passed at once has no known time.
@@ -89,23 +83,29 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     aborted: collected.aborted,
     recoveredLater: collected.recoverStarted !== null,
     notes: collected.notes,
-    notShown: notShown(collected, measured.rows, probes, objectives, text),
+    notShown: notShown(collected, measured.rows, probes, objectives),
   };
 }
 
 /** The verdict on a run whose last step is done, for the runner to write as `run.finished`: the same rules as `foldRun`. */
 export function judge(events: Iterable<RunEvent>): Judgement {
   const collected = collect(events);
-  const measured = measureRun(collected, en);
+  const measured = measureRun(collected);
   const objectives = judgeAll(collected, measured);
   const faults = measured.evidence.windows;
-  const lifelines = lifelineReasons(measured.evidence, en);
-  const closing = { finished: true, problem: null, lost: lostSinceFault(measured), faults, lifelines, text: en };
+  const lifelines = lifelineReasons(measured.evidence);
+  const closing = { finished: true, problem: null, lost: lostSinceFault(measured), faults, lifelines };
   const { outcome, leftBroken, byGuard, reasons } = decide(collected, objectives, closing);
-  return { outcome, leftBroken, byGuard, reasons, verdicts: Object.fromEntries(objectives.map(({ spec, verdict }) => [spec.id, verdict])) };
+  return {
+    outcome,
+    leftBroken,
+    byGuard,
+    reasons: reasons.map((reason) => messageText(reason)),
+    verdicts: Object.fromEntries(objectives.map(({ spec, verdict }) => [spec.id, verdict])),
+  };
 }
 
-function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly ObjectiveResult[] {
+function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly ObjectiveResult<Text>[] {
   const proofs = collected.steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, startedAtMs, tookMs }) =>
       factsOf(op).snapshot === "verified" ? [{ fromMs: startedAtMs, toMs: startedAtMs + tookMs }] : [],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { inEnglish } from "../../test/support/printed-run.ts";
 import { all, type Behaviour, down, FAILED, held, NOT_SAMPLED, row, shotsOf } from "../../test/support/synthetic-run.ts";
 import type { ProbeRow } from "../core/event.ts";
-import { en } from "../text/en.ts";
 import { type HoldAnswer, judgeHold } from "./hold.ts";
 import { collectSeries } from "./series.ts";
 import type { Span } from "./spans.ts";
@@ -26,7 +26,7 @@ function timeline({ behave, row: over, stalls = [], untilMs = 40_000 }: Given): 
 /** Fault at 10 s, hold window 5 s. */
 function answer(given: Given | readonly Given[], nextFaultMs = Number.POSITIVE_INFINITY): HoldAnswer {
   const timelines = "behave" in given ? [timeline(given)] : given.map(timeline);
-  return judgeHold({ timelines, faultAtMs: 10_000, untilMs: nextFaultMs, holdMs: 5000, text: en });
+  return inEnglish(judgeHold({ timelines, faultAtMs: 10_000, untilMs: nextFaultMs, holdMs: 5000 }));
 }
 
 function stall(fromMs: number, toMs: number): Pick<Given, "stalls"> & { readonly behave: Behaviour } {

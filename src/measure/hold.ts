@@ -2,7 +2,8 @@
 // A hiccup inside the window starts it again. Everything is judged on acknowledgements; see timeline.ts.
 import { SHOT } from "../core/probe.ts";
 import type { Measured } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { listNames } from "../text/lists.ts";
+import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { type Course, courseOf, type Episode, type EpisodeQuestion } from "./episodes.ts";
 import { codesBetween, sparedAfterMs } from "./series.ts";
@@ -20,8 +21,6 @@ export interface HoldQuestion {
   /** The next fault; Infinity when there is none. */
   readonly untilMs: number;
   readonly holdMs: number;
-  /** The language of `why`. */
-  readonly text: Messages;
 }
 
 /** `lostMs`: time after the fault that was not sampled, where that is why no more can be said; else 0. */
@@ -35,21 +34,21 @@ type HoldFinding =
       /** The last return. */
       readonly atMs: number;
       readonly longest: Interruption;
-      readonly why: string;
+      readonly why: Text;
     }
   /** Nothing above noise: `highMs` is what could have gone unseen. */
-  | { readonly kind: "neverLost"; readonly measured: Measured; readonly why: string }
+  | { readonly kind: "neverLost"; readonly measured: Measured; readonly why: Text }
   /** Nothing was seen, but what was not sampled could hide an interruption: no value, only the bound `highMs`. */
-  | { readonly kind: "unclear"; readonly measured: Measured; readonly why: string }
+  | { readonly kind: "unclear"; readonly measured: Measured; readonly why: Text }
   /** Not back, or not known to be for long enough; it took at least this long. */
   | {
       readonly kind: "notRestored";
       readonly atLeastMs: number;
       /** It was back at the end, but not for a whole hold window. */
       readonly backAtEnd: boolean;
-      readonly why: string;
+      readonly why: Text;
     }
-  | { readonly kind: "notMeasured"; readonly why: string };
+  | { readonly kind: "notMeasured"; readonly why: Text };
 
 /** The longest of a fault's interruptions. */
 export interface Interruption {
@@ -64,8 +63,7 @@ interface Found {
   /** Service was away for this long at least. */
   readonly leastMs: number;
   readonly unsampled: readonly Span[];
-  readonly names: string;
-  readonly text: Messages;
+  readonly names: Text;
 }
 
 /**
@@ -73,56 +71,71 @@ interface Found {
  * as down in `highMs`; where even the end of that is unknown there is no upper bound, and service is not known to be restored.
  */
 export function judgeHold(asked: HoldQuestion): HoldAnswer {
-  const { timelines, faultAtMs, holdMs, untilMs, text } = asked;
-  const say = text.fold.hold;
+  const { timelines, faultAtMs, holdMs, untilMs } = asked;
   const unmeasured = whyNotMeasured(asked);
   if (unmeasured !== null) return { kind: "notMeasured", ...unmeasured };
   const endMs = Math.min(untilMs, ...timelines.map((timeline) => Math.max(timeline.untilMs, timeline.acksMs.at(-1) ?? 0)));
   const question: EpisodeQuestion = { timelines, faultAtMs, untilMs, holdMs, endMs };
-  const names = quotedList(
-    timelines.map(({ series }) => series.probe),
-    text,
-  );
+  const names = quotedList(timelines.map(({ series }) => series.probe));
   const leastMs = leastLoss(question);
-  const cut = Number.isFinite(untilMs) && endMs === untilMs ? say.nextFaultCame : say.samplingEnded;
+  const cut = Number.isFinite(untilMs) && endMs === untilMs ? say`the next fault came` : say`sampling ended`;
   const seen = courseOf(question, "seen");
   const [first, last] = [seen.episodes[0], seen.episodes.at(-1)];
   if (last?.toMs === null) {
-    const why = say.notBack(names, after(last.fromMs, faultAtMs, text), cut, formatDuration(endMs - faultAtMs));
+    const why = say`${names} failed from ${after(last.fromMs, faultAtMs)} and had not come back when ${cut} ${formatDuration(endMs - faultAtMs)} after the fault`;
     return { kind: "notRestored", atLeastMs: leastMs, backAtEnd: false, lostMs: 0, why };
   }
   if (seen.ending !== "held") {
     if (first === undefined) {
-      return { kind: "notMeasured", lostMs: 0, why: say.windowNotOver(cut, formatDuration(endMs - faultAtMs), formatDuration(holdMs)) };
+      return {
+        kind: "notMeasured",
+        lostMs: 0,
+        why: say`${cut} ${formatDuration(endMs - faultAtMs)} after the fault, before the hold window of ${formatDuration(holdMs)} was over`,
+      };
     }
-    const why = say.notHeld(names, after(first.toMs ?? endMs, faultAtMs, text), cut, formatDuration(holdMs));
+    const why = say`${names} succeeded again ${after(first.toMs ?? endMs, faultAtMs)}, but ${cut} before that had held for ${formatDuration(holdMs)}`;
     return { kind: "notRestored", atLeastMs: leastMs, backAtEnd: true, lostMs: 0, why };
   }
   const unsampled = mergeSpans(timelines.flatMap((timeline) => timeline.unsampled));
-  return bounded({ question, leastMs, unsampled, names, text }, seen, courseOf(question, "worst"));
+  return bounded({ question, leastMs, unsampled, names }, seen, courseOf(question, "worst"));
 }
 
 /** Service held, as far as was seen: how long it can have been away at worst. */
 function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
-  const { question, leastMs, names, text } = found;
+  const { question, leastMs, names } = found;
   const { faultAtMs, endMs, holdMs } = question;
-  const say = text.fold.hold;
   const lostMs = lostTime(question.timelines, faultAtMs, endMs);
   const lost = formatDuration(lostMs);
   const mostMs = longestAtWorst(found, worst);
   if (seen.episodes.length === 0) {
     const { valueMs, highMs, resolutionMs } = longestPause(question);
-    if (worst.ending !== "held") return { kind: "notMeasured", lostMs, why: say.couldLast(names, lost) };
+    if (worst.ending !== "held")
+      return {
+        kind: "notMeasured",
+        lostMs,
+        why: say`no interruption of ${names} was seen, but one could have lasted to the end: ${lost} were not sampled`,
+      };
     const measured: Measured = { valueMs, lowMs: 0, highMs: tidy(Math.max(highMs, mostMs)), resolutionMs };
-    if (worst.episodes.length > 0) return { kind: "unclear", measured, lostMs, why: say.couldHide(names, formatDuration(measured.highMs)) };
-    return { kind: "neverLost", measured, lostMs: 0, why: say.neverLost(names, formatDuration(valueMs)) };
+    if (worst.episodes.length > 0)
+      return {
+        kind: "unclear",
+        measured,
+        lostMs,
+        why: say`no interruption of ${names} was seen, but one of up to ${formatDuration(measured.highMs)} could hide in what was not sampled`,
+      };
+    return {
+      kind: "neverLost",
+      measured,
+      lostMs: 0,
+      why: say`no request of ${names} failed and no pause between answers was longer than ${formatDuration(valueMs)}`,
+    };
   }
   const longest = seen.episodes.toSorted((a, b) => timeAway(b, endMs) + b.everyMs - (timeAway(a, endMs) + a.everyMs))[0];
-  if (longest === undefined) return { kind: "notMeasured", lostMs: 0, why: say.noOutage };
+  if (longest === undefined) return { kind: "notMeasured", lostMs: 0, why: say`no outage` };
   const { lostAtMs, everyMs } = longest;
   const atMs = longest.toMs ?? endMs;
   if (worst.ending !== "held") {
-    const why = say.notKnownToHold(names, after(atMs, faultAtMs, text), formatDuration(holdMs), lost);
+    const why = say`${names} succeeded again ${after(atMs, faultAtMs)}, but ${lost} were not sampled since the fault, so nobody knows whether that held for ${formatDuration(holdMs)}`;
     return { kind: "notRestored", atLeastMs: leastMs, backAtEnd: true, lostMs, why };
   }
   const valueMs = tidy(atMs - lostAtMs);
@@ -168,14 +181,16 @@ function longestAtWorst({ question: { timelines, endMs }, unsampled }: Found, { 
   return Math.max(0, ...times);
 }
 
-function whyRestored({ question: { faultAtMs, endMs, holdMs }, names, text }: Found, episodes: readonly Episode[]): string {
-  const { hold: say, comma } = text.fold;
+function whyRestored({ question: { faultAtMs, endMs, holdMs }, names }: Found, episodes: readonly Episode[]): Text {
   const returnedMs = episodes.at(-1)?.toMs ?? endMs;
-  const why = returnedMs + holdMs <= endMs ? say.held(names, formatDuration(holdMs)) : say.heldToTheEnd(names);
+  const why =
+    returnedMs + holdMs <= endMs ? say`${names} held for ${formatDuration(holdMs)} from then on` : say`${names} held until sampling ended`;
   if (episodes.length === 1 && episodes[0]?.lostAtMs === faultAtMs) return why;
-  const listed = episodes.map((one) => say.outage(formatDuration(tidy(timeAway(one, endMs))), after(one.lostAtMs, faultAtMs, text)));
-  const shown = listed.slice(0, MOST_LISTED).join(comma);
-  return say.interrupted(why, episodes.length, listed.length > MOST_LISTED ? say.more(shown, listed.length - MOST_LISTED) : shown);
+  const listed = episodes.map((one) => say`${formatDuration(tidy(timeAway(one, endMs)))} from ${after(one.lostAtMs, faultAtMs)}`);
+  const shown = listNames(listed.slice(0, MOST_LISTED));
+  if (episodes.length === 1) return say`${why}; interrupted for ${shown}`;
+  const outages = listed.length > MOST_LISTED ? say`${shown} and ${listed.length - MOST_LISTED} more{@times}` : shown;
+  return say`${why}; interrupted ${episodes.length} times: ${outages}`;
 }
 
 /** Time that service was away for certain. What was not sampled may have been good, but not before the last request that failed. */
@@ -200,16 +215,15 @@ function lastFailureMs(timelines: readonly Timeline[], beforeMs: number): number
   return last.length === 0 ? null : Math.max(...last);
 }
 
-function whyNotMeasured({ timelines, faultAtMs, untilMs, text }: HoldQuestion): { readonly lostMs: number; readonly why: string } | null {
-  const say = text.fold.hold;
-  if (timelines.length === 0) return { lostMs: 0, why: say.noProbe };
+function whyNotMeasured({ timelines, faultAtMs, untilMs }: HoldQuestion): { readonly lostMs: number; readonly why: Text } | null {
+  if (timelines.length === 0) return { lostMs: 0, why: say`no probe measured it` };
   for (const timeline of timelines) {
     const { probe } = timeline.series;
     const endMs = Math.min(untilMs, timeline.untilMs);
-    if (endMs <= faultAtMs) return { lostMs: 0, why: say.noSamples(probe) };
+    if (endMs <= faultAtMs) return { lostMs: 0, why: say`probe "${probe}" has no samples after the fault` };
     if (codesBetween(timeline.series, faultAtMs, endMs).every((code) => code === SHOT.notSampled))
-      return { lostMs: tidy(endMs - faultAtMs), why: say.notSampled(probe) };
-    if (timeline.acksMs.length === 0) return { lostMs: 0, why: say.neverSucceeded(probe) };
+      return { lostMs: tidy(endMs - faultAtMs), why: say`probe "${probe}" was not sampled after the fault` };
+    if (timeline.acksMs.length === 0) return { lostMs: 0, why: say`probe "${probe}" never succeeded, not even before the fault` };
   }
   return null;
 }
@@ -236,7 +250,7 @@ function longestPause({ timelines, faultAtMs, endMs }: EpisodeQuestion): Omit<Me
   return { valueMs: tidy(value), highMs: tidy(high + resolutionMs), resolutionMs };
 }
 
-function after(ms: number, faultAtMs: number, { fold: { hold } }: Messages): string {
+function after(ms: number, faultAtMs: number): Text {
   const sinceMs = tidy(ms - faultAtMs);
-  return sinceMs <= 0 ? hold.theFaultOn : hold.afterFault(formatDuration(sinceMs));
+  return sinceMs <= 0 ? say`the fault on` : say`${formatDuration(sinceMs)} after the fault`;
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun } from "../../test/support/synthetic-run.ts";
 import type { EventBody } from "../core/event.ts";
 import type { LeaderLine } from "../core/record.ts";
-import { foldRun } from "./fold.ts";
 
 type Seen = readonly [of: string, holder: string | null, term: number | null, atMs: number];
 
@@ -11,7 +11,7 @@ function leaders(...seen: readonly Seen[]): readonly LeaderLine[] {
     atMs,
     { type: "leader.seen", data: { of, holder, term, atMs } },
   ]);
-  return foldRun(crashRun({ more }), { head: "", problem: null }).leaders;
+  return printedRun(crashRun({ more }), { head: "", problem: null }).leaders;
 }
 
 test("a span lasts until the next sighting; in between nobody led", () => {

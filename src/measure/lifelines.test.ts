@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { type Behaviour, crashRun, down, held, row } from "../../test/support/synthetic-run.ts";
 import { lifelineType } from "../core/probe.ts";
 import type { RunRecord } from "../core/record.ts";
-import { zhCn } from "../text/zh-cn.ts";
-import { foldRun } from "./fold.ts";
+import { CHINESE } from "../text/languages.ts";
 
 /** The fault is in from 10 s to 25 s. */
-function fold(registry: Behaviour, text?: typeof zhCn): RunRecord {
+function fold(registry: Behaviour, text?: typeof CHINESE): RunRecord {
   const lifeline = row({ row: 1, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000, t0Ms: 2000 });
   const rows = [
     { row: row(), behave: held(10_000, 11_240) },
     { row: lifeline, behave: registry },
   ];
-  return foldRun(crashRun({ rows }), { head: "", problem: null, ...(text === undefined ? {} : { text }) });
+  return printedRun(crashRun({ rows }), { head: "", problem: null, ...(text === undefined ? {} : { text }) });
 }
 
 const DOWN = 'Lifeline "registry" was down while the fault was in: nobody could have used it for the repair.';
@@ -22,7 +22,7 @@ test("a lifeline that was down stands beside the headline, and judges nothing", 
   expect(record).toMatchObject({ outcome: "passed", verdict: expect.stringMatching(/^Passed: writes recovered 1.24 s/) });
   expect(record.reasons).toContain(DOWN);
   expect(record.steps[0]?.recoveries[0]?.measured?.valueMs).toBeLessThan(2000);
-  expect(fold(down(10_000, 25_000), zhCn).reasons).toContain("故障期间应急通道“registry”不可用：抢修时无法使用。");
+  expect(fold(down(10_000, 25_000), CHINESE).reasons).toContain("故障期间应急通道“registry”不可用：抢修时无法使用。");
 });
 
 test("one that failed now and then is counted, and one that failed at other times is not told of", () => {
@@ -33,7 +33,7 @@ test("one that failed now and then is counted, and one that failed at other time
 test("without an objective it does not take the headline's place", () => {
   const lifeline = row({ row: 0, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000, t0Ms: 2000 });
   const events = crashRun({ started: { objectives: [] }, rows: [{ row: lifeline, behave: down(0, 40_000) }] });
-  const record = foldRun(events, { head: "", problem: null });
+  const record = printedRun(events, { head: "", problem: null });
   expect(record.verdict).toContain("no objective was set");
   expect(record.reasons.at(-1)).toBe(DOWN);
 });

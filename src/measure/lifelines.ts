@@ -1,14 +1,11 @@
 // What people need for a repair, and could not reach while a fault was in.
 import { isLifeline } from "../core/probe.ts";
-import type { Messages } from "../text/messages.ts";
+import { sentence } from "../text/layout.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import type { Evidence } from "./recovery.ts";
 
 /** One sentence for each lifeline that failed between a fault and the beginning of its repair, the worst first. */
-export function lifelineReasons(
-  { timelines, windows, endMs }: Pick<Evidence, "timelines" | "windows" | "endMs">,
-  text: Messages,
-): readonly string[] {
-  const { reason, quoted, sentence } = text.fold;
+export function lifelineReasons({ timelines, windows, endMs }: Pick<Evidence, "timelines" | "windows" | "endMs">): readonly Text[] {
   const faults = windows.filter(({ isFault }) => isFault);
   const within = (times: Float64Array): number =>
     times.filter((ms) => faults.some(({ faultAtMs, repairsAtMs }) => ms >= faultAtMs && ms <= (repairsAtMs[0] ?? endMs))).length;
@@ -17,5 +14,11 @@ export function lifelineReasons(
     .map(([name, { acksMs, failedDueMs }]) => ({ name, ok: within(acksMs), failed: within(failedDueMs) }))
     .filter(({ failed }) => failed > 0)
     .toSorted((a, b) => b.failed / (b.ok + b.failed) - a.failed / (a.ok + a.failed))
-    .map(({ name, ok, failed }) => sentence(reason.lifelineDown(quoted(name), failed, ok + failed)));
+    .map(({ name, ok, failed }) =>
+      sentence(
+        ok === 0
+          ? say`lifeline "${name}" was down while the fault was in: nobody could have used it for the repair`
+          : say`lifeline "${name}" failed ${failed} of ${counted(ok + failed, "request")} while the fault was in`,
+      ),
+    );
 }

@@ -1,10 +1,10 @@
 // What a run says is as good as its bounds: whatever happened in the time that was not sampled, a verdict that was given stays.
 import { expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, RTO_5S, row } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { ObjectiveResult } from "../core/record.ts";
 import { seeded } from "../util/random.ts";
-import { foldRun } from "./fold.ts";
 import type { Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 
@@ -51,7 +51,7 @@ function makeCase(seed: number): Case {
 }
 
 function judged({ objective }: Case, behave: Behaviour): ObjectiveResult {
-  const { objectives } = foldRun(
+  const { objectives } = printedRun(
     crashRun({ started: { objectives: [objective] }, rows: [{ row: row({ everyMs: EVERY_MS }), behave }], untilMs: UNTIL_MS }),
     {
       head: "",

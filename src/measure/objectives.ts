@@ -2,12 +2,12 @@
 // optimistic one is not; what lies between, and what was not measured, is inconclusive. Time that was not sampled counts as down in the one
 // and as up in the other: it widens the bounds, and decides nothing by itself.
 import type { SentinelCheck } from "../core/event.ts";
-import { isExampleSource } from "../core/example-source.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
-import { messageText } from "../text/say.ts";
+import { recordedProblem } from "../core/recorded.ts";
+import { known, sentence } from "../text/layout.ts";
+import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { judgeAvailability } from "./availability.ts";
 import { judgeDetection } from "./detection.ts";
@@ -17,15 +17,51 @@ import { type Evidence, type FaultWindow, findRecovery, noSamplesOf, pickTimelin
 import type { Span } from "./spans.ts";
 import { isWidened, measuredText, promiseText, shareText, subjectOf, wentBackwards } from "./words.ts";
 
+const RECOVERED_TEXT = {
+  writes: say`writes recovered`,
+  reads: say`reads recovered`,
+  service: say`service recovered`,
+  data: say`data was verified`,
+  redundancy: say`full redundancy was back`,
+  normal: say`normal operation was back`,
+};
+
+const AWAY_TEXT = {
+  writes: say`writes failed`,
+  reads: say`reads failed`,
+  service: say`service was down`,
+  data: say`data was not verified{@meanwhile}`,
+  redundancy: say`redundancy was reduced`,
+  normal: say`operation was not normal`,
+};
+
+const KEPT_TEXT = {
+  writes: say`writes kept working`,
+  reads: say`reads kept working`,
+  service: say`service kept working`,
+  data: say`data stayed whole`,
+  redundancy: say`redundancy stayed full`,
+  normal: say`operation stayed normal`,
+};
+
+const NOT_RECOVERED_TEXT = {
+  writes: say`writes had not recovered`,
+  reads: say`reads had not recovered`,
+  service: say`service had not recovered`,
+  data: say`data was not verified`,
+  redundancy: say`full redundancy was not back`,
+  normal: say`normal operation was not back`,
+};
+
 export interface Judged {
   readonly verdict: Verdict;
-  readonly measured: string;
+  readonly measured: Text;
   readonly measuredValue: number | null;
   readonly unseen?: true;
   readonly resolution?: number;
   /** Time that was not sampled, when the verdict is inconclusive for want of it. */
   readonly lostMs?: number;
-  readonly because: string;
+  readonly because: Text;
 }
 
 /** What the sentinel's writer gave. */
@@ -39,10 +75,8 @@ export interface SentinelEvidence {
 }
 
 /** Judges one objective. */
-export function judgeObjective(spec: ObjectiveSpec, evidence: Evidence, sentinel: SentinelEvidence): ObjectiveResult {
-  const { text } = evidence;
-  const told = isExampleSource(spec.source) ? { ...spec, source: text.fold.objective.exampleValue } : spec;
-  return { spec: told, promise: promiseText(spec.promise, text), ...judgePromise(spec, evidence, sentinel) };
+export function judgeObjective(spec: ObjectiveSpec, evidence: Evidence, sentinel: SentinelEvidence): ObjectiveResult<Text> {
+  return { spec, promise: promiseText(spec.promise), ...judgePromise(spec, evidence, sentinel) };
 }
 
 /** The fault an objective binds to: the named step's, else the first of the run that took members down, else the first at all. */
@@ -52,22 +86,24 @@ export function windowOf(spec: ObjectiveSpec, windows: readonly FaultWindow[]): 
 }
 
 function judgePromise(spec: ObjectiveSpec, evidence: Evidence, sentinel: SentinelEvidence): Judged {
-  const { text } = evidence;
   const window = windowOf(spec, evidence.windows);
   if (window === undefined) {
-    const { nothingBroken, stepBrokeNothing } = text.fold.objective;
-    return unmeasured(spec.step === null ? nothingBroken : stepBrokeNothing(spec.step), text);
+    return unmeasured(
+      spec.step === null
+        ? say`Nothing was broken, so nothing was measured.`
+        : say`The step "${known(spec.step)}" broke nothing, so nothing was measured.`,
+    );
   }
   switch (spec.promise.kind) {
     case "rto":
-      return onlyIfProved(judgeRto(spec, spec.promise, window, evidence), window, text, "missed");
+      return onlyIfProved(judgeRto(spec, spec.promise, window, evidence), window, "missed");
     case "rpo-writes":
     case "rpo-time":
-      return onlyIfProved(judgeRpo(spec.promise, sentinel, text), window, text);
+      return onlyIfProved(judgeRpo(spec.promise, sentinel), window);
     case "availability":
-      return onlyIfProved(judgeShare(spec, spec.promise.atLeast, window, evidence), window, text);
+      return onlyIfProved(judgeShare(spec, spec.promise.atLeast, window, evidence), window);
     case "detection":
-      return onlyIfProved(judgeDetection(spec.promise, window, evidence), window, text, "missed");
+      return onlyIfProved(judgeDetection(spec.promise, window, evidence), window, "missed");
   }
 }
 
@@ -78,62 +114,65 @@ function judgeRto(
   evidence: Evidence,
 ): Judged {
   const { limitMs, of } = promise;
-  const { text } = evidence;
-  const { objective: say, sentence } = text.fold;
   const { recovery, bounds, longest, unseen, status, atLeastMs, lostMs } = findRecovery(of, window, spec.probes, evidence);
   const { timelines } = pickTimelines(evidence, spec.probes);
   const subject = subjectOf(
     of,
     timelines.map(({ series }) => series.type),
   );
-  const { recovered, notRecovered, kept, away } = text.fold.words;
-  const fault = messageText(faultText(window), text);
-  const limit = say.limit(formatDuration(limitMs));
+  const fault = faultText(window);
+  const limit = say`limit ${formatDuration(limitMs)}`;
   const lost = lostMs === 0 ? {} : { lostMs };
-  if (status === "notMeasured") return { ...unmeasured(sentence(say.notMeasuredBecause(recovery.why)), text), ...lost };
+  if (status === "notMeasured") return { ...unmeasured(sentence(say`not measured: ${recovery.why}`)), ...lost };
   if (bounds === null) {
     if (atLeastMs > limitMs) {
-      const fact = say.stillNot(notRecovered[subject], formatDuration(atLeastMs), fault, limit);
+      const fact = say`${NOT_RECOVERED_TEXT[subject]} ${formatDuration(atLeastMs)} after ${fault} (${limit})`;
       // Of service the probes say no more than this sentence.
-      const because = sentence(of === "serviceRestored" ? fact : say.stillNotFor(fact, recovery.why));
-      return { verdict: "missed", measured: say.moreThan(formatDuration(atLeastMs)), measuredValue: null, because };
+      const because = sentence(of === "serviceRestored" ? fact : say`${fact}: ${recovery.why}`);
+      return { verdict: "missed", measured: say`more than ${formatDuration(atLeastMs)}`, measuredValue: null, because };
     }
     return {
       ...lost,
       verdict: "inconclusive",
-      measured: say.atLeast(formatDuration(atLeastMs)),
+      measured: say`at least ${formatDuration(atLeastMs)}`,
       measuredValue: null,
-      because: sentence(say.whyWithLimit(recovery.why, limit)),
+      because: sentence(say`${recovery.why} (${limit})`),
     };
   }
   const verdict: Verdict = bounds.highMs <= limitMs ? "met" : bounds.lowMs > limitMs ? "missed" : "inconclusive";
   const time =
     verdict === "inconclusive" || (verdict === "met" && isWidened({ ...bounds, lowMs: bounds.valueMs }))
-      ? measuredText(bounds, text)
+      ? measuredText(bounds)
       : formatDuration(bounds.valueMs);
   const most = formatDuration(bounds.highMs);
-  const calm = recovery.measured === null ? say.unsure(fault, most, limit) : say.unseen(kept[subject], fault, most, limit);
+  const calm =
+    recovery.measured === null
+      ? say`no interruption was seen after ${fault}, but one of up to ${most} may have gone unseen (${limit})`
+      : say`${KEPT_TEXT[subject]} after ${fault}; a pause of up to ${most} may have gone unseen (${limit})`;
   const isLate = longest !== null && longest.afterFaultMs > 0;
   const back = isLate
-    ? say.lostLater(away[subject], time, formatDuration(longest.afterFaultMs), fault, limit)
-    : say.restored(recovered[subject], time, fault, limit);
-  const fact = unseen ? calm : longest?.isOnly === false ? say.othersShorter(back) : back;
+    ? say`${AWAY_TEXT[subject]} for ${time}, starting ${formatDuration(longest.afterFaultMs)} after ${fault} (${limit})`
+    : say`${RECOVERED_TEXT[subject]} ${time} after ${fault} (${limit})`;
+  const fact = unseen ? calm : longest?.isOnly === false ? say`${back}; other interruptions were shorter` : back;
   const judged = {
-    measured: unseen ? say.noInterruption(most) : time,
+    measured: unseen ? say`no interruption seen (up to ${most})` : time,
     measuredValue: unseen ? bounds.highMs : bounds.valueMs,
     ...(unseen ? { unseen } : {}),
   };
   if (verdict !== "inconclusive") return { ...judged, verdict, because: sentence(fact) };
-  return { ...judged, ...lost, verdict, because: sentence(say.onBothSides(fact, formatDuration(bounds.lowMs), most)) };
+  return {
+    ...judged,
+    ...lost,
+    verdict,
+    because: sentence(say`${fact}; the true value lies between ${formatDuration(bounds.lowMs)} and ${most}`),
+  };
 }
 
 function judgeRpo(
   promise: Extract<ObjectiveSpec["promise"], { kind: "rpo-writes" | "rpo-time" }>,
   { check: data, everyMs, proofs }: SentinelEvidence,
-  text: Messages,
 ): Judged {
-  const { objective: say, sentence, words, noReason } = text.fold;
-  if (data === null) return unmeasured(say.dataNotChecked, text);
+  if (data === null) return unmeasured(say`The data was not checked after the drill.`);
   const inTime = promise.kind === "rpo-time";
   const span = lossSpan(data.lostMs, data.lost, everyMs);
   const isClear = span.highMs <= limitOf(promise) || span.lowMs > limitOf(promise);
@@ -141,34 +180,47 @@ function judgeRpo(
   const time = isClear || span.resolutionMs === 0 ? lostTime : `${lostTime} ± ${formatDuration(span.resolutionMs)}`;
   const judged = inTime
     ? { measured: time, measuredValue: data.lostMs, resolution: span.resolutionMs }
-    : { measured: words.writes(data.lost), measuredValue: data.lost };
+    : { measured: say`${counted(data.lost, "write")}`, measuredValue: data.lost };
   if (data.wentBackwards) {
-    return { ...judged, verdict: "missed", because: sentence(messageText(wentBackwards(data), text)) };
+    return { ...judged, verdict: "missed", because: sentence(wentBackwards(data)) };
   }
   if (data.mismatched > 0) {
     return {
       ...judged,
       verdict: "missed",
-      because: sentence(words.mismatched(data.mismatched)),
+      because: sentence(say`${counted(data.mismatched, "acknowledged write")} came back with another value or a lower revision`),
     };
   }
-  if (!data.complete) return unmeasured(sentence(say.checkUnfinished(data.problem ?? noReason)), text);
-  if (data.acked === 0) return unmeasured(say.nothingAcknowledged, text);
-  const limit = say.limit(promiseText(promise, text).slice("RPO ≤ ".length));
-  const because =
-    data.lost === 0 || !inTime ? say.missing(data.lost, data.acked, limit) : say.missingOver(data.lost, data.acked, time, limit);
+  if (!data.complete) return unmeasured(sentence(say`the data check did not finish: ${recordedProblem(data) ?? say`no reason given`}`));
+  if (data.acked === 0) return unmeasured(say`No write was acknowledged, so none could be lost.`);
   const most = limitOf(promise);
+  const allowed = inTime ? formatDuration(most) : say`${counted(most, "write")}`;
+  const limit = say`limit ${allowed}`;
+  const loss = inTime
+    ? say`${time} of writes were lost, ${data.lost} of ${data.acked} acknowledged (${limit})`
+    : say`${data.lost} of ${counted(data.acked, "acknowledged write")} ${oneOrMany(data.lost, "was", "were")} lost (${limit})`;
+  const because = data.lost === 0 ? say`none of ${counted(data.acked, "acknowledged write")} was lost (${limit})` : loss;
+
   const [low, high] = inTime ? [span.lowMs, span.highMs] : [data.lost, data.lost];
   if (high <= most) {
-    const allowed = inTime ? formatDuration(most) : words.writes(most);
-    const within = inTime ? say.lostTimeWithin(time, allowed) : say.lostWithin(data.lost, data.acked, allowed);
+    const within = inTime
+      ? say`${time} of writes were lost, within the ${allowed} limit`
+      : say`${data.lost} of ${counted(data.acked, "acknowledged write")} ${oneOrMany(data.lost, "was", "were")} lost, within the limit of ${allowed}`;
     return { ...judged, verdict: "met", because: sentence(data.lost === 0 ? because : within) };
   }
   const provingMs = inTime ? lostWhileProving(data, proofs) : 0;
   if (high - provingMs <= most)
-    return { ...judged, verdict: "met", because: sentence(say.provingLeftOut(because, formatDuration(provingMs))) };
+    return {
+      ...judged,
+      verdict: "met",
+      because: sentence(say`${because}; the ${formatDuration(provingMs)} in which Firedrill proved the snapshot do not count`),
+    };
   if (low > most) return { ...judged, verdict: "missed", because: sentence(because) };
-  return { ...judged, verdict: "inconclusive", because: sentence(say.onBothSides(because, formatDuration(low), formatDuration(high))) };
+  return {
+    ...judged,
+    verdict: "inconclusive",
+    because: sentence(say`${because}; the true value lies between ${formatDuration(low)} and ${formatDuration(high)}`),
+  };
 }
 
 function limitOf(promise: Extract<ObjectiveSpec["promise"], { kind: "rpo-writes" | "rpo-time" }>): number {
@@ -176,33 +228,39 @@ function limitOf(promise: Extract<ObjectiveSpec["promise"], { kind: "rpo-writes"
 }
 
 function judgeShare(spec: ObjectiveSpec, atLeast: number, window: FaultWindow, evidence: Evidence): Judged {
-  const { text } = evidence;
-  const { objective: say, sentence } = text.fold;
   const { timelines, absent } = pickTimelines(evidence, spec.probes);
-  if (absent.length > 0) return unmeasured(sentence(noSamplesOf(absent, text)), text);
+  if (absent.length > 0) return unmeasured(sentence(noSamplesOf(absent)));
   // Without a step of its own, availability is that of the whole run from the first fault on.
   const untilMs = spec.step === null ? Number.POSITIVE_INFINITY : window.untilMs;
   const findings = judgeAvailability(timelines, window.faultAtMs, untilMs);
   const found = findings.find(({ highShare }) => highShare < atLeast) ?? findings[0];
-  if (found === undefined || found.share === null) return unmeasured(say.noRequest, text);
-  const limit = say.atLeastWanted(shareText(atLeast));
-  const fact = say.answered(shareText(found.share), found.sampled, found.probe, messageText(faultText(window), text), limit);
+  if (found === undefined || found.share === null) return unmeasured(say`No request was sampled after the fault.`);
+  const limit = say`objective ${shareText(atLeast)}`;
+  const fact = say`${shareText(found.share)} of ${counted(found.sampled, "request")} of "${found.probe}" succeeded after ${faultText(window)} (${limit})`;
   const judged = { measured: shareText(found.share), measuredValue: found.share };
   if (found.lowShare >= atLeast) return { ...judged, verdict: "met", because: sentence(fact) };
   if (found.highShare < atLeast) return { ...judged, verdict: "missed", because: sentence(fact) };
-  return { ...judged, lostMs: found.lostMs, verdict: "inconclusive", because: sentence(say.undecided(fact, found.notSampled)) };
+  return {
+    ...judged,
+    lostMs: found.lostMs,
+    verdict: "inconclusive",
+    because: sentence(say`${fact}; ${counted(found.notSampled, "request")} not sampled could decide either way`),
+  };
 }
 
 /** Without a proved effect nothing was shown to survive it; how long service was away then says nothing about this fault either. */
-function onlyIfProved(judged: Judged, window: FaultWindow, text: Messages, ...alsoVoid: readonly Verdict[]): Judged {
+function onlyIfProved(judged: Judged, window: FaultWindow, ...alsoVoid: readonly Verdict[]): Judged {
   if (window.effectProved || (judged.verdict !== "met" && !alsoVoid.includes(judged.verdict))) return judged;
   return {
     ...judged,
     verdict: "inconclusive",
-    because: window.isIncomplete === true ? text.fold.objective.incomplete : text.fold.objective.unproved,
+    because:
+      window.isIncomplete === true
+        ? say`The step was not completed, so this was not judged.`
+        : say`The fault was not confirmed, so nothing was measured.`,
   };
 }
 
-function unmeasured(because: string, text: Messages): Judged {
-  return { verdict: "inconclusive", measured: text.fold.objective.notMeasured, measuredValue: null, because };
+function unmeasured(because: Text): Judged {
+  return { verdict: "inconclusive", measured: say`not measured`, measuredValue: null, because };
 }

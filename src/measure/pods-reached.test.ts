@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import type { Act } from "../core/event.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { ObjectiveResult } from "../core/record.ts";
-import { en } from "../text/en.ts";
-import { zhCn } from "../text/zh-cn.ts";
+import { CHINESE } from "../text/languages.ts";
+import { ENGLISH, messageText } from "../text/say.ts";
 import type { Collected } from "./fold-collect.ts";
 import type { Ending } from "./fold-outcome.ts";
 import { verdictSentence } from "./fold-verdict.ts";
@@ -18,13 +18,13 @@ function act(phase: Act["phase"], op: Op, startedAtMs: number, over: Partial<Act
   return { step: "s1", phase, index: 0, op, exact: "", startedAtMs, tookMs: 1, ok: true, evidence: {}, ...over };
 }
 
-const said = (acts: readonly Act[], text = en): readonly string[] =>
-  podsReached({ steps: [{ id: "s1", acts }] } as unknown as Collected, [fault], text);
+const said = (acts: readonly Act[], text = ENGLISH): readonly string[] =>
+  podsReached({ steps: [{ id: "s1", acts }] } as unknown as Collected, [fault]).map((each) => messageText(each, text));
 
 test("pods are out of reach from the fault on, not from when somebody first looked", () => {
   const acts = [act("break", drop, 1_000), act("recover", wait, 1_500, { evidence: { reachedAfterMs: 3_700 } })];
   expect(said(acts)).toEqual(["Pods on w-1 were reached again 4.2 s after w-1 lost its routes to pods (limit 2 min)."]);
-  expect(said(acts, zhCn)).toEqual(["w-1 丢失 Pod 路由后 4.2 s 重新连通 w-1 上的 Pod（上限 2 min）。"]);
+  expect(said(acts, CHINESE)).toEqual(["w-1 丢失 Pod 路由后 4.2 s 重新连通 w-1 上的 Pod（上限 2 min）。"]);
 });
 
 test("it heads the report where clients noticed nothing", () => {
@@ -37,7 +37,7 @@ test("it heads the report where clients noticed nothing", () => {
   };
   const ending: Ending = { outcome: "passed", leftBroken: false, byGuard: false, problem: null, found: "Pods are back.", reasons: [] };
   const head = (...objectives: readonly object[]): string =>
-    verdictSentence(ending, objectives as unknown as readonly ObjectiveResult[], 0, en);
+    messageText(verdictSentence(ending, objectives as unknown as readonly ObjectiveResult[], 0));
   expect(head(calm)).toContain("ods are back.");
   expect(head(calm, outage)).toContain("rites failed.");
 });

@@ -4,7 +4,8 @@ import type { EventBody } from "../core/event.ts";
 import type { RecoveryKind } from "../core/fields.ts";
 import { isLifeline } from "../core/probe.ts";
 import type { Measured, Recovery } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { recordedText } from "../core/recorded.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Fault } from "./fault-text.ts";
 import { type HoldAnswer, judgeHold } from "./hold.ts";
@@ -53,13 +54,11 @@ export interface Evidence {
   readonly recoveredForMs: number;
   /** End of the run, ms since its start. */
   readonly endMs: number;
-  /** The language that findings are put in. */
-  readonly text: Messages;
 }
 
 /** A recovery, and what an objective needs to know beyond it. */
 export interface RecoveryFinding {
-  readonly recovery: Recovery;
+  readonly recovery: Recovery<Text>;
   /** What an objective is judged on: the longest interruption, or the bound of what could have gone unseen where none was seen. */
   readonly bounds: Measured | null;
   /** Which interruption `bounds` is of; null where it is simply the time from the fault. */
@@ -93,7 +92,7 @@ export function pickTimelines(
 export function findRecovery(kind: RecoveryKind, window: FaultWindow, probes: readonly string[], evidence: Evidence): RecoveryFinding {
   if (kind === "serviceRestored") {
     const { timelines, absent } = pickTimelines(evidence, probes);
-    if (absent.length > 0) return notMeasured(kind, noSamplesOf(absent, evidence.text));
+    if (absent.length > 0) return notMeasured(kind, noSamplesOf(absent));
     return fromProbes(kind, window, timelines, evidence);
   }
   if (kind === "redundancyRestored") {
@@ -109,14 +108,18 @@ export function findRecovery(kind: RecoveryKind, window: FaultWindow, probes: re
 }
 
 /** A run that ended early may have checked its data only at the end: it was whole by then. */
-function fromLastCheck(looked: RecoveryFinding, window: FaultWindow, { wholeAtEnd, text }: Evidence): RecoveryFinding {
+function fromLastCheck(looked: RecoveryFinding, window: FaultWindow, { wholeAtEnd }: Evidence): RecoveryFinding {
   if (wholeAtEnd === null || wholeAtEnd.atMs < window.faultAtMs) return looked;
   const { atMs, acked, lost, isAll } = wholeAtEnd;
-  const { checkedAtEnd, cachesNotChecked } = text.fold.recovery;
-  if (!isAll) return notMeasured("dataVerified", cachesNotChecked);
+  if (!isAll) return notMeasured("dataVerified", say`etcd's data was checked at the end of the run, the API servers' caches were not`);
   const valueMs = tidy(atMs - window.faultAtMs);
   const value: Measured = { valueMs, lowMs: 0, highMs: valueMs, resolutionMs: 0 };
-  return measured("dataVerified", value, checkedAtEnd(acked, lost), { neverLost: false, sinceRepairMs: sinceRepair(window, atMs) });
+  return measured(
+    "dataVerified",
+    value,
+    say`${counted(acked, "acknowledged write")} checked at the end of the run, ${lost} lost; members agree`,
+    { neverLost: false, sinceRepairMs: sinceRepair(window, atMs) },
+  );
 }
 
 /**
@@ -137,13 +140,13 @@ function withLastReturn(looked: RecoveryFinding, { recovery }: RecoveryFinding):
 }
 
 /** Why nothing can be said of probes that there are no samples of. */
-export function noSamplesOf(probes: readonly string[], text: Messages): string {
-  return text.fold.recovery.noSamplesOf(quotedList(probes, text));
+export function noSamplesOf(probes: readonly string[]): Text {
+  return say`there are no samples of probe ${quotedList(probes)}`;
 }
 
 function fromProbes(kind: RecoveryKind, window: FaultWindow, timelines: readonly Timeline[], evidence: Evidence): RecoveryFinding {
-  const { recoveredForMs: holdMs, text } = evidence;
-  const answer = judgeHold({ timelines, faultAtMs: window.faultAtMs, untilMs: window.untilMs, holdMs, text });
+  const { recoveredForMs: holdMs } = evidence;
+  const answer = judgeHold({ timelines, faultAtMs: window.faultAtMs, untilMs: window.untilMs, holdMs });
   return { ...findingOf(kind, window, answer), lostMs: answer.lostMs };
 }
 
@@ -173,7 +176,6 @@ function findingOf(kind: RecoveryKind, window: FaultWindow, answer: HoldAnswer):
 
 /** From what the runner saw by looking now and then: coarser than a probe, and said so by its resolution. */
 function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: FaultWindow, evidence: Evidence): RecoveryFinding {
-  const say = evidence.text.fold.recovery;
   const isLoss = (look: Observed): boolean => look.what === "redundancyLost" || (look.what === kind && !look.ok);
   const relevant = evidence.observed
     .filter(({ what, atMs }) => atMs >= window.faultAtMs && (what === kind || (kind === "redundancyRestored" && what === "redundancyLost")))
@@ -182,13 +184,16 @@ function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: Fa
   // When it was not seen before the next fault, a later sight is still an upper bound.
   const ownLast = own.at(-1);
   const looks = ownLast !== undefined && !isLoss(ownLast) ? own : relevant;
-  if (looks.length === 0) return notMeasured(kind, say.nobodyLooked);
+  if (looks.length === 0) return notMeasured(kind, say`it was not sampled after the fault`);
   const lastLoss = looks.findLastIndex(isLoss);
   const seen = looks.slice(lastLoss + 1).find((look) => !isLoss(look));
   if (seen === undefined) {
     const loss = looks[lastLoss];
     const time = formatDuration(evidence.endMs - window.faultAtMs);
-    const why = loss === undefined ? say.notSeen(time) : say.notSeenBut(time, loss.detail);
+    const why =
+      loss === undefined
+        ? say`not seen in the ${time} after the fault`
+        : say`not seen in the ${time} after the fault: ${recordedText(loss.detail, loss.message)}`;
     return { ...notMeasured(kind, why), status: "notRestored", atLeastMs: tidy(Math.max(0, evidence.endMs - window.faultAtMs)) };
   }
   const valueMs = tidy(seen.atMs - window.faultAtMs);
@@ -200,7 +205,10 @@ function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: Fa
     highMs: tidy(valueMs + seen.resolutionMs),
     resolutionMs: seen.resolutionMs,
   };
-  const why = seen.atMs >= window.untilMs ? say.late(seen.detail) : seen.detail;
+  const why =
+    seen.atMs >= window.untilMs
+      ? say`${recordedText(seen.detail, seen.message)}; seen only after a later fault`
+      : recordedText(seen.detail, seen.message);
   return measured(kind, value, why, { neverLost, sinceRepairMs: neverLost ? null : sinceRepair(window, seen.atMs) });
 }
 
@@ -212,7 +220,7 @@ function sinceRepair(window: FaultWindow, atMs: number): number | null {
 function measured(
   kind: RecoveryKind,
   value: Measured,
-  why: string,
+  why: Text,
   rest: { readonly neverLost: boolean; readonly sinceRepairMs: number | null },
 ): RecoveryFinding {
   return {
@@ -226,7 +234,7 @@ function measured(
   };
 }
 
-function notMeasured(kind: RecoveryKind, why: string): RecoveryFinding {
+function notMeasured(kind: RecoveryKind, why: Text): RecoveryFinding {
   return {
     recovery: { kind, measured: null, neverLost: false, why, sinceRepairMs: null },
     bounds: null,

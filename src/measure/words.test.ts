@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { en } from "../text/en.ts";
+import { sentence } from "../text/layout.ts";
 import { joinNames } from "../text/lists.ts";
 import { messageText } from "../text/say.ts";
 import { measuredText, shareText } from "./words.ts";
@@ -17,13 +17,17 @@ test.each([
 });
 
 test("what stalls widened is printed as a range", () => {
-  expect(measuredText({ valueMs: 1240, lowMs: 1220, highMs: 1260, resolutionMs: 20 }, en)).toBe("1.24 s ± 20 ms");
-  expect(measuredText({ valueMs: 1350, lowMs: 1070, highMs: 1370, resolutionMs: 20 }, en)).toBe("1.35 s (1.07 s to 1.37 s)");
-  expect(measuredText({ valueMs: 1350, lowMs: 1330, highMs: 3000, resolutionMs: 20 }, en)).toBe("1.35 s (1.33 s to 3 s)");
+  expect(messageText(measuredText({ valueMs: 1240, lowMs: 1220, highMs: 1260, resolutionMs: 20 }))).toBe("1.24 s ± 20 ms");
+  expect(messageText(measuredText({ valueMs: 1350, lowMs: 1070, highMs: 1370, resolutionMs: 20 }))).toBe("1.35 s (1.07 s to 1.37 s)");
+  expect(messageText(measuredText({ valueMs: 1350, lowMs: 1330, highMs: 3000, resolutionMs: 20 }))).toBe("1.35 s (1.33 s to 3 s)");
 });
 
 test("a sentence begins with a capital, unless with etcd", () => {
-  expect(["writes were back", "etcd is down.", "is it?"].map(en.fold.sentence)).toEqual(["Writes were back.", "etcd is down.", "Is it?"]);
+  expect(["writes were back", "etcd is down.", "is it?"].map((text) => messageText(sentence(text)))).toEqual([
+    "Writes were back.",
+    "etcd is down.",
+    "Is it?",
+  ]);
 });
 
 test("many names are three and a number", () => {

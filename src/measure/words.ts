@@ -3,14 +3,22 @@ import type { SentinelCheck } from "../core/event.ts";
 import type { RecoveryKind } from "../core/fields.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Measured } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
-import { type Message, say } from "../text/say.ts";
+import { concat } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, type Message, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 
+const DETECTION_TEXT = {
+  pending: (limit: Text) => say`alarm noticed ≤ ${limit}`,
+  firing: (limit: Text) => say`alarm firing ≤ ${limit}`,
+  received: (limit: Text) => say`alarm delivered ≤ ${limit}`,
+  acknowledged: (limit: Text) => say`alarm acknowledged ≤ ${limit}`,
+};
+
 /** "1.24 s ± 20 ms"; where not sampled time widened one side: "1.35 s (1.07 s to 1.37 s)". */
-export function measuredText({ valueMs, lowMs, highMs, resolutionMs }: Measured, text: Messages): string {
+export function measuredText({ valueMs, lowMs, highMs, resolutionMs }: Measured): Text {
   if (isWidened({ valueMs, lowMs, highMs, resolutionMs }))
-    return text.fold.words.range(formatDuration(valueMs), formatDuration(lowMs), formatDuration(highMs));
+    return say`${formatDuration(valueMs)} (${formatDuration(lowMs)} to ${formatDuration(highMs)})`;
   return `${formatDuration(valueMs)} ± ${formatDuration(resolutionMs)}`;
 }
 
@@ -30,22 +38,22 @@ export function shareText(share: number): string {
 }
 
 /** "RTO ≤ 5 s", "RPO ≤ 14 writes", "RPO ≤ 1 s", "availability ≥ 99.9 %", "alarm delivered ≤ 2 min". */
-export function promiseText(promise: ObjectiveSpec["promise"], { fold: { words } }: Messages): string {
+export function promiseText(promise: ObjectiveSpec["promise"]): Text {
   switch (promise.kind) {
     case "rto":
       return `RTO ≤ ${formatDuration(promise.limitMs)}`;
     case "rpo-writes":
-      return `RPO ≤ ${words.writes(promise.limit)}`;
+      return concat`RPO ≤ ${say`${counted(promise.limit, "write")}`}`;
     case "rpo-time":
       return `RPO ≤ ${formatDuration(promise.limitMs)}`;
     case "availability":
-      return words.availability(shareText(promise.atLeast));
+      return say`availability ≥ ${shareText(promise.atLeast)}`;
     case "detection":
-      return words.detection[promise.of](formatDuration(promise.limitMs));
+      return DETECTION_TEXT[promise.of](formatDuration(promise.limitMs));
   }
 }
 
-type Subject = keyof Messages["fold"]["words"]["recovered"];
+type Subject = "writes" | "reads" | "service" | "data" | "redundancy" | "normal";
 
 /** What came back, as the catalogues name it: writes, reads, or service where a probe of another kind looked. */
 export function subjectOf(kind: RecoveryKind, probeTypes: readonly string[]): Subject {
@@ -65,9 +73,9 @@ export function subjectOf(kind: RecoveryKind, probeTypes: readonly string[]): Su
 }
 
 /** Names in quotes, one after the other: at most three, and how many more. */
-export function quotedList(names: readonly string[], { fold }: Messages): string {
-  const listed = names.slice(0, 3).map(fold.quoted).join(fold.comma);
-  return names.length > 3 ? fold.andMore(listed, names.length - 3) : listed;
+export function quotedList(names: readonly Text[]): Text {
+  const listed = listNames(names.slice(0, 3).map((name) => say`"${name}"`));
+  return names.length > 3 ? say`${listed} and ${names.length - 3} more{@names}` : listed;
 }
 
 /** What "the revision went backwards" means here, without a full stop. A cluster that was restored without a bump soon passes the old revision again. */

@@ -1,3 +1,4 @@
+import { distinct } from "../text/lists.ts";
 import type { Component, Counted } from "./counted.ts";
 import type { Found, Unchecked } from "./rule.ts";
 
@@ -7,6 +8,6 @@ export function eachProcess(
   judge: (counted: Counted) => Found | Unchecked | null | readonly Found[],
 ): readonly (Found | Unchecked)[] {
   const judged = processes.flatMap((counted) => judge(counted) ?? []);
-  const reasons = new Set([...unread, ...judged.flatMap((each) => ("unchecked" in each ? [each.unchecked] : []))]);
-  return [...judged.filter((each) => "what" in each), ...[...reasons].map((unchecked) => ({ unchecked }))];
+  const reasons = distinct([...unread, ...judged.flatMap((each) => ("unchecked" in each ? [each.unchecked] : []))]);
+  return [...judged.filter((each) => "what" in each), ...reasons.map((unchecked) => ({ unchecked }))];
 }

@@ -1,8 +1,22 @@
 // From what was seen to the report: every rule once, accepted findings apart, and what nothing can be said about with the reason.
 import { type Acceptance, type ReadinessFinding, type ReadinessReport, SEVERITIES } from "../core/readiness.ts";
-import type { Messages } from "../text/messages.ts";
+import { distinct } from "../text/lists.ts";
+import { type Language, messageText, say, type Text } from "../text/say.ts";
 import type { Found, Rule, Unchecked } from "./rule.ts";
-import type { Look, Missing, Seen } from "./seen.ts";
+import type { Look, Seen } from "./seen.ts";
+
+const MISSING_TEXT = {
+  noKube: () => say`there is no Kubernetes here`,
+  noNodes: () => say`no node's machine can be reached: add SSH to the cluster's profile`,
+  oneMachine: () => say`everything runs on this one machine`,
+  noEtcd: () => say`etcd does not show in the API, and no machine can be reached to look for it`,
+  noEtcdAccess: () => say`etcd cannot be asked from here: add its hosts or endpoints to firedrill.config.yaml`,
+  forbidden: (resource: Text) => say`not allowed to read ${resource}: allow it by a ClusterRole`,
+  failed: (why: Text) => why,
+  notServed: (what: Text) => say`the cluster does not serve ${what}`,
+  notSampled: () => say`metrics were not looked at: leave out --sample 0s`,
+  disposable: () => say`a disposable cluster needs no backup`,
+};
 
 export interface JudgeInput {
   readonly look: Look;
@@ -13,10 +27,11 @@ export interface JudgeInput {
 }
 
 /** Pure: the same look gives the same report, in any language. */
-export function judge({ look, rules, accepted, target, at }: JudgeInput, text: Messages): ReadinessReport {
-  const judged = rules.map((rule) => ({ rule, said: judgeOne(rule, look, text, at.getTime()) }));
+export function judge({ look, rules, accepted, target, at }: JudgeInput, language: Language): ReadinessReport {
+  const print = (text: Text): string => messageText(text, language);
+  const judged = rules.map((rule) => ({ rule, said: judgeOne(rule, look, at.getTime()) }));
   const found = judged
-    .flatMap(({ rule, said }) => said.filter((each): each is Found => "what" in each).map((each) => findingOf(rule, each)))
+    .flatMap(({ rule, said }) => said.filter((each): each is Found => "what" in each).map((each) => findingOf(rule, each, print)))
     .toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
   const today = at.toISOString().slice(0, 10);
   const sorted = found.map((finding) => {
@@ -28,46 +43,39 @@ export function judge({ look, rules, accepted, target, at }: JudgeInput, text: M
     schema: "firedrill.dev/check/v1",
     checkedAt: at.toISOString(),
     target,
-    rules: rules.map(({ id, source }) => {
-      const { title, why, fix } = text.rules[id];
-      return { id, title, why, fix, source };
-    }),
+    rules: rules.map(({ id, title, why, fix, source }) => ({ id, title: print(title), why: print(why), fix: print(fix), source })),
     findings: sorted.flatMap(({ finding, acceptance, expired }) =>
       acceptance === undefined ? [{ ...finding, ...(expired && { expired }) }] : [],
     ),
     accepted: sorted.flatMap(({ finding, acceptance }) => (acceptance === undefined ? [] : [{ ...finding, acceptance }])),
     notChecked: judged.flatMap(({ rule, said }) =>
-      said.flatMap((each) => ("unchecked" in each ? [{ rule: rule.id, why: each.unchecked }] : [])),
+      said.flatMap((each) => ("unchecked" in each ? [{ rule: rule.id, why: print(each.unchecked) }] : [])),
     ),
     passed: judged.flatMap(({ rule, said }) => (said.length === 0 ? [rule.id] : [])),
     unmatched: accepted.filter((entry) => !found.some(({ id }) => isMeant(entry, id))),
   };
 }
 
-function judgeOne(rule: Rule, look: Look, text: Messages, nowMs: number): readonly (Found | Unchecked)[] {
+function judgeOne(rule: Rule, look: Look, nowMs: number): readonly (Found | Unchecked)[] {
   const reasons = rule.needs.flatMap((item) => {
     const read = look[item];
-    return "missing" in read ? [missingText(read.missing, text)] : [];
+    return "missing" in read ? [MISSING_TEXT[read.missing.kind](read.missing.detail)] : [];
   });
-  if (reasons.length > 0) return [...new Set(reasons)].map((unchecked) => ({ unchecked }));
+  if (reasons.length > 0) return distinct(reasons).map((unchecked) => ({ unchecked }));
   const seen = Object.fromEntries(rule.needs.map((item) => [item, (look[item] as { readonly value: unknown }).value]));
-  return rule.judge(seen as unknown as Seen, text, nowMs);
+  return rule.judge(seen as unknown as Seen, nowMs);
 }
 
-function missingText({ kind, detail }: Missing, { readiness: { missing } }: Messages): string {
-  return missing[kind](detail);
-}
-
-function findingOf({ id, severity }: Rule, found: Found): ReadinessFinding {
+function findingOf({ id, severity }: Rule, found: Found, print: (text: Text) => string): ReadinessFinding {
   const { subject, what, evidence = [], fix } = found;
   return {
     id: subject === "" ? id : `${id}/${subject}`,
     rule: id,
     severity: found.severity ?? severity,
     subject,
-    what,
-    evidence,
-    ...(fix !== undefined && { fix }),
+    what: print(what),
+    evidence: evidence.map(print),
+    ...(fix !== undefined && { fix: print(fix) }),
   };
 }
 

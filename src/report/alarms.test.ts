@@ -1,16 +1,15 @@
 // An alarm in every report: its objective, its way on the time axis, and what nobody could have used for the repair.
 import { expect, test } from "vitest";
 import { parseMarkup, textOf } from "../../test/support/markup-check.ts";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun, down, held, RTO_5S, row } from "../../test/support/synthetic-run.ts";
 import type { AlarmSeen } from "../core/alarm.ts";
 import type { EventBody } from "../core/event.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import { lifelineType } from "../core/probe.ts";
 import type { RunRecord } from "../core/record.ts";
-import { foldRun } from "../measure/fold.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
-import { zhCn } from "../text/zh-cn.ts";
+import { CHINESE } from "../text/languages.ts";
+import { ENGLISH, type Language } from "../text/say.ts";
 import { renderHtml } from "./html.ts";
 import { renderJunit } from "./junit.ts";
 import { renderSummary } from "./terminal-summary.ts";
@@ -28,7 +27,7 @@ const seen = (second: number, stage: AlarmSeen["stage"]): readonly [number, Even
 ];
 
 /** Fires, and is not delivered; the registry is down with the cluster. */
-function undelivered(text: Messages): RunRecord {
+function undelivered(text: Language): RunRecord {
   const registry = row({ row: 1, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000 });
   const events = crashRun({
     started: { objectives: [RTO_5S, told] },
@@ -38,27 +37,27 @@ function undelivered(text: Messages): RunRecord {
     ],
     more: [seen(5, "quiet"), seen(14, "firing"), seen(40, "firing")],
   });
-  return foldRun(events, { head: "h".repeat(64), problem: null, text });
+  return printedRun(events, { head: "h".repeat(64), problem: null, language: text });
 }
 
 const MISSED = 'larm "EtcdDown" was not delivered within 12 s after etcd member m2 was killed; it was firing after 4 s';
 const LIFELINE = 'Lifeline "registry" was down while the fault was in';
 
 test("the page begins with it, draws it, and has the lifeline beside the headline", () => {
-  const html = renderHtml(undelivered(en), {});
+  const html = renderHtml(undelivered(ENGLISH), {});
   const text = textOf(parseMarkup(html, true)).replaceAll("\u00a0", " ");
   const head = text.slice(0, text.indexOf("Objectives"));
   expect(head).toContain(MISSED);
   expect(text.slice(0, text.indexOf("What happened"))).toContain(LIFELINE);
   expect(text).toContain("Alarm delivered");
   expect(text).toContain('+14.00 sAlarm "EtcdDown" fired');
-  const chinese = textOf(parseMarkup(renderHtml(undelivered(zhCn), { text: zhCn }), true)).replaceAll("\u00a0", " ");
+  const chinese = textOf(parseMarkup(renderHtml(undelivered(CHINESE), { language: CHINESE }), true)).replaceAll("\u00a0", " ");
   for (const part of ["告警“EtcdDown”没有送达", "告警送达 ≤ 12 s", "告警“EtcdDown”触发", "故障期间应急通道“registry”不可用"])
     expect(chinese).toContain(part);
 });
 
 test("CI fails by its objective, and a terminal tells both", () => {
-  const record = undelivered(en);
+  const record = undelivered(ENGLISH);
   expect(renderJunit(record)).toMatch(/<failure type="objective.detection" message="[^"]*was not delivered within 12 s/);
   const summary = renderSummary(record, { color: false, width: 300 });
   for (const part of ["FAILED", MISSED, LIFELINE]) expect(summary).toContain(part);

@@ -3,7 +3,8 @@ import { type BackupEvidence, type Comparison, comparisonSchema, differences } f
 import { backupOperations, rehearsalEvidence } from "../core/operations/backups.ts";
 import type { RunRecord } from "../core/record.ts";
 import { formatCount } from "../text/count.ts";
-import type { Messages } from "../text/messages.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatSize } from "../util/size.ts";
 import { formatInstant } from "./format.ts";
@@ -33,16 +34,15 @@ export function onlyRehearsed({ steps }: Pick<RunRecord, "steps">): boolean {
   return acts.length > 0 && acts.every(({ op }) => backupOperations.some(({ name }) => name === op.op));
 }
 
-export function backupFacts({ found, comparedWith }: Rehearsed, text: Messages): readonly (readonly [name: string, value: string])[] {
-  const say = text.backup;
+export function backupFacts({ found, comparedWith }: Rehearsed): readonly (readonly [name: Text, value: Text])[] {
   const { takenAt, revision, keys, servedInMs, kubernetes } = found;
-  const facts: (readonly [string, string | null])[] = [
-    [say.source, found.source],
-    [say.taken, takenAt === null ? null : formatInstant(takenAt)],
-    [say.size, found.sizeBytes === 0 ? null : formatSize(found.sizeBytes)],
-    [say.keys, keys === null || revision === null ? null : say.atRevision(formatCount(keys), `${revision}`)],
-    [say.etcd, servedInMs === null ? null : formatDuration(servedInMs)],
-    ...(kubernetes === null ? [] : kubernetesFacts(kubernetes, comparedWith, text)),
+  const facts: (readonly [Text, Text | null])[] = [
+    [say`Backup{@file}`, found.source],
+    [say`Written`, takenAt === null ? null : formatInstant(takenAt)],
+    [say`Size`, found.sizeBytes === 0 ? null : formatSize(found.sizeBytes)],
+    [say`Keys`, keys === null || revision === null ? null : say`${formatCount(keys)} at revision ${`${revision}`}`],
+    [say`etcd served it after`, servedInMs === null ? null : formatDuration(servedInMs)],
+    ...(kubernetes === null ? [] : kubernetesFacts(kubernetes, comparedWith)),
   ];
   return facts.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const]));
 }
@@ -50,23 +50,33 @@ export function backupFacts({ found, comparedWith }: Rehearsed, text: Messages):
 function kubernetesFacts(
   contents: NonNullable<BackupEvidence["kubernetes"]>,
   comparedWith: Comparison | null,
-  text: Messages,
-): readonly (readonly [string, string | null])[] {
-  const say = text.backup;
+): readonly (readonly [Text, Text | null])[] {
   const { servedInMs, objects, encryptedWith, certificates, leases, unreadable } = contents;
   if (servedInMs === null) return [];
   const counts = Object.values(objects);
   const all = counts.reduce((sum, count) => sum + count, 0);
   const apart = comparedWith === null ? 0 : differences(contents, comparedWith).length;
-  const secrets = encryptedWith === null ? say.plain : certificates === null ? say.locked(encryptedWith) : say.encrypted(encryptedWith);
+  const secrets =
+    encryptedWith === null
+      ? say`not encrypted`
+      : certificates === null
+        ? say`encrypted (${encryptedWith}), and not decrypted`
+        : say`encrypted (${encryptedWith}), and decrypted with the key given`;
   return [
-    [say.api(contents.apiServer), formatDuration(servedInMs)],
-    [say.objects, say.objectsOf(formatCount(all), `${counts.filter((count) => count > 0).length}`)],
-    [say.secrets, secrets],
-    [say.certificates, certificates === null ? null : say.expired(certificates.expired.length, certificates.checked)],
-    [say.leases, leases === null ? null : say.outOfDate(leases.outOfDate, leases.count)],
-    [say.lastRenewed, leases?.lastRenewed == null ? null : formatInstant(leases.lastRenewed)],
-    [say.unreadable, unreadable.length === 0 ? null : unreadable.map(({ what }) => what).join(text.fold.comma)],
-    ...(comparedWith === null ? [] : [[say.compared(comparedWith.what), apart === 0 ? say.same : say.differ(apart)] as const]),
+    [say`API server ${contents.apiServer} served it after`, formatDuration(servedInMs)],
+    [say`Objects`, say`${formatCount(all)} of ${`${counts.filter((count) => count > 0).length}`} kinds`],
+    [say`Secrets`, secrets],
+    [say`Certificates`, certificates === null ? null : say`${certificates.expired.length} of ${certificates.checked} expired`],
+    [say`Leases`, leases === null ? null : say`${leases.outOfDate} of ${leases.count} out of date`],
+    [say`Newest lease in it`, leases?.lastRenewed == null ? null : formatInstant(leases.lastRenewed)],
+    [say`Not readable`, unreadable.length === 0 ? null : listNames(unreadable.map(({ what }) => what))],
+    ...(comparedWith === null
+      ? []
+      : [
+          [
+            say`Compared with ${comparedWith.what}`,
+            apart === 0 ? say`no difference` : say`${counted(apart, "kind")} ${oneOrMany(apart, "differs", "differ")}`,
+          ] as const,
+        ]),
   ];
 }

@@ -1,7 +1,10 @@
 // Findings of a check by their rule: why it matters and what to do are said once.
 import { type CheckedRule, type ReadinessFinding, type ReadinessReport, SEVERITIES, type Severity } from "../core/readiness.ts";
-import type { Messages } from "../text/messages.ts";
+import { joinWith } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
+import { SEVERITY_TEXT } from "./terms.ts";
 
 export interface FindingGroup {
   readonly rule: CheckedRule;
@@ -21,12 +24,24 @@ export function groupFindings({ rules, findings }: Pick<ReadinessReport, "rules"
   return groups.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
 }
 
-/** "3 high, 2 low"; empty without findings. */
-export function countsText(findings: readonly ReadinessFinding[], { readiness: say, fold }: Messages): string {
-  return SEVERITIES.flatMap((severity) => {
-    const count = findings.filter((finding) => finding.severity === severity).length;
-    return count === 0 ? [] : [say.count(say.severity[severity], count)];
-  }).join(fold.comma);
+/** "3 findings: 1 high, 2 low" */
+export function headlineOf(findings: readonly ReadinessFinding[]): Text {
+  return findings.length === 0 ? say`No findings` : say`${say`${counted(findings.length, "finding")}`}: ${countsText(findings)}`;
+}
+
+/** How many rules found nothing, and how many could not look. */
+export function scopeOf({ passed, rules, notChecked }: ReadinessReport): Text {
+  const clean = say`${passed.length} of ${counted(rules.length, "rule")} found nothing.`;
+  return notChecked.length === 0 ? clean : joinWith([clean, say`${notChecked.length} could not be checked in full.`], " ");
+}
+
+function countsText(findings: readonly ReadinessFinding[]): Text {
+  return listNames(
+    SEVERITIES.flatMap((severity) => {
+      const count = findings.filter((finding) => finding.severity === severity).length;
+      return count === 0 ? [] : [say`${count} ${SEVERITY_TEXT[severity]}{@findings}`];
+    }),
+  );
 }
 
 /** Whether nothing of weight was found. */

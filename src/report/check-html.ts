@@ -1,11 +1,19 @@
 // A check as a page: the answer, the findings with reason and cure, then what was not checked.
 import type { ReadinessFinding, ReadinessReport, Severity } from "../core/readiness.ts";
-import type { Messages } from "../text/messages.ts";
-import { checkedTarget, countsText, type FindingGroup, fixesOf, groupFindings, isReady, titleOf } from "./check-groups.ts";
+import { concat, joinWith } from "../text/layout.ts";
+import { counted, type Language, say, type Text } from "../text/say.ts";
+import { checkedTarget, type FindingGroup, fixesOf, groupFindings, headlineOf, isReady, scopeOf, titleOf } from "./check-groups.ts";
 import { formatInstant } from "./format.ts";
 import { htmlPage } from "./html-page.ts";
 import { type Cell, code, facts, foldedPart, list, paragraph, section, table, unfold, withNote } from "./html-parts.ts";
 import { type Markup, markup } from "./markup.ts";
+import { ENVIRONMENT_TEXT, SEVERITY_TEXT } from "./terms.ts";
+
+const SEVERITY_MEANING_TEXT = {
+  high: say`the next ordinary failure takes service or data`,
+  medium: say`recovery would be slower or harder`,
+  low: say`worth knowing`,
+};
 
 const SIGN: Readonly<Record<Severity, string>> = { high: "✗", medium: "!", low: "·" };
 /** Classes of the style sheet: a colour each, beside a sign and a word. */
@@ -13,53 +21,45 @@ const CLASS: Readonly<Record<Severity, string>> = { high: "missed", medium: "inc
 /** More rows are folded. */
 const MANY = 12;
 
-export function renderCheckHtml(report: ReadinessReport, text: Messages): string {
-  const { readiness: say } = text;
+export function renderCheckHtml(report: ReadinessReport, language: Language): string {
   const target = checkedTarget(report);
   const { kubernetes, environment } = report.target;
   const body = markup`<header id="top">
-<p class="top"><span>${say.title(target)}</span><span class="tag${environment === "production" && " live"}">${environment === "disposable" ? text.terms.disposable : text.terms.environment[environment]}</span></p>
-${verdict(report, text)}<p class="when">${formatInstant(report.checkedAt)}${kubernetes !== null && ` · Kubernetes ${kubernetes}`}${report.findings.length > 0 && ` · ${scope(report, text)}`}</p>
+<p class="top"><span>${say`Readiness of ${target}`}</span><span class="tag${environment === "production" && " live"}">${environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment]}</span></p>
+${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${kubernetes !== null && ` · Kubernetes ${kubernetes}`}${report.findings.length > 0 && concat` · ${scopeOf(report)}`}</p>
 </header>
 <main id="main">
-${groupFindings(report).map((group) => groupSection(group, text))}${rest(report, text)}</main>
+${groupFindings(report).map((group) => groupSection(group))}${rest(report)}</main>
 `;
-  return htmlPage(say.title(target), body, text);
+  return htmlPage(say`Readiness of ${target}`, body, language);
 }
 
 /** The worst finding is the headline: what would fail next, not how many rules there are. */
-function verdict(report: ReadinessReport, text: Messages): Markup {
+function verdict(report: ReadinessReport): Markup {
   const { findings } = report;
-  const { readiness: say } = text;
   const ready = isReady(findings);
-  const headline = findings.length === 0 ? say.ready : `${say.findings(findings.length)}${text.fold.colon}${countsText(findings, text)}`;
-  const meaning = findings[0]?.what ?? scope(report, text);
+  const headline = headlineOf(findings);
+  const meaning = findings[0]?.what ?? scopeOf(report);
   return markup`<div class="verdict ${ready ? "passed" : "failed"}"><span class="sign" aria-hidden="true">${ready ? "✓" : "✗"}</span><div><span class="sentence">${headline}</span><span class="meaning">${meaning}</span></div></div>
 `;
 }
 
-/** How much was checked. */
-function scope({ passed, rules, notChecked }: ReadinessReport, { readiness: say }: Messages): string {
-  return `${say.checked(passed.length, rules.length)}${notChecked.length === 0 ? "" : ` ${say.notCheckedCount(notChecked.length)}`}`;
-}
-
-function groupSection(group: FindingGroup, text: Messages): Markup {
+function groupSection(group: FindingGroup): Markup {
   const { rule, severity, findings } = group;
-  const { readiness: say } = text;
   const { title, why, source } = rule;
   const rows = table({
     caption: title,
     captionHidden: true,
-    columns: [{ title: say.finding }, { title: say.id }],
-    rows: findings.map((finding) => rowOf(finding, text)),
+    columns: [{ title: say`Finding{@rule}` }, { title: say`Id` }],
+    rows: findings.map((finding) => rowOf(finding)),
   });
   return section(rule.id, title, [
-    markup`<p><span class="badge ${CLASS[severity]}"><span aria-hidden="true">${SIGN[severity]}</span> ${say.severity[severity]}</span> <span class="soft">${say.severityMeaning[severity]}</span></p>\n`,
-    findings.length > MANY ? unfold(say.findings(findings.length), rows) : rows,
+    markup`<p><span class="badge ${CLASS[severity]}"><span aria-hidden="true">${SIGN[severity]}</span> ${SEVERITY_TEXT[severity]}</span> <span class="soft">${SEVERITY_MEANING_TEXT[severity]}</span></p>\n`,
+    findings.length > MANY ? unfold(say`${counted(findings.length, "finding")}`, rows) : rows,
     facts([
-      [say.why, why],
-      [say.fix, fixes(group)],
-      [say.source, markup`<a href="${source}">${new URL(source).host}</a>`],
+      [say`Why it matters`, why],
+      [say`What to do`, fixes(group)],
+      [say`Limits from`, markup`<a href="${source}">${new URL(source).host}</a>`],
     ]),
   ]);
 }
@@ -69,30 +69,35 @@ function fixes(group: FindingGroup): Cell {
   return all.length === 1 ? (all[0] ?? "") : markup`${list(all)}`;
 }
 
-function rowOf({ what, evidence, id, expired }: ReadinessFinding, { readiness: say }: Messages): readonly Cell[] {
-  const notes = [...evidence, ...(expired === undefined ? [] : [say.expired(expired.by, expired.until)])];
-  return [notes.length === 0 ? what : withNote(what, notes.join("; ")), code(id)];
+function rowOf({ what, evidence, id, expired }: ReadinessFinding): readonly Cell[] {
+  const notes = [
+    ...evidence,
+    ...(expired === undefined ? [] : [say`accepted by ${expired.by} until ${expired.until}: that day has passed`]),
+  ];
+  return [notes.length === 0 ? what : withNote(what, joinWith(notes, "; ")), code(id)];
 }
 
 /** What is folded: no finding is in it. */
-function rest(report: ReadinessReport, text: Messages): readonly (Markup | false)[] {
-  const { readiness: say } = text;
+function rest(report: ReadinessReport): readonly (Markup | false)[] {
   const { notChecked, accepted, unmatched, passed } = report;
-  const part = (id: string, title: string, count: number, body: readonly (Markup | false)[]): Markup | false =>
+  const part = (id: string, title: Text, count: number, body: readonly (Markup | false)[]): Markup | false =>
     count > 0 && foldedPart({ id, title, finding: String(count), body });
   const reasons = table({
-    caption: say.notChecked,
+    caption: say`Not checked`,
     captionHidden: true,
-    columns: [{ title: say.rule }, { title: say.reason }],
+    columns: [{ title: say`Rule` }, { title: say`Reason` }],
     rows: notChecked.map(({ rule, why }) => [titleOf(report, rule), why]),
   });
   const agreed = accepted.map(({ what, id, acceptance: { by, until, why } }) =>
-    withNote(markup`${what} ${code(id)}`, say.acceptedBy(by, until, why)),
+    withNote(markup`${what} ${code(id)}`, say`accepted until ${until} by ${by}: ${why}`),
   );
   return [
-    part("not-checked", say.notChecked, notChecked.length, [reasons]),
-    part("accepted", say.accepted, accepted.length, [list(agreed)]),
-    part("unmatched", say.unmatched, unmatched.length, [paragraph(say.unmatchedHow), list(unmatched.map(({ finding }) => code(finding)))]),
-    part("passed", say.passed, passed.length, [list(passed.map((id) => titleOf(report, id)))]),
+    part("not-checked", say`Not checked`, notChecked.length, [reasons]),
+    part("accepted", say`Accepted by the baseline`, accepted.length, [list(agreed)]),
+    part("unmatched", say`In the baseline, but not found`, unmatched.length, [
+      paragraph(say`Nothing matches these entries any more: remove them, or correct their names.`),
+      list(unmatched.map(({ finding }) => code(finding))),
+    ]),
+    part("passed", say`Checked, nothing found`, passed.length, [list(passed.map((id) => titleOf(report, id)))]),
   ];
 }

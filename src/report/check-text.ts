@@ -1,10 +1,13 @@
 // A check in a terminal: worst findings first, each rule's reason and cure once.
 import type { ReadinessReport, Severity } from "../core/readiness.ts";
-import type { Messages } from "../text/messages.ts";
+import { concat } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { type Language, messageText, say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
-import { checkedTarget, countsText, type FindingGroup, fixesOf, groupFindings, isReady } from "./check-groups.ts";
-import { wrapColumns } from "./columns.ts";
-import { clip, oneLine } from "./escape.ts";
+import { checkedTarget, type FindingGroup, fixesOf, groupFindings, headlineOf, isReady, scopeOf } from "./check-groups.ts";
+import { wrapper } from "./columns.ts";
+import { oneLine } from "./escape.ts";
+import { SEVERITY_TEXT } from "./terms.ts";
 
 export interface CheckTextOptions {
   readonly width: number;
@@ -14,63 +17,65 @@ export interface CheckTextOptions {
 }
 
 const FEW = 5;
-const NARROWEST = 40;
 const COLOUR: Readonly<Record<Severity, "red" | "yellow" | "dim">> = { high: "red", medium: "yellow", low: "dim" };
 
-export function renderCheckText(report: ReadinessReport, text: Messages, options: CheckTextOptions): string {
-  const { readiness: say, fold } = text;
+export function renderCheckText(report: ReadinessReport, language: Language, options: CheckTextOptions): string {
   const { paint } = options;
-  const wrap = wrapper(options.width);
-  const { findings, passed, rules, notChecked, accepted, unmatched } = report;
+  const wrap = wrapper(options.width, language);
+  const { findings, notChecked, accepted, unmatched } = report;
   const ready = isReady(findings);
-  const headline = findings.length === 0 ? say.ready : `${say.findings(findings.length)}${fold.colon}${countsText(findings, text)}`;
-  const untold = notChecked.length === 0 ? "" : ` ${say.notCheckedCount(notChecked.length)}`;
+  const headline = headlineOf(findings);
+  const print = (text: Text): string => messageText(text, language);
   const lines = [
     `${paint("bold", checkedTarget(report))}${report.target.kubernetes === null ? "" : `  Kubernetes ${oneLine(report.target.kubernetes)}`}`,
-    paint(ready ? "green" : "red", `${ready ? "✓" : "✗"} ${headline}`),
-    ...wrap(`${say.checked(passed.length, rules.length)}${untold}`, "  "),
-    ...groupFindings(report).flatMap((group) => ["", ...groupLines(group, text, options)]),
+    paint(ready ? "green" : "red", `${ready ? "✓" : "✗"} ${print(headline)}`),
+    ...wrap(scopeOf(report), "  "),
+    ...groupFindings(report).flatMap((group) => ["", ...groupLines(group, language, options)]),
     ...section(
-      say.notChecked,
-      [...groupBy(notChecked, ({ why }) => why)].map(([why, of]) => `${of.map(({ rule }) => rule).join(fold.comma)}${fold.colon}${why}`),
+      say`Not checked`,
+      [...groupBy(notChecked, ({ why }) => why)].map(([why, of]) => say`${listNames(of.map(({ rule }) => rule))}: ${why}`),
     ),
     ...section(
-      say.accepted,
-      accepted.map(({ what, id, acceptance: { by, until, why } }) => `${what} [${id}] ${say.acceptedBy(by, until, why)}`),
+      say`Accepted by the baseline`,
+      accepted.map(
+        ({ what, id, acceptance: { by, until, why } }) => concat`${what} [${id}] ${say`accepted until ${until} by ${by}: ${why}`}`,
+      ),
     ),
     ...section(
-      say.unmatched,
+      say`In the baseline, but not found`,
       unmatched.map(({ finding }) => finding),
-      say.unmatchedHow,
+      say`Nothing matches these entries any more: remove them, or correct their names.`,
     ),
   ];
   return lines.map((line) => `${line}\n`).join("");
 
-  function section(title: string, items: readonly string[], how?: string): readonly string[] {
+  function section(title: Text, items: readonly Text[], how?: Text): readonly string[] {
     if (items.length === 0) return [];
-    return ["", paint("bold", title), ...items.flatMap((item) => wrap(item, "  ", "- ")), ...(how === undefined ? [] : wrap(how, "  "))];
+    return [
+      "",
+      paint("bold", print(title)),
+      ...items.flatMap((item) => wrap(item, "  ", "- ")),
+      ...(how === undefined ? [] : wrap(how, "  ")),
+    ];
   }
 }
 
-function groupLines(group: FindingGroup, { readiness: say, fold }: Messages, { all, paint, width }: CheckTextOptions): readonly string[] {
+function groupLines(group: FindingGroup, language: Language, { all, paint, width }: CheckTextOptions): readonly string[] {
   const { rule, severity, findings } = group;
-  const wrap = wrapper(width);
+  const wrap = wrapper(width, language);
   const shown = all ? findings : findings.slice(0, FEW);
-  const word = say.severity[severity].toUpperCase();
+  const word = messageText(SEVERITY_TEXT[severity], language).toUpperCase();
   return [
     `${paint(COLOUR[severity], word)}  ${paint("bold", rule.title)}  ${paint("dim", rule.id)}`,
     ...shown.flatMap(({ what, expired }) =>
-      wrap(`${what}${expired === undefined ? "" : ` (${say.expired(expired.by, expired.until)})`}`, "  ", "- "),
+      wrap(
+        concat`${what}${expired === undefined ? "" : concat` (${say`accepted by ${expired.by} until ${expired.until}: that day has passed`})`}`,
+        "  ",
+        "- ",
+      ),
     ),
-    ...(findings.length > shown.length ? [`  ${say.more(findings.length - shown.length)}`] : []),
-    ...wrap(`${say.why}${fold.colon}${rule.why}`, "  ").map((line) => paint("dim", line)),
-    ...wrap(`${say.fix}${fold.colon}${fixesOf({ ...group, findings: shown }).join(" ")}`, "  "),
+    ...(findings.length > shown.length ? wrap(say`and ${findings.length - shown.length} more: --all lists them`, "  ") : []),
+    ...wrap(say`${say`Why it matters`}: ${rule.why}`, "  ").map((line) => paint("dim", line)),
+    ...wrap(say`${say`What to do`}: ${fixesOf({ ...group, findings: shown }).join(" ")}`, "  "),
   ];
-}
-
-function wrapper(width: number): (text: string, indent: string, bullet?: string) => readonly string[] {
-  return (text, indent, bullet = "") =>
-    wrapColumns(clip(oneLine(text), 1000), Math.max(NARROWEST, width) - indent.length - bullet.length).map(
-      (line, index) => `${indent}${index === 0 ? bullet : " ".repeat(bullet.length)}${line}`,
-    );
 }

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { all, parseMarkup, textOf, unsafeCharacters } from "../../test/support/markup-check.ts";
 import { checkReady, pod, readyCluster } from "../../test/support/ready-cluster.ts";
-import { en } from "../text/en.ts";
-import { zhCn } from "../text/zh-cn.ts";
+import { CHINESE } from "../text/languages.ts";
+import { ENGLISH } from "../text/say.ts";
 import { renderCheckHtml } from "./check-html.ts";
 import { renderCheckJunit } from "./check-junit.ts";
 import { renderCheckSarif } from "./check-sarif.ts";
@@ -35,7 +35,7 @@ const plain = { width: 100, all: false, paint: (_style: string, text: string) =>
 const uncounted = (text: string): string => text.replace(/\d+ of \d+ rules/, "N of N rules");
 
 test("in a terminal: the worst first, each with reason and cure, then what was not checked", async () => {
-  const text = renderCheckText(await checkReady(broken(), { accepted }), en, plain);
+  const text = renderCheckText(await checkReady(broken(), { accepted }), ENGLISH, plain);
   expect(uncounted(text)).toMatchInlineSnapshot(`
     "cluster:prod  Kubernetes v1.34.4
     ✗ 3 findings: 1 high, 1 medium, 1 low
@@ -72,13 +72,13 @@ test("in a terminal: the worst first, each with reason and cure, then what was n
 });
 
 test("a cluster without findings says so, in Chinese too", async () => {
-  expect(uncounted(renderCheckText(await checkReady(readyCluster()), en, plain))).toMatchInlineSnapshot(`
+  expect(uncounted(renderCheckText(await checkReady(readyCluster()), ENGLISH, plain))).toMatchInlineSnapshot(`
     "cluster:prod  Kubernetes v1.34.4
     ✓ No findings
       N of N rules found nothing.
     "
   `);
-  expect(renderCheckText(await checkReady(readyCluster(), { text: zhCn }), zhCn, plain)).toContain("没有发现问题");
+  expect(renderCheckText(await checkReady(readyCluster(), { language: CHINESE }), CHINESE, plain)).toContain("没有发现问题");
 });
 
 test("more findings of a rule than a screen takes are counted", async () => {
@@ -86,13 +86,13 @@ test("more findings of a rule than a screen takes are counted", async () => {
   for (const node of cluster.api["/api/v1/nodes"]) node.spec.unschedulable = true;
   cluster.api["/api/v1/nodes"].push({ ...cluster.api["/api/v1/nodes"][4], metadata: { name: "w-9" } });
   const report = await checkReady(cluster);
-  expect(renderCheckText(report, en, plain)).toContain("and 1 more");
-  expect(renderCheckText(report, en, { ...plain, all: true })).toContain("w-9 is cordoned");
+  expect(renderCheckText(report, ENGLISH, plain)).toContain("and 1 more");
+  expect(renderCheckText(report, ENGLISH, { ...plain, all: true })).toContain("w-9 is cordoned");
 });
 
 test("the page holds every finding, and nothing of a cluster's is markup", async () => {
-  for (const text of [en, zhCn]) {
-    const page = renderCheckHtml(await checkReady(broken(), { accepted, text }), text);
+  for (const text of [ENGLISH, CHINESE]) {
+    const page = renderCheckHtml(await checkReady(broken(), { accepted, language: text }), text);
     const root = parseMarkup(page, true);
     expect(all(root, "img")).toEqual([]);
     expect(all(root, "script")).toEqual([]);

@@ -1,6 +1,9 @@
 // How wide text is on a terminal and in a picture, and where its lines may be broken: Chinese characters take two columns and have no
 // spaces between them.
 
+import { type Language, messageText, type Text } from "../text/say.ts";
+import { clip, oneLine } from "./escape.ts";
+
 /** Characters that take two columns (East Asian wide and fullwidth, Unicode TR11), as far as our languages and people's names need them. */
 const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|[\u{20000}-\u{3fffd}]/u;
@@ -79,4 +82,17 @@ function piecesOf(word: string): readonly Piece[] {
 function breaksBetween(before: string, after: string): boolean {
   if (CLOSING.test(after) || OPENING.test(before)) return false;
   return WIDE.test(after) || WIDE.test(before.slice(-1));
+}
+
+/** A narrower terminal gets lines of this width. */
+const NARROWEST = 40;
+
+export type Wrap = (text: Text, indent: string, bullet?: string) => readonly string[];
+
+/** Prints texts as indented lines that fit a terminal. */
+export function wrapper(width: number, language: Language): Wrap {
+  return (text, indent, bullet = "") =>
+    wrapColumns(clip(oneLine(messageText(text, language)), 1000), Math.max(NARROWEST, width) - indent.length - bullet.length).map(
+      (line, index) => `${indent}${index === 0 ? bullet : " ".repeat(bullet.length)}${line}`,
+    );
 }

@@ -1,6 +1,43 @@
 // What was never drilled: a green page says nothing about it, so it has to be said.
-import { en } from "../text/en.ts";
+
+import type { ClusterPart } from "../core/operations/define.ts";
+import { type Message, messageText, say } from "../text/say.ts";
 import type { RunSummary } from "./index-summary.ts";
+
+const PROMISE_TEXT = {
+  "rto:serviceRestored": say`time until service restored`,
+  "rto:dataVerified": say`time until data verified`,
+  "rto:redundancyRestored": say`time until redundancy restored`,
+  "rto:normalRestored": say`time until normal restored`,
+  "rpo-writes": say`acknowledged writes lost`,
+  "rpo-time": say`time of acknowledged writes lost`,
+  "detection:pending": say`time until an alerting rule noticed`,
+  "detection:firing": say`time until the alarm fired`,
+  "detection:received": say`time until the alarm was delivered`,
+  "detection:acknowledged": say`time until somebody acknowledged the alarm`,
+  availability: say`share of requests answered`,
+};
+
+const COMPONENT_TEXT: Readonly<Record<ClusterPart, Message>> = {
+  "etcd-member": say`etcd members' processes`,
+  "etcd-network": say`the network between etcd members`,
+  "etcd-data": say`etcd's data on disk`,
+  "etcd-membership": say`etcd's member list`,
+  "etcd-leadership": say`etcd's leadership`,
+  "etcd-storage": say`etcd's storage: quota, history, fragmentation`,
+  backup: say`snapshots and restoring from them`,
+  apiserver: say`API servers`,
+  "controller-manager": say`controller managers`,
+  scheduler: say`schedulers`,
+  kubelet: say`kubelets`,
+  machine: say`nodes' machines`,
+  "node-network": say`the network between nodes`,
+  container: say`containers on their node`,
+  pods: say`pods and workloads`,
+  nodes: say`nodes as places for pods: cordon and drain`,
+  certificates: say`certificates`,
+  upgrade: say`Kubernetes upgrades`,
+};
 
 /** A drill that could be run: what the registry knows of it. */
 export interface KnownDrill {
@@ -46,8 +83,8 @@ export function coverageOf(runs: readonly RunSummary[], drills: readonly KnownDr
   }
   return {
     drills: drills.map(({ id, title }) => byDrill.row(id, title)),
-    components: Object.entries(en.index.coverage.component).map(([id, title]) => byComponent.row(id, title)),
-    objectives: Object.entries(en.index.coverage.promise).map(([id, title]) => byPromise.row(id, title)),
+    components: Object.entries(COMPONENT_TEXT).map(([id, title]) => byComponent.row(id, messageText(title))),
+    objectives: Object.entries(PROMISE_TEXT).map(([id, title]) => byPromise.row(id, messageText(title))),
     neverMeasured: [...promised]
       .filter(([, measured]) => !measured)
       .map(([key]) => {

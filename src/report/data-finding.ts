@@ -1,11 +1,15 @@
 // What the check of the data found, in one sentence; the same in every report.
 import type { SentinelCheck } from "../core/event.ts";
-import type { Messages } from "../text/messages.ts";
+import { formatCount } from "../text/count.ts";
+import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 
 /** The finding in one sentence. */
-export function dataFinding(data: SentinelCheck, { terms: { data: say } }: Messages): string {
-  if (!data.complete) return say.unfinished(data.problem ?? say.noReason);
-  if (data.lost > 0) return say.gone(data.lost, data.acked, formatDuration(data.lostMs));
-  return data.mismatched > 0 ? say.mismatched(data.mismatched) : say.allThere(data.acked);
+export function dataFinding(data: SentinelCheck): Text {
+  if (!data.complete) return say`The data check stopped early: ${data.problem ?? say`no reason was recorded`}.`;
+  if (data.lost > 0)
+    return say`${formatCount(data.lost)} of ${counted(data.acked, "acknowledged write")} ${oneOrMany(data.lost, "was", "were")} lost, over ${formatDuration(data.lostMs)}.`;
+  return data.mismatched > 0
+    ? say`No acknowledged write is missing, but ${counted(data.mismatched, "write")} came back with another value or an older revision.`
+    : say`All ${counted(data.acked, "acknowledged write")} are present and unchanged.`;
 }

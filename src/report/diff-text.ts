@@ -1,100 +1,115 @@
 // Two runs, or two quarters, for a terminal.
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
-import { messageText } from "../text/say.ts";
-import { wordOf } from "../text/word-of.ts";
+
+import { concat, joinWith, printLines, wordOf } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, ENGLISH, type Language, messageText, say, type Text } from "../text/say.ts";
 import type { RunDiff } from "./diff.ts";
 import type { QuarterDiff, QuarterObjective, QuarterSide } from "./diff-quarters.ts";
 import { oneLine } from "./escape.ts";
 import { formatInstant, NO_VALUE } from "./format.ts";
 import { valueText } from "./objective-value.ts";
+import { OUTCOME_TEXT } from "./terms.ts";
 import { textTable } from "./text-table.ts";
+
+const KIND_TEXT = {
+  playbook: say`playbook`,
+  parameter: say`parameter`,
+  plan: say`plan`,
+  probe: say`probe`,
+  version: say`version`,
+  constant: say`constant`,
+  tool: say`tool`,
+  rule: say`rule`,
+};
 
 const SIGN: Readonly<Record<string, string>> = { worse: "✗", better: "✓", within: "=" };
 
 /** Several lines, each ending in a newline. */
-export function renderRunDiff(diff: RunDiff, text: Messages = en): string {
+export function renderRunDiff(diff: RunDiff, language: Language = ENGLISH): string {
   const { a, b, notComparable, objectives, differences } = diff;
-  const say = text.compare;
   const runs = [a, b].map(({ run, startedAt, outcome, environment }, index) => [
-    index === 0 ? say.first : say.second,
+    index === 0 ? say`first` : say`second`,
     run,
     formatInstant(startedAt),
-    wordOf(text.terms.outcome, outcome),
-    messageText(environment, text),
+    wordOf(OUTCOME_TEXT, outcome),
+    environment,
   ]);
-  return [
+  const blocks = [
     textTable(runs),
     ...(diff.outcomeChanged
-      ? [`${say.outcomeChanged(wordOf(text.terms.outcome, a.outcome), wordOf(text.terms.outcome, b.outcome))}\n`]
+      ? [concat`${say`The outcome changed: ${wordOf(OUTCOME_TEXT, a.outcome)}, then ${wordOf(OUTCOME_TEXT, b.outcome)}.`}\n`]
       : []),
-    ...notComparable.map((why) => `${say.notComparable(line(messageText(why, text)))}\n`),
-    objectives.length === 0 ? "" : `\n${say.objectives}\n`,
+    ...notComparable.map((why) => concat`${say`Not comparable: ${line(why)}.`}\n`),
+    objectives.length === 0 ? "" : concat`\n${say`Objectives`}\n`,
     textTable(
       objectives.map(({ id, change, word, a: left, b: right }) => [
         `  ${SIGN[change] ?? "–"} ${id}`,
         left?.measured ?? NO_VALUE,
         right?.measured ?? NO_VALUE,
-        messageText(word, text),
+        word,
       ]),
     ),
-    `\n${differences.length === 0 ? say.nothingElse : say.differs}\n`,
-    textTable(differences.map(({ what, name, a: left, b: right }) => [`  ${say.kind[what]}`, name, left ?? NO_VALUE, right ?? NO_VALUE])),
-    `\n${say.caveat}\n`,
-  ].join("");
+    concat`\n${differences.length === 0 ? say`Nothing else differs in what the runs recorded.` : say`What else differs`}\n`,
+    textTable(
+      differences.map(({ what, name, a: left, b: right }) => [concat`  ${KIND_TEXT[what]}`, name, left ?? NO_VALUE, right ?? NO_VALUE]),
+    ),
+    concat`\n${say`Each run is one measurement: what differs beyond the resolution may still be chance.`}\n`,
+  ];
+  return messageText(joinWith(blocks, ""), language);
 }
 
-function line(text: string): string {
+function line(text: Text): Text {
   return oneLine(text, 300);
 }
 
 /** Several lines, each ending in a newline. */
-export function renderQuarterDiff({ a, b, playbooks }: QuarterDiff, text: Messages = en): string {
-  if (playbooks.length === 0) return `${text.compare.noAttemptIn(a, b)}\n`;
-  return playbooks
-    .map(({ playbook, a: left, b: right, objectives, differences }) =>
+export function renderQuarterDiff({ a, b, playbooks }: QuarterDiff, language: Language = ENGLISH): string {
+  if (playbooks.length === 0) return printLines([say`No attempt in ${a} or ${b}.`], language);
+  const blocks = playbooks.map(({ playbook, a: left, b: right, objectives, differences }) =>
+    joinWith(
       [
-        `${line(playbook)}\n`,
+        concat`${line(playbook)}\n`,
         textTable([
-          [`  ${a}`, countsText(left, text)],
-          [`  ${b}`, countsText(right, text)],
+          [`  ${a}`, countsText(left)],
+          [`  ${b}`, countsText(right)],
         ]),
-        textTable(objectives.map((objective) => quarterRow(objective, text))),
+        textTable(objectives.map((objective) => quarterRow(objective))),
         textTable(
           differences.map(({ what, name, a: one, b: other }) => [
-            `  ${wordOf(text.compare.kind, what)}`,
+            concat`  ${wordOf(KIND_TEXT, what)}`,
             name,
             one.join(" | ") || NO_VALUE,
             other.join(" | ") || NO_VALUE,
           ]),
         ),
-      ].join(""),
-    )
-    .join("\n");
-}
-
-function countsText(counts: Readonly<Record<string, number>>, text: Messages): string {
-  const say = text.compare;
-  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
-  const each = Object.entries(counts).map(([outcome, count]) =>
-    say.outcomeCount(count, outcome === "unclosed" ? say.unclosed : wordOf(text.terms.outcome, outcome)),
+      ],
+      "",
+    ),
   );
-  return total === 0 ? say.noAttempt : say.attempts(total, each.join(text.fold.comma));
+  return messageText(joinWith(blocks, "\n"), language);
 }
 
-function quarterRow(objective: QuarterObjective, text: Messages): readonly string[] {
+function countsText(counts: Readonly<Record<string, number>>): Text {
+  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const each = Object.entries(counts).map(
+    ([outcome, count]) => say`${count} ${outcome === "unclosed" ? say`not closed` : wordOf(OUTCOME_TEXT, outcome)}{@runs}`,
+  );
+  return total === 0 ? say`no attempt` : say`${counted(total, "attempt")}: ${listNames(each)}`;
+}
+
+function quarterRow(objective: QuarterObjective): readonly Text[] {
   const { id, kind, environment, change, word, a, b } = objective;
-  const sides = [a, b].map((side) => sideText(kind, side, text));
-  return [`  ${SIGN[change] ?? "–"} ${id}`, messageText(environment, text), ...sides, messageText(word, text)];
+  const sides = [a, b].map((side) => sideText(kind, side));
+  return [`  ${SIGN[change] ?? "–"} ${id}`, environment, ...sides, word];
 }
 
 /** Few values are listed, many are given by their range: there are no averages. */
-function sideText(kind: QuarterObjective["kind"], { values, missed }: QuarterSide, text: Messages): string {
+function sideText(kind: QuarterObjective["kind"], { values, missed }: QuarterSide): Text {
   if (values.length === 0) return NO_VALUE;
-  const show = (value: number): string => valueText(kind, value, text);
+  const show = (value: number): Text => valueText(kind, value);
   const shown =
     values.length < 5
-      ? values.map(show).join(text.fold.comma)
-      : text.compare.range(show(Math.min(...values)), show(Math.max(...values)), values.length);
-  return missed === 0 ? shown : text.compare.missed(shown, missed);
+      ? listNames(values.map(show))
+      : say`${show(Math.min(...values))} to ${show(Math.max(...values))} (${values.length} runs)`;
+  return missed === 0 ? shown : say`${shown}; ${missed} missed`;
 }

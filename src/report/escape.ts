@@ -1,6 +1,9 @@
 // Names, errors and evidence come from clusters and from people's files. Nothing of theirs may act in a report: not as markup, not as a
 // terminal command, not as an invisible character that makes one line read as another. All text passes through here, once.
 
+import { type Reworded, reword } from "../text/layout.ts";
+import type { Text } from "../text/say.ts";
+
 const ESC = String.fromCodePoint(0x1b);
 const BEL = String.fromCodePoint(0x07);
 const CSI8 = String.fromCodePoint(0x9b);
@@ -43,7 +46,11 @@ function isInvisible(code: number): boolean {
 }
 
 /** Cuts by characters, and says how many are missing. */
-export function clip(text: string, longest: number = LONGEST_TEXT): string {
+export function clip<T extends Text>(text: T, longest: number = LONGEST_TEXT): Reworded<T> {
+  return reword(text, (words) => clipped(words, longest));
+}
+
+function clipped(text: string, longest: number): string {
   if (text.length <= longest) return text;
   const characters = Array.from(text);
   if (characters.length <= longest) return text;
@@ -63,15 +70,17 @@ export function escapeXml(text: string): string {
 }
 
 /** For one line of Markdown as GitHub renders it: no structure, no links, nobody mentioned. */
-export function escapeMarkdown(text: string): string {
-  return oneLine(text)
-    .replace(/[&<>]/g, (character) => MARKUP[character] ?? character)
-    .replace(/[\\`*_{}[\]|#~!$^]/g, "\\$&")
-    .replace(/^[-+=]/, "\\$&")
-    .replace(/^(\d+)([.)])(?=\s|$)/, "$1\\$2")
-    .replace(/@/g, "@<!-- -->")
-    .replace(/(https?|ftp|mailto|xmpp):/gi, "$1<!-- -->:")
-    .replace(/\bwww\./gi, "www<!-- -->.");
+export function escapeMarkdown<T extends Text>(text: T): Reworded<T> {
+  return reword(text, (words) =>
+    oneLine(words)
+      .replace(/[&<>]/g, (character) => MARKUP[character] ?? character)
+      .replace(/[\\`*_{}[\]|#~!$^]/g, "\\$&")
+      .replace(/^[-+=]/, "\\$&")
+      .replace(/^(\d+)([.)])(?=\s|$)/, "$1\\$2")
+      .replace(/@/g, "@<!-- -->")
+      .replace(/(https?|ftp|mailto|xmpp):/gi, "$1<!-- -->:")
+      .replace(/\bwww\./gi, "www<!-- -->."),
+  );
 }
 
 /** The same as code; works inside a table cell, where backticks and bars do not. */
@@ -81,11 +90,13 @@ export function markdownCode(text: string): string {
 }
 
 /** One line for a terminal or a table cell. */
-export function oneLine(text: string, longest: number = LONGEST_TEXT): string {
-  return clip(
-    plainText(text)
-      .replace(/\s*[\n\t]\s*/g, " ")
-      .trim(),
-    longest,
+export function oneLine<T extends Text>(text: T, longest: number = LONGEST_TEXT): Reworded<T> {
+  return reword(text, (words) =>
+    clip(
+      plainText(words)
+        .replace(/\s*[\n\t]\s*/g, " ")
+        .trim(),
+      longest,
+    ),
   );
 }

@@ -4,11 +4,25 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ProbeSummary, Recovery, RunRecord, StepResult } from "../core/record.ts";
 import { measuredText, shareText } from "../measure/words.ts";
+import { reword, sentence, wordOf } from "../text/layout.ts";
 import { joinNames } from "../text/lists.ts";
-import type { Messages } from "../text/messages.ts";
-import { messageText } from "../text/say.ts";
+import { type Language, messageText, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Json } from "../util/json.ts";
+import { ENVIRONMENT_TEXT, OUTCOME_TEXT } from "./terms.ts";
+
+const CADENCE_TEXT = {
+  daily: say`daily`,
+  weekly: say`weekly`,
+  fortnightly: say`fortnightly`,
+  monthly: say`monthly`,
+  quarterly: say`quarterly`,
+  "half-yearly": say`half-yearly`,
+  "semi-annually": say`semi-annually`,
+  yearly: say`yearly`,
+  annually: say`annually`,
+  annual: say`annual`,
+};
 
 export const NO_VALUE = "–";
 
@@ -25,14 +39,14 @@ export const OUTCOME_SIGN: Readonly<Record<Outcome, string>> = {
 export const VERDICT_SIGN: Readonly<Record<Verdict, string>> = { met: "✓", missed: "✗", inconclusive: "?" };
 
 /** A recovery in one cell: the time, "never lost", or that there is none; `why` tells the reason. */
-export function formatRecovery(recovery: Recovery, text: Messages): string {
-  if (recovery.measured === null) return text.terms.noRecovery;
-  return recovery.neverLost ? text.terms.neverLost(formatDuration(recovery.measured.highMs)) : measuredText(recovery.measured, text);
+export function formatRecovery(recovery: Recovery): Text {
+  if (recovery.measured === null) return say`not measured`;
+  return recovery.neverLost ? say`no interruption (≤ ${formatDuration(recovery.measured.highMs)})` : measuredText(recovery.measured);
 }
 
 /** The same without ±, for a line among others. */
-export function shortRecovery(recovery: Recovery, text: Messages): string {
-  if (recovery.measured === null || recovery.neverLost) return formatRecovery(recovery, text);
+export function shortRecovery(recovery: Recovery): Text {
+  if (recovery.measured === null || recovery.neverLost) return formatRecovery(recovery);
   return formatDuration(recovery.measured.valueMs);
 }
 
@@ -62,9 +76,9 @@ export function formatInstant(iso: string | null): string {
 }
 
 /** A playbook's cadence: words that we know in the reader's language, anything else ("90d") as it was written. */
-export function cadenceText(cadence: string, { terms }: Messages): string {
+export function cadenceText(cadence: string): Text {
   const word = cadence.trim().toLowerCase();
-  return (Object.hasOwn(terms.cadence, word) ? (terms.cadence as Readonly<Record<string, string>>)[word] : undefined) ?? cadence;
+  return Object.hasOwn(CADENCE_TEXT, word) ? wordOf(CADENCE_TEXT, word) : cadence;
 }
 
 /** Any JSON value on one line; strings without quotes. */
@@ -73,29 +87,29 @@ export function formatJson(value: Json): string {
 }
 
 /** How the environment is called in large letters. */
-export function environmentWord(target: RunRecord["run"]["target"], { terms }: Messages): string {
-  if (target.disposable) return terms.disposable;
+export function environmentWord(target: RunRecord["run"]["target"]): Text {
+  if (target.disposable) return say`disposable`;
   return target.environment === undefined || target.environment === "disposable"
-    ? terms.notDisposable
-    : terms.environment[target.environment];
+    ? say`not disposable`
+    : ENVIRONMENT_TEXT[target.environment];
 }
 
 /** What the environment word means. */
-export function environmentMeaning(target: RunRecord["run"]["target"], { terms }: Messages): string {
-  if (target.throwAway) return terms.throwAwayMeaning;
-  if (target.disposable) return terms.disposableMeaning;
-  return target.environment === undefined ? terms.notDisposableMeaning : terms.needsPlanMeaning;
+export function environmentMeaning(target: RunRecord["run"]["target"]): Text {
+  if (target.throwAway) return say`created for this run and deleted after it`;
+  if (target.disposable) return say`disposable: no approval needed`;
+  return target.environment === undefined ? say`not marked as disposable` : say`only an approved plan may run here`;
 }
 
 /** "etcd-write" or "etcd-write on m1". */
-export function probeLabel({ probe, endpoint }: Pick<ProbeSummary, "probe" | "endpoint">, { terms }: Messages): string {
+export function probeLabel({ probe, endpoint }: Pick<ProbeSummary, "probe" | "endpoint">): Text {
   if (endpoint === "-") return probe;
-  return endpoint === "any" ? terms.probeAny(probe) : terms.probeOn(probe, endpoint);
+  return endpoint === "any" ? say`${probe}, any endpoint` : say`${probe} on ${endpoint}{@endpoint}`;
 }
 
 /** A fault and what it took down: "Kill the leader (m2)". */
-export function stepLabel({ name, victims }: Pick<StepResult, "name" | "victims">, text: Messages): string {
-  return victims.length === 0 ? name : text.terms.stepOn(name, messageText(joinNames(victims), text));
+export function stepLabel({ name, victims }: Pick<StepResult, "name" | "victims">): Text {
+  return victims.length === 0 ? name : say`${name} (${joinNames(victims)})`;
 }
 
 /** Limit of a promise in the unit of `ObjectiveResult.measuredValue`. */
@@ -113,28 +127,34 @@ export function promiseLimit(promise: ObjectiveSpec["promise"]): number {
 }
 
 /** The verdict's sentence where the outcome's word stands beside it already: "Failed: writes …" becomes "Writes …". */
-export function sentenceAlone(record: Pick<RunRecord, "verdict" | "outcome">, { terms, fold }: Messages): string {
-  const starts = [terms.outcomeStart(terms.outcome[record.outcome]), fold.verdict.leftBroken("").toLowerCase()];
+export function sentenceAlone(record: Pick<RunRecord, "verdict" | "outcome">, language: Language): string {
+  const starts = [say`${OUTCOME_TEXT[record.outcome]}: ${""}`, say`Still broken: ${""}`].map((each) =>
+    messageText(each, language).toLowerCase(),
+  );
   const start = starts.find((each) => record.verdict.toLowerCase().startsWith(each));
   if (start === undefined) return record.verdict;
-  return fold.sentence(record.verdict.slice(start.length));
+  return messageText(sentence(record.verdict.slice(start.length)), language);
 }
 
 /** Reasons that say more than the verdict's sentence does. */
-export function furtherReasons(record: Pick<RunRecord, "verdict" | "outcome" | "reasons">, text: Messages): readonly string[] {
+export function furtherReasons(record: Pick<RunRecord, "verdict" | "outcome" | "reasons">, language: Language): readonly string[] {
   // Every report says of a record that it is incomplete.
-  const said = [record.verdict, sentenceAlone(record, text), text.fold.reason.notFinished].map(bare);
-  return record.reasons.filter((reason) => !said.some((sentence) => sentence.includes(bare(reason))));
+  const said = [
+    record.verdict,
+    sentenceAlone(record, language),
+    messageText(say`The run did not finish: its journal stops in the middle.`, language),
+  ].map(bare);
+  return record.reasons.filter((reason) => !said.some((each) => each.includes(bare(reason))));
 }
 
-function bare(sentence: string): string {
-  return sentence
+function bare(words: string): string {
+  return words
     .trim()
     .replace(/[.。]$/, "")
     .toLowerCase();
 }
 
 /** A number stays with its unit, and a sign with its number: "1.24 s" and "± 20 ms" may stand on two lines. */
-export function unbroken(value: string): string {
-  return value.replace(/(?<=\d) (?=\p{L}|%)|(?<=[±≤≥]) /gu, "\u00a0");
+export function unbroken(value: Text): Text {
+  return reword(value, (words) => words.replace(/(?<=\d) (?=\p{L}|%)|(?<=[±≤≥]) /gu, "\u00a0"));
 }

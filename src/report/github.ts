@@ -1,10 +1,11 @@
 // What GitHub Actions shows of runs: the step's summary, and one annotation for each thing that is not good.
 import type { RunRecord } from "../core/record.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+import { concat, joinWith, printLines } from "../text/layout.ts";
+import { counted, ENGLISH, type Language, messageText, say, type Text } from "../text/say.ts";
 import { clip, escapeMarkdown, oneLine } from "./escape.ts";
 import { OUTCOME_SIGN, sentenceAlone } from "./format.ts";
 import { renderMarkdown } from "./markdown.ts";
+import { OUTCOME_TEXT } from "./terms.ts";
 import { type TestCase, testCases } from "./test-cases.ts";
 
 /** GitHub drops a summary over 1 MiB a step whole; this much a command leaves room for others. Bytes. */
@@ -17,35 +18,34 @@ const MOST_ROWS = 100;
 const MOST_ANNOTATIONS = 10;
 
 /** A step's summary in at most SUMMARY_BYTES: a table when there are several runs, then each run as far as there is room. */
-export function renderStepSummary(records: readonly RunRecord[], messages: Messages = en): string {
+export function renderStepSummary(records: readonly RunRecord[], language: Language = ENGLISH): string {
   const [only] = records;
   if (only === undefined) return "";
-  if (records.length === 1) return renderMarkdown(only, SUMMARY_BYTES, messages);
-  let text = overview(records, messages);
+  if (records.length === 1) return renderMarkdown(only, SUMMARY_BYTES, language);
+  let text = messageText(overview(records, language), language);
   const inOrder = [...records].sort((a, b) => Number(a.outcome === "passed") - Number(b.outcome === "passed"));
   for (const [index, record] of inOrder.entries()) {
     const room = SUMMARY_BYTES - Buffer.byteLength(text) - 200;
     if (room < LEAST_FOR_ONE) {
-      text += `${messages.brief.furtherReports(records.length - index)}\n`;
+      text += printLines([say`${counted(records.length - index, "more report")} in the run folders.`], language);
       break;
     }
-    text += `${renderMarkdown(record, Math.max(LEAST_FOR_ONE, Math.floor(room / (records.length - index))), messages)}\n`;
+    text += `${renderMarkdown(record, Math.max(LEAST_FOR_ONE, Math.floor(room / (records.length - index))), language)}\n`;
   }
   return text;
 }
 
-function overview(records: readonly RunRecord[], messages: Messages): string {
-  const { brief: say, terms } = messages;
+function overview(records: readonly RunRecord[], language: Language): Text {
   const cell = (text: string): string => escapeMarkdown(clip(text, 120));
   const rows = records
     .slice(0, MOST_ROWS)
     .map(
       (record) =>
-        `| ${OUTCOME_SIGN[record.outcome]} ${terms.outcome[record.outcome]} | ${cell(record.run.playbook.title)} | ${cell(sentenceAlone(record, messages))} |\n`,
+        concat`| ${OUTCOME_SIGN[record.outcome]} ${OUTCOME_TEXT[record.outcome]} | ${cell(record.run.playbook.title)} | ${cell(sentenceAlone(record, language))} |\n`,
     );
   const passed = records.filter(({ outcome }) => outcome === "passed").length;
-  const more = records.length > MOST_ROWS ? `\n${say.moreRuns(records.length - MOST_ROWS)}\n` : "";
-  return `### ${say.passed(passed, records.length)}\n\n| ${say.outcome} | ${say.drill} | ${say.sentence} |\n| --- | --- | --- |\n${rows.join("")}${more}\n`;
+  const more = records.length > MOST_ROWS ? concat`\n${say`${counted(records.length - MOST_ROWS, "more run")} not shown.`}\n` : "";
+  return concat`### ${say`${passed} of ${records.length} drills passed`}\n\n| ${say`Outcome`} | ${say`Drill`} | ${say`What happened`} |\n| --- | --- | --- |\n${joinWith(rows, "")}${more}\n`;
 }
 
 /**

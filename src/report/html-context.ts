@@ -1,13 +1,20 @@
 // What the numbers stand on: settings and versions; who ran it with what; deviations from the plan, and what is left of it.
 import type { RunRecord } from "../core/record.ts";
 import { damageIn, type Residue } from "../core/target.ts";
-import type { Messages } from "../text/messages.ts";
+import { wordOf } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { cadenceText, environmentMeaning, formatInstant, formatJson, NO_VALUE } from "./format.ts";
 import { type Cell, code, facts, holdsBadge, list, type Part, paragraph, table } from "./html-parts.ts";
-import { fill, type Markup, markup } from "./markup.ts";
+import { type Markup, markup, sayMarkup } from "./markup.ts";
 
-export function contextPart(record: RunRecord, text: Messages): Part {
-  const say = text.detail.context;
+const PRECAUTIONS_TEXT = {
+  identity: say`Cluster identity`,
+  claim: say`Reserved for this run`,
+  healers: say`Automation that may interfere`,
+};
+
+export function contextPart(record: RunRecord): Part {
   const { facts: found, run } = record;
   const versions = Object.entries(found?.versions ?? {});
   const programs = [
@@ -17,94 +24,96 @@ export function contextPart(record: RunRecord, text: Messages): Part {
   const constants = Object.entries(found?.constants ?? {});
   return {
     id: "context",
-    title: say.title,
-    finding: versions.map(([name, version]) => `${name} ${version}`).join(text.fold.comma),
+    title: say`Settings and versions`,
+    finding: listNames(versions.map(([name, version]) => `${name} ${version}`)),
     body: [
-      constants.length > 0 ? markup`<h3>${say.settings}</h3>${facts(constants)}` : paragraph(say.noSettings),
+      constants.length > 0
+        ? markup`<h3>${say`Settings that recovery times depend on`}</h3>${facts(constants)}`
+        : paragraph(say`The target's settings could not be read, so nothing here explains these times.`),
       table({
-        caption: say.programs,
+        caption: say`Programs`,
         captionHidden: true,
-        columns: [{ title: say.program }, { title: say.version }, { title: say.source }],
+        columns: [{ title: say`Program` }, { title: say`Version` }, { title: say`Source` }],
         rows: programs,
       }),
-      found !== null && found.limits.length > 0 && markup`<h3>${say.limits}</h3>${list(found.limits)}`,
+      found !== null && found.limits.length > 0 && markup`<h3>${say`Limits of these programs`}</h3>${list(found.limits)}`,
     ],
   };
 }
 
 /** Whose run it was, of which playbook, on what, and who allowed it. */
-export function runPart(record: RunRecord, text: Messages): Part {
-  const say = text.detail.run;
-  const { comma } = text.fold;
+export function runPart(record: RunRecord): Part {
   const { guards, plan, run } = record;
   const { playbook, repeat, target } = run;
   const parameters = Object.entries(run.parameters).map(([name, value]) => `${name} = ${formatJson(value)}`);
-  const optional: readonly (readonly [string, string | null])[] = [
-    [say.owner, playbook.owner],
-    [say.cadence, playbook.cadence === null ? null : cadenceText(playbook.cadence, text)],
-    [say.relevantTo, playbook.controls.join(comma)],
-    [say.parameters, parameters.join(comma)],
-    [say.repeat, repeat === null ? null : say.repeatOf(repeat.index, repeat.of)],
-    [say.members, plan === null ? null : plan.target.members.map((member) => member.name).join(comma)],
+  const optional: readonly (readonly [Text, Text | null])[] = [
+    [say`Playbook owner`, playbook.owner],
+    [say`Due{@cadence}`, playbook.cadence === null ? null : cadenceText(playbook.cadence)],
+    [say`Evidence relevant to`, listNames(playbook.controls)],
+    [say`Parameters`, listNames(parameters)],
+    [say`Repetition`, repeat === null ? null : say`${repeat.index} of ${repeat.of}{@runs}`],
+    [say`Members in the plan`, plan === null ? null : listNames(plan.target.members.map((member) => member.name))],
   ];
   return {
     id: "run",
-    title: say.title,
+    title: say`About this run`,
     finding: playbook.name,
     body: [
       playbook.description !== null && paragraph(playbook.description),
       facts([
-        [say.target, say.targetValue(target.name, target.type, environmentMeaning(target, text))],
-        [say.approval, approval(record, text)],
-        ...guards.flatMap(({ guard, detail }): (readonly [string, Cell])[] =>
-          Object.hasOwn(say.precautions, guard) ? [[say.precautions[guard as keyof typeof say.precautions], detail]] : [],
+        [say`Target`, say`${target.name} (${target.type}), ${environmentMeaning(target)}`],
+        [say`Approval`, approval(record)],
+        ...guards.flatMap(({ guard, detail }): (readonly [Text, Cell])[] =>
+          Object.hasOwn(PRECAUTIONS_TEXT, guard) ? [[wordOf(PRECAUTIONS_TEXT, guard), detail]] : [],
         ),
-        [say.file, playbook.file],
+        [say`Playbook`, playbook.file],
         ...optional.flatMap(([name, value]) => (value === null || value === "" ? [] : [[name, value] as const])),
-        [text.detail.context.runner, text.detail.context.host(run.host.name, run.host.os, text.detail.context.cpus(run.host.cpus))],
-        [say.seed, String(run.seed)],
+        [say`Runner`, say`${run.host.name}, ${run.host.os}, ${say`${counted(run.host.cpus, "CPU")}`}`],
+        [say`Random seed`, String(run.seed)],
       ]),
     ],
   };
 }
 
 /** Where nobody had to approve, the plan's digest is all that the journal has. */
-function approval(record: RunRecord, { detail: { run: say } }: Messages): string {
+function approval(record: RunRecord): Text {
   if (record.approval !== undefined) {
     const { approved, approver, operator } = record.approval;
-    return say.approvedBy(approver.name, approver.key, operator.name, operator.key, formatInstant(approved.notAfter));
+    return say`${approver.name} (${approver.key}) approved this plan for one run until ${formatInstant(approved.notAfter)}; ${operator.name} (${operator.key}) ran it`;
   }
   const refused = record.guards.find((each) => each.guard === "approval" && !each.ok);
   if (refused !== undefined) return refused.detail;
   const guard = record.guards.find((each) => each.guard === "approved plan");
-  if (guard !== undefined) return guard.ok ? say.approved(guard.detail) : say.otherPlan(guard.detail);
-  return record.run.target.disposable ? say.notAsked : say.noApproval;
+  if (guard !== undefined)
+    return guard.ok
+      ? say`the plan was approved: ${guard.detail}. The journal doesn't say by whom.`
+      : say`another plan was approved: ${guard.detail}. The journal doesn't say by whom.`;
+  return record.run.target.disposable ? say`not needed: the cluster is disposable` : say`none recorded`;
 }
 
 /** What went otherwise than planned, and what is still on the target. Nothing for a run that touched nothing. */
-export function residuePart(record: RunRecord, text: Messages): Part | null {
-  const say = text.detail.residue;
+export function residuePart(record: RunRecord): Part | null {
   const found = record.residue ?? [];
   const deviations = record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text);
-  const other = record.notes.filter(({ kind }) => kind !== "deviation").map((note) => say.note(note.kind, note.text));
+  const other = record.notes.filter(({ kind }) => kind !== "deviation").map((note) => say`${note.kind}: ${note.text}{@note}`);
   const isDamaged = damageIn(found).length > 0;
   if (record.steps.length === 0 && found.length + record.notes.length === 0) return null;
   const count = deviations.length + found.length;
-  const unseen = record.residue === null && say.notLooked;
+  const unseen = record.residue === null && say`The run ended before Firedrill could look for leftovers.`;
   return {
     id: "residue",
-    title: say.title,
-    finding: unseen !== false ? unseen : count === 0 ? say.clean : holdsBadge(!isDamaged, String(count), String(count)),
+    title: say`Deviations and leftovers`,
+    finding: unseen !== false ? unseen : count === 0 ? say`none` : holdsBadge(!isDamaged, String(count), String(count)),
     isOpen: isDamaged,
     body: [
       list(deviations),
-      found.length > 0 && markup`<h3>${say.found}</h3>${list(found.map((each) => leftover(each, text)))}`,
-      other.length > 0 && markup`<h3>${say.notes}</h3>${list(other)}`,
+      found.length > 0 && markup`<h3>${say`Left on the target:`}</h3>${list(found.map((each) => leftover(each)))}`,
+      other.length > 0 && markup`<h3>${say`Notes`}</h3>${list(other)}`,
     ],
   };
 }
 
-function leftover({ fix, harmless, what }: Residue, { detail: { residue: say } }: Messages): Markup {
-  const how = fix.length > 0 ? fill(say.fix, code("firedrill recover")) : harmless === true ? "" : say.byHand;
+function leftover({ fix, harmless, what }: Residue): Markup {
+  const how = fix.length > 0 ? sayMarkup`(repair it with ${code("firedrill recover")})` : harmless === true ? "" : say`remove it by hand`;
   return markup`${what} <small>${how}</small>`;
 }

@@ -1,67 +1,68 @@
 // Whether acknowledged writes are still there.
 import type { SentinelCheck } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
 import { formatCount } from "../text/count.ts";
+import { listNames } from "../text/lists.ts";
+import { say, type Text } from "../text/say.ts";
 import { dataFinding } from "./data-finding.ts";
 import { type Cell, code, facts, holdsBadge, type Part, paragraph, table } from "./html-parts.ts";
-import { fill, type Markup, markup } from "./markup.ts";
+import { type Markup, markup, sayMarkup } from "./markup.ts";
 
-export function dataPart(record: RunRecord, text: Messages): Part | null {
+export function dataPart(record: RunRecord): Part | null {
   const { data } = record;
-  const say = text.detail.data;
   if (data === null) return null;
   const isBad = data.lost > 0 || data.mismatched > 0 || data.wentBackwards || !data.hashesAgree;
   return {
     id: "data",
-    title: say.title,
-    finding: dataFinding(data, text),
+    title: say`Data`,
+    finding: dataFinding(data),
     isOpen: isBad,
     body: [
-      lostKeys(data, record.sentinelPrefix, text),
+      lostKeys(data, record.sentinelPrefix),
       table({
-        caption: say.caption,
-        columns: [{ title: say.count }, { title: say.writes, numeric: true }, { title: say.means }],
-        rows: countRows(data, text),
+        caption: say`The writes that Firedrill itself made during the run, each with a sequence number and without retries`,
+        columns: [{ title: say`Count` }, { title: say`Writes`, numeric: true }, { title: say`Meaning` }],
+        rows: countRows(data),
       }),
       facts([
-        [say.lastAcked, formatCount(data.highestAckedRevision)],
-        [say.atCheck, formatCount(data.revisionNow)],
-        [say.wentBack, holdsBadge(!data.wentBackwards, say.no, say.yesWentBack)],
-        [say.agree, markup`${holdsBadge(data.hashesAgree, say.yes, say.no)} ${hashes(data, text)}`],
+        [say`Last acknowledged revision`, formatCount(data.highestAckedRevision)],
+        [say`Revision at the check`, formatCount(data.revisionNow)],
+        [say`Revision went backwards`, holdsBadge(!data.wentBackwards, say`no`, say`yes: watch caches can't notice the change`)],
+        [say`Members hold the same data (HashKV)`, markup`${holdsBadge(data.hashesAgree, say`yes`, say`no`)} ${hashes(data)}`],
       ]),
     ],
   };
 }
 
-function hashes(data: SentinelCheck, { fold, detail }: Messages): string {
+function hashes(data: SentinelCheck): Text {
   const each = Object.entries(data.hashes).map(([member, hash]) => `${member} ${hash}`);
-  return each.length === 0 ? "" : detail.data.hashes(each.join(fold.comma));
+  return each.length === 0 ? "" : say`(${listNames(each)})`;
 }
 
 /** Which writes are gone: the numbers that end their keys. */
-function lostKeys(data: SentinelCheck, prefix: string | null, { fold, detail }: Messages): Markup | false {
+function lostKeys(data: SentinelCheck, prefix: string | null): Markup | false {
   if (data.lostExamples.length === 0) return false;
   const more = data.lost - data.lostExamples.length;
-  const say = detail.data;
-  const head = markup`<strong class="missed"><span aria-hidden="true">✗</span> ${say.lostKeys}</strong>`;
-  const listed = data.lostExamples.join(fold.comma);
-  const numbers = more > 0 ? say.andMore(listed, more) : listed;
-  return paragraph(prefix === null ? fill(say.lost, head, numbers) : fill(say.lostUnder, head, numbers, code(prefix)));
+  const head = markup`<strong class="missed"><span aria-hidden="true">✗</span> ${say`Lost keys:`}</strong>`;
+  const listed = listNames(data.lostExamples.map(String));
+  const numbers = more > 0 ? say`${listed} and ${formatCount(more)} more{@keys}` : listed;
+  return paragraph(
+    prefix === null
+      ? sayMarkup`${head} sequence numbers ${numbers}.`
+      : sayMarkup`${head} sequence numbers ${numbers} under ${code(prefix)}.`,
+  );
 }
 
-function countRows(data: SentinelCheck, { detail }: Messages): readonly (readonly Cell[])[] {
-  const { rows } = detail.data;
+function countRows(data: SentinelCheck): readonly (readonly Cell[])[] {
   const bad = (count: number): Cell => (count > 0 ? markup`<strong class="missed">✗ ${formatCount(count)}</strong>` : "0");
-  const row = ([name = "", meaning = ""]: readonly string[], count: Cell): readonly Cell[] => [name, count, meaning];
   return [
-    row(rows.written, formatCount(data.acked + data.failed + data.indeterminate)),
-    row(rows.acknowledged, formatCount(data.acked)),
-    row(rows.present, formatCount(data.present)),
-    row(rows.lost, bad(data.lost)),
-    row(rows.mismatched, bad(data.mismatched)),
-    row(rows.failed, formatCount(data.failed)),
-    row(rows.indeterminate, formatCount(data.indeterminate)),
-    row(rows.landed, formatCount(data.landed)),
+    [say`Sent`, formatCount(data.acked + data.failed + data.indeterminate), say`all writes`],
+    [say`Acknowledged`, formatCount(data.acked), say`etcd promised to keep them`],
+    [say`Present`, formatCount(data.present), say`found by the check`],
+    [say`Lost`, bad(data.lost), say`acknowledged and missing`],
+    [say`Changed`, bad(data.mismatched), say`present with another value or an older revision`],
+    [say`Failed{@calls}`, formatCount(data.failed), say`etcd said no`],
+    [say`Unanswered`, formatCount(data.indeterminate), say`no answer in time: written or not`],
+    [say`Unanswered but present`, formatCount(data.landed), say`written without an acknowledgement; no error`],
   ];
 }

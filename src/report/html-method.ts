@@ -1,13 +1,29 @@
 // What was done to the target, to the letter, and what took it back.
 import type { Act } from "../core/event.ts";
 import type { RunRecord, StepResult } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, oneOrMany, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Json } from "../util/json.ts";
 import { clip } from "./escape.ts";
 import { formatJson, formatMoment } from "./format.ts";
 import { type Cell, code, holdsBadge, type Part, paragraph, table, unfold } from "./html-parts.ts";
-import { fill, type Markup, markup } from "./markup.ts";
+import { type Markup, markup, sayMarkup } from "./markup.ts";
+
+const ACT_TEXT = {
+  break: say`break`,
+  recover: say`recover`,
+  undo: say`undo`,
+  cleanup: say`clean up`,
+  "dead-man": say`auto-undo timer`,
+};
+
+const STEP_TEXT = {
+  drill: say`drill`,
+  undo: say`undo`,
+  hold: say`hold`,
+  check: say`check`,
+};
 
 /** Longest evidence printed; the journal has it whole. */
 const LONGEST_EVIDENCE = 240;
@@ -16,8 +32,7 @@ const LONGEST_COMMAND = 140;
 /** Commands of one step; run.json has all. */
 const MOST_SHOWN = 200;
 
-export function methodPart({ steps }: RunRecord, text: Messages): Part | null {
-  const say = text.page.method;
+export function methodPart({ steps }: RunRecord): Part | null {
   // An undo's commands stand with the fault that they take back.
   const shown = steps.filter(({ kind, acts, problem }) => kind !== "undo" || acts.length > 0 || problem !== null);
   if (shown.length === 0) return null;
@@ -25,57 +40,55 @@ export function methodPart({ steps }: RunRecord, text: Messages): Part | null {
   const isUndone = undone.every(({ verified }) => verified);
   return {
     id: "method",
-    title: say.title,
+    title: say`What was done and undone`,
     finding:
       undone.length === 0
-        ? say.steps(steps.filter(({ faultAtMs }) => faultAtMs !== null).length)
-        : holdsBadge(isUndone, say.takenBack, say.notTakenBack),
+        ? say`${counted(steps.filter(({ faultAtMs }) => faultAtMs !== null).length, "fault")}`
+        : holdsBadge(isUndone, say`Undone and verified`, say`Undo not verified`),
     isOpen: !isUndone || steps.some(({ problem }) => problem !== null),
-    body: shown.map((step) => stepPart(step, text)),
+    body: shown.map((step) => stepPart(step)),
   };
 }
 
-function stepPart(step: StepResult, text: Messages): Markup {
-  const say = text.page.method;
-  const what = step.drill ?? text.terms.step[step.kind];
-  const when = say.span(formatMoment(step.startedAtMs), step.endedAtMs === null ? say.notFinished : formatMoment(step.endedAtMs));
-  const head = step.victims.length === 0 ? fill(say.head, what, when) : fill(say.headOn, what, step.victims.join(text.fold.comma), when);
+function stepPart(step: StepResult): Markup {
+  const what = step.drill ?? STEP_TEXT[step.kind];
+  const when = say`${formatMoment(step.startedAtMs)} to ${step.endedAtMs === null ? say`not finished` : formatMoment(step.endedAtMs)}`;
+  const head = step.victims.length === 0 ? sayMarkup`${what}, ${when}` : sayMarkup`${what} on ${listNames(step.victims)}, ${when}`;
   return markup`<h3>${step.name} <small>${head}</small></h3>
-${step.problem !== null && paragraph(markup`<strong class="missed">✗ ${say.problem}</strong> ${step.problem}`)}${proofs(step, text)}${step.acts.length > 0 && actsTable(step, text)}`;
+${step.problem !== null && paragraph(markup`<strong class="missed">✗ ${say`Problem:`}</strong> ${step.problem}`)}${proofs(step)}${step.acts.length > 0 && actsTable(step)}`;
 }
 
-function proofs(step: StepResult, text: Messages): readonly (Markup | false)[] {
-  return [step.effect !== null && effectPart(step.effect, text), step.undo !== null && undoPart(step.undo, text)];
+function proofs(step: StepResult): readonly (Markup | false)[] {
+  return [step.effect !== null && effectPart(step.effect), step.undo !== null && undoPart(step.undo)];
 }
 
-function actsTable(step: StepResult, text: Messages): Markup {
-  const say = text.page.method;
+function actsTable(step: StepResult): Markup {
   const shown = step.acts.slice(0, MOST_SHOWN);
   const more = step.acts.length - shown.length;
   return markup`${table({
-    caption: say.caption(step.name),
+    caption: say`Commands and calls of “${step.name}”`,
     captionHidden: true,
     columns: [
-      { title: say.what },
-      { title: say.at, numeric: true },
-      { title: say.took, numeric: true },
-      { title: say.command },
-      { title: say.result },
+      { title: say`What` },
+      { title: say`At`, numeric: true },
+      { title: say`Took`, numeric: true },
+      { title: say`Command` },
+      { title: say`Result` },
     ],
-    rows: shown.map((act) => actRow(act, step, text)),
-  })}${more > 0 && paragraph(fill((file) => say.inJson(more, file), code("run.json")))}`;
+    rows: shown.map((act) => actRow(act, step)),
+  })}${more > 0 && paragraph(sayMarkup`${counted(more, "more command")} of this step ${oneOrMany(more, "is", "are")} in ${code("run.json")}.`)}`;
 }
 
-function actRow(act: Act, step: StepResult, { page: { method: say }, terms }: Messages): readonly Cell[] {
+function actRow(act: Act, step: StepResult): readonly Cell[] {
   // A snapshot is taken in the phase in which other steps break things; it breaks nothing.
-  const word = act.phase === "break" && step.faultAtMs === null ? terms.carriedOut : terms.act[act.phase];
+  const word = act.phase === "break" && step.faultAtMs === null ? say`run` : ACT_TEXT[act.phase];
   const target = "member" in act.op ? act.op.member : "";
   return [
     markup`${word}${target !== "" && ` ${target}`}`,
     formatMoment(act.startedAtMs),
     formatDuration(act.tookMs),
     markup`${command(act.exact)}<small>${evidence(act.evidence)}</small>`,
-    holdsBadge(act.ok, say.done, say.failed),
+    holdsBadge(act.ok, say`done`, say`failed{@call}`),
   ];
 }
 
@@ -98,30 +111,30 @@ function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-function effectPart(effect: NonNullable<StepResult["effect"]>, { page: { method: say } }: Messages): Markup {
+function effectPart(effect: NonNullable<StepResult["effect"]>): Markup {
   const at = effect.atMs === undefined ? null : formatMoment(effect.atMs);
   const badge = effect.proved
-    ? holdsBadge(true, at === null ? say.proved : say.provedAt(at), "")
+    ? holdsBadge(true, at === null ? say`Fault confirmed` : say`Fault confirmed at ${at}`, "")
     : effect.failed === true
-      ? markup`<span class="badge missed"><span aria-hidden="true">✗</span> ${at === null ? say.notAccomplished : say.notAccomplishedAt(at)}</span>`
-      : markup`<span class="badge inconclusive"><span aria-hidden="true">?</span> ${at === null ? say.unproved : say.unprovedAt(at)}</span>`;
+      ? markup`<span class="badge missed"><span aria-hidden="true">✗</span> ${at === null ? say`Not accomplished` : say`Not accomplished at ${at}`}</span>`
+      : markup`<span class="badge inconclusive"><span aria-hidden="true">?</span> ${at === null ? say`Fault not confirmed` : say`Fault not confirmed at ${at}`}</span>`;
   const { before, after } = effect;
   const seen = table({
-    caption: say.fingerprint,
+    caption: say`The target before and after the fault`,
     captionHidden: true,
-    columns: [{ title: say.when }, { title: say.seen }],
+    columns: [{ title: say`When` }, { title: say`Observed{@state}` }],
     rows: [
-      [say.before, code(clip(formatJson(before), LONGEST_EVIDENCE))],
-      [say.after, code(clip(formatJson(after), LONGEST_EVIDENCE))],
+      [say`before{@fault}`, code(clip(formatJson(before), LONGEST_EVIDENCE))],
+      [say`after{@fault}`, code(clip(formatJson(after), LONGEST_EVIDENCE))],
     ],
   });
-  return markup`<p>${fill(say.because, badge, effect.because)}</p>
-${(before !== null || after !== null) && unfold(say.unfold, seen)}`;
+  return markup`<p>${sayMarkup`${badge}: ${effect.because}`}</p>
+${(before !== null || after !== null) && unfold(say`The target before and after`, seen)}`;
 }
 
 /** That an undo was verified needs no reason. */
-function undoPart(undo: NonNullable<StepResult["undo"]>, { page: { method: say } }: Messages): Markup {
-  const badge = holdsBadge(undo.verified, say.takenBack, say.notTakenBack);
-  return markup`<p>${undo.verified ? badge : fill(say.because, badge, clip(undo.because, LONGEST_EVIDENCE))}</p>
+function undoPart(undo: NonNullable<StepResult["undo"]>): Markup {
+  const badge = holdsBadge(undo.verified, say`Undone and verified`, say`Undo not verified`);
+  return markup`<p>${undo.verified ? badge : sayMarkup`${badge}: ${clip(undo.because, LONGEST_EVIDENCE)}`}</p>
 `;
 }

@@ -1,45 +1,53 @@
 // Promise against measurement: one card each.
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { listNames } from "../text/lists.ts";
+import { type Language, say, type Text } from "../text/say.ts";
 import { furtherReasons, promiseLimit, unbroken } from "./format.ts";
 import { facts, section, unfold, verdictBadge } from "./html-parts.ts";
 import { type Markup, markup, NOTHING } from "./markup.ts";
+import { RECOVERY_TEXT } from "./terms.ts";
+
+const ALARM_TEXT = {
+  pending: say`Outage noticed by an alerting rule`,
+  firing: say`Alarm firing`,
+  received: say`Alarm delivered`,
+  acknowledged: say`Alarm acknowledged`,
+};
 
 /** Nothing where none was set, or nothing was touched. */
-export function objectivesSection(record: RunRecord, text: Messages): Markup | null {
+export function objectivesSection(record: RunRecord, language: Language): Markup | null {
   const { objectives, outcome } = record;
-  const say = text.page.objectives;
   if (objectives.length === 0 || outcome === "refused") return null;
-  const unsaid = new Set(furtherReasons(record, text));
-  return section("objectives", say.title, [
-    markup`<ul class="goals" role="list">${objectives.map((objective) => card(objective, unsaid, text))}</ul>
+  const unsaid = new Set(furtherReasons(record, language));
+  return section("objectives", say`Objectives`, [
+    markup`<ul class="goals" role="list">${objectives.map((objective) => card(objective, unsaid))}</ul>
 `,
-    unfold(say.sources, facts(objectives.map(({ spec }) => [spec.id, spec.source ?? say.noSource]))),
+    unfold(say`Where these limits come from`, facts(objectives.map(({ spec }) => [spec.id, spec.source ?? say`no source given`]))),
   ]);
 }
 
-function card(objective: ObjectiveResult, unsaid: ReadonlySet<string>, text: Messages): Markup {
+function card(objective: ObjectiveResult, unsaid: ReadonlySet<string>): Markup {
   const { because, measured, promise, spec } = objective;
   // The number says it all where it is good, and the headline where it is worst.
   const why = objective.verdict !== "met" && unsaid.has(because) && markup`<small class="why">${because}</small>`;
-  return markup`<li><span class="goal">${subject(spec, text)} <small>${spec.probes.join(text.fold.comma)}</small></span>
-<span><span class="measured">${unbroken(measured)}</span><span class="against">${verdictBadge(objective.verdict, text)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
+  return markup`<li><span class="goal">${subject(spec)} <small>${listNames(spec.probes)}</small></span>
+<span><span class="measured">${unbroken(measured)}</span><span class="against">${verdictBadge(objective.verdict)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
 `;
 }
 
-function subject({ promise }: ObjectiveSpec, { page: { objectives: say }, terms }: Messages): string {
+function subject({ promise }: ObjectiveSpec): Text {
   switch (promise.kind) {
     case "rto":
-      return terms.recovery[promise.of];
+      return RECOVERY_TEXT[promise.of];
     case "rpo-writes":
-      return say.writesLost;
+      return say`Data loss`;
     case "rpo-time":
-      return say.timeLost;
+      return say`Data loss`;
     case "availability":
-      return say.availability;
+      return say`Requests answered`;
     case "detection":
-      return say.alarm[promise.of];
+      return ALARM_TEXT[promise.of];
   }
 }
 

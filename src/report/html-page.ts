@@ -1,17 +1,17 @@
 // The page around a report: one file that asks nobody for anything and runs nothing.
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+
+import { ENGLISH, type Language, messageText, say, type Text } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { styleSheet } from "./html-style.ts";
 import { type Markup, markup, trusted } from "./markup.ts";
 
 /** A whole HTML document. The policy allows this one style sheet, by digest, and nothing else: no script, no request, no form. */
-export function htmlPage(title: string, body: Markup, text: Messages = en): string {
-  const style = styleSheet(text.lang);
+export function htmlPage(title: Text, body: Markup, language: Language = ENGLISH): string {
+  const style = styleSheet(language.lang);
   const digest = Buffer.from(sha256(style), "hex").toString("base64");
   const policy = `default-src 'none'; style-src 'sha256-${digest}'; img-src data:; base-uri 'none'; form-action 'none'`;
   const page = markup`<!doctype html>
-<html lang="${text.lang}">
+<html lang="${language.lang}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
@@ -24,8 +24,8 @@ export function htmlPage(title: string, body: Markup, text: Messages = en): stri
 <style>${trusted(style)}</style>
 </head>
 <body>
-${body.markup.includes('<main id="main"') && markup`<a class="skip" href="#main">${text.page.skip}</a>\n`}${body}</body>
+${messageText(body.markup).includes('<main id="main"') && markup`<a class="skip" href="#main">${say`Skip to the content`}</a>\n`}${body}</body>
 </html>
 `;
-  return page.markup;
+  return messageText(page.markup, language);
 }

@@ -1,19 +1,20 @@
 // The pieces every part of the page is made of: table, list of facts, badge, section.
 import type { Outcome, Verdict } from "../core/outcome.ts";
-import type { Messages } from "../text/messages.ts";
+import type { Text } from "../text/say.ts";
 import { OUTCOME_SIGN, VERDICT_SIGN } from "./format.ts";
 import { type Markup, markup } from "./markup.ts";
+import { OUTCOME_TEXT, VERDICT_TEXT } from "./terms.ts";
 
 export interface Column {
-  readonly title: string;
+  readonly title: Text;
   /** Right-aligned and never broken. */
   readonly numeric?: boolean;
 }
 
-export type Cell = string | Markup;
+export type Cell = Text | Markup;
 
 export interface TableOptions {
-  readonly caption: string;
+  readonly caption: Text;
   /** Read out, not shown: a heading right above says the same. */
   readonly captionHidden?: boolean;
   readonly columns: readonly Column[];
@@ -36,19 +37,19 @@ ${options.rows.map(
 
 function tableCell(cell: Cell, column: Column | undefined, index: number): Markup {
   if (index === 0) return markup`<th role="rowheader" scope="row">${cell}</th>`;
-  const empty = (typeof cell === "string" ? cell : cell.markup) === "";
+  const empty = (typeof cell === "object" && "markup" in cell ? cell.markup : cell) === "";
   const classes = [column?.numeric === true ? "n" : "", empty ? "empty" : ""].filter((name) => name !== "").join(" ");
   return markup`<td role="cell" data-label="${column?.title ?? ""}"${classes !== "" && markup` class="${classes}"`}>${cell}</td>`;
 }
 
 /** Names and values, side by side. */
-export function facts(entries: readonly (readonly [name: string, value: Cell])[]): Markup {
+export function facts(entries: readonly (readonly [name: Text, value: Cell])[]): Markup {
   return markup`<dl class="facts">${entries.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 `;
 }
 
 /** One section with its heading. */
-export function section(id: string, title: string, body: readonly (Markup | false)[]): Markup {
+export function section(id: string, title: Text, body: readonly (Markup | false)[]): Markup {
   return markup`<section id="${id}" aria-labelledby="${id}-h"><h2 id="${id}-h">${title}</h2>
 ${body}</section>
 `;
@@ -57,7 +58,7 @@ ${body}</section>
 /** A part of the report that is folded to its heading and its finding. Paper has all of it. */
 export interface Part {
   readonly id: string;
-  readonly title: string;
+  readonly title: Text;
   /** What a reader who leaves it folded should know. */
   readonly finding: Cell;
   /** Unfolded from the start: something in it is wrong. */
@@ -91,16 +92,16 @@ export function code(text: string): Markup {
 }
 
 /** Sign and word of a verdict. */
-export function verdictBadge(verdict: Verdict, { terms }: Messages): Markup {
-  return markup`<span class="badge ${verdict}"><span aria-hidden="true">${VERDICT_SIGN[verdict]}</span> ${terms.verdict[verdict]}</span>`;
+export function verdictBadge(verdict: Verdict): Markup {
+  return markup`<span class="badge ${verdict}"><span aria-hidden="true">${VERDICT_SIGN[verdict]}</span> ${VERDICT_TEXT[verdict]}</span>`;
 }
 
-export function outcomeBadge(outcome: Outcome, { terms }: Messages): Markup {
-  return markup`<span class="badge ${outcome}"><span aria-hidden="true">${OUTCOME_SIGN[outcome]}</span> ${terms.outcome[outcome]}</span>`;
+export function outcomeBadge(outcome: Outcome): Markup {
+  return markup`<span class="badge ${outcome}"><span aria-hidden="true">${OUTCOME_SIGN[outcome]}</span> ${OUTCOME_TEXT[outcome]}</span>`;
 }
 
 /** Sign and word of something that held or did not. */
-export function holdsBadge(ok: boolean, yes: string, no: string): Markup {
+export function holdsBadge(ok: boolean, yes: Text, no: Text): Markup {
   return markup`<span class="badge ${ok ? "met" : "missed"}"><span aria-hidden="true">${ok ? "✓" : "✗"}</span> ${ok ? yes : no}</span>`;
 }
 

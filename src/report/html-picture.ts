@@ -1,7 +1,10 @@
 // "What happened": the picture, its key, and its data in words.
 import type { ProbeSummary, RunRecord, StepResult } from "../core/record.ts";
 import { measuredText } from "../measure/words.ts";
-import type { Messages } from "../text/messages.ts";
+import { formatCount } from "../text/count.ts";
+import { joinWith } from "../text/layout.ts";
+import { joinTexts } from "../text/lists.ts";
+import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatMoment } from "./format.ts";
 import { section, unfold } from "./html-parts.ts";
@@ -18,51 +21,54 @@ const CLOSE_UP_BELOW = 0.15;
 /** More marks than this are thinned to faults, repairs and alarms; the table of steps has all. */
 const MOST_MARKS = 20;
 
-export function pictureSection(record: RunRecord, text: Messages): Markup | null {
-  const say = text.picture;
-  const rows = drawnRows(record, text);
-  if (rows.length === 0 && momentsOf(record, text).length === 0) return null;
+export function pictureSection(record: RunRecord): Markup | null {
+  const rows = drawnRows(record);
+  if (rows.length === 0 && momentsOf(record).length === 0) return null;
   const span = runSpan(record);
-  const marks = numbered(record, text);
-  const closeUp = closeUpSpan(record, span, text);
+  const marks = numbered(record);
+  const closeUp = closeUpSpan(record, span);
   const { leaders } = record;
-  const each = endpointRows(record, text);
-  const description = inWords(record, marks, text);
-  return section("picture", say.title, [
-    markup`<figure>${timeline({ record, span, originMs: 0, id: "run-line", title: say.lineTitle, description, marks, leaders, rows, text })}
-${key(record, text)}${marksList(marks)}<figcaption>${caption(record, rows.length, text)}</figcaption></figure>
+  const each = endpointRows(record);
+  const description = inWords(record, marks);
+  return section("picture", say`What happened{@picture}`, [
+    markup`<figure>${timeline({ record, span, originMs: 0, id: "run-line", title: say`The run on one time axis`, description, marks, leaders, rows })}
+${key(record)}${marksList(marks)}<figcaption>${caption(record, rows.length)}</figcaption></figure>
 `,
-    each.rows.length > 0 && endpointsFigure(record, span, each, text),
-    closeUp !== null && closeUpFigure(record, closeUp, marks, text),
+    each.rows.length > 0 && endpointsFigure(record, span, each),
+    closeUp !== null && closeUpFigure(record, closeUp, marks),
   ]);
 }
 
-function endpointsFigure(record: RunRecord, span: Span, { rows, left }: ReturnType<typeof endpointRows>, text: Messages): Markup {
-  const say = text.picture;
-  const title = say.endpoints;
-  const description = rows.map(({ words }) => words).join(" ");
+function endpointsFigure(record: RunRecord, span: Span, { rows, left }: ReturnType<typeof endpointRows>): Markup {
+  const description = joinWith(
+    rows.map(({ words }) => words),
+    " ",
+  );
   return unfold(
-    left > 0 ? say.endpointsMore(left) : say.endpointsEach,
-    markup`<figure>${timeline({ record, span, originMs: 0, id: "endpoints", title, description, marks: [], leaders: [], rows, text })}</figure>`,
+    left > 0
+      ? say`Each member and server; ${formatCount(left)} more with fewer failures ${oneOrMany(left, "is", "are")} in run.json`
+      : say`Each member and server`,
+    markup`<figure>${timeline({ record, span, originMs: 0, id: "endpoints", title: say`Each member and server`, description, marks: [], leaders: [], rows })}</figure>`,
   );
 }
 
-function caption(record: RunRecord, rows: number, { picture: say }: Messages): string {
+function caption(record: RunRecord, rows: number): Text {
   const shots = record.probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
-  const all = rows === record.probes.length ? say.eachStrip : say.folded;
-  return say.caption(all, shots);
+  const all =
+    rows === record.probes.length ? say`Each row is one probe.` : say`A row sums up all members; each member has its own row below.`;
+  return say`Time since the start of the run. ${all} Every failure among ${counted(shots, "sample")} is drawn.`;
 }
 
-function closeUpFigure(record: RunRecord, closeUp: CloseUp, marks: readonly NumberedMoment[], text: Messages): Markup {
+function closeUpFigure(record: RunRecord, closeUp: CloseUp, marks: readonly NumberedMoment[]): Markup {
   const { span } = closeUp;
   const here = (gap: ProbeSummary["gaps"][number]): boolean => gap.toMs !== null && gap.toMs > span.fromMs && gap.toMs <= span.toMs;
   // Rows whose gap ends here; the others would only repeat what the whole picture shows.
-  const ending = rowsWhere(record, (row) => row.gaps.some(here), text);
-  const rows = ending.length > 0 ? ending : drawnRows(record, text);
-  const title = text.picture.closeUp(formatDuration(closeUp.span.toMs - closeUp.span.fromMs));
+  const ending = rowsWhere(record, (row) => row.gaps.some(here));
+  const rows = ending.length > 0 ? ending : drawnRows(record);
+  const title = say`The same, ${formatDuration(closeUp.span.toMs - closeUp.span.fromMs)} around the fault`;
   return unfold(
-    text.picture.closeUpOf(title, closeUp.step.name),
-    markup`<figure>${timeline({ record, span, originMs: closeUp.originMs, id: "close-up", title, description: closeUp.description, marks, leaders: [], rows, text })}</figure>`,
+    say`${title}: “${closeUp.step.name}”. Time since the fault.`,
+    markup`<figure>${timeline({ record, span, originMs: closeUp.originMs, id: "close-up", title, description: closeUp.description, marks, leaders: [], rows })}</figure>`,
   );
 }
 
@@ -70,11 +76,11 @@ interface CloseUp {
   readonly span: Span;
   readonly originMs: number;
   readonly step: StepResult;
-  readonly description: string;
+  readonly description: Text;
 }
 
 /** Around the fault with the longest outage, if that is too short to be seen in the whole. */
-function closeUpSpan(record: RunRecord, span: Span, text: Messages): CloseUp | null {
+function closeUpSpan(record: RunRecord, span: Span): CloseUp | null {
   const whole = span.toMs - span.fromMs;
   const outages = record.steps.flatMap((step) => {
     const restored = step.recoveries.find((recovery) => recovery.kind === "serviceRestored");
@@ -91,27 +97,28 @@ function closeUpSpan(record: RunRecord, span: Span, text: Messages): CloseUp | n
       fromMs: Math.max(span.fromMs, longest.faultAtMs - valueMs * 0.5),
       toMs: Math.min(span.toMs, longest.faultAtMs + valueMs * 2),
     },
-    description: text.picture.closeUpFinding(measuredText(longest.measured, text)),
+    description: say`Service was restored ${measuredText(longest.measured)} after the fault.`,
   };
 }
 
-function numbered(record: RunRecord, text: Messages): readonly NumberedMoment[] {
-  const all = momentsOf(record, text);
+function numbered(record: RunRecord): readonly NumberedMoment[] {
+  const all = momentsOf(record);
   const kept = all.length <= MOST_MARKS ? all : all.filter(({ kind }) => kind === "fault" || kind === "repaired" || kind === "alarm");
   return kept.map((moment, index) => ({ ...moment, number: index + 1 }));
 }
 
-function inWords(record: RunRecord, marks: readonly NumberedMoment[], text: Messages): string {
-  const say = text.picture;
-  const { semicolon } = text.fold;
-  const phases = phasesOf(record, text).map((phase) => say.phaseInWords(phase.label, formatMoment(phase.fromMs), formatMoment(phase.toMs)));
-  const moments = marks.map((mark) => say.momentInWords(mark.text, formatMoment(mark.atMs)));
-  const rows = [...record.leaders.map((line) => leaderInWords(line, text)), ...drawnRows(record, text).map(({ words }) => words)];
-  return [
-    say.phasesInWords(record.verdict, phases.join(semicolon)),
-    moments.length === 0 ? "" : say.momentsInWords(moments.join(semicolon)),
-    ...rows,
-  ].join(" ");
+function inWords(record: RunRecord, marks: readonly NumberedMoment[]): Text {
+  const phases = phasesOf(record).map((phase) => say`${phase.label} from ${formatMoment(phase.fromMs)} to ${formatMoment(phase.toMs)}`);
+  const moments = marks.map((mark) => say`${mark.text} at ${formatMoment(mark.atMs)}`);
+  const rows = [...record.leaders.map((line) => leaderInWords(line)), ...drawnRows(record).map(({ words }) => words)];
+  return joinWith(
+    [
+      say`${record.verdict} Phases: ${joinTexts(phases, ";")}.`,
+      moments.length === 0 ? "" : say`Moments: ${joinTexts(moments, ";")}.`,
+      ...rows,
+    ],
+    " ",
+  );
 }
 
 function marksList(marks: readonly NumberedMoment[]): Markup | false {
@@ -123,17 +130,17 @@ function marksList(marks: readonly NumberedMoment[]): Markup | false {
 `;
 }
 
-function key(record: RunRecord, { picture: { key: say } }: Messages): Markup | false {
+function key(record: RunRecord): Markup | false {
   if (record.probes.length === 0) return false;
-  const item = (shape: Markup, words: string): Markup =>
+  const item = (shape: Markup, words: Text): Markup =>
     markup`<li><svg aria-hidden="true" width="26" height="14">${shape}</svg>${words}</li>`;
   return markup`<ul class="key" role="list">${[
-    item(markup`<rect class="s-ok" x="0" y="4" width="26" height="5"/>`, say.ok),
-    item(markup`<rect class="s-failed" x="0" y="2" width="26" height="10"/>`, say.failed),
-    item(markup`<rect class="s-none" fill="${UNSAMPLED_FILL}" x="0" y="2" width="26" height="10"/>`, say.notSampled),
-    item(markup`<path class="gap" d="M1 6h24v1h-24zM1 4h1.4v5h-1.4zM23.6 4h1.4v5h-1.4z"/>`, say.gap),
-    ...(record.leaders.length === 0 ? [] : [item(markup`<rect class="leader" x="0" y="1" width="26" height="12"/>`, say.leader)]),
-    item(markup`<rect class="band" x="0" y="0" width="26" height="14"/>`, say.fault),
+    item(markup`<rect class="s-ok" x="0" y="4" width="26" height="5"/>`, say`succeeded`),
+    item(markup`<rect class="s-failed" x="0" y="2" width="26" height="10"/>`, say`failed{@call}`),
+    item(markup`<rect class="s-none" fill="${UNSAMPLED_FILL}" x="0" y="2" width="26" height="10"/>`, say`not sampled`),
+    item(markup`<path class="gap" d="M1 6h24v1h-24zM1 4h1.4v5h-1.4zM23.6 4h1.4v5h-1.4z"/>`, say`longest times without a success`),
+    ...(record.leaders.length === 0 ? [] : [item(markup`<rect class="leader" x="0" y="1" width="26" height="12"/>`, say`leader`)]),
+    item(markup`<rect class="band" x="0" y="0" width="26" height="14"/>`, say`fault in place`),
   ]}</ul>
 `;
 }

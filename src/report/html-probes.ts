@@ -1,32 +1,38 @@
 // Every number behind the strips of the picture.
 import type { ProbeSummary, RunRecord } from "../core/record.ts";
 import { measuredText } from "../measure/words.ts";
-import type { Messages } from "../text/messages.ts";
-import { wordOf } from "../text/word-of.ts";
 import { formatCount } from "../text/count.ts";
+import { wordOf } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatMoment, formatShare, NO_VALUE, probeLabel } from "./format.ts";
 import { type Cell, code, type Part, paragraph, table, withNote } from "./html-parts.ts";
-import { fill, type Markup, markup } from "./markup.ts";
+import { type Markup, markup, sayMarkup } from "./markup.ts";
+
+const CAUSES_TEXT = {
+  refused: say`refused{@connection}`,
+  deadline: say`timed out`,
+  noLeader: say`no leader`,
+  other: say`other errors`,
+};
 
 /** Rows of probes listed. */
 const MOST_ROWS = 48;
 
-export function probesPart(record: RunRecord, text: Messages): Part | null {
-  const say = text.detail.probes;
+export function probesPart(record: RunRecord): Part | null {
   const { probes, stalls } = record;
   if (probes.length === 0) return null;
   const shots = probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
   return {
     id: "probes",
-    title: say.title,
-    finding: say.rows(new Set(probes.map(({ probe }) => probe)).size, shots),
-    body: [probeTable(record, text), stalls.length > 0 && paragraph(stallNote(record, text))],
+    title: say`Probes`,
+    finding: say`${counted(shots, "request")} from ${counted(new Set(probes.map(({ probe }) => probe)).size, "probe")}`,
+    body: [probeTable(record), stalls.length > 0 && paragraph(stallNote(record))],
   };
 }
 
-function probeTable(record: RunRecord, text: Messages): Markup {
-  const say = text.detail.probes;
+function probeTable(record: RunRecord): Markup {
   // Where not all rows fit, those that have something to tell go first.
   const rows =
     record.probes.length <= MOST_ROWS
@@ -34,47 +40,48 @@ function probeTable(record: RunRecord, text: Messages): Markup {
       : record.probes.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled);
   const more = rows.length - MOST_ROWS;
   return markup`${table({
-    caption: say.caption,
+    caption: say`Requests go out on schedule whatever became of the last one, and are timed from when they were due. Availability is succeeded ÷ (succeeded + failed).`,
     columns: [
-      { title: say.probe },
-      { title: say.ok, numeric: true },
-      { title: say.failed, numeric: true },
-      { title: say.notSampled, numeric: true },
-      { title: say.longestGap, numeric: true },
-      { title: say.failedFor, numeric: true },
-      { title: say.availability, numeric: true },
-      { title: say.latency, numeric: true },
+      { title: say`Probe` },
+      { title: say`Succeeded`, numeric: true },
+      { title: say`Failed{@calls}`, numeric: true },
+      { title: say`Not sampled`, numeric: true },
+      { title: say`Longest outage`, numeric: true },
+      { title: say`Down for`, numeric: true },
+      { title: say`Availability`, numeric: true },
+      { title: say`p50 / p99 / max`, numeric: true },
     ],
-    rows: rows.slice(0, MOST_ROWS).map((row) => probeRow(row, text)),
-  })}${more > 0 && paragraph(fill((file) => say.moreRows(more, file), code("run.json")))}`;
+    rows: rows.slice(0, MOST_ROWS).map((row) => probeRow(row)),
+  })}${more > 0 && paragraph(sayMarkup`${counted(more, "more row")} with fewer failures ${oneOrMany(more, "is", "are")} in ${code("run.json")}.`)}`;
 }
 
-function probeRow(probe: ProbeSummary, text: Messages): readonly Cell[] {
-  const say = text.detail.probes;
+function probeRow(probe: ProbeSummary): readonly Cell[] {
   const causes = Object.entries(probe.failuresBy).filter(([, count]) => count > 0);
   const latency = probe.latencyMs;
   return [
-    withNote(probeLabel(probe, text), say.every(formatDuration(probe.everyMs), formatDuration(probe.deadlineMs))),
+    withNote(probeLabel(probe), say`every ${formatDuration(probe.everyMs)}, timeout ${formatDuration(probe.deadlineMs)}`),
     formatCount(probe.ok),
-    withNote(formatCount(probe.failed), causes.map(([cause, count]) => say.cause(wordOf(say.causes, cause), count)).join(text.fold.comma)),
+    withNote(
+      formatCount(probe.failed),
+      listNames(causes.map(([cause, count]) => say`${wordOf(CAUSES_TEXT, cause)} ${formatCount(count)}{@times}`)),
+    ),
     formatCount(probe.notSampled),
-    gapCell(probe, text),
-    probe.gaps.length === 0 ? NO_VALUE : withNote(formatDuration(probe.failedMs), say.gaps(probe.gaps.length)),
+    gapCell(probe),
+    probe.gaps.length === 0 ? NO_VALUE : withNote(formatDuration(probe.failedMs), say`${counted(probe.gaps.length, "outage")}`),
     formatShare(probe.availability),
     latency === null ? NO_VALUE : `${[latency.p50, latency.p99, latency.max].map((ms) => ms.toFixed(ms < 10 ? 1 : 0)).join(" / ")} ms`,
   ];
 }
 
-function gapCell(probe: ProbeSummary, text: Messages): Cell {
-  const say = text.detail.probes;
+function gapCell(probe: ProbeSummary): Cell {
   const gap = probe.longestGap;
   if (gap === null) return NO_VALUE;
-  const from = gap.toMs === null ? say.fromOpen(formatMoment(gap.fromMs)) : say.from(formatMoment(gap.fromMs));
-  const note = gap.notSampledMs > 0 ? say.fromUnsampled(from, formatDuration(gap.notSampledMs)) : from;
-  return withNote(measuredText(gap, text), note);
+  const from = gap.toMs === null ? say`from ${formatMoment(gap.fromMs)}, not over` : say`from ${formatMoment(gap.fromMs)}`;
+  const note = gap.notSampledMs > 0 ? say`${from}, ${formatDuration(gap.notSampledMs)} not sampled` : from;
+  return withNote(measuredText(gap), note);
 }
 
-function stallNote(record: RunRecord, { detail }: Messages): string {
+function stallNote(record: RunRecord): Text {
   const total = record.stalls.reduce((sum, stall) => sum + (stall.toMs - stall.fromMs), 0);
-  return detail.probes.stalled(record.stalls.length, formatDuration(total));
+  return say`This machine was too busy to measure for ${formatDuration(total)} (${counted(record.stalls.length, "pause")}). That time counts as not sampled.`;
 }

@@ -1,51 +1,59 @@
 // Four honest answers to "how long did it take", for each fault.
 import type { Recovery, RunRecord, StepResult } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatRecovery, NO_VALUE, stepLabel } from "./format.ts";
 import { type Cell, type Part, paragraph, table, withNote } from "./html-parts.ts";
 import type { Markup } from "./markup.ts";
+import { RECOVERY_TEXT } from "./terms.ts";
 
-export function recoveriesPart(record: RunRecord, text: Messages): Part | null {
-  const say = text.page.recoveries;
+const RECOVERY_MEANING_TEXT = {
+  serviceRestored: say`clients get answers again`,
+  dataVerified: say`acknowledged writes are present and members agree`,
+  redundancyRestored: say`every member votes and has caught up`,
+  normalRestored: say`all checks pass again after the settling time`,
+};
+
+export function recoveriesPart(record: RunRecord): Part | null {
   const faults = record.steps.filter((step) => step.kind === "drill" && step.faultAtMs !== null && step.recoveries.length > 0);
   if (faults.length === 0) return null;
   const { rules } = record.run;
   return {
     id: "recoveries",
-    title: say.title,
-    finding: say.faults(faults.length),
+    title: say`Recovery times`,
+    finding: say`${counted(faults.length, "fault")}`,
     body: [
-      ...faults.map((step) => stepTable(step, text)),
-      paragraph(say.rules(formatDuration(rules.recoveredForMs), formatDuration(rules.recoverWithinMs))),
+      ...faults.map((step) => stepTable(step)),
+      paragraph(
+        say`Recovered means working for ${formatDuration(rules.recoveredForMs)} without a break; the time is when that stretch began. Firedrill waits up to ${formatDuration(rules.recoverWithinMs)} for it. Limits are compared with the measured time plus its error.`,
+      ),
     ],
   };
 }
 
-function stepTable(step: StepResult, text: Messages): Markup {
-  const say = text.page.recoveries;
+function stepTable(step: StepResult): Markup {
   return table({
-    caption: stepLabel(step, text),
+    caption: stepLabel(step),
     columns: [
-      { title: say.recovery },
-      { title: say.fromFault, numeric: true },
-      { title: say.fromRepair, numeric: true },
-      { title: say.known },
+      { title: say`Recovery` },
+      { title: say`After the fault`, numeric: true },
+      { title: say`After the repair began`, numeric: true },
+      { title: say`How it was measured` },
     ],
-    rows: step.recoveries.map((recovery) => recoveryRow(recovery, text)),
+    rows: step.recoveries.map((recovery) => recoveryRow(recovery)),
   });
 }
 
-function recoveryRow(recovery: Recovery, text: Messages): readonly Cell[] {
+function recoveryRow(recovery: Recovery): readonly Cell[] {
   return [
-    withNote(text.terms.recovery[recovery.kind], text.terms.recoveryMeaning[recovery.kind]),
-    formatRecovery(recovery, text),
-    sinceRepair(recovery, text),
+    withNote(RECOVERY_TEXT[recovery.kind], RECOVERY_MEANING_TEXT[recovery.kind]),
+    formatRecovery(recovery),
+    sinceRepair(recovery),
     recovery.why,
   ];
 }
 
-function sinceRepair(recovery: Recovery, text: Messages): string {
+function sinceRepair(recovery: Recovery): Text {
   if (recovery.sinceRepairMs !== null) return formatDuration(recovery.sinceRepairMs);
-  return recovery.measured === null || recovery.neverLost ? NO_VALUE : text.page.recoveries.beforeRepair;
+  return recovery.measured === null || recovery.neverLost ? NO_VALUE : say`before the repair`;
 }

@@ -1,5 +1,5 @@
 // The style sheet of the report and of the index. One string, because the page's policy names its digest.
-import type { Messages } from "../text/messages.ts";
+import type { Language } from "../text/say.ts";
 
 /** Name, light, dark. Told apart by lightness as well as by hue; the report never relies on either alone. */
 const COLOURS: readonly (readonly [string, string, string])[] = [
@@ -227,7 +227,7 @@ body,svg text{font-family:system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica N
 `;
 
 /** The whole style sheet; a language with other characters adds its fonts. */
-export function styleSheet(lang: Messages["lang"]): string {
+export function styleSheet(lang: Language["lang"]): string {
   const plainLight = `:root{${variables(1)}}`;
   const plainDark = `@media (prefers-color-scheme:dark){:root{${variables(2)}}}`;
   const modern = `@supports (color:light-dark(red,red)){:root{${both()}}}`;

@@ -11,10 +11,10 @@ import {
   refusedRecord,
 } from "../../test/fixtures/record.ts";
 import { all, type Element, parseMarkup, textOf, unsafeCharacters } from "../../test/support/markup-check.ts";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { type Behaviour, crashRun, FAILED, NOT_SAMPLED, row } from "../../test/support/synthetic-run.ts";
 import type { Act } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
-import { foldRun } from "../measure/fold.ts";
 import { renderHtml } from "./html.ts";
 
 function page(record: RunRecord): Element {
@@ -270,7 +270,7 @@ test("forty rows that never rest make a page of less than 300 kB, all strips inc
       return n % 27 === 0 ? FAILED : 2;
     },
   }));
-  const html = renderHtml(foldRun(crashRun({ rows, untilMs: 100_000 }), { head: "", problem: null }), {});
+  const html = renderHtml(printedRun(crashRun({ rows, untilMs: 100_000 }), { head: "", problem: null }), {});
   expect(Buffer.byteLength(html)).toBeLessThan(300_000);
   const text = sectionText(parseMarkup(html, true), "picture");
   for (const part of ["A row sums up all members", "22 more with fewer failures are in run.json"]) expect(text).toContain(part);

@@ -1,7 +1,6 @@
 // One run as one page. Pure: the same record gives the same bytes.
 import type { RunRecord } from "../core/record.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+import { ENGLISH, type Language, say } from "../text/say.ts";
 import { onlyRehearsed } from "./backup-facts.ts";
 import { OUTCOME_SIGN } from "./format.ts";
 import { backupPart } from "./html-backup.ts";
@@ -19,41 +18,42 @@ import { probesPart } from "./html-probes.ts";
 import { recoveriesPart } from "./html-recoveries.ts";
 import { type Markup, markup } from "./markup.ts";
 import { textures } from "./svg-defs.ts";
+import { OUTCOME_TEXT } from "./terms.ts";
 
 export interface HtmlOptions {
   /** Instead of the playbook's title. */
   readonly title?: string;
-  /** The record has to be folded in the same language. English without it. */
-  readonly text?: Messages;
+  /** The record has to be printed in the same language. English without it. */
+  readonly language?: Language;
 }
 
 /** The report: one file, no script, no outside request. The answer comes first, and everything behind it is folded. */
 export function renderHtml(record: RunRecord, options: HtmlOptions): string {
   const title = options.title ?? record.run.playbook.title;
-  const text = options.text ?? en;
-  const { page } = text;
+  const language = options.language ?? ENGLISH;
   const parts = [
-    backupPart(record, text),
-    methodPart(record, text),
-    recoveriesPart(record, text),
-    dataPart(record, text),
-    checksPart(record, text),
-    probesPart(record, text),
-    residuePart(record, text),
-    contextPart(record, text),
-    runPart(record, text),
-    notShownPart(record, text),
-    evidencePart(record, text),
+    backupPart(record),
+    methodPart(record),
+    recoveriesPart(record),
+    dataPart(record),
+    checksPart(record),
+    probesPart(record),
+    residuePart(record),
+    contextPart(record),
+    runPart(record),
+    notShownPart(record),
+    evidencePart(record),
   ].filter((part) => part !== null);
-  const body = markup`${textures()}${headSection(record, title, text)}${contents(parts, text)}<main id="main">
-${objectivesSection(record, text)}${onlyRehearsed(record) ? "" : pictureSection(record, text)}${parts.map(foldedPart)}</main>
+  const body = markup`${textures()}${headSection(record, title, language)}${contents(parts)}<main id="main">
+${objectivesSection(record, language)}${onlyRehearsed(record) ? "" : pictureSection(record)}${parts.map(foldedPart)}</main>
 `;
-  const windowTitle = record.complete ? page.windowTitle : page.windowTitleIncomplete;
-  return htmlPage(windowTitle(OUTCOME_SIGN[record.outcome], text.terms.outcome[record.outcome], title), body, text);
+  const [sign, outcome] = [OUTCOME_SIGN[record.outcome], OUTCOME_TEXT[record.outcome]];
+  const windowTitle = record.complete ? say`${sign} ${outcome}: ${title}` : say`${sign} ${outcome}, incomplete record: ${title}`;
+  return htmlPage(windowTitle, body, language);
 }
 
 /** Beside the report where there is room; elsewhere the folded headings are a list already. */
-function contents(parts: readonly Part[], { page }: Messages): Markup {
-  return markup`<nav class="contents" aria-label="${page.contents}"><ul><li><a href="#top">${page.result}</a></li>${parts.map(({ id, title }) => markup`<li><a href="#${id}-all">${title}</a></li>`)}</ul></nav>
+function contents(parts: readonly Part[]): Markup {
+  return markup`<nav class="contents" aria-label="${say`On this page`}"><ul><li><a href="#top">${say`Result`}</a></li>${parts.map(({ id, title }) => markup`<li><a href="#${id}-all">${title}</a></li>`)}</ul></nav>
 `;
 }

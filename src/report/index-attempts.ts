@@ -1,7 +1,7 @@
 // What the index knows of each attempt: from the run's folder when there is one, else from the ledger alone.
 
 import type { Outcome } from "../core/outcome.ts";
-import { en } from "../text/en.ts";
+import { type Message, messageText, say } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import type { IndexFinding } from "./index-findings.ts";
 import type { RunSummary } from "./index-summary.ts";
@@ -59,7 +59,7 @@ export interface IndexRow {
   readonly outcome: Outcome | null;
   readonly text: string;
   /** What `text` is when nobody recorded a sentence. */
-  readonly unsaid: "neverClosed" | "noReason" | null;
+  readonly unsaid: Message | null;
   /** null: the ledger knows it, but there is no folder. */
   readonly entry: IndexEntry | null;
 }
@@ -95,7 +95,12 @@ function rowOfEntry(entry: IndexEntry): IndexRow {
 
 function rowOfAttempt(attempt: IndexAttempt): IndexRow {
   const { run, target, operator, outcome, openedAt: startedAt } = attempt;
-  const unsaid = attempt.detail !== null ? null : outcome === null ? "neverClosed" : "noReason";
-  const text = unsaid === null ? (attempt.detail ?? "") : en.index.playbook[unsaid];
+  const unsaid =
+    attempt.detail !== null
+      ? null
+      : outcome === null
+        ? say`Never finished: the runner died, or is still running.`
+        : say`No reason was recorded.`;
+  const text = unsaid === null ? (attempt.detail ?? "") : messageText(unsaid);
   return { run, startedAt, target, operator, outcome, text, unsaid, entry: null };
 }

@@ -5,8 +5,7 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import { partOf } from "../core/operations/index.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
-import { en } from "../text/en.ts";
-import { type Message, messageText, say } from "../text/say.ts";
+import { ENGLISH, type Message, messageText, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { stableStringify } from "../util/json.ts";
 import { OUTCOME_SIGN, promiseLimit, sentenceAlone, VERDICT_SIGN } from "./format.ts";
@@ -104,7 +103,7 @@ export function summaryOf(record: SummarySource): RunSummary {
     outcome,
     leftBroken: record.leftBroken,
     complete: record.complete,
-    text: sentenceAlone(record, en),
+    text: sentenceAlone(record, ENGLISH),
     objectives: record.objectives.map((objective) => objectiveSummary(objective, record, lost)),
     drills: drilled.map(({ drill, effect }) => ({ drill: drill ?? "", proved: effect?.proved === true })),
     components: [...new Set(touched)].sort(),

@@ -1,7 +1,7 @@
 // What a check of the ledger found, for a terminal.
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
-import { messageText, type Text } from "../text/say.ts";
+
+import { concat } from "../text/layout.ts";
+import { counted, ENGLISH, type Language, messageText, say, type Text } from "../text/say.ts";
 import { oneLine } from "./escape.ts";
 
 export interface LedgerChecked {
@@ -21,18 +21,20 @@ export interface LedgerChecked {
 }
 
 /** Several lines, each ending in a newline. */
-export function renderLedgerCheck(file: string, checked: LedgerChecked, text: Messages = en): string {
+export function renderLedgerCheck(file: string, checked: LedgerChecked, language: Language = ENGLISH): string {
   const { ok, lines, attempts, runs, head, problems, open, notChecked } = checked;
-  const { ledger: say, notChecked: left } = text.evidence;
-  const scope = say.scope(lines, attempts, runs);
+  const scope = say`${counted(lines, "line")}, ${counted(attempts, "attempt")}, held against ${counted(runs, "run folder")}`;
   const out = [
-    ok ? say.holds(file, scope) : say.doesNotHold(file, scope),
-    ...problems.map((problem) => `  ✗ ${messageText(problem, text)}`),
-    ...open.map((run) => `  – ${say.open(run)}`),
-    `  ${say.head(head)}`,
-    ...notChecked.map((what) => `  ${left(messageText(what, text))}`),
+    ok ? say`✓ holds: ${file}: ${scope}` : say`✗ does not hold: ${file}: ${scope}`,
+    ...problems.map((problem) => concat`  ✗ ${problem}`),
+    ...open.map((run) => concat`  – ${say`not closed: ${run} (still running, or its runner died: firedrill status)`}`),
+    concat`  ${say`head ${head}`}`,
+    ...notChecked.map((what) => concat`  ${say`not checked: ${what}`}`),
   ];
-  return out.map((line) => `${indentOf(line)}${oneLine(line)}\n`).join("");
+  return out
+    .map((line) => messageText(line, language))
+    .map((line) => `${indentOf(line)}${oneLine(line)}\n`)
+    .join("");
 }
 
 function indentOf(line: string): string {

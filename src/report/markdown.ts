@@ -1,9 +1,10 @@
 // A run as a comment on a pull request or a CI job's summary: verdict first, details folded.
 import type { ObjectiveResult, RunRecord, StepResult } from "../core/record.ts";
 import { measuredText } from "../measure/words.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
 import { formatCount } from "../text/count.ts";
+import { concat, joinWith, printLines, type Reworded, reword } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { ENGLISH, type Language, messageText, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { backupFacts, rehearsedIn } from "./backup-facts.ts";
 import { dataFinding } from "./data-finding.ts";
@@ -22,6 +23,7 @@ import {
   VERDICT_SIGN,
 } from "./format.ts";
 import { momentsOf } from "./phases.ts";
+import { ACT_TEXT, OUTCOME_MEANING_TEXT, OUTCOME_TEXT, RECOVERY_TEXT, VERDICT_TEXT, WHEN_TEXT } from "./terms.ts";
 
 /** GitHub takes 65 536 characters in a comment, and counts some twice; below that in bytes fits in any case. */
 const LARGEST_BYTES = 60_000;
@@ -30,181 +32,187 @@ const LARGEST_BYTES = 60_000;
 const FOR_THE_REST = 300;
 
 /** The run as Markdown in at most `largestBytes` (at least 20 000): parts that do not fit are left out whole, least important first, and named. */
-export function renderMarkdown(record: RunRecord, largestBytes: number = LARGEST_BYTES, messages: Messages = en): string {
-  const { sections, noRoom } = messages.brief;
-  const parts: readonly (readonly [name: string, text: string])[] = [
-    [sections.objectives, objectives(record, messages)],
-    [sections.data, data(record, messages)],
-    [sections.deviations, deviations(record, messages)],
-    [messages.backup.title, backups(record, messages)],
-    [sections.recoveries, recoveries(record, messages)],
-    [sections.timeline, timelineOf(record, messages)],
-    [sections.done, acts(record, messages)],
-    [sections.probes, probes(record, messages)],
-    [sections.checks, checks(record, messages)],
+export function renderMarkdown(record: RunRecord, largestBytes: number = LARGEST_BYTES, language: Language = ENGLISH): string {
+  const parts: readonly (readonly [name: Text, text: Text])[] = [
+    [say`Objectives`, objectives(record)],
+    [say`Data`, data(record)],
+    [say`Deviations`, deviations(record)],
+    [say`Backup`, backups(record)],
+    [say`Recoveries`, recoveries(record)],
+    [say`Timeline`, timelineOf(record)],
+    [say`Commands`, acts(record)],
+    [say`Probes`, probes(record)],
+    [say`Checks`, checks(record)],
   ];
-  const last = footer(record, messages);
-  let text = `${head(record, messages).trimEnd()}\n\n`;
-  const left: string[] = [];
-  for (const [name, part] of parts) {
+  const last = messageText(footer(record), language);
+  let text = `${head(record, language).trimEnd()}\n\n`;
+  const left: Text[] = [];
+  for (const [name, content] of parts) {
+    const part = messageText(content, language);
     if (part === "") continue;
     if (Buffer.byteLength(text) + Buffer.byteLength(part) + Buffer.byteLength(last) > largestBytes - FOR_THE_REST) left.push(name);
     else text += `${part.trimEnd()}\n\n`;
   }
-  if (left.length > 0) text += `${noRoom(left.join(messages.fold.comma))}\n\n`;
+  if (left.length > 0) text += printLines([say`Left out to save space, see report.html: ${listNames(left)}.`, ""], language);
   return text + last;
 }
 
-function head(record: RunRecord, messages: Messages): string {
-  const { brief: say, terms } = messages;
+function head(record: RunRecord, language: Language): string {
   const { run } = record;
   const lines = [
-    `### ${say.title(OUTCOME_SIGN[record.outcome], escapeMarkdown(run.playbook.title.slice(0, 200)), terms.outcome[record.outcome])}`,
+    concat`### ${say`${OUTCOME_SIGN[record.outcome]} ${escapeMarkdown(run.playbook.title.slice(0, 200))}: ${OUTCOME_TEXT[record.outcome]}`}`,
     "",
-    `**${text(sentenceAlone(record, messages))}** ${terms.outcomeMeaning[record.outcome]}`,
+    concat`**${text(sentenceAlone(record, language))}** ${OUTCOME_MEANING_TEXT[record.outcome]}`,
     "",
   ];
-  if (record.leftBroken) lines.push(`> ${say.leftBroken(markdownCode(`firedrill recover ${run.run}`))}`, "");
-  if (!record.complete) lines.push(`> ${say.incomplete(text(record.journal.problem ?? terms.noSeal))}`, "");
-  if (record.aborted !== null) lines.push(`> ${say.stopped(record.aborted.by, text(record.aborted.reason))}`, "");
-  const reasons = bullets(furtherReasons(record, messages), 10, 8000, messages);
+  if (record.leftBroken) lines.push(concat`> ${say`**Still broken.** Repair it now: ${markdownCode(`firedrill recover ${run.run}`)}`}`, "");
+  if (!record.complete)
+    lines.push(concat`> ${say`**Incomplete record:** ${text(record.journal.problem ?? say`the runner died, or is still running`)}.`}`, "");
+  if (record.aborted !== null) lines.push(concat`> ${say`**Stopped early** by ${record.aborted.by}: ${text(record.aborted.reason)}`}`, "");
+  const reasons = bullets(furtherReasons(record, language), 10, 8000);
   if (reasons.length > 0) lines.push(...reasons, "");
-  return lines.join("\n");
+  return printLines(lines, language);
 }
 
-function objectives(record: RunRecord, { page: { objectives: say }, terms }: Messages): string {
+function objectives(record: RunRecord): Text {
   if (record.objectives.length === 0) return "";
-  const row = (objective: ObjectiveResult): readonly string[] => [
+  const row = (objective: ObjectiveResult): readonly Text[] => [
     text(objective.promise),
     text(objective.measured),
     objective.verdict === "met"
-      ? `${VERDICT_SIGN.met} ${terms.verdict.met}`
-      : `**${VERDICT_SIGN[objective.verdict]} ${terms.verdict[objective.verdict]}**`,
+      ? concat`${VERDICT_SIGN.met} ${say`met`}`
+      : concat`**${VERDICT_SIGN[objective.verdict]} ${VERDICT_TEXT[objective.verdict]}**`,
     text(objective.because),
     objective.spec.source === null ? NO_VALUE : text(objective.spec.source),
   ];
-  return table([say.promise, say.measured, say.verdict, say.why, say.setBy], record.objectives.map(row));
+  return table([say`Objective`, say`Measured`, say`Verdict`, say`Why`, say`Source{@limit}`], record.objectives.map(row));
 }
 
-function data(record: RunRecord, messages: Messages): string {
-  return record.data === null ? "" : `${messages.brief.data(text(dataFinding(record.data, messages)))}\n`;
+function data(record: RunRecord): Text {
+  return record.data === null ? "" : concat`${say`Data: ${text(dataFinding(record.data))}`}\n`;
 }
 
 /** What went otherwise than planned, such as a dead-man timer that fired because nobody came. */
-function deviations(record: RunRecord, messages: Messages): string {
+function deviations(record: RunRecord): Text {
   const found = record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text);
-  return found.length === 0 ? "" : [`**${messages.brief.deviations}**`, "", ...bullets(found, 10, 8000, messages)].join("\n");
+  return found.length === 0 ? "" : joinWith([concat`**${say`Deviations from the plan`}**`, "", ...bullets(found, 10, 8000)], "\n");
 }
 
-function recoveries(record: RunRecord, messages: Messages): string {
-  const { recovery: title, fromFault, fromRepair } = messages.page.recoveries;
+function recoveries(record: RunRecord): Text {
   const rows = record.steps.flatMap((step) =>
     step.recoveries.map((recovery) => [
       text(step.name),
-      messages.terms.recovery[recovery.kind],
-      formatRecovery(recovery, messages),
+      RECOVERY_TEXT[recovery.kind],
+      formatRecovery(recovery),
       recovery.sinceRepairMs === null ? NO_VALUE : formatDuration(recovery.sinceRepairMs),
     ]),
   );
   return folded(
-    messages.brief.sections.recoveries,
-    rows.length === 0 ? "" : table([messages.brief.fault, title, fromFault, fromRepair], rows),
+    say`Recoveries`,
+    rows.length === 0 ? "" : table([say`Fault`, say`Recovery`, say`After the fault`, say`After the repair began`], rows),
   );
 }
 
-function backups(record: RunRecord, messages: Messages): string {
-  const facts = rehearsedIn(record).flatMap((each) => backupFacts(each, messages));
-  return facts.map(([name, value]) => `- ${escapeMarkdown(name)}: ${escapeMarkdown(value)}\n`).join("");
+function backups(record: RunRecord): Text {
+  const facts = rehearsedIn(record).flatMap((each) => backupFacts(each));
+  return joinWith(
+    facts.map(([name, value]) => concat`- ${escapeMarkdown(name)}: ${escapeMarkdown(value)}\n`),
+    "",
+  );
 }
 
-function timelineOf(record: RunRecord, messages: Messages): string {
-  const { at, what } = messages.page.method;
-  const rows = momentsOf(record, messages).map((moment) => [formatMoment(moment.atMs), text(moment.text)]);
-  return folded(messages.brief.sections.timeline, rows.length === 0 ? "" : table([at, what], rows));
+function timelineOf(record: RunRecord): Text {
+  const rows = momentsOf(record).map((moment) => [formatMoment(moment.atMs), text(moment.text)]);
+  return folded(say`Timeline`, rows.length === 0 ? "" : table([say`At`, say`What`], rows));
 }
 
-function acts(record: RunRecord, messages: Messages): string {
-  const say = messages.page.method;
+function acts(record: RunRecord): Text {
   const rows = record.steps.flatMap((step) =>
     step.acts.map((act) => [
       formatMoment(act.startedAtMs),
-      messages.terminal.progress.act[act.phase],
+      ACT_TEXT[act.phase],
       code(act.exact),
-      act.ok ? `✓ ${say.done}` : `**✗ ${say.failed}**`,
+      act.ok ? concat`✓ ${say`done`}` : concat`**✗ ${say`failed{@call}`}**`,
     ]),
   );
-  const proofs = record.steps.flatMap((step) => proof(step, messages));
+  const proofs = record.steps.flatMap((step) => proof(step));
   if (rows.length + proofs.length === 0) return "";
   return folded(
-    messages.brief.sections.done,
-    `${rows.length === 0 ? "" : table([say.at, say.what, say.command, say.result], rows)}${proofs.map((line) => `- ${line}\n`).join("")}`,
+    say`Commands`,
+    concat`${rows.length === 0 ? "" : table([say`At`, say`What`, say`Command`, say`Result`], rows)}${joinWith(
+      proofs.map((line) => concat`- ${line}\n`),
+      "",
+    )}`,
   );
 }
 
-function proof(step: StepResult, { brief, fold, page: { method: say } }: Messages): readonly string[] {
+function proof(step: StepResult): readonly Text[] {
   const name = text(step.name);
-  const lines: string[] = [];
+  const lines: Text[] = [];
   if (step.effect !== null) {
     const { proved, failed, because } = step.effect;
-    const state = proved ? `✓ ${say.proved}` : failed === true ? `**✗ ${say.notAccomplished}**` : `**? ${say.unproved}**`;
-    lines.push(brief.step(name, state, text(because)));
+    const state = proved
+      ? concat`✓ ${say`Fault confirmed`}`
+      : failed === true
+        ? concat`**✗ ${say`Not accomplished`}**`
+        : concat`**? ${say`Fault not confirmed`}**`;
+    lines.push(say`${name}: ${state}: ${text(because)}`);
   }
   if (step.undo !== null)
     lines.push(
       step.undo.verified
-        ? `${name}${fold.colon}✓ ${brief.takenBack}`
-        : brief.step(name, `**✗ ${say.notTakenBack}**`, text(step.undo.because)),
+        ? say`${name}: ${concat`✓ ${say`undone and verified`}`}`
+        : say`${name}: ${concat`**✗ ${say`Undo not verified`}**`}: ${text(step.undo.because)}`,
     );
-  if (step.problem !== null) lines.push(brief.problem(name, text(step.problem)));
+  if (step.problem !== null) lines.push(say`${name}: **✗** ${text(step.problem)}`);
   return lines;
 }
 
-function probes(record: RunRecord, messages: Messages): string {
-  const say = messages.detail.probes;
+function probes(record: RunRecord): Text {
   const rows = record.probes.map((probe) => [
-    text(probeLabel(probe, messages)),
+    text(probeLabel(probe)),
     formatCount(probe.ok),
     formatCount(probe.failed),
     formatCount(probe.notSampled),
-    probe.longestGap === null ? NO_VALUE : measuredText(probe.longestGap, messages),
+    probe.longestGap === null ? NO_VALUE : measuredText(probe.longestGap),
     formatShare(probe.availability),
   ]);
   return folded(
-    messages.brief.sections.probes,
-    rows.length === 0 ? "" : table([say.probe, say.ok, say.failed, say.notSampled, say.longestGap, say.availability], rows),
+    say`Probes`,
+    rows.length === 0
+      ? ""
+      : table([say`Probe`, say`Succeeded`, say`Failed{@calls}`, say`Not sampled`, say`Longest outage`, say`Availability`], rows),
   );
 }
 
-function checks(record: RunRecord, messages: Messages): string {
-  const say = messages.detail.checks;
+function checks(record: RunRecord): Text {
   const rows = record.assertions.map((one) => [
     text(one.title),
-    messages.terms.when[one.phase],
-    one.unclear === true ? `? ${messages.terms.verdict.inconclusive}` : one.ok ? `✓ ${say.holds}` : `**✗ ${say.doesNotHold}**`,
+    WHEN_TEXT[one.phase],
+    one.unclear === true ? concat`? ${say`inconclusive{@objective}`}` : one.ok ? concat`✓ ${say`passed`}` : concat`**✗ ${say`failed`}**`,
     text(one.observed),
   ]);
-  return folded(messages.brief.sections.checks, rows.length === 0 ? "" : table([say.check, say.when, say.result, say.seen], rows));
+  return folded(say`Checks`, rows.length === 0 ? "" : table([say`Check`, say`When`, say`Result`, say`Observed`], rows));
 }
 
-function footer(record: RunRecord, messages: Messages): string {
+function footer(record: RunRecord): Text {
   const { run } = record;
-  const say = messages.brief;
-  const shown = bullets(record.notShown, 12, 10_000, messages);
-  const limits = folded(messages.detail.notShown.title, shown.length === 0 ? "" : `${shown.join("\n")}\n`);
+  const shown = bullets(record.notShown, 12, 10_000);
+  const limits = folded(say`What this report doesn't show`, shown.length === 0 ? "" : concat`${joinWith(shown, "\n")}\n`);
   const parts = [
-    say.footer(environmentWord(run.target, messages), text(run.target.name)),
-    ...(record.approval === undefined ? [] : [say.approvedBy(text(record.approval.approver.name))]),
+    say`${environmentWord(run.target)} target ${text(run.target.name)}`,
+    ...(record.approval === undefined ? [] : [say`approved by ${text(record.approval.approver.name)}`]),
     formatInstant(record.startedAt),
     formatDuration(record.durationMs),
-    say.run(code(run.run)),
-    say.playbook(code(run.playbook.sha256.slice(0, 16))),
-    say.journal(code(record.journal.head.slice(0, 16))),
+    say`run ${code(run.run)}`,
+    say`playbook ${code(run.playbook.sha256.slice(0, 16))}`,
+    say`journal ${code(record.journal.head.slice(0, 16))}`,
   ];
-  return `${limits}\n<sub>${parts.join(" · ")}</sub>\n`;
+  return concat`${limits}\n<sub>${joinWith(parts, " · ")}</sub>\n`;
 }
 
 /** A list of at most `most` lines and `largestBytes`; what is missing is counted. Escaping can make ten characters of one. */
-function bullets(lines: readonly string[], most: number, largestBytes: number, { brief }: Messages): readonly string[] {
+function bullets(lines: readonly string[], most: number, largestBytes: number): readonly Text[] {
   const shown: string[] = [];
   let bytes = 0;
   for (const line of lines.slice(0, most)) {
@@ -214,21 +222,21 @@ function bullets(lines: readonly string[], most: number, largestBytes: number, {
     shown.push(bullet);
   }
   const missing = lines.length - shown.length;
-  return missing === 0 ? shown : [...shown, `- ${brief.moreLines(missing)}`];
+  return missing === 0 ? shown : [...shown, concat`- ${say`… and ${missing} more in report.html`}`];
 }
 
-function table(columns: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |\n`;
-  return `${line(columns)}${line(columns.map(() => "---"))}${rows.map(line).join("")}\n`;
+function table(columns: readonly Text[], rows: readonly (readonly Text[])[]): Text {
+  const line = (cells: readonly Text[]): Text => concat`| ${joinWith(cells, " | ")} |\n`;
+  return concat`${line(columns)}${line(columns.map(() => "---"))}${joinWith(rows.map(line), "")}\n`;
 }
 
-function folded(title: string, body: string): string {
-  return body === "" ? "" : `<details><summary>${title}</summary>\n\n${body.trimEnd()}\n\n</details>\n`;
+function folded(title: Text, body: Text): Text {
+  return body === "" ? "" : concat`<details><summary>${title}</summary>\n\n${reword(body, (words) => words.trimEnd())}\n\n</details>\n`;
 }
 
 /** Long texts are whole in the HTML report. */
-function text(value: string): string {
-  return escapeMarkdown(cut(value));
+function text<T extends Text>(value: T): Reworded<T> {
+  return reword(value, (words) => escapeMarkdown(cut(words)));
 }
 
 function code(value: string): string {

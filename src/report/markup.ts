@@ -1,41 +1,47 @@
 // A template that escapes whatever is put into it, so that forgetting to escape is not possible. Only other markup passes unchanged.
+
+import { concat, joinWith, reword } from "../text/layout.ts";
+import { atPrint, type Counted, isCounted, type Language, messageText, say, type Text } from "../text/say.ts";
 import { escapeHtml, plainText } from "./escape.ts";
 
 /** Finished HTML or SVG. Made by `markup` only. */
 export interface Markup {
-  readonly markup: string;
+  readonly markup: Text;
 }
 
-type Part = Markup | string | number | null | false | readonly Part[];
+type Part = Markup | Text | number | null | false | readonly Part[];
 
 /** Builds markup: strings and numbers are escaped, markup goes in as it is, lists are joined, null and false vanish. */
 export function markup(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {
-  let out = strings[0] ?? "";
-  for (const [index, part] of parts.entries()) out += render(part) + (strings[index + 1] ?? "");
-  return { markup: out };
+  return { markup: concat(strings, ...parts.map(render)) };
 }
 
-function render(part: Part): string {
+function render(part: Part): Text {
   if (part === null || part === false) return "";
   if (typeof part === "string") return escapeHtml(part);
   if (typeof part === "number") return String(part);
   if ("markup" in part) return part.markup;
-  return part.map(render).join("");
+  return "say" in part ? reword(part, escapeHtml) : joinWith(part.map(render), "");
 }
 
 /** Stands for a piece while a sentence is put together; private use, so that no sentence has it (Unicode 23.5). */
 const SLOT = /\ue000(\d+)\ue001/;
 
-/** A sentence of a catalogue with pieces of markup where the language puts them; strings among them are escaped. */
-export function fill<Slots extends readonly string[]>(
-  sentence: (...slots: Slots) => string,
-  ...pieces: { readonly [Slot in keyof Slots]: Part }
-): Markup {
-  const slots = pieces.map((_, index) => `\ue000${index}\ue001`) as unknown as Slots;
-  const parts = sentence(...slots)
-    .split(SLOT)
-    .map((part, index): Part => (index % 2 === 1 ? (pieces[Number(part)] ?? null) : { markup: inElement(part) }));
-  return markup`${parts}`;
+/** Like `say`, with pieces of markup in its slots, which land where the language puts them. Texts among them are escaped. */
+export function sayMarkup(strings: TemplateStringsArray, ...pieces: readonly (Part | Counted)[]): Markup {
+  const message = say(strings, ...pieces.map((piece, index) => (isCounted(piece) ? piece : `\ue000${index}\ue001`)));
+  const rendered = pieces.map((piece) => (isCounted(piece) ? "" : render(piece)));
+  const print = (language: Language): string =>
+    messageText(message, language)
+      .split(SLOT)
+      .map((part, index) => (index % 2 === 1 ? messageText(rendered[Number(part)] ?? "", language) : inElement(part)))
+      .join("");
+  return { markup: atPrint(print) };
+}
+
+/** Markup that depends on how a text is printed, such as a label that is drawn only where it fits. */
+export function withWords(text: Text, draw: (words: string) => Part): Markup {
+  return { markup: atPrint((language) => messageText(render(draw(messageText(text, language))), language)) };
 }
 
 /** For text between tags, where quotes are no markup. */

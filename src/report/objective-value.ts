@@ -1,12 +1,12 @@
 // A measured value of an objective in words, whatever its unit is.
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+
+import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { formatShare, NO_VALUE } from "./format.ts";
 import type { ObjectiveSummary } from "./index-summary.ts";
 
 /** "1.24 s", "14 writes", "98.1 %". */
-export function valueText(kind: ObjectiveSummary["kind"], value: number | null, text: Messages = en): string {
+export function valueText(kind: ObjectiveSummary["kind"], value: number | null): Text {
   if (value === null) return NO_VALUE;
   switch (kind) {
     case "rto":
@@ -14,7 +14,7 @@ export function valueText(kind: ObjectiveSummary["kind"], value: number | null, 
     case "detection":
       return formatDuration(value);
     case "rpo-writes":
-      return text.index.history.writes(value);
+      return say`${counted(value, "write")}`;
     case "availability":
       return formatShare(value);
   }

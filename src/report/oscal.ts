@@ -1,7 +1,7 @@
 // OSCAL assessment results 1.2.1 (NIST): observations of what was measured. No findings: their status is an assessor's conclusion, and none is drawn here.
 // Every UUID is derived from the run's id and every time is the run's, so that another export gives the same bytes.
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
-import { en } from "../text/en.ts";
+import { messageText } from "../text/say.ts";
 import { uuidOf } from "../util/uuid.ts";
 import { controlEvidence } from "./controls.ts";
 import { dataFinding } from "./data-finding.ts";
@@ -123,7 +123,7 @@ function observations(record: RunRecord, evidence: Evidence): readonly object[] 
     ...(record.data === null
       ? []
       : [
-          observation("data", "Acknowledged writes", dataFinding(record.data, en), [
+          observation("data", "Acknowledged writes", messageText(dataFinding(record.data)), [
             prop("writes-acknowledged", String(record.data.acked)),
             prop("writes-lost", String(record.data.lost)),
           ]),

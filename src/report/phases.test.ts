@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { killedRecord, passedRecord, refusedRecord } from "../../test/fixtures/record.ts";
+import { inEnglish } from "../../test/support/printed-run.ts";
 import type { RunRecord, StepResult } from "../core/record.ts";
-import { en } from "../text/en.ts";
+import { messageText } from "../text/say.ts";
 import { momentsOf, phasesOf } from "./phases.ts";
 
 function words(record: RunRecord): readonly string[] {
-  return phasesOf(record, en).map((phase) => `${phase.label} ${phase.fromMs}-${phase.toMs}`);
+  return inEnglish(phasesOf(record)).map((phase) => `${messageText(phase.label)} ${phase.fromMs}-${phase.toMs}`);
 }
 
 test("a fault that is undone", () => {
@@ -17,7 +18,7 @@ test("a fault that nobody took back lasts to the end", () => {
 });
 
 test("without a fault there is one phase", () => {
-  expect(phasesOf(refusedRecord(), en)).toHaveLength(1);
+  expect(inEnglish(phasesOf(refusedRecord()))).toHaveLength(1);
 });
 
 test("two faults that overlap leave no hole and no overlap", () => {
@@ -43,7 +44,7 @@ test("time between two faults is named so", () => {
 });
 
 test("moments come in order of time", () => {
-  expect(momentsOf(passedRecord(), en).map((moment) => [moment.atMs, moment.kind])).toEqual([
+  expect(inEnglish(momentsOf(passedRecord())).map((moment) => [moment.atMs, moment.kind])).toEqual([
     [3210, "fault"],
     [3290, "effect"],
     [3290, "leader"],
@@ -57,7 +58,7 @@ test("what was never lost is not marked as restored", () => {
   const base = passedRecord();
   const first = base.steps[0] as StepResult;
   const steps = [{ ...first, recoveries: first.recoveries.map((recovery) => ({ ...recovery, neverLost: true })) }];
-  expect(momentsOf({ ...base, steps }, en).map((moment) => moment.kind)).not.toContain("restored");
+  expect(inEnglish(momentsOf({ ...base, steps })).map((moment) => moment.kind)).not.toContain("restored");
 });
 
 test("a change of leader tells whom, since when nobody looked, and whose lease", () => {
@@ -83,7 +84,7 @@ test("a change of leader tells whom, since when nobody looked, and whose lease",
       },
     ],
   };
-  expect(momentsOf(record, en).map(({ atMs, text }) => [atMs, text])).toEqual([
+  expect(inEnglish(momentsOf(record)).map(({ atMs, text }) => [atMs, text])).toEqual([
     [9000, "etcd leader: m3, term 3; it was m2"],
     [9100, "scheduler leader: scheduler-1, as before"],
   ]);
@@ -102,5 +103,5 @@ test("one that was out of sight and is what it was before is no change", () => {
       },
     ],
   };
-  expect(momentsOf(record, en).filter(({ kind }) => kind === "leader")).toEqual([]);
+  expect(inEnglish(momentsOf(record)).filter(({ kind }) => kind === "leader")).toEqual([]);
 });

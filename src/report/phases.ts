@@ -1,7 +1,9 @@
 // What went on when: the phases of a run and its moments, read off the steps. Used by the picture, the tables and Markdown alike.
 import { ALARM_STAGES, type AlarmSeen } from "../core/alarm.ts";
 import type { LeaderLine, LeaderSpan, Recovery, RunRecord, StepResult } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { REACHED_TEXT } from "../measure/detection.ts";
+import { reword, upperFirst } from "../text/layout.ts";
+import { messageText, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { stepLabel } from "./format.ts";
 import type { Span } from "./svg-scale.ts";
@@ -10,7 +12,7 @@ export type PhaseKind = "baseline" | "fault" | "repair" | "between" | "settle";
 
 export interface Phase extends Span {
   readonly kind: PhaseKind;
-  readonly label: string;
+  readonly label: Text;
 }
 
 export type MomentKind = "fault" | "effect" | "restored" | "repair" | "repaired" | "leader" | "alarm";
@@ -18,7 +20,7 @@ export type MomentKind = "fault" | "effect" | "restored" | "repair" | "repaired"
 export interface Moment {
   readonly atMs: number;
   readonly kind: MomentKind;
-  readonly text: string;
+  readonly text: Text;
 }
 
 /** A fault in place: from its start until it was repaired, or until the run's end. */
@@ -49,10 +51,10 @@ export function faultBands(record: RunRecord): readonly FaultBand[] {
 }
 
 /** The run cut into phases without holes or overlaps; repairing beats broken when two faults overlap. */
-export function phasesOf(record: RunRecord, text: Messages): readonly Phase[] {
+export function phasesOf(record: RunRecord): readonly Phase[] {
   const span = runSpan(record);
   const bands = faultBands(record);
-  if (bands.length === 0) return [{ ...span, kind: "baseline", label: text.picture.phase.none }];
+  if (bands.length === 0) return [{ ...span, kind: "baseline", label: say`no fault` }];
   const firstFault = Math.min(...bands.map((band) => band.fromMs));
   const lastFault = Math.max(...bands.map((band) => band.fromMs));
   const edges = [span.fromMs, span.toMs, ...bands.flatMap((band) => [band.fromMs, band.toMs, band.repairFromMs ?? band.fromMs])]
@@ -64,9 +66,10 @@ export function phasesOf(record: RunRecord, text: Messages): readonly Phase[] {
     if (toMs === undefined || toMs <= fromMs) continue;
     const active = bands.filter((band) => band.fromMs <= fromMs && band.toMs >= toMs);
     const repairing = active.find((band) => band.repairFromMs !== null && band.repairFromMs <= fromMs);
-    const next: Phase = { fromMs, toMs, ...phaseAt({ fromMs, active, repairing, firstFault, lastFault }, text) };
+    const next: Phase = { fromMs, toMs, ...phaseAt({ fromMs, active, repairing, firstFault, lastFault }) };
     const last = phases.at(-1);
-    if (last !== undefined && last.kind === next.kind && last.label === next.label) phases[phases.length - 1] = { ...last, toMs };
+    if (last !== undefined && last.kind === next.kind && messageText(last.label) === messageText(next.label))
+      phases[phases.length - 1] = { ...last, toMs };
     else phases.push(next);
   }
   return phases;
@@ -80,11 +83,11 @@ interface PhaseSource {
   readonly lastFault: number;
 }
 
-function phaseAt(at: PhaseSource, { picture: { phase: say } }: Messages): Pick<Phase, "kind" | "label"> {
-  if (at.repairing !== undefined) return { kind: "repair", label: say[repairOf(at.repairing.step)] };
-  if (at.active.length > 0) return { kind: "fault", label: at.active.some((band) => band.open) ? say.open : say.held };
-  if (at.fromMs < at.firstFault) return { kind: "baseline", label: say.baseline };
-  return at.fromMs < at.lastFault ? { kind: "between", label: say.between } : { kind: "settle", label: say.settle };
+function phaseAt(at: PhaseSource): Pick<Phase, "kind" | "label"> {
+  if (at.repairing !== undefined) return { kind: "repair", label: repairOf(at.repairing.step) === "undo" ? say`undo` : say`recovery` };
+  if (at.active.length > 0) return { kind: "fault", label: at.active.some((band) => band.open) ? say`fault, not undone` : say`fault held` };
+  if (at.fromMs < at.firstFault) return { kind: "baseline", label: say`baseline` };
+  return at.fromMs < at.lastFault ? { kind: "between", label: say`between` } : { kind: "settle", label: say`settle and soak` };
 }
 
 /** "recovery" when the step has a procedure of its own, else "undo". */
@@ -93,78 +96,82 @@ function repairOf(step: StepResult): "recovery" | "undo" {
 }
 
 /** Everything worth a mark on the time axis, in order of time. */
-export function momentsOf(record: RunRecord, text: Messages): readonly Moment[] {
+export function momentsOf(record: RunRecord): readonly Moment[] {
   const moments = [
-    ...record.steps.flatMap((step) => stepMoments(step, text)),
-    ...record.leaders.flatMap((line) => leaderMoments(line, text)),
-    ...alarmMoments(record.alarms ?? [], text),
+    ...record.steps.flatMap((step) => stepMoments(step)),
+    ...record.leaders.flatMap((line) => leaderMoments(line)),
+    ...alarmMoments(record.alarms ?? []),
   ];
   return moments.sort((a, b) => a.atMs - b.atMs);
 }
 
 /** How far each alarm got: the first sight of every stage. */
-function alarmMoments(alarms: readonly AlarmSeen[], { fold }: Messages): readonly Moment[] {
-  const say = fold.detection;
+function alarmMoments(alarms: readonly AlarmSeen[]): readonly Moment[] {
   return [...new Set(alarms.map(({ alert }) => alert))].flatMap((alert) =>
     ALARM_STAGES.flatMap((stage): readonly Moment[] => {
       const first = alarms.find((one) => one.alert === alert && one.stage === stage);
       if (first === undefined) return [];
-      const alarm = fold.quoted(alert);
-      const what = first.by === undefined ? say.reached[stage](alarm) : say.acknowledgedBy(alarm, first.by);
-      return [{ atMs: first.atMs, kind: "alarm", text: fold.sentence(what).replace(/[.。]$/, "") }];
+      const alarm = say`"${alert}"`;
+      const what = first.by === undefined ? REACHED_TEXT[stage](alarm) : say`alarm ${alarm} was acknowledged by ${first.by}`;
+      return [{ atMs: first.atMs, kind: "alarm", text: reword(what, upperFirst) }];
     }),
   );
 }
 
 /** When another leader, or the same one in another term, was first seen. One that was out of sight for a while, and is what it was, is no change. */
-function leaderMoments({ of, spans }: LeaderLine, text: Messages): readonly Moment[] {
+function leaderMoments({ of, spans }: LeaderLine): readonly Moment[] {
   return spans.flatMap((span, index): readonly Moment[] => {
     const before = spans[index - 1];
     if (before === undefined || (before.holder === span.holder && before.term === span.term)) return [];
-    return [{ atMs: span.fromMs, kind: "leader", text: sinceText(leadsText(of, span, text), before, span, text) }];
+    return [{ atMs: span.fromMs, kind: "leader", text: sinceText(leadsText(of, span), before, span) }];
   });
 }
 
-function leadsText(of: string, { holder, term }: LeaderSpan, { picture: { leader: say } }: Messages): string {
-  if (of === "etcd") return term === null ? say.leads(holder) : say.leadsIn(holder, term);
-  return say.holds(holder, of);
+function leadsText(of: string, { holder, term }: LeaderSpan): Text {
+  if (of === "etcd") return term === null ? say`etcd leader: ${holder}` : say`etcd leader: ${holder}, term ${term}`;
+  return say`${of} leader: ${holder}`;
 }
 
-function sinceText(now: string, before: LeaderSpan, { holder }: LeaderSpan, { picture: { leader: say } }: Messages): string {
-  return before.holder === holder ? say.sameBefore(now) : say.otherBefore(now, before.holder);
+function sinceText(now: Text, before: LeaderSpan, { holder }: LeaderSpan): Text {
+  return before.holder === holder ? say`${now}, as before` : say`${now}; it was ${before.holder}`;
 }
 
-function stepMoments(step: StepResult, text: Messages): readonly Moment[] {
+function stepMoments(step: StepResult): readonly Moment[] {
   if (step.kind !== "drill" || step.faultAtMs === null) return [];
   const { faultAtMs } = step;
-  const say = text.picture.moment;
-  const moments: Moment[] = [{ atMs: faultAtMs, kind: "fault", text: say.fault(stepLabel(step, text)) }];
+  const moments: Moment[] = [{ atMs: faultAtMs, kind: "fault", text: say`Fault: ${stepLabel(step)}` }];
   const effectAtMs = step.effect?.atMs;
   if (step.effect?.proved === true && effectAtMs !== undefined) {
-    moments.push({ atMs: effectAtMs, kind: "effect", text: say.proved });
+    moments.push({ atMs: effectAtMs, kind: "effect", text: say`Fault confirmed` });
   }
   const restored = step.recoveries.find((recovery) => recovery.kind === "serviceRestored");
-  if (restored?.measured != null && !restored.neverLost) moments.push(restoredMoment(faultAtMs, restored, restored.measured, text));
+  if (restored?.measured != null && !restored.neverLost) moments.push(restoredMoment(faultAtMs, restored, restored.measured));
   const repair = repairOf(step);
   if (step.repairStartedAtMs !== null) {
     moments.push({
       atMs: step.repairStartedAtMs,
       kind: "repair",
-      text: repair === "undo" ? say.undoBegins : say.recoveryBegins,
+      text: repair === "undo" ? say`Undo started` : say`Recovery procedure started`,
     });
   }
   if (step.repairedAtMs !== null) {
-    moments.push({ atMs: step.repairedAtMs, kind: "repaired", text: repair === "undo" ? say.undone : say.recoveryDone });
+    moments.push({
+      atMs: step.repairedAtMs,
+      kind: "repaired",
+      text: repair === "undo" ? say`Undo finished` : say`Recovery procedure finished`,
+    });
   }
   return moments;
 }
 
-function restoredMoment(faultAtMs: number, recovery: Recovery, measured: NonNullable<Recovery["measured"]>, text: Messages): Moment {
-  const { restored, restoredInRepair } = text.picture.moment;
+function restoredMoment(faultAtMs: number, recovery: Recovery, measured: NonNullable<Recovery["measured"]>): Moment {
   const time = formatDuration(measured.valueMs);
   return {
     atMs: faultAtMs + measured.valueMs,
     kind: "restored",
-    text: recovery.sinceRepairMs === null ? restored(time) : restoredInRepair(time),
+    text:
+      recovery.sinceRepairMs === null
+        ? say`Service restored ${time} after the fault`
+        : say`Service restored ${time} after the fault, during the repair`,
   };
 }

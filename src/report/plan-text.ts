@@ -102,5 +102,5 @@ function renderStep(step: PlannedStep, index: number, shorten: (command: string)
 function renderStands(stands: readonly StandsThere[]): readonly string[] {
   if (stands.length === 0) return [];
   const rows = stands.map(({ what, name, there, fate }) => [`     ${messageText(what)}`, name, messageText(there), messageText(fate)]);
-  return ["   goes with these nodes (no part of the digest):", ...textTable(rows).trimEnd().split("\n")];
+  return ["   goes with these nodes (no part of the digest):", ...messageText(textTable(rows)).trimEnd().split("\n")];
 }

@@ -1,5 +1,4 @@
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+import { ENGLISH, type Language, messageText } from "../text/say.ts";
 import { cutColumns } from "./columns.ts";
 import { type Progress, type ProgressLine, progressLine } from "./progress.ts";
 
@@ -19,7 +18,7 @@ const MARK = { phase: "==", detail: "  ", good: "ok", bad: "!!", warn: "??" } as
 const LONGEST_LINE = 200;
 
 /** One line an event with the time since the run's start: for logs, pipes and CI. `quiet` keeps phases and what is not good; `verbose` cuts nothing. */
-export function plainProgress(sink: Sink, { quiet = false, verbose = false }: PlainOptions, text: Messages = en): Progress {
+export function plainProgress(sink: Sink, { quiet = false, verbose = false }: PlainOptions, language: Language = ENGLISH): Progress {
   const write = (at: string, { kind, text: told }: ProgressLine): void => {
     if (quiet && (kind === "detail" || kind === "good")) return;
     const line = `${at.padStart(8)}  ${MARK[kind]} ${told}`;
@@ -27,10 +26,10 @@ export function plainProgress(sink: Sink, { quiet = false, verbose = false }: Pl
   };
   return {
     event: (event) => {
-      const line = progressLine(event, text, verbose);
+      const line = progressLine(event, language, verbose);
       if (line !== null) write(`${(event.atMs / 1000).toFixed(2)}s`, line);
     },
-    line: (line) => write("", line),
+    line: (line) => write("", { ...line, text: messageText(line.text, language) }),
     end: async () => undefined,
   };
 }

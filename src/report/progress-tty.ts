@@ -1,7 +1,7 @@
 // The live view on a terminal. Sole importer of listr2, which only draws: it controls nothing, catches no signal and rolls nothing back.
 
 import { Listr } from "listr2";
-import type { Messages } from "../text/messages.ts";
+import { type Language, messageText } from "../text/say.ts";
 import { deferred } from "../util/deferred.ts";
 import { cutColumns } from "./columns.ts";
 import { type Progress, type ProgressLine, progressLine } from "./progress.ts";
@@ -24,8 +24,8 @@ interface Phase {
 }
 
 /** One listr2 task for each phase of the run, what happens now below it, and the state of each probe. */
-export function ttyProgress(columns: number, text: Messages, verbose = false): Progress {
-  const strips = liveStrips(text);
+export function ttyProgress(columns: number, language: Language, verbose = false): Progress {
+  const strips = liveStrips(language);
   let phase: Phase | null = null;
   let drawing: Promise<unknown> = Promise.resolve();
   let drawnAtMs = 0;
@@ -51,14 +51,14 @@ export function ttyProgress(columns: number, text: Messages, verbose = false): P
   return {
     event: (event) => {
       strips.event(event);
-      const line = progressLine(event, text, verbose);
+      const line = progressLine(event, language, verbose);
       if (line !== null) show(line);
       else if (event.type === "samples" && event.atMs - drawnAtMs > REDRAW_EVERY_MS) {
         drawnAtMs = event.atMs;
         draw();
       }
     },
-    line: show,
+    line: (line) => show({ ...line, text: messageText(line.text, language) }),
     end: async () => {
       phase?.finish(phase.ok);
       await drawing;

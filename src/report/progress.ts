@@ -1,121 +1,142 @@
 // What a person watching a run is told, event by event. One sentence each, the same in a terminal and in a log.
 import type { AlarmSeen } from "../core/alarm.ts";
 import type { RunEvent } from "../core/event.ts";
-import { limitsIn } from "../core/limits.ts";
-import { sentenceIn } from "../core/recorded.ts";
+import { recordedLimits } from "../core/limits.ts";
+import { recordedText } from "../core/recorded.ts";
 import { damageIn } from "../core/target.ts";
-import type { Messages } from "../text/messages.ts";
-import { wordOf } from "../text/word-of.ts";
+import { REACHED_TEXT } from "../measure/detection.ts";
+import { known } from "../text/layout.ts";
+import { joinTexts, listNames } from "../text/lists.ts";
+import { counted, type Language, messageText, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { shortCommand } from "./columns.ts";
 import { plainText } from "./escape.ts";
+import { ACT_TEXT } from "./terms.ts";
 
-export interface ProgressLine {
+const OBSERVED_TEXT = {
+  dataVerified: (detail: Text) => say`data verified: ${detail}`,
+  redundancyRestored: (detail: Text) => say`redundancy restored: ${detail}`,
+  normalRestored: (detail: Text) => say`steady state after: ${detail}`,
+  redundancyLost: (detail: Text) => say`redundancy lost: ${detail}`,
+};
+
+const CHECK_TEXT = {
+  before: (assertion: Text, seen: Text) => say`steady state: ${assertion}: ${seen}`,
+  during: (assertion: Text, seen: Text) => say`check: ${assertion}: ${seen}`,
+  after: (assertion: Text, seen: Text) => say`after: ${assertion}: ${seen}`,
+};
+
+export interface ProgressLine<Words = string> {
   readonly kind: "phase" | "detail" | "good" | "bad" | "warn";
-  readonly text: string;
+  readonly text: Words;
 }
 
 /** Shows a run's events as they happen. */
 export interface Progress {
   readonly event: (event: RunEvent) => void;
   /** A line that belongs to no event: starting a cluster, where the report is. */
-  readonly line: (line: ProgressLine) => void;
+  readonly line: (line: ProgressLine<Text>) => void;
   readonly end: () => Promise<void>;
 }
 
 const TOLD_STALL_MS = 250;
 
 /** The line for one event; null for events that nobody needs to see while they wait. Commands are short unless `verbose`. */
-export function progressLine(event: RunEvent, text: Messages, verbose = false): ProgressLine | null {
-  const made = lineOf(event, text, verbose ? (command) => command : shortCommand);
-  return made === null ? null : { ...made, text: plainText(made.text) };
+export function progressLine(event: RunEvent, language: Language, verbose = false): ProgressLine | null {
+  const made = lineOf(event, verbose ? (command) => command : shortCommand);
+  return made === null ? null : { ...made, text: plainText(messageText(made.text, language)) };
 }
 
 type Shorten = (command: string) => string;
 
-function lineOf(event: RunEvent, text: Messages, shorten: Shorten): ProgressLine | null {
-  const { fold, shipped, terminal } = text;
-  const { comma, semicolon } = fold;
-  const say = terminal.progress;
+function lineOf(event: RunEvent, shorten: Shorten): ProgressLine<Text> | null {
   switch (event.type) {
     case "run.started":
-      return { kind: "phase", text: say.run(event.data.run, String(event.data.seed)) };
+      return { kind: "phase", text: say`run ${event.data.run} (seed ${String(event.data.seed)})` };
     case "guard.checked":
       return {
         kind: event.data.ok ? "detail" : "bad",
-        text: say.guard(wordOf(shipped, event.data.guard), sentenceIn(event.data, "detail", text)),
+        text: say`guard ${known(event.data.guard)}: ${recordedText(event.data.detail, event.data.message)}`,
       };
     case "assertion.checked":
       return {
         kind: event.data.ok ? "good" : "bad",
-        text: say[event.data.phase](event.data.assertion, sentenceIn(event.data, "observed", text)),
+        text: CHECK_TEXT[event.data.phase](event.data.assertion, recordedText(event.data.observed, event.data.message)),
       };
     case "probes.started": {
       const rows = event.data.rows.length;
-      return { kind: "detail", text: event.data.sentinel === null ? say.probes(rows) : say.probesAndSentinel(rows) };
+      return {
+        kind: "detail",
+        text:
+          event.data.sentinel === null
+            ? say`${counted(rows, "probe row")} running`
+            : say`${counted(rows, "probe row")} running, sentinel writing`,
+      };
     }
     case "step.started": {
-      const name = wordOf(shipped, event.data.name);
-      return { kind: "phase", text: event.data.drill === null ? name : say.step(name, event.data.drill) };
+      const name = known(event.data.name);
+      return { kind: "phase", text: event.data.drill === null ? name : say`${name} (${event.data.drill})` };
     }
     case "step.intent": {
       const { breaks, undo, victims } = event.data;
       if (breaks.length === 0) return null;
-      return { kind: "detail", text: say.undoRecorded(undo.length, victims.join(comma) || say.noMember) };
+      return { kind: "detail", text: say`undo recorded: ${counted(undo.length, "operation")}, on ${listNames(victims) || say`no member`}` };
     }
     case "act": {
       const { phase, exact, tookMs, evidence, ok } = event.data;
-      if (ok) return { kind: "detail", text: say.acted(say.act[phase], shorten(exact), formatDuration(tookMs)) };
+      if (ok) return { kind: "detail", text: say`${ACT_TEXT[phase]}: ${shorten(exact)} (${formatDuration(tookMs)})` };
       return {
         kind: "bad",
-        text: say.actFailed(
-          say.act[phase],
-          shorten(exact),
-          typeof evidence === "string" ? sentenceIn({ ...event.data, evidence }, "evidence", text) : JSON.stringify(evidence),
-        ),
+        text: say`${ACT_TEXT[phase]} failed: ${typeof evidence === "string" ? recordedText(evidence, event.data.message) : JSON.stringify(evidence)} (${shorten(exact)})`,
       };
     }
     case "effect.checked": {
       const { proved, failed } = event.data;
-      const because = sentenceIn(event.data, "because", text);
-      if (proved) return { kind: "good", text: say.proved(because) };
-      return { kind: "warn", text: failed === true ? say.notAccomplished(because) : say.unproved(because) };
+      const because = recordedText(event.data.because, event.data.message);
+      if (proved) return { kind: "good", text: say`effect proved: ${because}` };
+      return { kind: "warn", text: failed === true ? say`NOT accomplished: ${because}` : say`effect NOT proved: ${because}` };
     }
     case "hold": {
       const time = formatDuration(event.data.plannedMs);
-      return { kind: "detail", text: event.data.step === "soak" ? say.soaking(time) : say.holding(time) };
+      return { kind: "detail", text: event.data.step === "soak" ? say`soaking for ${time}` : say`holding for ${time}` };
     }
     case "step.undone":
       return event.data.verified
-        ? { kind: "good", text: say.undone }
-        : { kind: "bad", text: say.notUndone(sentenceIn(event.data, "because", text)) };
+        ? { kind: "good", text: say`undone and verified` }
+        : { kind: "bad", text: say`UNDO NOT VERIFIED: ${recordedText(event.data.because, event.data.message)}` };
     case "observed":
-      return { kind: event.data.ok ? "good" : "warn", text: say.observed[event.data.what](sentenceIn(event.data, "detail", text)) };
+      return {
+        kind: event.data.ok ? "good" : "warn",
+        text: OBSERVED_TEXT[event.data.what](recordedText(event.data.detail, event.data.message)),
+      };
     case "alarm.seen":
-      return alarmLine(event.data, text);
+      return alarmLine(event.data);
     case "data.checked": {
       const { acked, lost } = event.data;
-      return { kind: lost === 0 ? "detail" : "warn", text: say.data(acked, lost) };
+      return { kind: lost === 0 ? "detail" : "warn", text: say`data: ${lost} of ${counted(acked, "acknowledged write")} lost` };
     }
     case "residue.scanned": {
-      const whats = event.data.found.map((left) => sentenceIn(left, "what", text)).join(semicolon);
-      if (whats === "") return { kind: "good", text: say.nothingLeft };
-      return damageIn(event.data.found).length === 0 ? { kind: "warn", text: whats } : { kind: "bad", text: say.leftBehind(whats) };
+      const whats = joinTexts(
+        event.data.found.map((left) => recordedText(left.what, left.message)),
+        ";",
+      );
+      if (whats === "") return { kind: "good", text: say`nothing left behind` };
+      return damageIn(event.data.found).length === 0 ? { kind: "warn", text: whats } : { kind: "bad", text: say`left behind: ${whats}` };
     }
     case "aborted":
-      return { kind: "bad", text: say.ended(event.data.by, sentenceIn(event.data, "reason", text)) };
+      return { kind: "bad", text: say`ended early (${event.data.by}): ${recordedText(event.data.reason, event.data.message)}` };
     case "stalled":
       // Short ones happen on any busy machine; the report counts them all.
       if (event.data.toMs - event.data.fromMs < TOLD_STALL_MS) return null;
-      return { kind: "warn", text: say.stalled(formatDuration(event.data.toMs - event.data.fromMs)) };
+      return { kind: "warn", text: say`this machine stalled for ${formatDuration(event.data.toMs - event.data.fromMs)}: not sampled` };
     case "note":
-      return { kind: event.data.kind === "evidence" ? "detail" : "warn", text: sentenceIn(event.data, "text", text) };
+      return { kind: event.data.kind === "evidence" ? "detail" : "warn", text: recordedText(event.data.text, event.data.message) };
     case "recover.started":
-      return { kind: "phase", text: say.recovering(sentenceIn(event.data, "reason", text)) };
+      return { kind: "phase", text: say`recovering: ${recordedText(event.data.reason, event.data.message)}` };
     case "deadman.disarmed":
-      return event.data.hadFired ? { kind: "warn", text: say.deadManFired } : null;
+      return event.data.hadFired ? { kind: "warn", text: say`the auto-undo timer had already fired` } : null;
     case "target.facts":
-      return event.data.limits.length === 0 ? null : { kind: "warn", text: limitsIn(event.data, text).join(semicolon) };
+      return event.data.limits.length === 0 ? null : { kind: "warn", text: joinTexts(recordedLimits(event.data), ";") };
     case "plan.resolved":
     case "approval.used":
     case "samples":
@@ -135,22 +156,21 @@ function lineOf(event: RunEvent, text: Messages, shorten: Shorten): ProgressLine
   }
 }
 
-function alarmLine({ alert, stage, by, why, isLast }: AlarmSeen, { fold }: Messages): ProgressLine | null {
+function alarmLine({ alert, stage, by, why, isLast }: AlarmSeen): ProgressLine<Text> | null {
   if (isLast === true) return null;
-  const say = fold.detection;
-  const alarm = fold.quoted(alert);
+  const alarm = say`"${alert}"`;
   switch (stage) {
     case "quiet":
       return null;
     case "noRule":
-      return { kind: "bad", text: say.noRule(alarm) };
+      return { kind: "bad", text: say`nobody was told: Prometheus has no alerting rule ${alarm}` };
     case "unread":
-      return { kind: "warn", text: say.unread(alarm, why ?? fold.noReason) };
+      return { kind: "warn", text: say`Prometheus did not say how alarm ${alarm} was doing: ${why ?? say`no reason given`}` };
     case "acknowledged":
-      return { kind: "good", text: by === undefined ? say.reached[stage](alarm) : say.acknowledgedBy(alarm, by) };
+      return { kind: "good", text: by === undefined ? REACHED_TEXT[stage](alarm) : say`alarm ${alarm} was acknowledged by ${by}` };
     case "pending":
     case "firing":
     case "received":
-      return { kind: "good", text: say.reached[stage](alarm) };
+      return { kind: "good", text: REACHED_TEXT[stage](alarm) };
   }
 }

@@ -1,10 +1,12 @@
 // Several runs of one playbook: minimum, median and maximum of each recovery, with every raw point. Nothing is averaged away.
 import type { Outcome } from "../core/outcome.ts";
 import type { RunRecord } from "../core/record.ts";
-import { en } from "../text/en.ts";
-import type { Messages } from "../text/messages.ts";
+import { concat, printLines, reword } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, ENGLISH, type Language, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { displayWidth, padColumns } from "./columns.ts";
+import { OUTCOME_TEXT } from "./terms.ts";
 
 export interface RepeatLine {
   /** "Kill the leader: serviceRestored". */
@@ -53,20 +55,19 @@ function median(sorted: readonly number[]): number | null {
 }
 
 /** The same as text for a terminal or a log. */
-export function renderRepeats(summary: RepeatSummary, text: Messages = en): string {
-  const say = text.terminal.repeats;
-  const head = (title: string): string => " ".repeat(Math.max(0, 9 - displayWidth(title))) + title;
-  const outcomes = summary.runs.map(({ outcome }) => text.terms.outcome[outcome]).join(text.fold.comma);
+export function renderRepeats(summary: RepeatSummary, language: Language = ENGLISH): string {
+  const head = (title: Text): Text => reword(title, (words) => " ".repeat(Math.max(0, 9 - displayWidth(words))) + words);
+  const outcomes = listNames(summary.runs.map(({ outcome }) => OUTCOME_TEXT[outcome]));
   const show = (ms: number | null): string => (ms === null ? "-" : formatDuration(ms));
   const width = Math.max(0, ...summary.lines.map(({ what }) => displayWidth(what)));
-  return [
-    say.title(summary.runs.length, summary.playbook, outcomes),
-    `${"".padEnd(width)}  ${head(say.min)} ${head(say.median)} ${head(say.max)}  ${say.each}`,
+  const lines = [
+    say`${counted(summary.runs.length, "run")} of ${summary.playbook}: ${outcomes}`,
+    concat`${"".padEnd(width)}  ${head(say`min`)} ${head(say`median`)} ${head(say`max`)}  ${say`each run`}`,
     ...summary.lines.map(
       (line) =>
         `${padColumns(line.what, width)}  ${show(line.minMs).padStart(9)} ${show(line.medianMs).padStart(9)} ${show(line.maxMs).padStart(9)}  ${line.pointsMs.map(show).join(", ")}`,
     ),
-    say.seeds(summary.runs.map(({ seed }) => seed).join(", ")),
-    "",
-  ].join("\n");
+    say`seeds: ${summary.runs.map(({ seed }) => seed).join(", ")}`,
+  ];
+  return printLines(lines, language);
 }

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import type { RunEvent, Shot } from "../core/event.ts";
 import { SHOT } from "../core/probe.ts";
-import { en } from "../text/en.ts";
+import { ENGLISH } from "../text/say.ts";
 import { liveStrips } from "./strips.ts";
 
 const head = { seq: 0, ts: "", prev: "" } as const;
 const row = { row: 0, probe: "writes", type: "etcd-write", endpoint: "m1", everyMs: 250, deadlineMs: 1000, t0Ms: 0 };
 
 function shown(codes: readonly Shot[1][], atMs: number): readonly string[] {
-  const strips = liveStrips(en);
+  const strips = liveStrips(ENGLISH);
   strips.event({ ...head, atMs: 0, type: "probes.started", data: { rows: [row], sentinel: null } } satisfies RunEvent);
   strips.event({
     ...head,

@@ -2,7 +2,7 @@
 import type { ProbeRow, RunEvent } from "../core/event.ts";
 import { SHOT } from "../core/probe.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
-import type { Messages } from "../text/messages.ts";
+import { type Language, messageText, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { displayWidth, padColumns } from "./columns.ts";
 
@@ -31,7 +31,7 @@ export interface Strips {
   readonly lines: (columns: number) => readonly string[];
 }
 
-export function liveStrips({ terminal: { live: say } }: Messages): Strips {
+export function liveStrips(language: Language): Strips {
   let rows: readonly ProbeRow[] = [];
   const probes = new Map<string, Live>();
   let newest = 0;
@@ -53,11 +53,12 @@ export function liveStrips({ terminal: { live: say } }: Messages): Strips {
       live.lastOkMs = Math.max(live.lastOkMs ?? 0, dueMs + latencyMs);
     }
   };
-  const state = ({ lastOkMs, everyMs, longestMs }: Live): string => {
-    if (lastOkMs === null) return say.noAnswer;
+  const state = ({ lastOkMs, everyMs, longestMs }: Live): Text => {
+    if (lastOkMs === null) return say`no answer yet`;
     const silentMs = nowMs - lastOkMs;
-    if (silentMs > outageThresholdMs(everyMs) + REPORTING_DELAY_MS) return say.down(formatDuration(Math.round(silentMs / 100) * 100));
-    return longestMs > 0 ? say.wasDown(formatDuration(longestMs)) : say.up;
+    if (silentMs > outageThresholdMs(everyMs) + REPORTING_DELAY_MS)
+      return say`down for ${formatDuration(Math.round(silentMs / 100) * 100)}`;
+    return longestMs > 0 ? say`up, was down for ${formatDuration(longestMs)}` : say`up`;
   };
   return {
     event: (event) => {
@@ -67,7 +68,7 @@ export function liveStrips({ terminal: { live: say } }: Messages): Strips {
       if (event.type === "samples" && row !== undefined) take(row, event.data.shots);
     },
     lines: (columns) => {
-      const shown = [...probes].slice(0, MAX_ROWS).map(([name, live]) => ({ name, live, told: state(live) }));
+      const shown = [...probes].slice(0, MAX_ROWS).map(([name, live]) => ({ name, live, told: messageText(state(live), language) }));
       if (shown.length === 0) return [];
       const [names, states] = [
         Math.max(...shown.map(({ name }) => displayWidth(name))),
@@ -79,7 +80,7 @@ export function liveStrips({ terminal: { live: say } }: Messages): Strips {
       const lines = shown.map(({ name, live, told }) =>
         `${padColumns(name, names)}  ${padColumns(told, states)}  ${strip(live)}`.trimEnd(),
       );
-      return room < 10 ? lines : [...lines, say.legend];
+      return room < 10 ? lines : [...lines, messageText(say`█ up  ▒ some failed  ░ down  · not sampled`, language)];
     },
   };
 }

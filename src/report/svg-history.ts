@@ -1,10 +1,12 @@
 // One objective over many runs: every run with its own value and its own limit. Four points a year make no trend, so none is drawn.
 import type { Verdict } from "../core/outcome.ts";
-import type { Messages } from "../text/messages.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { VERDICT_SIGN } from "./format.ts";
 import type { Basis, ObjectiveSummary } from "./index-summary.ts";
-import { type Markup, markup } from "./markup.ts";
+import { type Markup, markup, sayMarkup } from "./markup.ts";
 import { badness, valueText } from "./objective-value.ts";
+import { CHANGED_TEXT } from "./terms.ts";
 
 export interface HistoryPoint {
   /** ISO time of the attempt. */
@@ -12,7 +14,7 @@ export interface HistoryPoint {
   /** null: this attempt has no value. */
   readonly value: number | null;
   /** The value in words, with its resolution. */
-  readonly shown: string | null;
+  readonly shown: Text | null;
   readonly low: number | null;
   readonly high: number | null;
   readonly limit: number | null;
@@ -24,11 +26,10 @@ export interface HistoryPoint {
 export interface HistoryOptions {
   /** Of the picture, for labels: unique on the page. */
   readonly id: string;
-  readonly title: string;
+  readonly title: Text;
   readonly kind: ObjectiveSummary["kind"];
   /** Oldest first. */
   readonly points: readonly HistoryPoint[];
-  readonly text: Messages;
 }
 
 const HEIGHT = 112;
@@ -42,7 +43,7 @@ const MOST_POINTS = 48;
 
 /** The picture; nothing where fewer than two runs have a value. */
 export function historyPlot(options: HistoryOptions): Markup | false {
-  const { kind, text } = options;
+  const { kind } = options;
   const points = options.points.slice(-MOST_POINTS);
   const heights = points.flatMap(({ value, high, limit }) =>
     [value, high, limit].flatMap((each) => (each === null ? [] : badness(kind, each))),
@@ -53,9 +54,9 @@ export function historyPlot(options: HistoryOptions): Markup | false {
   const y = (value: number): number => Math.round((BOTTOM - (badness(kind, value) / top) * (BOTTOM - TOP)) * 10) / 10;
   const limit = points.findLast((point) => point.limit !== null)?.limit ?? null;
   const days = [points[0]?.startedAt ?? "", points.at(-1)?.startedAt ?? ""].map(dayOf);
-  return markup`<figure><figcaption><strong>${options.title}</strong>${text.fold.colon}${caption(options, points, limit)}</figcaption>
+  return markup`<figure><figcaption>${sayMarkup`${markup`<strong>${options.title}</strong>`}: ${caption(options, points, limit)}`}</figcaption>
 <svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${HEIGHT}"><title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${finding(options, points, measured, limit)}</desc>
-<line class="axis" x1="0" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}"/>${limit !== null && markup`<text x="100%" y="${limitLabel(y(limit), points.at(-1)?.value ?? null, y)}" text-anchor="end">${text.index.history.limit(valueText(kind, limit, text))}</text>`}
+<line class="axis" x1="0" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}"/>${limit !== null && markup`<text x="100%" y="${limitLabel(y(limit), points.at(-1)?.value ?? null, y)}" text-anchor="end">${say`limit ${valueText(kind, limit)}`}</text>`}
 ${points.map((point, index) => shape(point, span(index, points.length), y))}<text x="0" y="${DAYS}">${days[0] ?? ""}</text><text x="100%" y="${DAYS}" text-anchor="end">${days[1] ?? ""}</text></svg></figure>
 `;
 }
@@ -70,29 +71,24 @@ function dayOf(iso: string): string {
   return iso.slice(0, 10);
 }
 
-function caption({ kind, points, text }: HistoryOptions, drawn: readonly HistoryPoint[], limit: number | null): string {
-  const say = text.index.history;
+function caption({ kind, points }: HistoryOptions, drawn: readonly HistoryPoint[], limit: number | null): Text {
   const shown = drawn.length;
   const last = drawn.findLast(({ value }) => value !== null);
   const [value, day] = [last?.shown ?? "", dayOf(last?.startedAt ?? "")];
-  const newest = limit === null ? say.newestValue(value, day) : say.newestValueLimit(value, day, valueText(kind, limit, text));
-  const what = kind === "availability" ? say.missingShare : say.value;
-  const which = points.length > shown ? say.newest(shown, points.length) : say.every;
-  const changes = [...new Set(points.slice(-shown).flatMap(({ changed }) => changed))].map((name) => say.changed[name]);
-  return changes.length === 0 ? say.caption(newest, which, what) : say.captionChanged(newest, which, what, changes.join(text.fold.comma));
+  const newest = limit === null ? say`newest ${value} on ${day}` : say`newest ${value} on ${day}, limit ${valueText(kind, limit)}`;
+  const what = kind === "availability" ? say`the failed share` : say`the value`;
+  const which = points.length > shown ? say`the last ${shown} of ${points.length} runs` : say`every run`;
+  const changes = [...new Set(points.slice(-shown).flatMap(({ changed }) => changed))].map((name) => CHANGED_TEXT[name]);
+  return changes.length === 0
+    ? say`${newest}. Chart: ${what} of ${which}; lower is better.`
+    : say`${newest}. Chart: ${what} of ${which}; lower is better. At a dotted line the ${listNames(changes)} changed: don't compare across it.`;
 }
 
-function finding(
-  { kind, text }: HistoryOptions,
-  points: readonly HistoryPoint[],
-  measured: readonly number[],
-  limit: number | null,
-): string {
-  const say = text.index.history;
-  const worst = valueText(kind, kind === "availability" ? Math.min(...measured) : Math.max(...measured), text);
+function finding({ kind }: HistoryOptions, points: readonly HistoryPoint[], measured: readonly number[], limit: number | null): Text {
+  const worst = valueText(kind, kind === "availability" ? Math.min(...measured) : Math.max(...measured));
   const missed = points.filter((point) => point.verdict === "missed").length;
-  if (limit === null) return say.finding(points.length, measured.length, missed, worst);
-  return say.findingLimit(points.length, measured.length, missed, worst, valueText(kind, limit, text));
+  if (limit === null) return say`${counted(points.length, "run")}, ${measured.length} measured, ${missed} missed; worst ${worst}.`;
+  return say`${counted(points.length, "run")}, ${measured.length} measured, ${missed} missed; worst ${worst}, limit ${valueText(kind, limit)}.`;
 }
 
 interface Place {

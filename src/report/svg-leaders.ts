@@ -1,6 +1,7 @@
 // Who led, on the same time axis as the probes: a block with a name where it was seen, slanted lines where nobody looked.
 import type { LeaderLine, LeaderSpan } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import { listNames } from "../text/lists.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { formatMoment } from "./format.ts";
 import { type Markup, markup } from "./markup.ts";
 import { UNSAMPLED_FILL } from "./svg-defs.ts";
@@ -12,29 +13,28 @@ const HEIGHT = 15;
 const LONGEST_NAME = 28;
 
 /** Name of the line, what was seen, and the blocks; `y` is its top. */
-export function leaderRow(line: LeaderLine, span: Span, y: number, text: Messages): Markup {
+export function leaderRow(line: LeaderLine, span: Span, y: number): Markup {
   const seen = line.spans.filter(({ fromMs, toMs }) => toMs >= span.fromMs && fromMs <= span.toMs);
-  return markup`<g><text class="row" x="0" y="${y + 10}">${leaderLabel(line, text)}</text>
-<text class="value" x="100%" y="${y + 10}" text-anchor="end">${changesText(line, text)}</text>
+  return markup`<g><text class="row" x="0" y="${y + 10}">${leaderLabel(line)}</text>
+<text class="value" x="100%" y="${y + 10}" text-anchor="end">${changesText(line)}</text>
 <rect class="s-none" fill="${UNSAMPLED_FILL}" x="0" width="100%" y="${y + TOP}" height="${HEIGHT}"/>${seen.map((each) => block(each, span, y + TOP))}</g>
 `;
 }
 
 /** "Leader of etcd", "Lease of the scheduler". */
-export function leaderLabel({ of }: Pick<LeaderLine, "of">, { picture: { leader: say } }: Messages): string {
-  return of === "etcd" ? say.etcd : say.lease(of);
+export function leaderLabel({ of }: Pick<LeaderLine, "of">): Text {
+  return of === "etcd" ? say`etcd leader` : say`${of} leader`;
 }
 
 /** The line in a sentence, for people who do not see it. */
-export function leaderInWords(line: LeaderLine, text: Messages): string {
-  const { seen, inWords } = text.picture.leader;
-  const spans = line.spans.map(({ holder, fromMs, toMs }) => seen(holder, formatMoment(fromMs), formatMoment(toMs)));
-  return inWords(leaderLabel(line, text), spans.join(text.fold.comma));
+export function leaderInWords(line: LeaderLine): Text {
+  const spans = line.spans.map(({ holder, fromMs, toMs }) => say`${holder} seen from ${formatMoment(fromMs)} to ${formatMoment(toMs)}`);
+  return say`${leaderLabel(line)}: ${listNames(spans)}; in between nobody led, or nobody could look.`;
 }
 
-function changesText({ spans }: LeaderLine, { picture: { leader: say } }: Messages): string {
+function changesText({ spans }: LeaderLine): Text {
   const changes = spans.filter((each, index) => index > 0 && spans[index - 1]?.holder !== each.holder).length;
-  return changes === 0 ? say.noChange : say.changes(changes);
+  return changes === 0 ? say`no change seen` : say`${counted(changes, "change")} seen`;
 }
 
 function block({ holder, fromMs, toMs }: LeaderSpan, span: Span, top: number): Markup {

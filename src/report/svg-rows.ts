@@ -2,7 +2,7 @@
 import type { Gap, ProbeSummary, RunRecord, StripSegment } from "../core/record.ts";
 import { standsForClients } from "../measure/recovery.ts";
 import { measuredText } from "../measure/words.ts";
-import type { Messages } from "../text/messages.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { groupBy } from "../util/group-by.ts";
 import { formatShare, probeLabel } from "./format.ts";
@@ -15,27 +15,26 @@ const MOST_ENDPOINTS = 18;
 
 /** One row of the picture: one probe at one endpoint, or several laid over each other, the worst on top. */
 export interface DrawnRow {
-  readonly label: string;
+  readonly label: Text;
   /** The number that stands at its right. */
-  readonly value: string;
+  readonly value: Text;
   readonly strips: readonly (readonly StripSegment[])[];
   readonly gaps: readonly Gap[];
   /** The row in a sentence, for people who do not see it. */
-  readonly words: string;
+  readonly words: Text;
 }
 
 /** The rows of a run's picture. */
-export function drawnRows(record: RunRecord, text: Messages): readonly DrawnRow[] {
-  const probes = wholes(record, text);
+export function drawnRows(record: RunRecord): readonly DrawnRow[] {
+  const probes = wholes(record);
   const clients = probes.filter(({ rows }) => rows.some(({ type }) => standsForClients(type)));
   const [first] = clients;
   if (first === undefined) return probes.map(({ drawn }) => drawn);
-  const { clients: all, clientsBy } = text.picture.row;
   const others = probes.filter((probe) => probe !== first);
   // A single probe for clients is the row of clients.
-  if (clients.length === 1) return [{ ...first.drawn, label: clientsBy(first.probe) }, ...others.map(({ drawn }) => drawn)];
+  if (clients.length === 1) return [{ ...first.drawn, label: say`clients (${first.probe})` }, ...others.map(({ drawn }) => drawn)];
   const rows = clients.flatMap((probe) => probe.rows);
-  return [together(rows, all, text), ...probes.map(({ drawn }) => drawn)];
+  return [together(rows, say`clients`), ...probes.map(({ drawn }) => drawn)];
 }
 
 interface Whole {
@@ -45,61 +44,66 @@ interface Whole {
   readonly drawn: DrawnRow;
 }
 
-function wholes({ probes }: RunRecord, text: Messages): readonly Whole[] {
+function wholes({ probes }: RunRecord): readonly Whole[] {
   return [...groupBy(probes, ({ probe }) => probe)].map(([probe, each]) => {
     const whole = each.find(({ endpoint }) => endpoint === "any") ?? (each.length === 1 ? each[0] : undefined);
-    if (whole === undefined) return { probe, rows: each, drawn: together(each, text.picture.row.worstOf(probe, each.length), text) };
-    return { probe, rows: [whole], drawn: { ...single(whole, text), label: probe } };
+    if (whole === undefined)
+      return { probe, rows: each, drawn: together(each, say`${probe}, the worst of ${counted(each.length, "endpoint")}`) };
+    return { probe, rows: [whole], drawn: { ...single(whole), label: probe } };
   });
 }
 
 /** Every endpoint of probes that have several, those that failed longest before others; how many are not among them. */
-export function endpointRows(record: RunRecord, text: Messages): { readonly rows: readonly DrawnRow[]; readonly left: number } {
+export function endpointRows(record: RunRecord): { readonly rows: readonly DrawnRow[]; readonly left: number } {
   const members = [...groupBy(record.probes, ({ probe }) => probe).values()]
     .filter((rows) => rows.length > 1)
     .flatMap((rows) => rows.filter(({ endpoint }) => endpoint !== "any"));
   const worst = new Set(members.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled).slice(0, MOST_ENDPOINTS));
-  return { rows: members.filter((row) => worst.has(row)).map((row) => single(row, text)), left: members.length - worst.size };
+  return { rows: members.filter((row) => worst.has(row)).map((row) => single(row)), left: members.length - worst.size };
 }
 
 /** Only single rows, those that `chosen` picks; for a second, closer look. */
-export function rowsWhere(record: RunRecord, chosen: (row: ProbeSummary) => boolean, text: Messages): readonly DrawnRow[] {
+export function rowsWhere(record: RunRecord, chosen: (row: ProbeSummary) => boolean): readonly DrawnRow[] {
   return record.probes
     .filter(chosen)
     .slice(0, MOST_ROWS)
-    .map((row) => single(row, text));
+    .map((row) => single(row));
 }
 
 /** Several rows as one, which shows the worst of them at every moment: no failure is left out. */
-function together(rows: readonly ProbeSummary[], label: string, text: Messages): DrawnRow {
-  const say = text.picture.row;
+function together(rows: readonly ProbeSummary[], label: Text): DrawnRow {
   const longest = rows.toSorted((a, b) => (b.longestGap?.valueMs ?? 0) - (a.longestGap?.valueMs ?? 0))[0];
-  const value = longest === undefined ? "" : keyNumber(longest, text);
+  const value = longest === undefined ? "" : keyNumber(longest);
   const failed = rows.reduce((sum, row) => sum + row.failed, 0);
   const words =
     longest === undefined || longest.longestGap === null
-      ? say.foldedInWords(label, failed)
-      : say.foldedGapInWords(label, failed, value, probeLabel(longest, text));
+      ? say`${label}: ${failed} failed in all.`
+      : say`${label}: ${failed} failed in all, ${value} on ${probeLabel(longest)}.`;
   return { label, value, strips: rows.map(({ strip }) => strip), gaps: longest?.gaps ?? [], words };
 }
 
-function single(row: ProbeSummary, text: Messages): DrawnRow {
-  return { label: probeLabel(row, text), value: keyNumber(row, text), strips: [row.strip], gaps: row.gaps, words: inWords(row, text) };
+function single(row: ProbeSummary): DrawnRow {
+  return {
+    label: probeLabel(row),
+    value: keyNumber(row),
+    strips: [row.strip],
+    gaps: row.gaps,
+    words: inWords(row),
+  };
 }
 
-function keyNumber(row: ProbeSummary, { picture: { row: say } }: Messages): string {
-  if (row.failed + row.ok === 0) return say.nothingSampled;
-  if (row.longestGap === null) return say.share(formatShare(row.availability));
+function keyNumber(row: ProbeSummary): Text {
+  if (row.failed + row.ok === 0) return say`nothing sampled`;
+  if (row.longestGap === null) return say`${formatShare(row.availability)} ok`;
   const time = formatDuration(row.longestGap.valueMs);
   // Sampling ends some time after the last success, also where all is well.
-  if (row.longestGap.toMs === null && row.failed > 0) return say.longestGapOpen(time);
-  return row.gaps.length > 1 ? say.longestOf(row.gaps.length, time) : say.longestGap(time);
+  if (row.longestGap.toMs === null && row.failed > 0) return say`longest gap ${time}, still open`;
+  return row.gaps.length > 1 ? say`${row.gaps.length} gaps, longest ${time}` : say`longest gap ${time}`;
 }
 
-function inWords(row: ProbeSummary, text: Messages): string {
+function inWords(row: ProbeSummary): Text {
   const { ok, failed, notSampled, longestGap } = row;
-  const say = text.picture.row;
-  const label = probeLabel(row, text);
-  if (longestGap === null) return say.inWords(label, ok, failed, notSampled);
-  return say.gapInWords(label, ok, failed, notSampled, measuredText(longestGap, text));
+  const label = probeLabel(row);
+  if (longestGap === null) return say`${label}: ${ok} ok, ${failed} failed, ${notSampled} not sampled, no gap measured.`;
+  return say`${label}: ${ok} ok, ${failed} failed, ${notSampled} not sampled, longest time without a success ${measuredText(longestGap)}.`;
 }

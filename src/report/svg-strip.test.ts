@@ -1,13 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { all, type Element, parseMarkup } from "../../test/support/markup-check.ts";
 import type { StripSegment } from "../core/record.ts";
+import { messageText } from "../text/say.ts";
 import { percent, ticks } from "./svg-scale.ts";
 import { stripRow } from "./svg-strip.ts";
 
 const SPAN = { fromMs: 0, toMs: 100_000 };
 
 function draw(...strips: readonly (readonly StripSegment[])[]): Element {
-  return parseMarkup(stripRow({ label: "etcd-write", value: "", strips, gaps: [], words: "" }, SPAN, 0).markup, true);
+  return parseMarkup(messageText(stripRow({ label: "etcd-write", value: "", strips, gaps: [], words: "" }, SPAN, 0).markup), true);
 }
 
 /** The blocks of one look: from and to, in columns of 900, and their height. */
@@ -48,7 +49,7 @@ test("of thousands of segments every failure is drawn, and the strip stays small
 test("a strip that never stops changing takes a few kilobytes", () => {
   const strip: StripSegment[] = [];
   for (let ms = 0; ms < 100_000; ms += 50) strip.push({ fromMs: ms, toMs: ms + 50, state: ms % 500 === 0 ? "failed" : "ok" });
-  const { markup } = stripRow({ label: "", value: "", strips: [strip], gaps: [], words: "" }, SPAN, 0);
+  const markup = messageText(stripRow({ label: "", value: "", strips: [strip], gaps: [], words: "" }, SPAN, 0).markup);
   expect(markup.length).toBeLessThan(12_000);
   expect(markup).not.toContain("more characters");
   expect(blocks(parseMarkup(markup, true), "s-failed")).toHaveLength(199);
@@ -95,7 +96,7 @@ test("of strips laid over each other the worst is seen, whatever their order", (
 test("gaps are brackets below the strip, also one that never ends", () => {
   const gap = { fromMs: 25_000, toMs: null, durationMs: 75_000, notSampledMs: 0, failedShots: 3 };
   const row = { label: "", value: "", strips: [], gaps: [gap], words: "" };
-  expect(blocks(parseMarkup(stripRow(row, SPAN, 0).markup, true), "gap")[0]).toEqual([225, 900, 1]);
+  expect(blocks(parseMarkup(messageText(stripRow(row, SPAN, 0).markup), true), "gap")[0]).toEqual([225, 900, 1]);
 });
 
 describe("scale", () => {

@@ -1,8 +1,9 @@
 // One row of the picture as a strip of three looks that differ in height and texture, so that no colour is needed to tell them apart:
 // succeeded is a thin band, failed a full block, and where nobody sampled there are slanted lines.
 import type { StripSegment, StripState } from "../core/record.ts";
+import { concat, reword } from "../text/layout.ts";
 import { oneLine } from "./escape.ts";
-import { type Markup, markup, trusted } from "./markup.ts";
+import { type Markup, markup, trusted, withWords } from "./markup.ts";
 import { UNSAMPLED_FILL } from "./svg-defs.ts";
 import type { DrawnRow } from "./svg-rows.ts";
 import { labelFit, percent, type Span } from "./svg-scale.ts";
@@ -36,8 +37,10 @@ interface Run {
 export function stripRow(row: DrawnRow, span: Span, y: number): Markup {
   const runs = withMissing(runsOf(columnsOf(row.strips, span)));
   const gaps = row.gaps.filter((gap) => (gap.toMs ?? span.toMs) > span.fromMs && gap.fromMs < span.toMs).slice(0, MOST_GAPS);
-  return markup`<g><text class="row" x="0" y="${y + 10}">${shorten(row.label)}</text>
-<text class="value${labelFit(`${shorten(row.label)} ${row.value}`, 100) === "always" ? "" : " wide"}" x="100%" y="${y + 10}" text-anchor="end">${row.value}</text>
+  const label = reword(row.label, shorten);
+  const wide = withWords(concat`${label} ${row.value}`, (words) => labelFit(words, 100) !== "always" && " wide");
+  return markup`<g><text class="row" x="0" y="${y + 10}">${label}</text>
+<text class="value${wide}" x="100%" y="${y + 10}" text-anchor="end">${row.value}</text>
 ${unsampled(runs, y + STRIP_TOP)}<svg aria-hidden="true" width="100%" y="${y + STRIP_TOP}" height="${STRIP_HEIGHT + 5}" viewBox="0 0 ${COLUMNS} ${STRIP_HEIGHT + 5}" preserveAspectRatio="none">
 <path class="s-ok" d="${blocks(runs, "ok", 2.5, STRIP_HEIGHT - 5)}"/><path class="s-failed" d="${blocks(runs, "failed", 0, STRIP_HEIGHT)}"/><path class="gap" d="${gaps.map((gap) => bracket(column(span, gap.fromMs), column(span, gap.toMs ?? span.toMs)))}"/></svg></g>
 `;

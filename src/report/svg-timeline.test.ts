@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { passedRecord } from "../../test/fixtures/record.ts";
 import { all, parseMarkup } from "../../test/support/markup-check.ts";
-import { en } from "../text/en.ts";
+import { inEnglish } from "../../test/support/printed-run.ts";
+import { messageText } from "../text/say.ts";
 import { runSpan } from "./phases.ts";
 import { drawnRows } from "./svg-rows.ts";
 import { timeline } from "./svg-timeline.ts";
@@ -9,8 +10,8 @@ import { timeline } from "./svg-timeline.ts";
 test("marks at one moment lie below each other, however many there are, and their lines touch no words", () => {
   const record = passedRecord();
   const marks = Array.from({ length: 9 }, (_, index) => ({ atMs: 5000 + index, kind: "fault", text: "", number: index + 1 }) as const);
-  const options = { record, span: runSpan(record), originMs: 0, id: "x", title: "", description: "", leaders: [], text: en };
-  const root = parseMarkup(timeline({ ...options, marks, rows: drawnRows(record, en) }).markup, true);
+  const options = { record, span: runSpan(record), originMs: 0, id: "x", title: "", description: "", leaders: [] };
+  const root = parseMarkup(messageText(timeline({ ...options, marks, rows: inEnglish(drawnRows(record)) }).markup), true);
   const signs = all(root, "circle").map(({ attributes }) => Number(attributes["cy"]));
   expect(new Set(signs).size).toBe(9);
   const words = all(root, "text")

@@ -1,8 +1,8 @@
 // The picture: one time axis for the phases, the faults, every probe and the marks.
 import type { LeaderLine, RunRecord } from "../core/record.ts";
-import type { Messages } from "../text/messages.ts";
+import type { Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { type Markup, markup, trusted } from "./markup.ts";
+import { type Markup, markup, trusted, withWords } from "./markup.ts";
 import { type FaultBand, faultBands, type Moment, type Phase, phasesOf } from "./phases.ts";
 import { LEADER_ROW_HEIGHT, leaderRow } from "./svg-leaders.ts";
 import type { DrawnRow } from "./svg-rows.ts";
@@ -21,13 +21,12 @@ export interface TimelineOptions {
   readonly originMs: number;
   /** Unique in the page. */
   readonly id: string;
-  readonly title: string;
+  readonly title: Text;
   /** The finding in words. */
-  readonly description: string;
+  readonly description: Text;
   readonly marks: readonly NumberedMoment[];
   readonly leaders: readonly LeaderLine[];
   readonly rows: readonly DrawnRow[];
-  readonly text: Messages;
 }
 
 export interface NumberedMoment extends Moment {
@@ -36,7 +35,7 @@ export interface NumberedMoment extends Moment {
 
 /** Draws it. Widths are percentages and heights pixels, so there is no view box. */
 export function timeline(options: TimelineOptions): Markup {
-  const { span, record, text } = options;
+  const { span, record } = options;
   const marks = place(options.marks, span);
   const lanes = Math.max(0, ...marks.map((mark) => mark.lane + 1));
   const phasesTop = lanes * MARK_LANE + 2;
@@ -45,11 +44,11 @@ export function timeline(options: TimelineOptions): Markup {
   const axisTop = rowsTop + options.rows.length * ROW_HEIGHT + 2;
   const strips = options.rows.map((_, index) => rowsTop + index * ROW_HEIGHT + STRIP_TOP);
   const bands = faultBands(record).filter((band) => band.toMs > span.fromMs && band.fromMs < span.toMs);
-  const phases = phasesOf(record, text).filter((phase) => phase.toMs > span.fromMs && phase.fromMs < span.toMs);
+  const phases = phasesOf(record).filter((phase) => phase.toMs > span.fromMs && phase.fromMs < span.toMs);
   return markup`<svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${axisTop + AXIS_HEIGHT}">
 <title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${options.description}</desc>
 ${bands.map((band) => bandShape(band, span, phasesTop, axisTop))}${marks.map((mark) => markLine(mark, phasesTop))}
-${phases.map((phase) => phaseShape(phase, span, phasesTop))}${options.leaders.map((line, index) => leaderRow(line, span, leadersTop + index * LEADER_ROW_HEIGHT, text))}${options.rows.map((row, index) => stripRow(row, span, rowsTop + index * ROW_HEIGHT))}
+${phases.map((phase) => phaseShape(phase, span, phasesTop))}${options.leaders.map((line, index) => leaderRow(line, span, leadersTop + index * LEADER_ROW_HEIGHT))}${options.rows.map((row, index) => stripRow(row, span, rowsTop + index * ROW_HEIGHT))}
 ${marks.map((mark) => markTicks(mark, strips))}${axis(span, options.originMs, axisTop)}${marks.map(markSign)}</svg>`;
 }
 
@@ -99,9 +98,14 @@ function phaseShape(phase: Phase, span: Span, top: number): Markup {
   const share = width(span, from, phase.toMs);
   const x = percent(span, from);
   const middle = Math.round((x + share / 2) * 1000) / 1000;
-  const fit = labelFit(phase.label, share);
-  const label = markup`<text class="phase${fit === "wide" && " wide"}" x="${middle}%" y="${top + 14}" text-anchor="middle">${phase.label}</text>`;
-  return markup`<rect class="phase p-${phase.kind}" x="${x}%" width="${share}%" y="${top}" height="${PHASE_HEIGHT}"/>${fit !== "none" && label}`;
+  const label = withWords(phase.label, (words) => {
+    const fit = labelFit(words, share);
+    return (
+      fit !== "none" &&
+      markup`<text class="phase${fit === "wide" && " wide"}" x="${middle}%" y="${top + 14}" text-anchor="middle">${words}</text>`
+    );
+  });
+  return markup`<rect class="phase p-${phase.kind}" x="${x}%" width="${share}%" y="${top}" height="${PHASE_HEIGHT}"/>${label}`;
 }
 
 function axis(span: Span, originMs: number, top: number): Markup {

@@ -1,4 +1,6 @@
 // Columns for a terminal: every cell is text, whatever is in it.
+
+import { atPrint, messageText, type Text } from "../text/say.ts";
 import { cutColumns, displayWidth, padColumns } from "./columns.ts";
 import { oneLine } from "./escape.ts";
 
@@ -6,7 +8,11 @@ import { oneLine } from "./escape.ts";
 const WIDEST = 60;
 
 /** Rows with aligned columns, each ending in a newline; an indent at the start of the first cell is kept. "" without rows. */
-export function textTable(rows: readonly (readonly string[])[]): string {
+export function textTable(rows: readonly (readonly Text[])[]): Text {
+  return atPrint((language) => layOut(rows.map((row) => row.map((cell) => messageText(cell, language)))));
+}
+
+function layOut(rows: readonly (readonly string[])[]): string {
   const cells = rows.map((row) =>
     row.map((cell, index) => (index === 0 ? (/^ */.exec(cell)?.[0] ?? "") : "") + cutColumns(oneLine(cell), WIDEST)),
   );

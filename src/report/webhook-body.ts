@@ -1,11 +1,14 @@
 // A notice as each kind of webhook takes it. What people wrote stays text: nobody is mentioned, and nothing becomes a link.
 import type { Notice, WebhookFormat } from "../core/notice.ts";
-import type { Messages } from "../text/messages.ts";
+import { concat } from "../text/layout.ts";
+import { listNames } from "../text/lists.ts";
+import { type Language, messageText, say, type Text } from "../text/say.ts";
 import { plainText } from "./escape.ts";
+import { OUTCOME_TEXT } from "./terms.ts";
 
 /** The request's body, as JSON. */
-export function webhookBody(notice: Notice, format: WebhookFormat, text: Messages): string {
-  const said = plainText(sentence(notice, text));
+export function webhookBody(notice: Notice, format: WebhookFormat, language: Language): string {
+  const said = plainText(messageText(sentence(notice), language));
   return JSON.stringify(BODIES[format](said, notice));
 }
 
@@ -29,16 +32,17 @@ const BODIES: Readonly<Record<WebhookFormat, (said: string, notice: Notice) => o
   }),
 };
 
-function sentence(notice: Notice, { terms, fold, terminal: { notice: say } }: Messages): string {
+function sentence(notice: Notice): Text {
   const { title, target, operator, host, run } = notice;
   switch (notice.event) {
     case "run.started":
-      return say.started(title, target, operator, host, run);
+      return say`Drill on ${target}: "${title}" begins, run by ${operator}. To stop and undo it, on ${host}: firedrill stop ${run}`;
     case "step.started":
-      return say.step(target, notice.step, notice.victims.join(fold.comma));
+      return say`Drill on ${target}: ${notice.victims.length === 0 ? notice.step : say`${notice.step} (${listNames(notice.victims)})`}`;
     case "run.finished": {
-      const ended = say.finished(title, target, terms.outcome[notice.outcome], notice.reason ?? "");
-      return notice.leftBroken ? `${ended} ${say.leftBroken(host)}` : ended;
+      const over = say`Drill on ${target}: "${title}" is over: ${OUTCOME_TEXT[notice.outcome]}.`;
+      const ended = notice.reason ? say`${over} ${notice.reason}{@sentences}` : over;
+      return notice.leftBroken ? concat`${ended} ${say`The cluster is still broken. On ${host}, run: firedrill recover`}` : ended;
     }
   }
 }

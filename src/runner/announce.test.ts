@@ -6,8 +6,7 @@ import { keptIo } from "../../test/support/run-cli.ts";
 import { webhooksFor } from "../cli/webhooks.ts";
 import type { EventBody, RunEvent } from "../core/event.ts";
 import type { WebhookFormat } from "../core/notice.ts";
-import { en } from "../text/en.ts";
-import { messageText } from "../text/say.ts";
+import { ENGLISH, messageText } from "../text/say.ts";
 import { type Announcer, announcer } from "./announce.ts";
 
 let server: Server;
@@ -50,7 +49,7 @@ const STEP = event({ type: "step.intent", data: { name: "Crash with password=hun
 const PASSED = { outcome: "passed", leftBroken: false, reasons: ["Writes recovered in 1.2 s."] } as const;
 
 function hooks(format: WebhookFormat = "json", env: Record<string, string> = { HOOK: url }) {
-  return webhooksFor({ cwd: "/", env }, { webhooks: [{ url: { variable: "HOOK" }, format }] }, en);
+  return webhooksFor({ cwd: "/", env }, { webhooks: [{ url: { variable: "HOOK" }, format }] }, ENGLISH);
 }
 
 async function toldBy(announce: Announcer): Promise<readonly string[]> {
@@ -107,7 +106,7 @@ test.each<readonly [string, () => Record<string, string>, number, string]>([
 
 test("the environment names one for every target", async () => {
   const { io } = keptIo("/", { env: { FIREDRILL_WEBHOOK_URL: url, FIREDRILL_WEBHOOK_FORMAT: "slack" } });
-  expect(webhooksFor(io, {}, en).map(({ name }) => name)).toEqual(["webhook 1 (slack)"]);
-  const misnamed = webhooksFor({ ...io, env: { ...io.env, FIREDRILL_WEBHOOK_FORMAT: "pager" } }, {}, en);
+  expect(webhooksFor(io, {}, ENGLISH).map(({ name }) => name)).toEqual(["webhook 1 (slack)"]);
+  const misnamed = webhooksFor({ ...io, env: { ...io.env, FIREDRILL_WEBHOOK_FORMAT: "pager" } }, {}, ENGLISH);
   expect((await toldBy(announcer(misnamed, [STARTED, BEGUN]))).join()).toContain('"pager" is not a format; use json, slack, teams');
 });

@@ -1,8 +1,9 @@
 // The words of every approval that does not count: English as journals have always had it, and Chinese from the same record.
 import { expect, test } from "vitest";
 import type { Approval, KnownSigner } from "../core/approval.ts";
-import { sentenceIn } from "../core/recorded.ts";
-import { zhCn } from "../text/zh-cn.ts";
+import { recordedText } from "../core/recorded.ts";
+import { CHINESE } from "../text/languages.ts";
+import { messageText } from "../text/say.ts";
 import { type ApprovalFacts, checkApproval } from "./approval-guards.ts";
 
 const AGAIN = "ask for a new one: firedrill approve plan.json";
@@ -63,5 +64,5 @@ test.each<[Partial<ApprovalFacts>, string, string]>([
 ])("%j is refused in both languages", (over, english, chinese) => {
   const [finding] = checkApproval(target, { ...facts, ...over });
   expect(finding).toMatchObject({ ok: false, detail: english });
-  expect(finding && sentenceIn(finding, "detail", zhCn)).toContain(chinese);
+  expect(finding && messageText(recordedText(finding.detail, finding.message), CHINESE)).toContain(chinese);
 });

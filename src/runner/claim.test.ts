@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { FiredrillError } from "../core/errors.ts";
 import type { Claim, Precautions } from "../core/precautions.ts";
-import { errorOf, recorded, sentenceIn } from "../core/recorded.ts";
-import { say } from "../text/say.ts";
-import { zhCn } from "../text/zh-cn.ts";
+import { errorOf, recorded, recordedText } from "../core/recorded.ts";
+import { CHINESE } from "../text/languages.ts";
+import { messageText, say } from "../text/say.ts";
 import { opened } from "../util/opened.ts";
 import { claimFor } from "./claim.ts";
 
@@ -13,7 +13,7 @@ async function guardOf(claim: () => Promise<Claim>): Promise<readonly [ok: boole
   const precautions = { claim } as unknown as Precautions;
   const [finding] = await claimFor({ precautions }, { run: "r2", operator: "ada", drill: "x" }, held, new AbortController().signal);
   if (finding === undefined) throw new Error("the guard said nothing");
-  return [finding.ok, finding.detail, sentenceIn(finding, "detail", zhCn)];
+  return [finding.ok, finding.detail, messageText(recordedText(finding.detail, finding.message), CHINESE)];
 }
 
 test("a cluster that was taken says where that is written down", async () => {

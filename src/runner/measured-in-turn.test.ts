@@ -1,11 +1,11 @@
 // The promise of taking turns: a run that was sampled so says the same as one in which every shot was fired.
 import { assert, constantFrom, integer, property } from "fast-check";
 import { describe, expect, test } from "vitest";
+import { printedRun } from "../../test/support/printed-run.ts";
 import { type Behaviour, crashRun, down, held, row } from "../../test/support/synthetic-run.ts";
 import type { ProbeRow, RunEvent, Shot } from "../core/event.ts";
 import { SHOT } from "../core/probe.ts";
 import type { ProbeSummary, RunRecord } from "../core/record.ts";
-import { foldRun } from "../measure/fold.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 import { probes } from "../probes/index.ts";
 import { planRows } from "../probes/rows.ts";
@@ -47,7 +47,7 @@ function measured(members: readonly Behaviour[], inTurn: boolean, pace = 1): Run
       shots[index]?.push([n, code, afterMs]);
     }
   }
-  return foldRun(withShots(rows, shots), { head: "", problem: null });
+  return printedRun(withShots(rows, shots), { head: "", problem: null });
 }
 
 function withShots(rows: readonly ProbeRow[], shots: readonly (readonly Shot[])[]): readonly RunEvent[] {

@@ -7,10 +7,11 @@ import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
 import { THIS_MACHINE } from "../core/need.ts";
 import type { Plan } from "../core/plan.ts";
-import { sentenceIn } from "../core/recorded.ts";
+import { recordedText } from "../core/recorded.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { renderPlan } from "../report/plan-text.ts";
-import { zhCn } from "../text/zh-cn.ts";
+import { CHINESE } from "../text/languages.ts";
+import { messageText } from "../text/say.ts";
 import { runPlaybook } from "./execute.ts";
 import { checkNeeds } from "./guards.ts";
 import { makePlan, planDigest } from "./plan.ts";
@@ -59,12 +60,14 @@ test("what is missing is told in Chinese, too", () => {
   expect(missing.detail).toBe(
     "cp-1 needs etcd's restore tool to restore a snapshot: none; install it. cp-2 needs etcd's restore tool to restore a snapshot: none; install it",
   );
-  const [first] = sentenceIn(missing, "detail", zhCn).split("。");
+  const [first] = messageText(recordedText(missing.detail, missing.message), CHINESE).split("。");
   expect(first).toBe("cp-1 需要 etcd 的恢复工具（用途：恢复快照）：none；install it");
   const here = { on: THIS_MACHINE, what: '"x"', purpose: "run a command of the playbook", ok: false, found: "not found" };
   const alone = checkNeeds({ needs: [{ ...here, cure: "install it, or put it on PATH" }] } as unknown as Plan);
   expect(alone.detail).toBe('this machine needs "x" to run a command of the playbook: not found; install it, or put it on PATH');
-  expect(sentenceIn(alone, "detail", zhCn)).toBe('本机 需要 "x"（用途：执行演练手册中的命令）：没有找到；请安装，或将其加入 PATH');
+  expect(messageText(recordedText(alone.detail, alone.message), CHINESE)).toBe(
+    '本机 需要 "x"（用途：执行演练手册中的命令）：没有找到；请安装，或将其加入 PATH',
+  );
 });
 
 test("a plan shows what is needed and found; its digest does not change with it", async () => {

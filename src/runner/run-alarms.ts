@@ -7,7 +7,6 @@ import { recorded } from "../core/recorded.ts";
 import { collect } from "../measure/fold-collect.ts";
 import { measureRun } from "../measure/fold-steps.ts";
 import { windowOf } from "../measure/objectives.ts";
-import { en } from "../text/en.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -61,7 +60,7 @@ export async function followRunAlarms(
   return {
     url: alarms.url,
     answered: async (within) => {
-      const { windows } = measureRun(collect(readJournal(journal.file).events), en).evidence;
+      const { windows } = measureRun(collect(readJournal(journal.file).events)).evidence;
       for (const { spec, promise } of promised) {
         const window = windowOf(spec, windows);
         if (window !== undefined) await arrival(alarms, promise, { faultAtMs: window.faultAtMs, journal }, within);
@@ -114,7 +113,7 @@ function isFrom(stage: string, least: AlarmStage): boolean {
 
 function findingOf(alarms: Alarms, alert: string): GuardFinding {
   const stage = alarms.now(alert);
-  const why = alarms.seen().findLast((one) => one.alert === alert)?.why ?? en.fold.noReason;
+  const why = alarms.seen().findLast((one) => one.alert === alert)?.why ?? say`no reason given`;
   const found: Message =
     stage === "unread"
       ? say`Prometheus does not say how its alarms are: ${why}`

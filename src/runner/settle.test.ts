@@ -3,9 +3,9 @@ import { beforeEach, expect, test, vi } from "vitest";
 import { clock, resetClock } from "../../test/support/waiting-clock.ts";
 import type { EventBody } from "../core/event.ts";
 import type { Playbook } from "../core/playbook.ts";
-import { sentenceIn } from "../core/recorded.ts";
-import { say, type Text } from "../text/say.ts";
-import { zhCn } from "../text/zh-cn.ts";
+import { recordedText } from "../core/recorded.ts";
+import { CHINESE } from "../text/languages.ts";
+import { messageText, say, type Text } from "../text/say.ts";
 import type { Journal } from "./journal.ts";
 import type { Live } from "./live.ts";
 import { holdBetween, settleDown } from "./settle.ts";
@@ -52,7 +52,7 @@ async function settle(cluster: Cluster, options: Options = {}) {
     if (event.type === "hold") journaled.push([clock.nowMs, event.data.step]);
     if (event.type === "note") {
       journaled.push([clock.nowMs, event.data.text]);
-      inChinese.push(sentenceIn(event.data, "text", zhCn));
+      inChinese.push(messageText(recordedText(event.data.text, event.data.message), CHINESE));
     }
     if (event.type === "observed") journaled.push([clock.nowMs, `${event.data.what}: ${event.data.detail}`]);
   };

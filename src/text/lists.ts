@@ -1,5 +1,5 @@
 // Several texts in one, punctuated as the reader's language does it.
-import { type Message, say, type Text } from "./say.ts";
+import { type Message, messageText, say, type Text } from "./say.ts";
 
 const JOIN = {
   ",": (one: Text, other: Text): Message => say`${one}, ${other}`,
@@ -20,12 +20,21 @@ export function some(items: readonly Text[], shown = 3): Text {
   return more > 0 ? say`${names} and ${more} more` : names;
 }
 
-/** "a, b and c", or "a, b, c and 2 more" */
-export function joinNames(names: readonly string[]): Text {
-  const list = (listed: readonly string[]): Text => pairUp(listed, (one, other) => say`${one}, ${other}{@names}`);
-  if (names.length > 3) return say`${list(names.slice(0, 3))} and ${names.length - 3} more{@names}`;
+/** "a, b, c", of names: Chinese has a comma of its own for those. */
+export function listNames(names: readonly Text[]): Text {
+  return pairUp(names, (one, other) => say`${one}, ${other}{@names}`);
+}
+
+/** "a and b", "a, b and c", "a, b, c and 4 more" */
+export function joinNames(names: readonly Text[]): Text {
+  if (names.length > 3) return say`${listNames(names.slice(0, 3))} and ${names.length - 3} more{@names}`;
   const last = names.at(-1) ?? "";
-  return names.length < 2 ? last : say`${list(names.slice(0, -1))} and ${last}`;
+  return names.length < 2 ? last : say`${listNames(names.slice(0, -1))} and ${last}`;
+}
+
+/** Each text once. */
+export function distinct(texts: readonly Text[]): readonly Text[] {
+  return [...new Map(texts.map((text) => [messageText(text), text])).values()];
 }
 
 /** Joins by halves, so that a long list nests only a few levels deep. */

@@ -26,7 +26,7 @@ export interface Language {
 export const ENGLISH: Language = { lang: "en", words: {} };
 
 /** A count with its English forms, which become part of the sentence. */
-interface Counted {
+export interface Counted {
   readonly count: number;
   readonly forms: string;
 }
@@ -39,7 +39,7 @@ export function say(parts: TemplateStringsArray, ...values: readonly (Text | num
   return { say: sentence, with: values.map((value) => (isCounted(value) ? value.count : value)) };
 }
 
-function isCounted(value: unknown): value is Counted {
+export function isCounted(value: unknown): value is Counted {
   return typeof value === "object" && value !== null && "forms" in value;
 }
 
@@ -53,11 +53,22 @@ export function oneOrMany(count: number, one: string, many: string): Counted {
   return { count, forms: `${one}|${many}` };
 }
 
+const printers = new WeakMap<Message, (language: Language) => string>();
+
+/** Text that depends on printed words, such as a padded column. It is meant for pages: as stored data it is English only. */
+export function atPrint(print: (language: Language) => string): Message {
+  const message = { say: "{0}", with: [print(ENGLISH)] };
+  printers.set(message, print);
+  return message;
+}
+
 const SLOT = /\{(?:(\d+)(?::([^{}]*))?|@\w+)\}/g;
 
 /** Prints a message. A sentence that the language lacks is printed in English. */
 export function messageText(message: Text, language: Language = ENGLISH): string {
   if (typeof message === "string") return message;
+  const print = language.lang === "en" ? undefined : printers.get(message);
+  if (print !== undefined) return print(language);
   return translate(message.say, language).replace(SLOT, (_, index?: string, format?: string) =>
     index === undefined ? "" : slotText(message.with?.[Number(index)] ?? "", format, language),
   );

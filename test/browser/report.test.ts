@@ -1,13 +1,13 @@
 // The pages as people get them: opened from a file in a real browser, on a phone, in the dark, on paper, and by what a screen reader needs.
 import { expect, test } from "vitest";
 import type { RunRecord } from "../../src/core/record.ts";
-import { foldRun } from "../../src/measure/fold.ts";
 import { controlsHtml } from "../../src/report/controls-page.ts";
 import { renderHtml } from "../../src/report/html.ts";
 import type { IndexEntry } from "../../src/report/index-attempts.ts";
 import { renderIndex } from "../../src/report/index-page.ts";
 import { failedRecord, hostileRecord, passedRecord, RECORDS } from "../fixtures/record.ts";
 import { entry, model, restoredAfter } from "../support/index-entries.ts";
+import { printedRun } from "../support/printed-run.ts";
 import { type Behaviour, crashRun, FAILED, NOT_SAMPLED, row } from "../support/synthetic-run.ts";
 import { checkPages, DESK, inChromium, PHONE } from "./support/pages.ts";
 
@@ -50,7 +50,7 @@ function restless(): RunRecord {
       return n % 5 === 0 ? FAILED : 2;
     },
   }));
-  return foldRun(crashRun({ rows, untilMs: 600_000 }), { head: "", problem: null });
+  return printedRun(crashRun({ rows, untilMs: 600_000 }), { head: "", problem: null });
 }
 
 inChromium((tab) => {

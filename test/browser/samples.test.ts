@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { recordOf, renderRun } from "../../src/evidence/reports.ts";
 import { buildIndex, indexFiles } from "../../src/evidence/reports-index.ts";
 import { renderHtml } from "../../src/report/html.ts";
-import { zhCn } from "../../src/text/zh-cn.ts";
+import { CHINESE } from "../../src/text/languages.ts";
 import { checkPages, DESK, inChromium } from "./support/pages.ts";
 
 const samples = fileURLToPath(new URL("../../reports/samples/", import.meta.url));
@@ -22,10 +22,10 @@ const indexOptions = { asOf: "2026-11-22", drills: [], planned: [] };
 
 const PAGES: Readonly<Record<string, () => string>> = {
   ...Object.fromEntries(runs.map((dir) => [`sample ${basename(dir)}`, () => renderHtml(recordOf(dir), {})])),
-  ...Object.fromEntries(runs.map((dir) => [`chinese ${basename(dir)}`, () => renderRun(dir, "html", zhCn)])),
+  ...Object.fromEntries(runs.map((dir) => [`chinese ${basename(dir)}`, () => renderRun(dir, "html", CHINESE)])),
   index: () => indexFiles(buildIndex(samples, indexOptions))["index.html"],
   "index of a suite": () => indexFiles(buildIndex(suite, indexOptions))["index.html"],
-  "index of a suite in Chinese": () => indexFiles(buildIndex(suite, indexOptions), zhCn)["index.html"],
+  "index of a suite in Chinese": () => indexFiles(buildIndex(suite, indexOptions), CHINESE)["index.html"],
 };
 
 inChromium((tab) => {

@@ -8,8 +8,7 @@ import type { ClusterView, MemberView } from "../../src/core/view.ts";
 import { collect, type OutsideCluster } from "../../src/readiness/collect.ts";
 import { judge } from "../../src/readiness/judge.ts";
 import { rules } from "../../src/readiness/rules/index.ts";
-import { en } from "../../src/text/en.ts";
-import type { Messages } from "../../src/text/messages.ts";
+import { ENGLISH, type Language } from "../../src/text/say.ts";
 import { memoryTarget } from "./memory-target.ts";
 
 // oxlint-disable-next-line typescript/no-explicit-any -- tests reach into objects as the API serves them
@@ -134,13 +133,13 @@ export function histogram(name: string, seconds: number, labels = ""): string {
 /** The whole check, from the API's answers to the report. */
 export async function checkReady(
   cluster: ReadyCluster,
-  { accepted = [], text = en }: { readonly accepted?: readonly Acceptance[]; readonly text?: Messages } = {},
+  { accepted = [], language = ENGLISH }: { readonly accepted?: readonly Acceptance[]; readonly language?: Language } = {},
 ): Promise<ReadinessReport> {
   const signal = new AbortController().signal;
   const target = targetOf(cluster);
   const look = await collect({ target, view: await target.look(signal), outside: cluster.outside, sampleMs: 1 }, signal);
   const named = { type: "cluster", name: "prod", environment: "production", fingerprint: "f1", kubernetes: "v1.34.4" } as const;
-  return judge({ look, rules, accepted, target: named, at: NOW }, text);
+  return judge({ look, rules, accepted, target: named, at: NOW }, language);
 }
 
 /** Ids of what is found. */

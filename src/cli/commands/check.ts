@@ -4,12 +4,13 @@ import { isAtLeast, type ReadinessReport, SEVERITIES, type Severity } from "../.
 import type { Target } from "../../core/target.ts";
 import type { CollectOptions } from "../../readiness/collect.ts";
 import type { JudgeInput } from "../../readiness/judge.ts";
-import type { Messages } from "../../text/messages.ts";
+import { printLines } from "../../text/layout.ts";
+import { ENGLISH, type Language, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
 import { type Io, paint } from "../io.ts";
-import { LANG_OPTION, textFor } from "../lang.ts";
+import { LANG_OPTION, languageFor } from "../lang.ts";
 import { openTarget } from "../open-target.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { reportsDirOf } from "../run-many.ts";
@@ -76,7 +77,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 0, 0);
   const failOn = severityOf(options.text("fail-on") ?? "medium");
   const sampleMs = sampleOf(options.text("sample") ?? "10s");
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const inputs = await import("../check-inputs.ts");
   const [baseline, backupsPath] = [options.text("baseline"), options.text("backups")];
   const accepted = baseline === undefined ? [] : await inputs.readBaseline(io, baseline);
@@ -89,17 +90,17 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     io.interrupted,
   );
   const input = await look({ target, outside: { backups, restores }, sampleMs }, io.interrupted);
-  const [{ judge }, { en }] = await Promise.all([import("../../readiness/judge.ts"), import("../../text/en.ts")]);
+  const { judge } = await import("../../readiness/judge.ts");
   // What machines read is English, whoever runs it.
-  const report = judge({ ...input, accepted }, en);
-  const spoken = text.lang === "en" ? report : judge({ ...input, accepted }, text);
+  const report = judge({ ...input, accepted }, ENGLISH);
+  const spoken = language.lang === "en" ? report : judge({ ...input, accepted }, language);
   if (options.on("json")) io.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
   else {
     const { renderCheckText } = await import("../../report/check-text.ts");
     const style = (colour: Parameters<typeof paint>[1], shown: string): string => paint(io, colour, shown);
-    io.stdout.write(renderCheckText(spoken, text, { width: io.stdout.columns, all: options.on("all"), paint: style }));
+    io.stdout.write(renderCheckText(spoken, language, { width: io.stdout.columns, all: options.on("all"), paint: style }));
   }
-  await writeFiles(io, options, { report, spoken, text, failOn });
+  await writeFiles(io, options, { report, spoken, language, failOn });
   return report.findings.some(({ severity }) => isAtLeast(severity, failOn)) ? EXIT.failed : EXIT.passed;
 }
 
@@ -128,13 +129,13 @@ interface Written {
   /** In English. */
   readonly report: ReadinessReport;
   readonly spoken: ReadinessReport;
-  readonly text: Messages;
+  readonly language: Language;
   readonly failOn: Severity;
 }
 
-async function writeFiles(io: Io, options: ParsedOptions, { report, spoken, text, failOn }: Written): Promise<void> {
+async function writeFiles(io: Io, options: ParsedOptions, { report, spoken, language, failOn }: Written): Promise<void> {
   const formats: Readonly<Record<string, () => Promise<string>>> = {
-    html: async () => (await import("../../report/check-html.ts")).renderCheckHtml(spoken, text),
+    html: async () => (await import("../../report/check-html.ts")).renderCheckHtml(spoken, language),
     sarif: async () => (await import("../../report/check-sarif.ts")).renderCheckSarif(report),
     junit: async () => (await import("../../report/check-junit.ts")).renderCheckJunit(report, failOn),
     "write-baseline": async () => (await import("../../readiness/baseline.ts")).baselineOf(report, io.user),
@@ -144,7 +145,7 @@ async function writeFiles(io: Io, options: ParsedOptions, { report, spoken, text
     if (file === undefined) continue;
     // A baseline is edited by hand: it is not written over.
     await writeText(io, file, await render(), flag === "write-baseline" ? "keep" : "replace");
-    io.stderr.write(`${text.readiness.written(file)}\n`);
+    io.stderr.write(printLines([say`written to ${file}`], language));
   }
 }
 

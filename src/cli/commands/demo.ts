@@ -1,9 +1,10 @@
 import { EXIT } from "../../core/outcome.ts";
-import type { Messages } from "../../text/messages.ts";
+import { concat, printLines } from "../../text/layout.ts";
+import { type Language, say } from "../../text/say.ts";
 import { SHIPPED_PREFIX } from "../../util/package-files.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
-import { LANG_OPTION, textFor } from "../lang.ts";
+import { LANG_OPTION, languageFor } from "../lang.ts";
 import { loadPlaybooks } from "../load-playbooks.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
@@ -37,7 +38,7 @@ export const help: CommandHelp = {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 0);
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const registry = await loadRegistry();
   const json = options.on("json");
   const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}demo`], registry, {}, json);
@@ -58,21 +59,21 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     json,
     quiet: options.on("quiet"),
     verbose: options.on("verbose"),
-    text,
+    language,
   });
-  await conclude(io, done, { json, repeat: 1, text });
-  if (!json && !options.on("quiet")) io.stdout.write(nextSteps(io, text.terminal.next));
+  await conclude(io, done, { json, repeat: 1, language });
+  if (!json && !options.on("quiet")) io.stdout.write(nextSteps(io, language));
   return worstExit(done.map(({ exitCode }) => exitCode));
 }
 
 /** Commands to go on with, in the way in which this one was started. */
-function nextSteps({ env }: Io, says: Messages["terminal"]["next"]): string {
+function nextSteps({ env }: Io, language: Language): string {
   const firedrill = env["npm_command"] === "exec" ? "npx firedrill" : "firedrill";
   const steps = [
-    ["list", says.list],
-    ["plan leader-crash", says.plan],
-    ["up --name lab", says.up],
-    ["init", says.init],
+    ["list", say`every playbook that comes with Firedrill`],
+    ["plan leader-crash", say`what a drill would do, and how it would be undone`],
+    ["up --name lab", say`a cluster of your own to drill`],
+    ["init", say`write your first playbook`],
   ] as const;
-  return `\n${says.title}\n${steps.map(([command, what]) => `  ${firedrill} ${command.padEnd(18)}  ${what}\n`).join("")}`;
+  return printLines(["", say`Next:`, ...steps.map(([command, what]) => concat`  ${firedrill} ${command.padEnd(18)}  ${what}`)], language);
 }

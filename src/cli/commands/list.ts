@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { targetTypes } from "../../targets/index.ts";
+import { messageText } from "../../text/say.ts";
 import { SHIPPED_PREFIX } from "../../util/package-files.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
@@ -58,8 +59,8 @@ async function sectionsOf(what: string | undefined, io: Io): Promise<readonly Se
   const only = (rows: readonly Row[]): readonly Section[] => [{ heading: "", rows }];
   if (what === "targets") return only(targetTypes.flatMap(({ forms }) => forms));
   if (what === "rules") {
-    const [{ rules }, { en }] = await Promise.all([import("../../readiness/rules/index.ts"), import("../../text/en.ts")]);
-    return only(rules.map(({ id, severity }) => ({ id, severity, title: en.rules[id].title })));
+    const { rules } = await import("../../readiness/rules/index.ts");
+    return only(rules.map(({ id, severity, title }) => ({ id, severity, title: messageText(title) })));
   }
   const registry = await loadRegistry();
   if (what === "drills") return only(registry.drills.map(({ id, blastRadius, title }) => ({ id, breaks: blastRadius, title })));

@@ -1,5 +1,6 @@
 import { FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { messageText } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { freshSeed } from "../../util/random.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -59,7 +60,6 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const say = (line: string): void => io.stderr.write(`${line}\n`);
   const request = targetRequest(options);
   const spec = specFor(playbook, registry, targetWishes(options), request.type);
-  const { messageText } = await import("../../text/say.ts");
   const used = await useTarget(io, request, spec, (what) => say(messageText(what)), io.interrupted);
   try {
     const [

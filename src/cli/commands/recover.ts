@@ -1,16 +1,17 @@
 import { FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { errorOf, errorText, sentenceIn } from "../../core/recorded.ts";
+import { errorOf, errorText, recordedText } from "../../core/recorded.ts";
 import type { TargetName } from "../../core/target-type.ts";
 import { type ActiveRun, holderLives, listActive } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/sweep.ts";
 import { targetText } from "../../targets/index.ts";
-import type { Messages } from "../../text/messages.ts";
-import { type Message, messageJson, messageText, say, type Text } from "../../text/say.ts";
+import { printLines } from "../../text/layout.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Language, type Message, messageJson, messageText, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
-import { LANG_OPTION, textFor } from "../lang.ts";
+import { LANG_OPTION, languageFor } from "../lang.ts";
 import { openTarget } from "../open-target.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { closeLost, recoverInAnyCase } from "../recover-run.ts";
@@ -69,40 +70,42 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       hint: "nothing is recorded as left broken by it; see: firedrill status",
     });
   const dead = all.filter((active) => !holderLives(active));
-  const text = await textFor(io, help, options);
-  const told = text.terminal.recover;
+  const language = await languageFor(io, help, options);
   const print = (line: Text): void => {
-    if (!options.on("json")) io.stdout.write(`${messageText(line, text)}\n`);
+    if (!options.on("json")) io.stdout.write(`${messageText(line, language)}\n`);
   };
-  for (const active of all.filter(holderLives)) print(told.running(active.run, active.pid));
-  if (options.on("dry-run")) return dryRun(io, dead, named, options.on("sweep"), options.on("json"), text);
+  for (const active of all.filter(holderLives))
+    print(say`${active.run} is still running (pid ${active.pid}); end it with: firedrill stop ${active.run}`);
+  if (options.on("dry-run")) return dryRun(io, dead, named, options.on("sweep"), options.on("json"), language);
   const signer = signerIfUsable(io, options.text("key"));
   if (options.on("forget")) {
     if (wanted === undefined) throw new FiredrillError("USAGE", "--forget needs a run", { hint: "see: firedrill status" });
     for (const active of dead) {
-      await closeLost(io, active, say`forgotten by ${io.user}`, signer, text);
-      print(told.forgotten(active.run, targetText(active.target)));
+      await closeLost(io, active, say`forgotten by ${io.user}`, signer, language);
+      print(say`${active.run} is closed; nothing was put back on ${targetText(active.target)}`);
     }
     return EXIT.passed;
   }
   const sweeping = options.on("sweep") ? named : null;
   const recoverRuns = async (runs: readonly ActiveRun[]): Promise<readonly Recovered[]> => {
     const done: Recovered[] = [];
-    for (const active of runs) done.push(await recoverInAnyCase(io, active, signer, print, text));
+    for (const active of runs) done.push(await recoverInAnyCase(io, active, signer, print, language));
     return done;
   };
   const results = sweeping === null ? await recoverRuns(dead) : await recoverAndSweep(io, sweeping, dead, recoverRuns, print);
   for (const result of results) {
     if (options.on("json")) io.stdout.write(`${messageJson({ type: "recovered", ...result })}\n`);
-    for (const line of result.restored) print(told.restored(messageText(line, text)));
-    for (const line of result.left) print(told.stillBroken(messageText(line, text)));
+    for (const line of result.restored) print(say`restored: ${line}`);
+    for (const line of result.left) print(say`STILL BROKEN: ${line}`);
   }
-  if (results.length === 0) print(told.nothing);
+  if (results.length === 0) print(say`nothing to recover`);
   const left = results.some((result) => result.left.length > 0);
-  if (left) print(told.leftBroken);
+  if (left) print(say`The cluster is still broken. See what is wrong: firedrill status. Delete a disposable cluster: firedrill down NAME`);
   if (sweeping === null)
     for (const target of new Set(results.filter((result) => result.left.length > 0).map((result) => result.target)))
-      print(told.sweepNext(target));
+      print(
+        say`To repair what the journal does not know of, such as API servers that are down: firedrill recover --target ${target} --sweep`,
+      );
   return left ? EXIT.leftBroken : EXIT.passed;
 }
 
@@ -154,32 +157,25 @@ async function dryRun(
   name: TargetName | null,
   sweeping: boolean,
   json: boolean,
-  text: Messages,
+  language: Language,
 ): Promise<number> {
-  const told = text.terminal.recover;
   const { pendingOf } = await import("../../runner/recover.ts");
   let found = 0;
-  const print = (line: string, object: object | null): void => {
-    if (!json) io.stdout.write(`${line}\n`);
+  const print = (line: Text, object: object | null): void => {
+    if (!json) io.stdout.write(printLines([line], language));
     else if (object !== null) io.stdout.write(`${messageJson(object)}\n`);
   };
   for (const active of dead) {
     const pending = pendingOf(active);
     found += 1;
     const where = targetText(active.target);
-    print(
-      told.pending(
-        active.run,
-        where,
-        pending.length === 0 ? told.notClosed : pending.map((what) => messageText(what, text)).join(text.fold.semicolon),
-      ),
-      {
-        type: "pending",
-        run: active.run,
-        target: where,
-        pending,
-      },
-    );
+    const todo = pending.length === 0 ? say`was not closed; nothing is left to undo` : joinTexts(pending, ";");
+    print(say`${active.run} on ${where}: ${todo}`, {
+      type: "pending",
+      run: active.run,
+      target: where,
+      pending,
+    });
   }
   if (sweeping && name !== null) {
     await using opened = await openTarget(io, { ...name, inAnyState: true }, io.interrupted).catch((error: unknown) => {
@@ -190,7 +186,7 @@ async function dryRun(
     for (const residue of await opened.residue([], budget.signal)) {
       found += 1;
       const fix = residue.fix.map(opened.describe);
-      print(told.residue(sentenceIn(residue, "what", text), fix.join(text.fold.semicolon) || told.byHand), {
+      print(say`${recordedText(residue.what, residue.message)}: ${joinTexts(fix, ";") || say`by hand`}`, {
         type: "residue",
         kind: residue.kind,
         what: residue.what,
@@ -198,6 +194,6 @@ async function dryRun(
       });
     }
   }
-  if (found === 0) print(told.nothing, null);
+  if (found === 0) print(say`nothing to recover`, null);
   return found === 0 ? EXIT.passed : EXIT.leftBroken;
 }

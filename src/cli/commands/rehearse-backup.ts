@@ -9,7 +9,7 @@ import { parseDuration } from "../../util/duration.ts";
 import { SHIPPED_PREFIX } from "../../util/package-files.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
-import { LANG_OPTION, textFor } from "../lang.ts";
+import { LANG_OPTION, languageFor } from "../lang.ts";
 import { loadPlaybooks } from "../load-playbooks.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
@@ -86,7 +86,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 1, 1);
   const backup = await backupNamed(io, options.positionals[0] ?? "");
   const wanted = { ...wantedOf(io, options), ...volumeOf(options, backup) };
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const registry = await loadRegistry();
   const json = options.on("json");
   const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}backup-rehearsal`], registry, { backup }, json);
@@ -108,9 +108,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     json,
     quiet: options.on("quiet"),
     verbose: options.on("verbose"),
-    text,
+    language,
   });
-  await conclude(io, done, { json, repeat: 1, text });
+  await conclude(io, done, { json, repeat: 1, language });
   return worstExit(done.map(({ exitCode }) => exitCode));
 }
 

@@ -1,12 +1,15 @@
 import { relative } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { Messages } from "../../text/messages.ts";
+import { OUTCOME_TEXT } from "../../report/terms.ts";
+import { printLines } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { counted, type Language, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { APPROVAL_OPTIONS, approvalOf } from "../approval-options.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
-import { LANG_OPTION, textFor } from "../lang.ts";
+import { LANG_OPTION, languageFor } from "../lang.ts";
 import { loadPlaybooks } from "../load-playbooks.ts";
 import { numberFlag, setFlags } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
@@ -88,7 +91,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const planFile = options.text("plan");
   const approved = planFile === undefined ? null : await (await import("../plan-file.ts")).readPlanFile(io, planFile);
   const repeat = numberFlag(options, "repeat", 1, 1000) ?? 1;
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const done = await runMany(io, {
     playbooks,
     registry,
@@ -105,12 +108,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     json,
     quiet: options.on("quiet"),
     verbose: options.on("verbose"),
-    text,
+    language,
   });
-  await conclude(io, done, { json, repeat, text });
+  await conclude(io, done, { json, repeat, language });
   const { tellGithub } = await import("../github-summary.ts");
   const records = done.flatMap(({ record }) => record ?? []);
-  tellGithub(io, records, json, { records: done.flatMap(({ shown }) => shown ?? []), text });
+  tellGithub(io, records, json, { records: done.flatMap(({ shown }) => shown ?? []), language });
   return worstExit(done.map(({ exitCode }) => exitCode));
 }
 
@@ -118,10 +121,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 export async function conclude(
   io: Io,
   done: readonly RunDone[],
-  options: { readonly json: boolean; readonly repeat: number; readonly text: Messages },
+  options: { readonly json: boolean; readonly repeat: number; readonly language: Language },
 ): Promise<void> {
-  const { text } = options;
-  const say = text.terminal.summary;
+  const { language } = options;
   if (options.json) {
     for (const { playbook, exitCode, dir, record, seed } of done) {
       io.stdout.write(
@@ -134,8 +136,8 @@ export async function conclude(
   const { reportPage } = await import("../../evidence/reports.ts");
   for (const { shown, dir } of done) {
     if (shown === null || dir === null) continue;
-    io.stdout.write(`\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, text })}`);
-    io.stdout.write(`\n${say.report(`${relative(io.cwd, dir) || "."}/${reportPage(text)}`)}\n`);
+    io.stdout.write(`\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`);
+    io.stdout.write(printLines(["", say`Report: ${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}`], language));
   }
   if (options.repeat > 1) {
     const { renderRepeats, summarizeRepeats } = await import("../../report/repeat.ts");
@@ -143,12 +145,12 @@ export async function conclude(
       done.flatMap(({ record }) => (record === null ? [] : [record])),
       (record) => record.run.playbook.name,
     ).values()) {
-      io.stdout.write(`\n${renderRepeats(summarizeRepeats(records), text)}`);
+      io.stdout.write(`\n${renderRepeats(summarizeRepeats(records), language)}`);
     }
   }
   if (done.length > 1 && options.repeat === 1) {
     const counts = groupBy(done, ({ record }) => record?.outcome ?? "refused");
-    const outcomes = [...counts].map(([outcome, runs]) => say.outcomeCount(runs.length, text.terms.outcome[outcome]));
-    io.stdout.write(`\n${say.playbooks(done.length, outcomes.join(text.fold.comma))}\n`);
+    const outcomes = [...counts].map(([outcome, runs]) => say`${runs.length} ${OUTCOME_TEXT[outcome]}{@runs}`);
+    io.stdout.write(printLines(["", say`${counted(done.length, "playbook")}: ${listNames(outcomes)}`], language));
   }
 }

@@ -1,14 +1,12 @@
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { translated } from "../../core/recorded.ts";
 import { damageIn, type Residue } from "../../core/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target-type.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { lookAtCluster, lookForResidue } from "../../runner/look-again.ts";
 import { holderLives, listActive, lockHolder } from "../../runner/state.ts";
 import { targetText, targetTypes, typeOf } from "../../targets/index.ts";
-import { en } from "../../text/en.ts";
 import { deadline } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -95,7 +93,7 @@ async function look(io: Io, name: TargetName): Promise<Looked> {
     const residue = await lookForResidue(target, budget.signal);
     return {
       view,
-      residue: residue.map((left) => translated(left, "what", en)),
+      residue: residue.map(({ message: _message, ...left }) => left),
       problem: null,
       runningDrill: lockHolder(io.home, target.fingerprint)?.run ?? null,
     };

@@ -1,3 +1,4 @@
+import { counted, say } from "../../text/say.ts";
 import { growth } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
@@ -9,16 +10,22 @@ const FEWEST = 100;
 
 export const apiErrors = defineRule({
   id: "api-errors",
+  title: say`Fewer than 1 % of requests to the API fail`,
+  why: say`Server errors are retried, which adds load to a control plane that already struggles.`,
+  fix: say`See the API server's log, and which requests fail (apiserver_request_total by code, resource and verb).`,
   severity: "medium",
   needs: ["apiCounts"],
   source: "https://github.com/kubernetes-monitoring/kubernetes-mixin/blob/master/config.libsonnet",
-  judge: ({ apiCounts }, say) =>
-    eachProcess(apiCounts, (counted) => {
+  judge: ({ apiCounts }) =>
+    eachProcess(apiCounts, (counts) => {
       // An error of a node or a pod behind the server is none of its own.
-      const all = growth(counted, 'apiserver_request_total{subresource!="proxy"}');
-      const failed = growth(counted, 'apiserver_request_total{subresource!="proxy",code=~"5.."}');
+      const all = growth(counts, 'apiserver_request_total{subresource!="proxy"}');
+      const failed = growth(counts, 'apiserver_request_total{subresource!="proxy",code=~"5.."}');
       if (failed >= FEWEST_FAILED && failed / all >= MOST)
-        return { subject: counted.process, what: say.failed(counted.process, failed, all) };
-      return all < FEWEST ? { unchecked: say.quiet } : null;
+        return {
+          subject: counts.process,
+          what: say`${counts.process} answered ${failed} of ${counted(all, "request")} with a server error.`,
+        };
+      return all < FEWEST ? { unchecked: say`too little happened in the sample to judge it: --sample 1m looks for longer` } : null;
     }),
 });

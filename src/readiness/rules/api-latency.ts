@@ -1,3 +1,4 @@
+import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { p99Ms } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
@@ -9,13 +10,18 @@ const SINGLE = 'apiserver_request_sli_duration_seconds{verb!~"LIST|WATCH|WATCHLI
 
 export const apiLatency = defineRule({
   id: "api-latency",
+  title: say`API servers answer within 1 s`,
+  why: say`Controllers and kubelets work through the API: when it is slow today, recovery from a failure is slower still.`,
+  fix: say`See which requests are slow (apiserver_request_sli_duration_seconds by resource and verb), then etcd's disk and admission webhooks.`,
   severity: "medium",
   needs: ["apiCounts"],
   source: "https://github.com/kubernetes/community/blob/main/sig-scalability/slos/slos.md",
-  judge: ({ apiCounts }, say) =>
+  judge: ({ apiCounts }) =>
     eachProcess(apiCounts, (counted) => {
       const ms = p99Ms(counted, SINGLE);
-      if (ms === null) return { unchecked: say.quiet };
-      return ms <= SLOW_MS ? null : { subject: counted.process, what: say.slow(counted.process, formatDuration(ms)) };
+      if (ms === null) return { unchecked: say`too little happened in the sample to judge it: --sample 1m looks for longer` };
+      return ms <= SLOW_MS
+        ? null
+        : { subject: counted.process, what: say`${counted.process} needs ${formatDuration(ms)} for requests of a single object (p99).` };
     }),
 });

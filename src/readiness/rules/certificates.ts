@@ -1,3 +1,4 @@
+import { counted, say } from "../../text/say.ts";
 import { defineRule, type Found } from "../rule.ts";
 
 const DAY_MS = 86_400_000;
@@ -9,10 +10,13 @@ const AUTHORITY_DAYS = 180;
 
 export const certificates = defineRule({
   id: "certificates",
+  title: say`Certificates valid for 30 days or more`,
+  why: say`On the day that they expire, API servers, etcd members and kubelets stop talking to each other.`,
+  fix: say`Run kubeadm certs renew all on each control plane node, then restart its static pods.`,
   severity: "medium",
   needs: ["certificates"],
   source: "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/",
-  judge: ({ certificates: held }, say, nowMs) =>
+  judge: ({ certificates: held }, nowMs) =>
     held.flatMap(({ name, node, file, notAfter, authority, serial, servedSerial, servedNotAfter }): readonly Found[] => {
       const days = Math.floor((Date.parse(notAfter) - nowMs) / DAY_MS);
       const subject = `${node}/${name}`;
@@ -22,12 +26,21 @@ export const certificates = defineRule({
           {
             subject,
             severity: days < URGENT_DAYS ? "high" : "medium",
-            what: days < 0 ? say.expired(name, node) : say.left(name, node, days),
+            what: days < 0 ? say`${name} on ${node} has expired.` : say`${name} on ${node} expires in ${counted(days, "day")}.`,
             evidence,
-            ...(authority && { fix: say.authorityFix }),
+            ...(authority && { fix: say`Replace the authority before it expires: every certificate it signed goes with it.` }),
           },
         ];
       const isStale = servedSerial !== null && servedSerial !== serial;
-      return isStale ? [{ subject, what: say.stale(name, node), evidence: [servedNotAfter ?? "?"], fix: say.staleFix }] : [];
+      return isStale
+        ? [
+            {
+              subject,
+              what: say`${name} on ${node} was renewed, and its server still presents the old one.`,
+              evidence: [servedNotAfter ?? "?"],
+              fix: say`Restart the static pod that serves it.`,
+            },
+          ]
+        : [];
     }),
 });

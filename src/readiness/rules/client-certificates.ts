@@ -1,3 +1,4 @@
+import { say } from "../../text/say.ts";
 import { growthUpTo } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
@@ -6,13 +7,16 @@ const WEEK_S = 604_800;
 
 export const clientCertificates = defineRule({
   id: "client-certificates",
+  title: say`Clients of the API hold certificates for more than 7 days`,
+  why: say`A kubelet, controller or pipeline is about to lose its access.`,
+  fix: say`Find it on the control plane nodes (kubeadm certs check-expiration) and among kubeconfigs in use, and renew it.`,
   severity: "medium",
   needs: ["apiCounts"],
   source: "https://runbooks.prometheus-operator.dev/runbooks/kubernetes/kubeclientcertificateexpiration/",
-  judge: ({ apiCounts }, say) =>
+  judge: ({ apiCounts }) =>
     eachProcess(apiCounts, (counted) =>
       growthUpTo(counted, "apiserver_client_certificate_expiration_seconds", WEEK_S) === 0
         ? null
-        : { subject: counted.process, what: say.soon(counted.process) },
+        : { subject: counted.process, what: say`A client of ${counted.process} uses a certificate that expires within 7 days.` },
     ),
 });

@@ -1,3 +1,4 @@
+import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
 
 /** etcd warns from a second between peers: server/etcdserver/api/rafthttp/probing_status.go. */
@@ -5,16 +6,21 @@ const APART_MS = 1000;
 
 export const clocks = defineRule({
   id: "clocks",
+  title: say`Clocks agree`,
+  why: say`Certificates and leases are judged by the clock: etcd warns from 1 s apart, and tokens are refused when they seem to be from the future.`,
+  fix: say`See chronyc tracking or timedatectl on that node, and let all nodes follow the same time servers.`,
   severity: "medium",
   needs: ["clocks"],
   source: "https://github.com/etcd-io/etcd/blob/main/server/etcdserver/api/rafthttp/probing_status.go",
-  judge: ({ clocks: offsets }, say) => {
+  judge: ({ clocks: offsets }) => {
     const sorted = offsets.map(({ offsetMs }) => offsetMs).toSorted((a, b) => a - b);
     // Of the middle one: the runner's own clock may be what is wrong.
     const middle = sorted[Math.floor(sorted.length / 2)] ?? 0;
     return offsets.flatMap(({ node, offsetMs, withinMs }) => {
       const apart = Math.abs(offsetMs - middle);
-      return apart - withinMs > APART_MS ? [{ subject: node, what: say.apart(node, (apart / 1000).toFixed(1)) }] : [];
+      return apart - withinMs > APART_MS
+        ? [{ subject: node, what: say`The clock of ${node} is ${(apart / 1000).toFixed(1)} s off the others.` }]
+        : [];
     });
   },
 });

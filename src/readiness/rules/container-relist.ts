@@ -1,3 +1,4 @@
+import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { p99Ms } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
@@ -8,12 +9,17 @@ const SLOW_MS = 1000;
 
 export const containerRelist = defineRule({
   id: "container-relist",
+  title: say`Kubelets see their containers within 1 s`,
+  why: say`A kubelet that takes three minutes for it is marked NotReady, and its pods are moved away.`,
+  fix: say`See the container runtime's log (journalctl -u containerd), the number of dead containers and the node's disk.`,
   severity: "medium",
   needs: ["kubeletCounts"],
   source: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet.go",
-  judge: ({ kubeletCounts }, say) =>
+  judge: ({ kubeletCounts }) =>
     eachProcess(kubeletCounts, (counted) => {
       const ms = p99Ms(counted, "kubelet_pleg_relist_duration_seconds");
-      return ms === null || ms <= SLOW_MS ? null : { subject: counted.process, what: say.slow(counted.process, formatDuration(ms)) };
+      return ms === null || ms <= SLOW_MS
+        ? null
+        : { subject: counted.process, what: say`${counted.process} needs ${formatDuration(ms)} to list its containers (p99).` };
     }),
 });

@@ -1,3 +1,4 @@
+import { oneOrMany, say } from "../../text/say.ts";
 import { capped } from "../../util/capped.ts";
 import { defineRule } from "../rule.ts";
 
@@ -5,11 +6,21 @@ const FEWEST = 3;
 
 export const controlPlaneNodes = defineRule({
   id: "control-plane-nodes",
+  title: say`Three control plane nodes or more`,
+  why: say`With fewer, the next node that fails takes the API or etcd's quorum with it.`,
+  fix: say`Add control plane nodes until there are three: kubeadm join --control-plane, or what your installer offers.`,
   severity: "high",
   needs: ["planes"],
   source: "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/",
-  judge: ({ planes: { all } }, say) => {
-    if (all.length === 0) return [{ unchecked: say.managed }];
-    return all.length >= FEWEST ? [] : [{ subject: "", what: say.few(all.length, capped(all.map(({ name }) => name))) }];
+  judge: ({ planes: { all } }) => {
+    if (all.length === 0) return [{ unchecked: say`no node is marked as control plane: whoever provides the cluster runs it` }];
+    return all.length >= FEWEST
+      ? []
+      : [
+          {
+            subject: "",
+            what: say`There ${oneOrMany(all.length, "is 1 control plane node", "are # control plane nodes")}: ${capped(all.map(({ name }) => name))}.`,
+          },
+        ];
   },
 });

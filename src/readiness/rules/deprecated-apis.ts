@@ -1,13 +1,17 @@
+import { say } from "../../text/say.ts";
 import { gauge } from "../counted.ts";
 import { defineRule } from "../rule.ts";
 import { parseVersion } from "../versions.ts";
 
 export const deprecatedApis = defineRule({
   id: "deprecated-apis",
+  title: say`No requests to APIs that will be removed`,
+  why: say`Whoever sends them stops working on the day of that upgrade.`,
+  fix: say`Find the client in the audit log (annotation k8s.io/deprecated) and update it before the upgrade.`,
   severity: "low",
   needs: ["apiCounts", "version"],
   source: "https://kubernetes.io/docs/reference/using-api/deprecation-guide/",
-  judge: ({ apiCounts: { processes }, version }, say) => {
+  judge: ({ apiCounts: { processes }, version }) => {
     const used = new Map(
       processes.flatMap((counted) =>
         gauge(counted, 'apiserver_requested_deprecated_apis{removed_release!=""}')
@@ -21,7 +25,11 @@ export const deprecatedApis = defineRule({
     const next = (parseVersion(version)?.minor ?? 0) + 1;
     return [...used].map(([resource, release]) => {
       const isNext = (parseVersion(release)?.minor ?? Number.POSITIVE_INFINITY) <= next;
-      return { subject: resource, severity: isNext ? "medium" : "low", what: say.used(resource, release) };
+      return {
+        subject: resource,
+        severity: isNext ? "medium" : "low",
+        what: say`Something requests ${resource}, which Kubernetes ${release} removes.`,
+      };
     });
   },
 });

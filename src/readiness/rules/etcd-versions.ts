@@ -1,3 +1,4 @@
+import { say } from "../../text/say.ts";
 import { capped } from "../../util/capped.ts";
 import { defineRule, type Found } from "../rule.ts";
 import { isOlder, parseVersion } from "../versions.ts";
@@ -16,31 +17,43 @@ const TRAPS = [
 
 export const etcdVersions = defineRule({
   id: "etcd-versions",
+  title: say`etcd versions that go together and with Kubernetes`,
+  why: say`Mixed or outdated versions surface during an upgrade or a restore, when there is the least time for them.`,
+  fix: say`Upgrade etcd one member at a time, to the newest patch release of its minor version first.`,
   severity: "medium",
   needs: ["etcd", "version"],
   source: "https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/",
-  judge: ({ etcd: { members }, version: kubernetes }, say) => {
+  judge: ({ etcd: { members }, version: kubernetes }) => {
     const versions = [...new Set(members.flatMap(({ version }) => version ?? []))].toSorted((a, b) => (isOlder(a, b) ? -1 : 1));
     const [oldest] = versions;
     if (oldest === undefined) return [];
     const found: Found[] = [];
     if (versions.length > 1) {
       const evidence = members.map(({ name, version }) => `${name} ${version ?? "?"}`);
-      found.push({ subject: "mixed", what: say.mixed(versions.join(", ")), evidence });
+      found.push({ subject: "mixed", what: say`Members run different versions: ${versions.join(", ")}.`, evidence });
     }
     // etcd's own warning about 3.5.0 to 3.5.2.
     const corrupting = members.filter(({ version }) => /^3\.5\.[0-2]$/.test(version ?? ""));
     if (corrupting.length > 0) {
       const names = capped(corrupting.map(({ name }) => name));
-      found.push({ subject: "corrupting", severity: "high", what: say.corrupting(names, corrupting[0]?.version ?? "") });
+      found.push({
+        subject: "corrupting",
+        severity: "high",
+        what: say`${names}: etcd ${corrupting[0]?.version ?? ""} can corrupt data when it is killed.`,
+      });
     }
     const minor = parseVersion(kubernetes)?.minor ?? 0;
     const wanted = WANTED.find(({ kubernetesMinor }) => minor >= kubernetesMinor);
     if (wanted !== undefined && isOlder(oldest, wanted.etcd))
-      found.push({ subject: "too-old", what: say.tooOld(oldest, kubernetes, wanted.etcd) });
+      found.push({ subject: "too-old", what: say`etcd ${oldest} is older than Kubernetes ${kubernetes} wants (${wanted.etcd}).` });
     const trap = TRAPS.find(({ minor: at, first }) => parseVersion(oldest)?.minor === at && isOlder(oldest, first));
     if (trap !== undefined)
-      found.push({ subject: "upgrade", severity: "low", what: say.trap(oldest, trap.next, trap.first), evidence: [say.trapWhy] });
+      found.push({
+        subject: "upgrade",
+        severity: "low",
+        what: say`Before going from etcd ${oldest} to ${trap.next}, upgrade every member to ${trap.first}.`,
+        evidence: [say`Members that were removed long ago can come back during that upgrade, and quorum is lost.`],
+      });
     return found;
   },
 });

@@ -1,18 +1,21 @@
-import { messageText } from "../../text/say.ts";
+import { messageText, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { defineRule } from "../rule.ts";
 
 export const healers = defineRule({
   id: "healers",
+  title: say`Nothing that would fight a drill`,
+  why: say`A healer that replaces or reboots a node while it is drilled takes the undo with it.`,
+  fix: say`Pause it for the drill.`,
   severity: "low",
   needs: ["healers"],
   source: "https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/healthchecking",
-  judge: ({ healers: all }, say) =>
+  judge: ({ healers: all }) =>
     all.map((healer) => {
       const [name, pause] = [messageText(healer.name), messageText(healer.pause)];
       return {
         subject: name,
-        what: say.acts(name, healer.actsAfterMs === null ? null : formatDuration(healer.actsAfterMs)),
+        what: healer.actsAfterMs === null ? say`${name} acts at any time.` : say`${name} acts after ${formatDuration(healer.actsAfterMs)}.`,
         fix: `${pause.slice(0, 1).toUpperCase()}${pause.slice(1)}.`,
       };
     }),

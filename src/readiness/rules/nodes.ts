@@ -1,4 +1,5 @@
 import { conditionOf, isNodeReady } from "../../core/kube-objects.ts";
+import { say } from "../../text/say.ts";
 import { isControlPlane } from "../collect-machines.ts";
 import { defineRule, type Found } from "../rule.ts";
 
@@ -6,24 +7,40 @@ const PRESSURE = ["MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnava
 
 export const nodes = defineRule({
   id: "nodes",
+  title: say`Nodes ready and without pressure`,
+  why: say`Their pods move to the nodes that are left, which then have to carry the next failure as well.`,
+  fix: say`See kubectl describe node and the kubelet's log on it (journalctl -u kubelet).`,
   severity: "medium",
   needs: ["nodes"],
   source: "https://kubernetes.io/docs/reference/node/node-status/#condition",
-  judge: ({ nodes: all }, say) =>
+  judge: ({ nodes: all }) =>
     all.flatMap((node): readonly Found[] => {
       const { name } = node.metadata;
       if (!isNodeReady(node)) {
         const why = (conditionOf(node, "Ready")?.message ?? "").replace(/\.$/, "");
-        return [{ subject: name, severity: isControlPlane(node) ? "high" : "medium", what: say.notReady(name, why) }];
+        return [
+          {
+            subject: name,
+            severity: isControlPlane(node) ? "high" : "medium",
+            what: why === "" ? say`${name} is not ready.` : say`${name} is not ready: ${why}.`,
+          },
+        ];
       }
       return [
         ...PRESSURE.filter((type) => conditionOf(node, type)?.status === "True").map((type) => ({
           subject: `${name}/${type}`,
-          what: say.pressure(name, type),
+          what: say`${name} reports ${type}.`,
           evidence: [conditionOf(node, type)?.message ?? ""],
         })),
         ...(node.spec?.unschedulable === true
-          ? [{ subject: `${name}/cordoned`, severity: "low" as const, what: say.cordoned(name), fix: say.cordonedFix }]
+          ? [
+              {
+                subject: `${name}/cordoned`,
+                severity: "low" as const,
+                what: say`${name} is cordoned: nothing new is scheduled there.`,
+                fix: say`Uncordon it when the maintenance is over: kubectl uncordon.`,
+              },
+            ]
           : []),
       ];
     }),

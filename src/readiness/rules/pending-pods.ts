@@ -1,3 +1,4 @@
+import { counted, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { defineRule } from "../rule.ts";
@@ -9,15 +10,18 @@ const LONG_MIN = 5;
 
 export const pendingPods = defineRule({
   id: "pending-pods",
+  title: say`Pods find a node`,
+  why: say`A cluster without room for its pods today has none for those of a node that fails.`,
+  fix: say`See kubectl describe pod: add nodes, lower requests, or mend the affinity or taint that it names.`,
   severity: "medium",
   needs: ["pods"],
   source: "https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/#my-pod-stays-pending",
-  judge: ({ pods }, say, nowMs) => {
+  judge: ({ pods }, nowMs) => {
     const minutesOf = ({ createdAt }: { readonly createdAt: string }): number => Math.floor((nowMs - Date.parse(createdAt)) / MINUTE_MS);
     const stuck = pods.filter((pod) => pod.phase === "Pending" && pod.unschedulable !== null && minutesOf(pod) >= LONG_MIN);
     return [...groupBy(stuck, ownerKey)].map(([owner, of]) => ({
       subject: owner,
-      what: say.stuck(owner, of.length, formatDuration(Math.max(...of.map(minutesOf)) * MINUTE_MS)),
+      what: say`${counted(of.length, "pod")} of ${owner} found no node for ${formatDuration(Math.max(...of.map(minutesOf)) * MINUTE_MS)}.`,
       evidence: [...new Set(of.map(({ unschedulable }) => unschedulable ?? ""))],
     }));
   },

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ago, checkReady, foundIn, histogram, pod, type ReadyCluster, readyCluster } from "../../../test/support/ready-cluster.ts";
-import { zhCn } from "../../text/zh-cn.ts";
+import { CHINESE } from "../../text/languages.ts";
 import { rules } from "./index.ts";
 
 const NODES = "/api/v1/nodes";
@@ -244,7 +244,7 @@ test("every rule finds something above, and says it in Chinese as well", async (
   for (const [, fault] of FAULTS) {
     const cluster = readyCluster();
     fault(cluster);
-    for (const { rule, what } of (await checkReady(cluster, { text: zhCn })).findings) {
+    for (const { rule, what } of (await checkReady(cluster, { language: CHINESE })).findings) {
       seen.add(rule);
       expect(what).toMatch(/[\u4e00-\u9fff]/);
     }

@@ -1,14 +1,18 @@
 import { isNodeReady } from "../../core/kube-objects.ts";
+import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { defineRule } from "../rule.ts";
 import { isServing, ownerKey, workloadKey } from "../workloads.ts";
 
 export const sameNode = defineRule({
   id: "same-node",
+  title: say`Replicas run on different nodes`,
+  why: say`They fail together when that node does.`,
+  fix: say`Add topologySpreadConstraints or a podAntiAffinity over kubernetes.io/hostname, then restart the rollout.`,
   severity: "medium",
   needs: ["workloads", "pods", "nodes"],
   source: "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
-  judge: ({ workloads, pods, nodes }, say) => {
+  judge: ({ workloads, pods, nodes }) => {
     const usable = nodes.filter((node) => isNodeReady(node) && node.spec?.unschedulable !== true && (node.spec?.taints ?? []).length === 0);
     if (usable.length < 2) return [];
     const podsOf = groupBy(pods.filter(isServing), ownerKey);
@@ -17,7 +21,9 @@ export const sameNode = defineRule({
       const running = podsOf.get(key) ?? [];
       const on = new Set(running.map(({ node }) => node));
       const [node] = on;
-      return running.length < 2 || on.size > 1 ? [] : [{ subject: key, what: say.together(key, running.length, node ?? "?") }];
+      return running.length < 2 || on.size > 1
+        ? []
+        : [{ subject: key, what: say`All ${running.length} replicas of ${key} run on ${node ?? "?"}.` }];
     });
   },
 });

@@ -1,3 +1,4 @@
+import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { p99Ms } from "../counted.ts";
 import { defineRule } from "../rule.ts";
@@ -6,18 +7,22 @@ const SLOW_MS = 5000;
 
 export const schedulingTime = defineRule({
   id: "scheduling-time",
+  title: say`Pods are scheduled within 5 s`,
+  why: say`After a node fails all of its pods go through the scheduler at once.`,
+  fix: say`See the scheduler's log for slow extenders, and the affinities and spread constraints of the largest workloads.`,
   severity: "medium",
   needs: ["schedulerCounts"],
   source: "https://github.com/kubernetes/community/blob/main/sig-scalability/slos/pod_startup_latency.md",
-  judge: ({ schedulerCounts }, say) => {
+  judge: ({ schedulerCounts }) => {
     // Only the one that leads places pods.
     const times = schedulerCounts.processes.map((counted) => ({
       process: counted.process,
       ms: p99Ms(counted, "scheduler_pod_scheduling_sli_duration_seconds"),
     }));
-    if (times.every(({ ms }) => ms === null)) return [{ unchecked: say.quiet }];
+    if (times.every(({ ms }) => ms === null))
+      return [{ unchecked: say`too little happened in the sample to judge it: --sample 1m looks for longer` }];
     return times.flatMap(({ process, ms }) =>
-      ms === null || ms <= SLOW_MS ? [] : [{ subject: process, what: say.slow(process, formatDuration(ms)) }],
+      ms === null || ms <= SLOW_MS ? [] : [{ subject: process, what: say`${process} needs ${formatDuration(ms)} to place a pod (p99).` }],
     );
   },
 });

@@ -1,3 +1,4 @@
+import { counted, say } from "../../text/say.ts";
 import { capped } from "../../util/capped.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { defineRule } from "../rule.ts";
@@ -9,10 +10,13 @@ const MOST_BEHIND_BEFORE_25 = 2;
 
 export const versionSkew = defineRule({
   id: "version-skew",
+  title: say`Kubelets within the supported version skew`,
+  why: say`Kubelets outside of it are untested with this API server, and block the next upgrade of the control plane.`,
+  fix: say`Upgrade these nodes, oldest first: drain, upgrade kubelet, uncordon.`,
   severity: "medium",
   needs: ["version", "nodes"],
   source: "https://kubernetes.io/releases/version-skew-policy/",
-  judge: ({ version: server, nodes }, say) => {
+  judge: ({ version: server, nodes }) => {
     const serverMinor = parseVersion(server)?.minor;
     if (serverMinor === undefined) return [];
     const byVersion = groupBy(nodes, ({ status }) => status?.nodeInfo?.kubeletVersion ?? "");
@@ -22,8 +26,19 @@ export const versionSkew = defineRule({
       if (minor === undefined) return [];
       const most = minor < 25 ? MOST_BEHIND_BEFORE_25 : MOST_BEHIND;
       const evidence = [capped(on.map(({ metadata }) => metadata.name))];
-      if (minor > serverMinor) return [{ subject: version, what: say.newer(version, on.length, server), evidence }];
-      return serverMinor - minor > most ? [{ subject: version, what: say.older(version, on.length, server, most), evidence }] : [];
+      if (minor > serverMinor)
+        return [
+          { subject: version, what: say`${counted(on.length, "kubelet")} at ${version}, newer than the API server (${server}).`, evidence },
+        ];
+      return serverMinor - minor > most
+        ? [
+            {
+              subject: version,
+              what: say`${counted(on.length, "kubelet")} at ${version}, more than ${most} minor versions behind the API server (${server}).`,
+              evidence,
+            },
+          ]
+        : [];
     });
   },
 });

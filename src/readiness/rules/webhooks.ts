@@ -1,3 +1,4 @@
+import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
 import { isServing, servicesOf } from "../workloads.ts";
 
@@ -5,10 +6,13 @@ const ENOUGH = 2;
 
 export const webhooks = defineRule({
   id: "webhooks",
+  title: say`Admission webhooks survive a failure`,
+  why: say`A webhook that fails closed blocks what it covers while its pods are down, often also the pods that would bring it back.`,
+  fix: say`Run two replicas or more on different nodes, exclude kube-system and its own namespace, or set failurePolicy: Ignore.`,
   severity: "medium",
   needs: ["webhooks", "services", "pods"],
   source: "https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/",
-  judge: ({ webhooks: all, services, pods }, say) =>
+  judge: ({ webhooks: all, services, pods }) =>
     all.flatMap(({ configuration, name, failClosed, service }) => {
       const own = services.filter(({ metadata }) => metadata.namespace === service?.namespace && metadata.name === service?.name);
       // Without a selector somebody else fills in its endpoints.
@@ -20,7 +24,10 @@ export const webhooks = defineRule({
         {
           subject: `${configuration}/${name}`,
           severity: ready === 0 ? "high" : "medium",
-          what: ready === 0 ? say.down(name, target) : say.one(name, target),
+          what:
+            ready === 0
+              ? say`${name} fails closed, and ${target} has no ready pod: what it covers cannot be created or changed now.`
+              : say`${name} fails closed, and ${target} has 1 ready pod.`,
         },
       ];
     }),

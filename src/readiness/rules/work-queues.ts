@@ -1,3 +1,4 @@
+import { counted, say } from "../../text/say.ts";
 import { gauge } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
@@ -6,17 +7,27 @@ const MANY = 100;
 
 export const workQueues = defineRule({
   id: "work-queues",
+  title: say`Controllers keep up with their work`,
+  why: say`What waits in a queue is not repaired: pods are not replaced, endpoints not updated, nodes not marked.`,
+  fix: say`See the controller manager's log, whether it is throttled by the API server, and what creates that many objects.`,
   severity: "medium",
   needs: ["managerCounts"],
   source: "https://kubernetes.io/docs/reference/instrumentation/metrics/",
-  judge: ({ managerCounts }, say) =>
-    eachProcess(managerCounts, (counted) => {
-      const before = new Map(gauge(counted, "workqueue_depth", "before").map(({ labels, value }) => [labels.get("name"), value]));
-      return gauge(counted, "workqueue_depth").flatMap(({ labels, value }) => {
+  judge: ({ managerCounts }) =>
+    eachProcess(managerCounts, (counts) => {
+      const before = new Map(gauge(counts, "workqueue_depth", "before").map(({ labels, value }) => [labels.get("name"), value]));
+      return gauge(counts, "workqueue_depth").flatMap(({ labels, value }) => {
         const queue = labels.get("name") ?? "";
         const was = before.get(queue) ?? 0;
         // Less than before: it is being worked off.
-        return was < MANY || value < was ? [] : [{ subject: queue, what: say.behind(queue, counted.process, value) }];
+        return was < MANY || value < was
+          ? []
+          : [
+              {
+                subject: queue,
+                what: say`${counted(value, "object")} wait in the queue ${queue} of ${counts.process}, and their number does not fall.`,
+              },
+            ];
       });
     }),
 });

@@ -2,9 +2,11 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import { printLines } from "../../../text/layout.ts";
+import { counted, messageText, say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
@@ -30,14 +32,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 2, Number.POSITIVE_INFINITY);
   const [out = "", ...names] = options.positionals;
-  const say = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const [{ isMerged }, { mergeLedgers }] = await Promise.all([
     import("../../../runner/ledger-chain.ts"),
     import("../../../evidence/ledger/merge.ts"),
   ]);
   const { writeFileAtomic } = await import("../../../util/atomic-file.ts");
   const { oneLine } = await import("../../../report/escape.ts");
-  const { messageText } = await import("../../../text/say.ts");
   const file = resolve(io.cwd, out);
   if (existsSync(file) && statSync(file).isDirectory())
     throw new FiredrillError("USAGE", `"${out}" is a folder`, { hint: "name the file to write first, then the ledgers to read" });
@@ -51,8 +52,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const merged = mergeLedgers([...before, ...inputs]);
   writeFileAtomic(file, merged.text);
   const { sources, lines, problems } = merged;
-  io.stdout.write(`${say.evidence.ledger.merged(relative(io.cwd, file), lines, sources)}\n`);
-  for (const problem of problems) io.stdout.write(`  ✗ ${oneLine(messageText(problem, say))}\n`);
+  io.stdout.write(printLines([say`${relative(io.cwd, file)}: ${counted(lines, "line")} of ${counted(sources, "source")}`], language));
+  for (const problem of problems) io.stdout.write(`  ✗ ${oneLine(messageText(problem, language))}\n`);
   return problems.length === 0 ? EXIT.passed : EXIT.failed;
 }
 

@@ -2,9 +2,10 @@ import { existsSync, statSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import { messageJson } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { reportsDirOf } from "../../run-many.ts";
 
@@ -56,14 +57,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       hint: "name a reports folder or a ledger's file; the first run makes one",
     });
   }
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const { checkLedger } = await import("../../../evidence/ledger/check.ts");
   const checked = checkLedger(file, reports === undefined ? dirname(file) : resolve(io.cwd, reports), options.text("head"));
-  const { messageJson } = await import("../../../text/say.ts");
   if (options.on("json")) io.stdout.write(`${messageJson(checked)}\n`);
   else {
     const { renderLedgerCheck } = await import("../../../report/ledger-text.ts");
-    io.stdout.write(renderLedgerCheck(relative(io.cwd, file), checked, text));
+    io.stdout.write(renderLedgerCheck(relative(io.cwd, file), checked, language));
   }
   return checked.ok ? EXIT.passed : EXIT.failed;
 }

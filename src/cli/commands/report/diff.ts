@@ -3,12 +3,11 @@ import { relative } from "node:path";
 import { FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/record.ts";
-import type { Messages } from "../../../text/messages.ts";
-import { say } from "../../../text/say.ts";
+import { type Language, say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { runFolder } from "../../run-folder.ts";
 import { reportsDirOf } from "../../run-many.ts";
 
@@ -57,7 +56,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw new FiredrillError("USAGE", `--fail-on "${failOn}" is not known`, { hint: "use --fail-on slower" });
   }
   const reportsDir = reportsDirOf(io, options.text("reports"));
-  const language = options.on("json") ? null : await textFor(io, help, options);
+  const language = options.on("json") ? null : await languageFor(io, help, options);
   const { text, worse } = options.on("quarter")
     ? await quarters(io, reportsDir, a, b, language)
     : await runs(io, reportsDir, a, b, language);
@@ -71,7 +70,7 @@ interface Compared {
 }
 
 /** `say`: null for JSON. */
-async function runs(io: Io, reportsDir: string, a: string, b: string, language: Messages | null): Promise<Compared> {
+async function runs(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
   const [{ readRecord }, { diffRuns }, { renderRunDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/run-summary.ts"),
     import("../../../report/diff.ts"),
@@ -90,7 +89,7 @@ async function runs(io: Io, reportsDir: string, a: string, b: string, language: 
   return { text: language === null ? `${messageJson(diff)}\n` : renderRunDiff(diff, language), worse };
 }
 
-async function quarters(io: Io, reportsDir: string, a: string, b: string, language: Messages | null): Promise<Compared> {
+async function quarters(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
   for (const quarter of [a, b]) {
     if (!/^\d{4}Q[1-4]$/.test(quarter)) {
       throw new FiredrillError("USAGE", `"${quarter}" is no quarter`, { hint: "write it as 2026Q4" });

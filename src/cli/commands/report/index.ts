@@ -1,9 +1,11 @@
 import { relative, resolve } from "node:path";
 import { EXIT } from "../../../core/outcome.ts";
+import { printLines } from "../../../text/layout.ts";
+import { counted, messageText, say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { expectFolder } from "../../run-folder.ts";
 import { reportsDirOf } from "../../run-many.ts";
@@ -39,7 +41,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [dir] = options.positionals;
   const reportsDir = dir === undefined ? reportsDirOf(io, options.text("reports")) : resolve(io.cwd, dir);
   expectFolder(io, reportsDir);
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const input = await historyInput(io, reportsDir, options);
   if (input === null) return EXIT.usage;
   const { indexFiles, writeIndex } = await import("../../../evidence/reports-index.ts");
@@ -48,9 +50,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   const { oneLine } = await import("../../../report/escape.ts");
-  const { messageText } = await import("../../../text/say.ts");
-  const file = writeIndex(reportsDir, input, text);
-  io.stdout.write(`${text.terminal.index.written(relative(io.cwd, file), input.runs.length, input.attempts.length)}\n`);
-  for (const problem of input.problems ?? []) io.stdout.write(`  ✗ ${oneLine(messageText(problem, text))}\n`);
+  const file = writeIndex(reportsDir, input, language);
+  io.stdout.write(
+    printLines(
+      [say`${relative(io.cwd, file)}: ${counted(input.runs.length, "run")}, ${counted(input.attempts.length, "attempt")} in the ledger`],
+      language,
+    ),
+  );
+  for (const problem of input.problems ?? []) io.stdout.write(`  ✗ ${oneLine(messageText(problem, language))}\n`);
   return EXIT.passed;
 }

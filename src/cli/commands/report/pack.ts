@@ -2,9 +2,11 @@ import { relative, resolve } from "node:path";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RedactField } from "../../../evidence/redact/rules.ts";
 import type { Period } from "../../../report/quarter.ts";
+import { printLines } from "../../../text/layout.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
@@ -62,7 +64,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { keysOf } = await import("../../verify-keys.ts");
   const { writePack } = await import("../../../evidence/pack/write.ts");
   const fields = await fieldsOf(options);
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const packed = writePack({
     reportsDir: reportsDirOf(io, options.text("reports")),
     period,
@@ -71,14 +73,14 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     redact: fields === null ? null : { fields, words: options.list("redact-word"), salts: pathOf(io, options.text("salts")) },
   });
   const { oneLine } = await import("../../../report/escape.ts");
-  const { messageText } = await import("../../../text/say.ts");
-  const say = (line: string): void => io.stdout.write(`${oneLine(line)}\n`);
-  const { pack } = text.evidence;
+  const print = (line: Text): void => io.stdout.write(printLines([oneLine(line)], language));
   const failed = packed.runs.filter(({ verified }) => !verified.ok);
-  say(pack.written(relative(io.cwd, packed.out) || ".", packed.runs.length, period.name, packed.runs.length - failed.length));
-  for (const { folder, verified } of failed) say(pack.doesNotHold(folder, messageText(verified.firstProblem ?? "", text)));
-  for (const { folder, why } of packed.leftOut) say(pack.leftOut(folder, messageText(why, text)));
-  if (packed.salts !== null) say(pack.salts(relative(io.cwd, packed.salts)));
+  print(
+    say`${relative(io.cwd, packed.out) || "."}: ${counted(packed.runs.length, "run")} of ${period.name}, ${counted(packed.runs.length - failed.length, "holds", "hold")} as far as checked`,
+  );
+  for (const { folder, verified } of failed) print(say`does not hold: ${folder}: ${verified.firstProblem ?? ""}`);
+  for (const { folder, why } of packed.leftOut) print(say`left out: ${folder}: ${why}`);
+  if (packed.salts !== null) print(say`${relative(io.cwd, packed.salts)}: removed values and their salts; keep it, and do not hand it out`);
   return failed.length + packed.leftOut.length === 0 ? EXIT.passed : EXIT.failed;
 }
 

@@ -1,9 +1,11 @@
 import { relative } from "node:path";
 import { FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import { printLines } from "../../../text/layout.ts";
+import { say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { runFolder } from "../../run-folder.ts";
 import { reportsDirOf } from "../../run-many.ts";
 import { KEY_OPTION, sealFolder, signerOf } from "../../signing.ts";
@@ -40,13 +42,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const reportsDir = reportsDirOf(io, options.text("reports"));
   const format = options.text("format");
   if (runs.length === 0) throw new FiredrillError("USAGE", "which run?", { hint: "name its folder" });
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const { renderRun, reportPage, samplesCsv, writeReports, writeTranslated } = await import("../../../evidence/reports.ts");
   if (format !== undefined) {
     if (runs.length !== 1) throw new FiredrillError("USAGE", "--format prints one run", { hint: "name one folder" });
     const dir = runFolder(io, runs[0] ?? "", reportsDir);
     if (format === "csv") printAll(io, samplesCsv(dir));
-    else io.stdout.write(renderRun(dir, format, text));
+    else io.stdout.write(renderRun(dir, format, language));
     return EXIT.passed;
   }
   const signer = signerOf(io, options.text("key"));
@@ -55,7 +57,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const record = writeReports(dir);
     sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
     io.stdout.write(
-      `${text.terminal.summary.rendered(`${relative(io.cwd, dir) || "."}/${reportPage(text)}`, (writeTranslated(dir, text) ?? record).verdict)}\n`,
+      printLines(
+        [say`${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}: ${(writeTranslated(dir, language) ?? record).verdict}`],
+        language,
+      ),
     );
   }
   return EXIT.passed;

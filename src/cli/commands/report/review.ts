@@ -2,11 +2,11 @@ import { EXIT } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/record.ts";
 import type { Review } from "../../../core/review.ts";
 import type { ReviewFile } from "../../../playbook/review.ts";
-import type { Messages } from "../../../text/messages.ts";
-import type { Message } from "../../../text/say.ts";
+import { printLines } from "../../../text/layout.ts";
+import { type Language, type Message, say } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { runFolder } from "../../run-folder.ts";
 import { reportsDirOf } from "../../run-many.ts";
@@ -60,10 +60,10 @@ interface Shown {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const dir = runFolder(io, options.positionals[0] ?? "", reportsDirOf(io, options.text("reports")));
   const { asksForChange } = await import("../../review-flags.ts");
-  if (asksForChange(options)) return await change(io, options, dir, text);
+  if (asksForChange(options)) return await change(io, options, dir, language);
   for (const flag of ["key", "unsigned", "same-key"])
     if (options.on(flag)) throw usage(help, `--${flag} belongs to a change, and there is none`);
   const [{ reviewedRun }, { readReview }] = await Promise.all([
@@ -72,10 +72,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   ]);
   const { record } = reviewedRun(dir);
   const { review, problem } = readReview(dir);
-  return await show(io, options, record.run, { review, problem }, text);
+  return await show(io, options, record.run, { review, problem }, language);
 }
 
-async function change(io: Io, options: ParsedOptions, dir: string, text: Messages): Promise<number> {
+async function change(io: Io, options: ParsedOptions, dir: string, language: Language): Promise<number> {
   const [{ changeOf }, { recordReview, reviewedRun, retestProblem }, { findSigner }, { oneLine }, { wallNow }] = await Promise.all([
     import("../../review-flags.ts"),
     import("../../../evidence/review-run.ts"),
@@ -109,7 +109,7 @@ async function change(io: Io, options: ParsedOptions, dir: string, text: Message
     allowSameKey: options.on("same-key"),
     now: wallNow(),
   });
-  return await show(io, options, reviewed.record.run, { review, problem: null }, text);
+  return await show(io, options, reviewed.record.run, { review, problem: null }, language);
 }
 
 async function readFile(io: Io, options: ParsedOptions): Promise<ReviewFile | "problems" | null> {
@@ -129,7 +129,13 @@ async function readFile(io: Io, options: ParsedOptions): Promise<ReviewFile | "p
   return "problems";
 }
 
-async function show(io: Io, options: ParsedOptions, run: RunRecord["run"], { review, problem }: Shown, text: Messages): Promise<number> {
+async function show(
+  io: Io,
+  options: ParsedOptions,
+  run: RunRecord["run"],
+  { review, problem }: Shown,
+  language: Language,
+): Promise<number> {
   const [{ ageDays, openFindings, overdueDays }, { reviewText }, { oneLine }, { messageJson, messageText }, { wallNow }] =
     await Promise.all([
       import("../../../core/review.ts"),
@@ -148,8 +154,10 @@ async function show(io: Io, options: ParsedOptions, run: RunRecord["run"], { rev
     const open = review === null ? 0 : openFindings(review).length;
     io.stdout.write(`${messageJson({ schema: "firedrill.dev/review-status/v1", run: run.run, problem, open, findings, review }, 2)}\n`);
   } else {
-    if (problem !== null) io.stdout.write(`${oneLine(messageText(problem, text))}\n`);
-    io.stdout.write(review === null ? `${text.evidence.review.none(oneLine(run.run))}\n` : reviewText(review, run.operator, now, text));
+    if (problem !== null) io.stdout.write(`${oneLine(messageText(problem, language))}\n`);
+    io.stdout.write(
+      review === null ? printLines([say`${oneLine(run.run)}: not reviewed`], language) : reviewText(review, run.operator, now, language),
+    );
   }
   return problem === null ? EXIT.passed : EXIT.failed;
 }

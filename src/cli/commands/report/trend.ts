@@ -1,10 +1,12 @@
 import { relative, resolve } from "node:path";
 import { FiredrillError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import { printLines } from "../../../text/layout.ts";
+import { counted, messageJson, say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { expectFolder } from "../../run-folder.ts";
 import { reportsDirOf } from "../../run-many.ts";
@@ -52,7 +54,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     });
   }
   expectFolder(io, reportsDir);
-  const text = await textFor(io, help, options);
+  const language = await languageFor(io, help, options);
   const input = await historyInput(io, reportsDir, options);
   if (input === null) return EXIT.usage;
   const { indexModel } = await import("../../../report/index-model.ts");
@@ -64,7 +66,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     ]);
     const file = resolve(io.cwd, metricsFile);
     writeFileAtomic(file, renderMetrics(model), METRICS_MODE);
-    io.stdout.write(`${text.compare.trend.metrics(relative(io.cwd, file), model.histories.length)}\n`);
+    io.stdout.write(printLines([say`${relative(io.cwd, file)}: ${counted(model.histories.length, "playbook")}`], language));
     return EXIT.passed;
   }
   if (playbook !== undefined && !model.histories.some((history) => history.playbook === playbook)) {
@@ -75,7 +77,6 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { trendOf } = await import("../../../report/trend.ts");
   const trend = trendOf(model.histories, { asOf: model.asOf, problems: model.problems, playbook });
   const { renderTrend } = await import("../../../report/trend-text.ts");
-  const { messageJson } = await import("../../../text/say.ts");
-  io.stdout.write(options.on("json") ? `${messageJson(trend)}\n` : renderTrend(trend, text));
+  io.stdout.write(options.on("json") ? `${messageJson(trend)}\n` : renderTrend(trend, language));
   return EXIT.passed;
 }

@@ -3,13 +3,38 @@ import { basename, join, relative, resolve } from "node:path";
 import { EXIT } from "../../../core/outcome.ts";
 import type { VerifyResult } from "../../../evidence/verify.ts";
 import { displayWidth, padColumns } from "../../../report/columns.ts";
-import type { Messages } from "../../../text/messages.ts";
-import type { Text } from "../../../text/say.ts";
+import { concat, printLines } from "../../../text/layout.ts";
+import { counted, type Language, messageJson, messageText, say, type Text } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions, usage } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { LANG_OPTION, textFor } from "../../lang.ts";
+import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { runFolder } from "../../run-folder.ts";
 import { reportsDirOf } from "../../run-many.ts";
+
+const CHECKS_TEXT = {
+  complete: say`complete`,
+  "files present": say`files present`,
+  "files unchanged": say`files unchanged`,
+  "nothing added": say`nothing added`,
+  journal: say`journal`,
+  sealed: say`sealed`,
+  "run.json": say`run.json`,
+  reports: say`reports`,
+  identity: say`identity{@run}`,
+  ledger: say`ledger`,
+  signature: say`signature`,
+  key: say`key`,
+  envelope: say`envelope`,
+  attestation: say`attestation`,
+  approval: say`approval`,
+  approver: say`approver`,
+  operator: say`operator`,
+  review: say`review`,
+  "reviewed run": say`reviewed run`,
+  "review signature": say`review signature`,
+  "review key": say`review key`,
+  original: say`original`,
+};
 
 export const help: CommandHelp = {
   name: "report verify",
@@ -58,8 +83,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { keysOf } = await import("../../verify-keys.ts");
   const keys = await keysOf(io, options);
   const dirs = options.positionals.map((name) => folderOf(io, name, reportsDirOf(io, options.text("reports"))));
-  const text = await textFor(io, help, options);
-  const { messageJson, messageText } = await import("../../../text/say.ts");
+  const language = await languageFor(io, help, options);
   const { verifyFolder } = await import("../../../evidence/verify-folder.ts");
   const { readSignatures } = await import("../../../evidence/approval/signed-then.ts");
   const { oneLine } = await import("../../../report/escape.ts");
@@ -72,12 +96,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     if (!result.ok) failed += 1;
     if (options.on("json")) io.stdout.write(`${messageJson({ schema: "firedrill.dev/verify/v1", dir: shown, ...result })}\n`);
     else
-      for (const line of linesOf(shown, result, text, (message) => messageText(message, text)))
+      for (const line of linesOf(shown, result, language))
         io.stdout.write(`${line.replace(/^( *)(.*)$/s, (_all, indent: string, rest: string) => indent + oneLine(rest))}\n`);
   }
   if (dirs.length > 1 && !options.on("json"))
     io.stdout.write(
-      `\n${failed === 0 ? text.evidence.verify.allHold(dirs.length) : text.evidence.verify.someDoNot(dirs.length, failed)}\n`,
+      printLines(
+        ["", failed === 0 ? say`${dirs.length} runs: all hold` : say`${dirs.length} runs: ${counted(failed, "does", "do")} not hold`],
+        language,
+      ),
     );
   return failed === 0 ? EXIT.passed : EXIT.failed;
 }
@@ -88,20 +115,17 @@ function folderOf(io: Io, name: string, reportsDir: string): string {
   return ["SHA256SUMS", "run.json"].some((file) => existsSync(join(path, file))) ? path : runFolder(io, name, reportsDir);
 }
 
-function linesOf(
-  shown: string,
-  { checks, firstProblem, notChecked }: VerifyResult,
-  { evidence: say }: Messages,
-  said: (message: Text) => string,
-): readonly string[] {
-  const width = Math.max(...checks.map(({ name }) => displayWidth(say.checks[name])));
-  const mark = Math.max(displayWidth(say.ok), displayWidth(say.fail));
+function linesOf(shown: string, { checks, firstProblem, notChecked }: VerifyResult, language: Language): readonly string[] {
+  const print = (text: Text): string => messageText(text, language);
+  const width = Math.max(...checks.map(({ name }) => displayWidth(print(CHECKS_TEXT[name]))));
+  const mark = Math.max(displayWidth(print(say`ok`)), displayWidth(print(say`FAIL`)));
   return [
     shown,
     ...checks.map(
-      ({ name, ok, detail }) => `  ${padColumns(ok ? say.ok : say.fail, mark)}  ${padColumns(say.checks[name], width)}  ${said(detail)}`,
+      ({ name, ok, detail }) =>
+        `  ${padColumns(print(ok ? say`ok` : say`FAIL`), mark)}  ${padColumns(print(CHECKS_TEXT[name]), width)}  ${print(detail)}`,
     ),
-    ...notChecked.map((what) => `  ${say.notChecked(said(what))}`),
-    firstProblem === null ? say.verify.holds : say.verify.doesNotHold(said(firstProblem)),
-  ];
+    ...notChecked.map((what) => concat`  ${say`not checked: ${what}`}`),
+    firstProblem === null ? say`holds, as far as checked` : say`DOES NOT HOLD: ${firstProblem}`,
+  ].map(print);
 }

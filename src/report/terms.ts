@@ -1,0 +1,65 @@
+// Words that stand alone and are the same in every report.
+import { say } from "../text/say.ts";
+
+export const OUTCOME_TEXT = {
+  passed: say`passed`,
+  failed: say`failed`,
+  inconclusive: say`inconclusive`,
+  refused: say`refused`,
+  aborted: say`aborted`,
+  error: say`error`,
+};
+
+export const SEVERITY_TEXT = {
+  high: say`high`,
+  medium: say`medium`,
+  low: say`low`,
+};
+
+export const ENVIRONMENT_TEXT = {
+  staging: say`staging`,
+  production: say`production`,
+};
+
+export const WHEN_TEXT = {
+  before: say`before`,
+  during: say`during`,
+  after: say`after`,
+};
+
+export const OUTCOME_MEANING_TEXT = {
+  passed: say`Every objective was met.`,
+  failed: say`At least one objective was missed.`,
+  inconclusive: say`This run has no result and does not count as a pass.`,
+  refused: say`Nothing was touched.`,
+  aborted: say`This run does not count as a pass.`,
+  error: say`This run does not count as a pass.`,
+};
+
+export const RECOVERY_TEXT = {
+  serviceRestored: say`Service restored`,
+  dataVerified: say`Data verified`,
+  redundancyRestored: say`Redundancy restored`,
+  normalRestored: say`Back to normal`,
+};
+
+export const VERDICT_TEXT = {
+  met: say`met`,
+  missed: say`missed`,
+  inconclusive: say`inconclusive{@objective}`,
+};
+
+export const ACT_TEXT = {
+  break: say`break`,
+  recover: say`recover`,
+  undo: say`undo`,
+  cleanup: say`cleanup`,
+  "dead-man": say`auto-undo timer`,
+};
+
+export const CHANGED_TEXT = {
+  playbook: say`playbook`,
+  parameters: say`parameters`,
+  objective: say`objective`,
+  environment: say`environment`,
+};

@@ -1,0 +1,9 @@
+// Apart from say.ts, so that only programs that print in another language load its dictionary.
+import type { Lang } from "./lang.ts";
+import { ENGLISH, type Language } from "./say.ts";
+import chinese from "./zh-cn.json" with { type: "json" };
+
+/** docs/languages.md has the glossary. */
+export const CHINESE: Language = { lang: "zh-CN", words: chinese };
+
+export const LANGUAGES: Readonly<Record<Lang, Language>> = { en: ENGLISH, "zh-CN": CHINESE };

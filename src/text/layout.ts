@@ -1,0 +1,61 @@
+// Putting texts together and changing them, without knowing the language in which they will be printed.
+import { atPrint, type Language, type Message, messageText, say, type Text, translate } from "./say.ts";
+
+/** A template of layout alone, such as indents and line ends: nothing in it is translated but its values. */
+export function concat(parts: TemplateStringsArray, ...values: readonly (Text | number)[]): Text {
+  return joinWith(
+    parts.flatMap((part, index) => [part, values[index] ?? ""]),
+    "",
+  );
+}
+
+/** `Array.join` for texts. */
+export function joinWith(items: readonly (Text | number)[], separator: Text): Text {
+  if (typeof separator === "string" && items.every((item) => typeof item !== "object")) return items.join(separator);
+  return atPrint((language) =>
+    items.map((item) => (typeof item === "object" ? messageText(item, language) : item)).join(messageText(separator, language)),
+  );
+}
+
+/** Prints each text as a line. */
+export function printLines(lines: readonly Text[], language: Language): string {
+  return lines.map((line) => `${messageText(line, language)}\n`).join("");
+}
+
+/** Applies `change` to the printed words. Plain text stays plain text. */
+export function reword<T extends Text>(text: T, change: (words: string) => string): Reworded<T> {
+  return (typeof text === "string" ? change(text) : atPrint((language) => change(messageText(text, language)))) as Reworded<T>;
+}
+
+export type Reworded<T extends Text> = T extends string ? string : Message;
+
+/** Text that was stored in English, such as a step's name in a shipped playbook: translated if the dictionary has it. */
+export function known(english: string): Message {
+  return atPrint((language) => translate(english, language));
+}
+
+/** With a capital and a full stop. etcd keeps its small letter. */
+export function sentence(text: Text): Message {
+  return atPrint((language) => {
+    const words = messageText(text, language);
+    const whole = /[.!?。！？]$/.test(words) ? words : messageText(say`${words}.`, language);
+    return language.lang !== "en" || whole.startsWith("etcd") ? whole : upperFirst(whole);
+  });
+}
+
+/** A sentence as it continues another one: "Failed: writes …". */
+export function continued(text: Text): Message {
+  return atPrint((language) => {
+    const words = messageText(text, language);
+    return language.lang === "en" ? words.slice(0, 1).toLowerCase() + words.slice(1) : words;
+  });
+}
+
+export function upperFirst(words: string): string {
+  return words.slice(0, 1).toUpperCase() + words.slice(1);
+}
+
+/** What a table calls a word that was read from a file; that word itself if the table lacks it. */
+export function wordOf(table: Readonly<Record<string, Text>>, word: string): Text {
+  return (Object.hasOwn(table, word) ? table[word] : undefined) ?? word;
+}

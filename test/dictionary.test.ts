@@ -1,0 +1,85 @@
+// The Chinese dictionary has every sentence of the source and of shipped playbooks, and no others.
+import { readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { assertions } from "../src/assertions/index.ts";
+import { STARTER } from "../src/cli/commands/init.ts";
+import { isExampleSource } from "../src/core/example-source.ts";
+import { drills } from "../src/drills/index.ts";
+import { CHINESE } from "../src/text/languages.ts";
+import releasedCodes from "../src/text/released-codes.json" with { type: "json" };
+import { sha256 } from "../src/util/digest.ts";
+import { sentencesInSource } from "./support/sentences.ts";
+
+interface Document {
+  readonly metadata?: { readonly title?: string; readonly description?: string };
+  readonly spec?: {
+    readonly method?: readonly { readonly name: string }[];
+    readonly objectives?: readonly { readonly source?: string }[];
+  };
+}
+
+const root = fileURLToPath(new URL("../", import.meta.url));
+const documents = ["playbooks", "examples", "src/drills"]
+  .flatMap((folder) => readdirSync(`${root}${folder}`, { recursive: true, encoding: "utf8" }).map((name) => `${root}${folder}/${name}`))
+  .filter((file) => file.endsWith(".yaml"))
+  .map((file) => readFileSync(file, "utf8"))
+  .concat(STARTER)
+  .map((text) => parse(text) as Document);
+
+const names = documents
+  .flatMap(({ metadata, spec }) => [metadata?.title, ...(spec?.method ?? []).map(({ name }) => name)])
+  .concat([...drills, ...assertions].map(({ title }) => title))
+  .filter((name) => name !== undefined);
+
+const descriptions = documents.flatMap(({ metadata }) => metadata?.description ?? []);
+const sources = documents.flatMap(({ spec }) => (spec?.objectives ?? []).flatMap(({ source }) => source ?? []));
+const { said, repeated, plain, unreadable } = sentencesInSource();
+
+/** Each English text that needs Chinese, with where it comes from. */
+const wanted = new Map([
+  ...Object.values(releasedCodes).map(([sentence = ""]) => [sentence, "journals of 0.2"] as const),
+  ...[...names, ...descriptions, ...sources.filter((source) => !isExampleSource(source))].map((text) => [text, "shipped"] as const),
+  ...said,
+]);
+const entries = Object.entries(CHINESE.words);
+
+test("every sentence has Chinese", () => {
+  expect(unreadable).toEqual([]);
+  expect([...wanted].filter(([english]) => !CHINESE.words[english]).map(([english, where]) => `${where}: ${english}`)).toEqual([]);
+});
+
+test("every Chinese sentence is still said", () => {
+  expect(Object.keys(CHINESE.words).filter((english) => !wanted.has(english) && !plain.has(english))).toEqual([]);
+});
+
+test("a translation is Chinese and has the slots of its sentence", () => {
+  const slots = (text: string): readonly string[] => [...text.matchAll(/\{(\d+)[:}]/g)].map(([, index = ""]) => index);
+  const wrong = entries.filter(([english, chinese]) => {
+    const values = slots(english).filter((index) => !repeated.get(english)?.includes(Number(index)));
+    const hasWords = /[a-z]{2}/i.test(english.replace(/\{[^}]*\}/g, ""));
+    return (
+      values.some((index) => !slots(chinese).includes(index)) ||
+      slots(chinese).some((index) => !slots(english).includes(index)) ||
+      (hasWords && !/\p{Script=Han}/u.test(chinese))
+    );
+  });
+  expect(wrong).toEqual([]);
+});
+
+test("Chinese is punctuated as Chinese, and claims no compliance", () => {
+  const wrong = /\p{Script=Han}[,.:;?!()]|[,:;?!()]\p{Script=Han}|合规|认证|满足|证明|保证|符合/u;
+  expect(entries.filter(([, chinese]) => wrong.test(chinese))).toEqual([]);
+});
+
+test("the table of released codes never changes", () => {
+  expect(sha256(JSON.stringify(releasedCodes))).toBe("8710e8189c20a21bcb6c920cb58f52ba1018a5899b1bf888332ec6c269944ba0");
+});
+
+test("steps of one playbook keep different names", () => {
+  for (const { metadata, spec } of documents) {
+    const translated = (spec?.method ?? []).map(({ name }) => CHINESE.words[name]);
+    expect(new Set(translated).size, metadata?.title).toBe(translated.length);
+  }
+});
