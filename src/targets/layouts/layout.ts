@@ -1,6 +1,6 @@
 // How a distribution lays out its nodes. Code outside this folder learns paths and procedures from here, and from nowhere else.
 
-import type { Op } from "../../core/operations/index.ts";
+import type { Op, OpOf } from "../../core/operations/index.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { NodeMachine } from "../access/node-access.ts";
@@ -82,9 +82,9 @@ interface LayoutShell {
 
 /** The distribution's part of an operation on one node. */
 export interface Procedure<K extends Op["op"], Result = Json> {
-  readonly perform: (op: Extract<Op, { op: K }>, machine: NodeMachine, signal: AbortSignal) => Promise<Result>;
-  readonly describe: (op: Extract<Op, { op: K }>, machine: NodeMachine) => string;
-  readonly needs: (op: Extract<Op, { op: K }>, machine: NodeMachine) => readonly NeedCheck[];
+  readonly perform: (op: OpOf<K>, machine: NodeMachine, signal: AbortSignal) => Promise<Result>;
+  readonly describe: (op: OpOf<K>, machine: NodeMachine) => string;
+  readonly needs: (op: OpOf<K>, machine: NodeMachine) => readonly NeedCheck[];
 }
 
 export interface CertificateProcedures {

@@ -1,6 +1,7 @@
 // What a guardian's process does with its life.
+
 import { errorLine } from "../../../core/errors.ts";
-import type { Op } from "../../../core/operations/index.ts";
+import { type Op, subjectOf } from "../../../core/operations/index.ts";
 import type { Target } from "../../../core/target.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
@@ -44,7 +45,7 @@ async function fire(
   let target: Target | null = null;
   try {
     for (const op of ops) {
-      const what = [op.op, "member" in op ? op.member : "component" in op ? op.component : "node" in op ? op.node : ""].join(" ").trim();
+      const what = [op.op, subjectOf(op)].join(" ").trim();
       if (switched && op.op !== "node.power") {
         // What was off when it was opened may hold what is needed from here on, such as the keys of etcd.
         await target?.[Symbol.asyncDispose]();

@@ -1,20 +1,22 @@
 // What a family of operations tells the rest of the cluster target.
 
-import type { Op } from "../../../core/operations/index.ts";
+import type { Op, OpOf } from "../../../core/operations/index.ts";
 import type { Residue } from "../../../core/target.ts";
 import type { ClusterView } from "../../../core/view.ts";
 import type { Json } from "../../../util/json.ts";
+import type { KubeOp } from "../../kube/ops.ts";
 import type { ControlPlaneRole } from "../../layouts/processes.ts";
 import type { OpEntry } from "../../tools/op-table.ts";
 import type { NodeScan } from "../context.ts";
 
-export type OpNamed<K extends string> = Extract<Op, { readonly op: K }>;
+/** The operations of a family of core/operations, without those that only call the Kubernetes API. */
+export type NamesOf<Operations extends readonly { readonly name: Op["op"] }[]> = Exclude<Operations[number]["name"], KubeOp["op"]>;
 
 /** Carries out any operation, for those that are made of others. */
 export type Perform = (op: Op, signal: AbortSignal) => Promise<Json>;
 
-export interface Family<K extends string = never> {
-  readonly operations: { readonly [Name in OpNamed<K>["op"]]: ClusterEntry<OpNamed<Name>> };
+export interface Family<K extends Op["op"] = never> {
+  readonly operations: { readonly [Name in K]: ClusterEntry<OpOf<Name>> };
   /** Defines the shell functions that its `deadMan` entries call. */
   readonly shell?: string;
   /** Folders on nodes in which it keeps something for each tag; `Leftovers.tagsIn` lists them. */

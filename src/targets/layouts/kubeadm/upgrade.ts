@@ -1,7 +1,7 @@
 // Upgrading nodes with kubeadm, and what a roll back needs to have before.
 
 import { FiredrillError } from "../../../core/errors.ts";
-import type { Op } from "../../../core/operations/index.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
 import { errorAs, errorOf } from "../../../core/recorded.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import type { Json } from "../../../util/json.ts";
@@ -24,8 +24,8 @@ import {
   UPGRADE_STATE,
 } from "./upgrade-scripts.ts";
 
-type UpgradePlanOp = Extract<Op, { op: "upgrade.plan" }>;
-type UpgradeNodeOp = Extract<Op, { op: "upgrade.node" }>;
+type UpgradePlanOp = OpOf<"upgrade.plan">;
+type UpgradeNodeOp = OpOf<"upgrade.node">;
 
 /** kubeadm asks every component, and looks for images. */
 const PLAN_MS = 180_000;

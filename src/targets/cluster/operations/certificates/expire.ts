@@ -1,4 +1,5 @@
 import { X509Certificate } from "node:crypto";
+import type { OpOf } from "../../../../core/operations/index.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
@@ -8,7 +9,6 @@ import { runScript } from "../../../access/run-script.ts";
 import type { Layout } from "../../../layouts/layout.ts";
 import { pkiAside } from "../../../layouts/own-paths.ts";
 import { validUntil } from "../../look/certificates-served.ts";
-import type { OpNamed } from "../family.ts";
 import { withDates } from "./expired-certificate.ts";
 
 const DAY_MS = 86_400_000;
@@ -27,7 +27,7 @@ printf %s "$3" | base64 -d | openssl dgst "-$2" -sign "$1" | base64
 
 /** Has the cluster's authority sign the API server's certificate again, with dates that are over. The server has to read it yet. */
 export async function expireCertificate(
-  { node, tag, serial }: OpNamed<"pki.expire">,
+  { node, tag, serial }: OpOf<"pki.expire">,
   machine: NodeMachine,
   { paths: { pki, keyPairs } }: Layout,
   signal: AbortSignal,

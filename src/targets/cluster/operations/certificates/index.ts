@@ -1,6 +1,7 @@
 // What drills do with a node's certificates. Everything happens on the node: no key leaves it, not even into a copy of ours elsewhere.
 
-import type { Op } from "../../../../core/operations/index.ts";
+import type { certificateOperations } from "../../../../core/operations/certificates.ts";
+import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import { errorOf, recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { joinTexts } from "../../../../text/lists.ts";
@@ -16,14 +17,14 @@ import { componentName, isRunning } from "../../../layouts/processes.ts";
 import { needsNothing } from "../../../tools/op-table.ts";
 import type { NodeScan, Places } from "../../context.ts";
 import { type CertificateFile, readCertificateFiles, servedAt } from "../../look/certificates.ts";
-import { byGuardian, type Family, type Leftovers, type NodeLeftovers, type OpNamed, skipped } from "../family.ts";
+import { byGuardian, type Family, type Leftovers, type NamesOf, type NodeLeftovers, skipped } from "../family.ts";
 import { expireCertificate } from "./expire.ts";
 
 /** An API server looks at its certificate files once a minute when the file system does not tell it. */
 const SERVED_MS = 75_000;
 const DAY_MS = 86_400_000;
 
-export function certificateFamily({ layout, machineOf }: Places): Family<`pki.${string}` | "wait.served"> {
+export function certificateFamily({ layout, machineOf }: Places): Family<NamesOf<typeof certificateOperations>> {
   const { copyAside, renew, bringBack, discardAside } = layout.certificates;
   const { authority, apiServer } = layout.paths.keyPairs;
   const daysLeft = async (node: string, signal: AbortSignal): Promise<Json> =>
@@ -85,7 +86,7 @@ export function certificateFamily({ layout, machineOf }: Places): Family<`pki.${
   };
 }
 
-async function renewAndCompare(op: OpNamed<"pki.renew">, machine: NodeMachine, layout: Layout, signal: AbortSignal): Promise<Json> {
+async function renewAndCompare(op: OpOf<"pki.renew">, machine: NodeMachine, layout: Layout, signal: AbortSignal): Promise<Json> {
   const before = await readCertificateFiles(machine, layout, signal);
   const ran = await layout.certificates.renew.perform(op, machine, signal);
   const after = await readCertificateFiles(machine, layout, signal);
@@ -97,7 +98,7 @@ async function renewAndCompare(op: OpNamed<"pki.renew">, machine: NodeMachine, l
 async function waitServed(
   machine: NodeMachine,
   layout: Layout,
-  certificates: OpNamed<"wait.served">["certificates"],
+  certificates: OpOf<"wait.served">["certificates"],
   signal: AbortSignal,
 ): Promise<Json> {
   using budget = deadline("certificates being served", SERVED_MS, signal);

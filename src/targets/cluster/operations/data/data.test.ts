@@ -19,12 +19,11 @@ import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces, operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
-import type { Op } from "../../../../core/operations/index.ts";
+import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
 import { readRevisions } from "../../../etcd/database.ts";
 import type { ClusterContext, NodeScan } from "../../context.ts";
-import type { OpNamed } from "../family.ts";
 import { clusterOperations } from "../index.ts";
 
 const signal = new AbortController().signal;
@@ -178,7 +177,7 @@ test("one bit of every marker changes and nothing else, also behind megabytes of
   await expect(perform({ op: "data.flip", member: "cp-1", marker })).rejects.toThrow(/does not contain the marker/);
 });
 
-function restoreOp(change: Partial<OpNamed<"data.restore">> = {}): Op {
+function restoreOp(change: Partial<OpOf<"data.restore">> = {}): Op {
   const snapshot = join(root, "snapshot.db");
   if (!existsSync(snapshot)) writeFileSync(snapshot, "a snapshot");
   return { op: "data.restore", member: "cp-1", members: ["cp-1"], snapshot, token: TAG, bumpRevision: 5, markCompacted: true, ...change };

@@ -1,6 +1,8 @@
 // What drills do to the data of an etcd member while it is down.
 
 import { FiredrillError } from "../../../../core/errors.ts";
+import type { dataOperations } from "../../../../core/operations/data.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { membersOn } from "../../../../core/view.ts";
@@ -14,11 +16,11 @@ import { isRunning } from "../../../layouts/processes.ts";
 import { printArgv } from "../../../tools/exec.ts";
 import { needsNothing } from "../../../tools/op-table.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
-import { byGuardian, type Family, type Leftovers, type NodeWork, type OpNamed } from "../family.ts";
+import { byGuardian, type Family, type Leftovers, type NamesOf, type NodeWork } from "../family.ts";
 import { describeRestore, restoreData, restoreNeeds } from "./restore.ts";
 import { CHANGE_MARKERS, DATA_FOLDER, DATA_FUNCTIONS, FIND_MARKER } from "./scripts.ts";
 
-type AsideOp = Extract<OpNamed<`data.${string}`>, { tag: string }>;
+type AsideOp = Extract<OpOf<NamesOf<typeof dataOperations>>, { tag: string }>;
 
 /** Copying or deleting gigabytes on a slow disk. */
 const LONG_MS = 600_000;
@@ -27,7 +29,7 @@ const SHORT_MS = 60_000;
 const HEADROOM_KIB = 64 * 1024;
 const SHOWN_OFFSETS = 20;
 
-export function dataFamily(context: ClusterContext): Family<`data.${string}`> {
+export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataOperations>> {
   const { memberOf } = context;
   const commands = ({ member, tag }: AsideOp, argvs: (data: string, aside: string) => readonly (readonly string[])[]): string => {
     const found = memberOf(member);

@@ -4,7 +4,7 @@
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { FiredrillError } from "../../../../core/errors.ts";
-import type { Op } from "../../../../core/operations/index.ts";
+import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -17,12 +17,11 @@ import { raisedFirst, raiseSnapshot } from "../../../etcd/snapshot-raise.ts";
 import { printArgv } from "../../../tools/exec.ts";
 import type { Found, NeedCheck } from "../../../tools/need-checks.ts";
 import type { ClusterContext, ClusterMember, Places } from "../../context.ts";
-import type { OpNamed } from "../family.ts";
 import { clusterTools } from "../snapshots/cluster-tools.ts";
 import { findRestoreTool, noRestoreTool, type RestoreTool } from "./restore-tool.ts";
 import { CLEAN_RESTORE, FINISH_RESTORE, PREPARE_RESTORE, RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
 
-type RestoreOp = OpNamed<"data.restore">;
+type RestoreOp = OpOf<"data.restore">;
 
 const SHORT_MS = 60_000;
 /** The restored folder holds one segment of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB). */

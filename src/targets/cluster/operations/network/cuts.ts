@@ -1,6 +1,7 @@
 // Cutting and slowing the network of nodes by packet filter rules on the nodes themselves. Every packet is judged on its own, so connections that were
 // established before are cut as well.
 
+import type { OpOf } from "../../../../core/operations/index.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { groupBy } from "../../../../util/group-by.ts";
@@ -9,18 +10,17 @@ import type { NodeMachine, OwnConnection } from "../../../access/node-access.ts"
 import { ruleComment } from "../../../layouts/own-paths.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
 import { API_PORT } from "../../places.ts";
-import type { OpNamed } from "../family.ts";
 import { linkComment, linkRules, ownWayRules, peerRules } from "./cut-rules.ts";
 import { clearDelays, isSlow, requireHolding, roundTrips, slowLinks } from "./delays.ts";
 import { frontOf, networksBehind } from "./node-routes.ts";
 import { addRules, removeRules } from "./rules.ts";
 
-type Cut = OpNamed<"network.cut">["cuts"][number];
+type Cut = OpOf<"network.cut">["cuts"][number];
 
 const PEERS_MS = 5_000;
 
 /** Nodes are done at the same time; one that cannot be reached does not keep the others waiting. */
-export async function cutNetwork(op: OpNamed<"network.cut">, context: ClusterContext, signal: AbortSignal): Promise<Json> {
+export async function cutNetwork(op: OpOf<"network.cut">, context: ClusterContext, signal: AbortSignal): Promise<Json> {
   const { machineOf } = context;
   const cuts = op.cuts.map((cut) => ({ ...cut, machine: machineOf(cut.node), peers: cut.peers.map(machineOf) }));
   return onEach(cuts, async ({ machine, peers, ports }) => {
@@ -32,7 +32,7 @@ export async function cutNetwork(op: OpNamed<"network.cut">, context: ClusterCon
   });
 }
 
-export async function healNetwork(op: OpNamed<"network.heal">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+export async function healNetwork(op: OpOf<"network.heal">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
   return onEach(op.nodes.map(machineOf), async (machine) => {
     const [state] = await removeRules(machine, [ruleComment(op.tag)], signal);
     return { node: machine.name, rules: state?.rules ?? 0, packets: state?.packets ?? 0 };

@@ -1,6 +1,6 @@
 // Cutting nodes off, and cutting or slowing etcd's peer links.
 
-import type { LinkState } from "../../../../core/operations/network.ts";
+import type { LinkState, networkOperations } from "../../../../core/operations/network.ts";
 import { recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { say } from "../../../../text/say.ts";
@@ -9,7 +9,7 @@ import { linkResidue } from "../../../etcd/residue.ts";
 import { ruleComment } from "../../../layouts/own-paths.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
 import { ETCD_PEER_PORT } from "../../places.ts";
-import { byGuardian, type Family, type Leftovers } from "../family.ts";
+import { byGuardian, type Family, type Leftovers, type NamesOf } from "../family.ts";
 import { delayComment, linkComment } from "./cut-rules.ts";
 import { cutNetwork, healNetwork, setLinks } from "./cuts.ts";
 import { DELAY_FUNCTIONS } from "./delay-scripts.ts";
@@ -18,7 +18,7 @@ import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
 
 const CUT = { cut: true, delayMs: 0, jitterMs: 0, rateBytes: 0 } as const;
 
-export function networkFamily(context: ClusterContext): Family<"links.set" | "network.cut" | "network.heal"> {
+export function networkFamily(context: ClusterContext): Family<NamesOf<typeof networkOperations>> {
   const { machineOf, memberOf } = context;
   /** Peer links are named by members, everything else in the network by machine. */
   const hostOf: MachineOf = (member) => memberOf(member).machine;

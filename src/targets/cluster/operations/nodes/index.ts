@@ -3,6 +3,8 @@
 
 import { FENCE_LABEL, type KubeClient } from "../../../../core/kube.ts";
 import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube-objects.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
+import type { nodeOperations } from "../../../../core/operations/nodes.ts";
 import { errorOf, waiting } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
@@ -11,9 +13,9 @@ import { poll } from "../../../../util/poll.ts";
 import { retryingCall } from "../../../kube/ops-retry.ts";
 import { needsNothing } from "../../../tools/op-table.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
-import { byGuardian, type Family, type OpNamed } from "../family.ts";
+import { byGuardian, type Family, type NamesOf } from "../family.ts";
 
-type FenceOp = OpNamed<"node.fence" | "node.unfence">;
+type FenceOp = OpOf<"node.fence" | "node.unfence">;
 
 /** A machine may fall silent before it is off: it shuts down its network first. */
 const OFF_MS = 60_000;
@@ -22,7 +24,7 @@ const READY_MS = 90_000;
 const LOOK_EVERY_MS = 500;
 
 /** A taint of somebody else's stays theirs. */
-export function nodeFamily(context: ClusterContext): Family<FenceOp["op"]> {
+export function nodeFamily(context: ClusterContext): Family<NamesOf<typeof nodeOperations>> {
   return {
     operations: {
       "node.fence": {

@@ -1,7 +1,8 @@
 // Power of nodes: done and answered by whoever powers the machine, so that it also works for one that is off.
 
 import { FiredrillError } from "../../../../core/errors.ts";
-import type { Op } from "../../../../core/operations/index.ts";
+import type { Op, OpOf } from "../../../../core/operations/index.ts";
+import type { powerOperations } from "../../../../core/operations/power.ts";
 import { errorOf, recorded, waiting } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import type { MachineView } from "../../../../core/view.ts";
@@ -13,11 +14,11 @@ import { poll } from "../../../../util/poll.ts";
 import type { NodeMachine, NodePower } from "../../../access/node-access.ts";
 import { needsNothing } from "../../../tools/op-table.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
-import { byGuardian, type Family, type OpNamed, skipped } from "../family.ts";
+import { byGuardian, type Family, type NamesOf, skipped } from "../family.ts";
 import { waitNodesReady } from "./wait-ready.ts";
 import { waitReturned } from "./wait-returned.ts";
 
-type PowerOp = OpNamed<"node.power">;
+type PowerOp = OpOf<"node.power">;
 
 /** From power to a machine that can be asked. */
 const BOOT_BUDGET_MS = 60_000;
@@ -32,7 +33,7 @@ const ENDS: Readonly<Record<PowerOp["how"], NodePower>> = {
   reboot: "running",
 };
 
-export function powerFamily(context: ClusterContext): Family<"node.power" | "wait.nodesReady" | "wait.returned"> {
+export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powerOperations>> {
   const { machineOf } = context;
   return {
     operations: {

@@ -3,6 +3,7 @@
 
 import { FiredrillError } from "../../../../core/errors.ts";
 import type { KubeObject, Node } from "../../../../core/kube-objects.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
 import { errorOf, errorText } from "../../../../core/recorded.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
@@ -11,7 +12,6 @@ import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
-import type { OpNamed } from "../family.ts";
 
 interface NodeLease extends KubeObject {
   readonly spec?: { readonly renewTime?: string; readonly leaseDurationSeconds?: number };
@@ -36,7 +36,7 @@ echo "$now $((now - \${up%.*} + \${20} / 100))"
 
 /** Waits until each machine runs, its kubelet runs and the API has had word of that very kubelet that its node is ready. */
 export async function waitNodesReady(
-  op: OpNamed<"wait.nodesReady">,
+  op: OpOf<"wait.nodesReady">,
   context: ClusterContext,
   machineOf: MachineOf,
   signal: AbortSignal,

@@ -3,6 +3,7 @@
 import { FiredrillError } from "../../../../core/errors.ts";
 import { isComponentUp, type KubeView } from "../../../../core/kube.ts";
 import { isPodHealthy, type Pod } from "../../../../core/kube-objects.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
 import type { ReturningWorkload } from "../../../../core/operations/power.ts";
 import { ownerOf } from "../../../../core/pod-owner.ts";
 import { errorOf } from "../../../../core/recorded.ts";
@@ -14,10 +15,9 @@ import { formatDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
 import { circleIn, refusedPods } from "../../../kube/refused-pods.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
-import type { OpNamed } from "../family.ts";
 import { clockOn, notReady } from "./wait-ready.ts";
 
-type ReturnedOp = OpNamed<"wait.returned">;
+type ReturnedOp = OpOf<"wait.returned">;
 type Back = { readonly what: "etcd" | "apiservers" | "node" | "workload"; readonly name: string; readonly afterMs: number };
 
 const LOOK_EVERY_MS = 1000;

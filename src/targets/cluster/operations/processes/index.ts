@@ -1,5 +1,7 @@
 // Stopping, starting and freezing etcd members and Kubernetes components, through whatever keeps them up; and killing a container.
 
+import type { Op, OpOf } from "../../../../core/operations/index.ts";
+import type { processOperations } from "../../../../core/operations/processes.ts";
 import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -8,13 +10,13 @@ import { type Component, componentName, signalOnNode } from "../../../layouts/pr
 import type { NeedCheck } from "../../../tools/need-checks.ts";
 import { needsNothing } from "../../../tools/op-table.ts";
 import type { ClusterContext, MachineOf, Places } from "../../context.ts";
-import { byGuardian, type ClusterEntry, type Family, type NodeCall, type OpNamed } from "../family.ts";
+import { byGuardian, type ClusterEntry, type Family, type NamesOf, type NodeCall } from "../family.ts";
 import { etcdTurns, servesPeers } from "./etcd-turns.ts";
 import { pauseProcess, resumeProcess } from "./pause.ts";
 import { heldResidue, stalledResidue } from "./residue.ts";
 import { startEdited } from "./start-edited.ts";
 
-type ProcessOp = OpNamed<`member.${string}` | `component.${string}`>;
+type ProcessOp = Extract<Op, { op: `member.${string}` | `component.${string}` }>;
 
 const ROLES = ["apiserver", "controller-manager", "scheduler", "kubelet"] as const;
 
@@ -24,7 +26,7 @@ const RESUME_FUNCTION = `dm_resume() {
   done
 }`;
 
-export function processFamily(context: ClusterContext): Family<ProcessOp["op"] | "container.kill"> {
+export function processFamily(context: ClusterContext): Family<NamesOf<typeof processOperations>> {
   const { machineOf, memberOf } = context;
   const inTurn = etcdTurns((member) => servesPeers(member, context.clients));
   const keeperOf = (op: ProcessOp): Keeper => ("member" in op ? memberKeeper(op.member, context) : componentKeeper(op.component, context));
@@ -35,7 +37,7 @@ export function processFamily(context: ClusterContext): Family<ProcessOp["op"] |
     argv,
   });
 
-  const stop: ClusterEntry<OpNamed<"member.stop" | "component.stop">> = {
+  const stop: ClusterEntry<OpOf<"member.stop" | "component.stop">> = {
     perform: (op, signal) => keeperOf(op).stop(op.how, context, signal),
     describe: (op) => keeperOf(op).describeStop(op.how),
     needs,
@@ -124,7 +126,7 @@ function requireOnItsNode<K extends Keeper>(keeper: K): K {
   throw errorOf("USAGE", say`node "${machine.name}" has no ${role}: it is not a control plane node`, say`name a control plane node`);
 }
 
-function isEdited({ extraArgs, joining }: OpNamed<"member.start">): boolean {
+function isEdited({ extraArgs, joining }: OpOf<"member.start">): boolean {
   return extraArgs !== undefined || joining === true;
 }
 
@@ -133,7 +135,7 @@ function describeSignal({ machine, role }: Component, name: "STOP" | "CONT"): st
 }
 
 /** SIGKILL to a container's first process, if it is still that very process: a pid that was used again is never hit. */
-async function killContainer(op: OpNamed<"container.kill">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+async function killContainer(op: OpOf<"container.kill">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
   const { node, namespace, pod, container, id, pid, startTime } = op;
   const killed = await signalOnNode(machineOf(node), { pid, startTime }, "KILL", signal);
   return { node, pod: `${namespace}/${pod}`, container, id, pid, startTime, did: killed ? "SIGKILL" : "nothing: it had ended" };

@@ -1,5 +1,6 @@
 // Starting an etcd member with settings that are not its own. Its own are kept, and are what the next plain start goes by.
 
+import type { OpOf } from "../../../../core/operations/index.ts";
 import { errorOf, waiting } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
@@ -9,7 +10,6 @@ import { initialClusterFor } from "../../../etcd/initial-cluster.ts";
 import type { EtcdKeeper } from "../../../layouts/keeper.ts";
 import { identityOf, ofRole } from "../../../layouts/processes.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
-import type { OpNamed } from "../family.ts";
 
 /** A member that joins writes its log before it answers; on a busy machine that is seconds. */
 const JOINED_BUDGET_MS = 90_000;
@@ -22,7 +22,7 @@ const SAVED_MS = 1_000;
  * original settings are put back at once, which starts it once more: nothing of ours stays behind.
  */
 export async function startEdited(
-  op: OpNamed<"member.start">,
+  op: OpOf<"member.start">,
   keeper: EtcdKeeper,
   context: ClusterContext,
   signal: AbortSignal,

@@ -1,6 +1,8 @@
 // The host's own network: its service, its routes, and whether pods are still reached.
 
 import { FiredrillError } from "../../../../core/errors.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
+import type { routeOperations } from "../../../../core/operations/routes.ts";
 import { errorOf, recorded, waiting } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { say } from "../../../../text/say.ts";
@@ -14,7 +16,7 @@ import { KEPT_ROUTES } from "../../../layouts/own-paths.ts";
 import type { NeedCheck } from "../../../tools/need-checks.ts";
 import type { Places } from "../../context.ts";
 import { clusterMachineReader, readNetworkService } from "../../look/machine-reader.ts";
-import { byGuardian, type Family, type OpNamed, skipped } from "../family.ts";
+import { byGuardian, type Family, type NamesOf, skipped } from "../family.ts";
 import { ROUTE_FUNCTIONS } from "./scripts.ts";
 
 /** ifupdown takes every interface down and asks for its addresses again. */
@@ -23,7 +25,7 @@ const ROUTES_MS = 30_000;
 const LOOK_EVERY_MS = 500;
 const DIAL_MS = 1_000;
 
-export function routeFamily(places: Places): Family<`routes.${string}` | "network.restart" | "wait.podsReached"> {
+export function routeFamily(places: Places): Family<NamesOf<typeof routeOperations>> {
   const { machineOf } = places;
   const via = (node: string): string => machineOf(node).access.via;
   const run = (node: string, call: string, args: readonly string[], options: ScriptOptions, signal: AbortSignal): Promise<string> =>
@@ -129,7 +131,7 @@ async function restartNetwork(machine: NodeMachine, service: string, signal: Abo
 }
 
 async function waitPodsReached(
-  { node, pods, observers, timeoutMs }: OpNamed<"wait.podsReached">,
+  { node, pods, observers, timeoutMs }: OpOf<"wait.podsReached">,
   places: Places,
   signal: AbortSignal,
 ): Promise<Json> {

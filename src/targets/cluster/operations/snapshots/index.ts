@@ -2,13 +2,14 @@
 
 import { basename, join } from "node:path";
 import type { Op } from "../../../../core/operations/index.ts";
+import type { snapshotOperations } from "../../../../core/operations/snapshots.ts";
 import type { Connection } from "../../../../core/target.ts";
 import { describeSnapshotOp, performSnapshotOp, type SnapshotContext, type SnapshotOp } from "../../../etcd/snapshot.ts";
 import { snapshotNeeds } from "../../../etcd/snapshot-needs.ts";
 import { describeRaise, raiseSnapshot } from "../../../etcd/snapshot-raise.ts";
 import type { EtcdTools } from "../../../tools/assets.ts";
 import type { ClusterContext } from "../../context.ts";
-import { byGuardian, type ClusterEntry, type Family } from "../family.ts";
+import { byGuardian, type ClusterEntry, type Family, type NamesOf } from "../family.ts";
 import { clusterTools } from "./cluster-tools.ts";
 
 /** For a plan that is printed before the programs were looked for. */
@@ -22,7 +23,7 @@ const TOOLS_BY_NAME: EtcdTools = {
   can: { bumpRevision: true },
 };
 
-export function snapshotFamily(context: ClusterContext): Family<`snapshot.${string}`> {
+export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof snapshotOperations>> {
   let found: EtcdTools | null = null;
   const snapshots = (tools: EtcdTools): SnapshotContext => ({
     tools,

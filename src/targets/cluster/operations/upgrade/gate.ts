@@ -4,6 +4,7 @@ import { drainFilter } from "../../../../core/drain-filter.ts";
 import { FiredrillError } from "../../../../core/errors.ts";
 import { componentOf } from "../../../../core/kube.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../../../core/kube-objects.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
 import { errorOf, errorText, waiting } from "../../../../core/recorded.ts";
 import { joinTexts, some } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
@@ -15,9 +16,8 @@ import { componentName } from "../../../layouts/processes.ts";
 import { commandPlace } from "../../../tools/command-surroundings.ts";
 import { printArgv, runTool } from "../../../tools/exec.ts";
 import { type ClusterContext, kubeOf } from "../../context.ts";
-import type { OpNamed } from "../family.ts";
 
-type GateOp = OpNamed<"upgrade.gate">;
+type GateOp = OpOf<"upgrade.gate">;
 
 const LOOK_EVERY_MS = 500;
 const CALL_MS = 3000;
@@ -26,7 +26,6 @@ const COMMAND_MS = 60_000;
 /** What is right must stay right this long: an API server that was replaced restarts once more when its etcd does. */
 const HOLDS_MS = 3000;
 const UNKNOWN = say`unknown`;
-
 const LIST_MS = 15_000;
 const SHOWN = 5;
 /** Consents are the drain's business: here counts what would have gone with all of them. */

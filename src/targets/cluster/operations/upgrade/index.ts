@@ -1,5 +1,6 @@
 // Upgrading node by node, and the way back. How one node is upgraded is the layout's to know.
 
+import type { upgradeOperations } from "../../../../core/operations/upgrade.ts";
 import { recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { say } from "../../../../text/say.ts";
@@ -10,11 +11,11 @@ import { needsNothing } from "../../../tools/op-table.ts";
 import { needsCommand } from "../../../tools/runner-needs.ts";
 import type { ClusterContext } from "../../context.ts";
 import { restoreNeeds } from "../data/restore.ts";
-import { byGuardian, type Family, type NodeLeftovers, type Perform } from "../family.ts";
+import { byGuardian, type Family, type NamesOf, type NodeLeftovers, type Perform } from "../family.ts";
 import { passGate, requireDrained } from "./gate.ts";
 import { rollBack } from "./rollback.ts";
 
-export function upgradeFamily(context: ClusterContext, perform: Perform): Family<`upgrade.${string}`> {
+export function upgradeFamily(context: ClusterContext, perform: Perform): Family<NamesOf<typeof upgradeOperations>> {
   const { machineOf, members } = context;
   const { upgrade } = context.layout;
   return {

@@ -1,15 +1,15 @@
 // Back to before an upgrade. Kubernetes has no downgrade, and a newer etcd's data is not an older one's: files and programs come from the copies,
 // etcd from the snapshot that was taken first.
 
-import type { Op } from "../../../../core/operations/index.ts";
+import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import type { UpgradeProcedures, UpgradeState } from "../../../layouts/layout.ts";
 import { componentName } from "../../../layouts/processes.ts";
 import type { ClusterContext } from "../../context.ts";
-import type { OpNamed, Perform } from "../family.ts";
+import type { Perform } from "../family.ts";
 
-type RollBackOp = OpNamed<"upgrade.rollBack">;
+type RollBackOp = OpOf<"upgrade.rollBack">;
 
 /** Rolls back what was begun. Done again after an interruption it begins anew; when it was done to its end there is nothing to do. */
 export async function rollBack(

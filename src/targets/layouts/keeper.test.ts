@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { fakeNode } from "../../../test/support/fake-node.ts";
+import { LAYOUTS } from "./index.ts";
+import { serviceSchema } from "./keeper.ts";
+
+const machine = fakeNode("cp-1");
+/** As released versions stored them. */
+const STORED = ['{"kind":"static-pod","manifest":"etcd.yaml"}', '{"kind":"unit","unit":"etcd.service","program":"/usr/bin/etcd"}'];
+const services = STORED.map((text) => serviceSchema.parse(JSON.parse(text)));
+
+test("a remembered member is started by what kept it up", () => {
+  const keepers = services.map((service) => LAYOUTS.kubeadm.etcd.keeper({ machine, service }));
+  expect(keepers.map(({ deadMan, shellName }) => [deadMan.start.join(" "), shellName])).toEqual([
+    ["release_manifest etcd.yaml", ""],
+    ["release_unit etcd.service", "etcd.service"],
+  ]);
+});
+
+test.each(Object.entries(LAYOUTS))("the shell of %s defines every function that its dead-men call", (_name, { keeper, etcd, shell }) => {
+  const keepers = [
+    keeper(machine, "apiserver"),
+    keeper(machine, "kubelet"),
+    ...[etcd.usual.service, ...services].map((service) => etcd.keeper({ machine, service })),
+  ];
+  const called = keepers.flatMap(({ deadMan }) => [deadMan.stop("kill"), deadMan.start, deadMan.wait]).flatMap((call) => call?.[0] ?? []);
+  expect([...called, "bring_back_pki", "dm_bring_back"].filter((name) => !shell.deadMan.includes(`\n${name}() {`))).toEqual([]);
+});
