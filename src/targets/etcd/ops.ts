@@ -103,6 +103,6 @@ export async function performEtcdOp(op: EtcdOp, context: EtcdOpContext, signal: 
 }
 
 /** The API call in words. */
-export function describeEtcdOp(op: EtcdOp): string {
+function describeEtcdOp(op: EtcdOp): string {
   return (CALLS[op.op] as ApiCall<EtcdOp, EtcdOpContext>).describe(op);
 }

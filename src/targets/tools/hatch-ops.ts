@@ -51,7 +51,7 @@ export function describeHatchOp(op: HatchOp): string {
 }
 
 /** The program of a command, unless an earlier command names it, and so may make it. A person is a capability. */
-export function hatchNeeds(op: HatchOp, before: readonly Op[]): readonly NeedCheck[] {
+function hatchNeeds(op: HatchOp, before: readonly Op[]): readonly NeedCheck[] {
   if (op.op !== "command.run") return [];
   const name = basename(op.argv[0] ?? "");
   const named = before.some((each) => each.op === "command.run" && each.argv.some((word) => word.includes(name)));
