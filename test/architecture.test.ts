@@ -14,12 +14,12 @@ interface Rule {
 }
 
 const RULES: Readonly<Record<string, Rule>> = {
-  util: { folders: [], packages: ["fastest-levenshtein"], node: true },
+  util: { folders: ["text"], packages: ["fastest-levenshtein"], node: true },
   core: { folders: ["text", "util"], packages: ["zod"], node: false },
-  playbook: { folders: ["core", "util"], packages: ["yaml", "zod", "tinyglobby"], node: true },
+  playbook: { folders: ["core", "text", "util"], packages: ["yaml", "zod", "tinyglobby"], node: true },
   drills: { folders: ["core", "text", "util"], packages: ["zod"], node: false },
   assertions: { folders: ["core", "text", "util"], packages: ["zod"], node: false },
-  text: { folders: ["util"], packages: [], node: false },
+  text: { folders: [], packages: [], node: false },
   measure: { folders: ["core", "text", "util"], packages: [], node: false },
   probes: { folders: ["core", "text", "util", "targets/etcd", "targets/kube"], packages: ["zod"], node: true },
   "targets/tools": { folders: ["core", "text", "util"], packages: ["execa", "zod"], node: true },
@@ -52,7 +52,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     packages: ["ical.js", "yaml", "zod"],
     node: true,
   },
-  targets: { folders: ["core", "targets/local", "targets/kind", "targets/profile", "targets/cluster"], packages: [], node: true },
+  targets: { folders: ["core", "text", "targets/local", "targets/kind", "targets/profile", "targets/cluster"], packages: [], node: true },
   report: { folders: ["core", "text", "util", "measure"], packages: ["listr2"], node: true },
   alarms: { folders: ["core", "report", "text", "util"], packages: ["zod"], node: true },
   runner: { folders: ["alarms", "core", "text", "util", "measure", "probes"], packages: [], node: true },

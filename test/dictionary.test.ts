@@ -10,6 +10,7 @@ import { drills } from "../src/drills/index.ts";
 import { CHINESE } from "../src/text/languages.ts";
 import releasedCodes from "../src/text/released-codes.json" with { type: "json" };
 import { sha256 } from "../src/util/digest.ts";
+import retired from "./fixtures/retired-sentences.json" with { type: "json" };
 import { sentencesInSource } from "./support/sentences.ts";
 
 interface Document {
@@ -37,9 +38,21 @@ const descriptions = documents.flatMap(({ metadata }) => metadata?.description ?
 const sources = documents.flatMap(({ spec }) => (spec?.objectives ?? []).flatMap(({ source }) => source ?? []));
 const { said, repeated, plain, unreadable } = sentencesInSource();
 
+/** Settings whose names or values targets put together, and store in English. */
+const SETTINGS = [
+  ...["controller manager", "scheduler"].flatMap((who) =>
+    ["lease duration", "renew deadline", "retry period"].map((what) => `${who} ${what}`),
+  ),
+  ...["10000", "100000", "2 GiB"].map((value) => `${value} (default)`),
+  "1000 ms (each member waits 1 to 2 times that)",
+];
+
 /** Each English text that needs Chinese, with where it comes from. */
 const wanted = new Map([
-  ...Object.values(releasedCodes).map(([sentence = ""]) => [sentence, "journals of 0.2"] as const),
+  ...SETTINGS.map((setting) => [setting, "a setting"] as const),
+  ...[...Object.values(releasedCodes).map(([sentence = ""]) => sentence), ...retired].map(
+    (sentence) => [sentence, "released journals"] as const,
+  ),
   ...[...names, ...descriptions, ...sources.filter((source) => !isExampleSource(source))].map((text) => [text, "shipped"] as const),
   ...said,
 ]);
@@ -50,6 +63,7 @@ test("every sentence has Chinese", () => {
   expect([...wanted].filter(([english]) => !CHINESE.words[english]).map(([english, where]) => `${where}: ${english}`)).toEqual([]);
 });
 
+// A sentence that a released version wrote into journals keeps its Chinese: list it in fixtures/retired-sentences.json.
 test("every Chinese sentence is still said", () => {
   expect(Object.keys(CHINESE.words).filter((english) => !wanted.has(english) && !plain.has(english))).toEqual([]);
 });
@@ -70,7 +84,7 @@ test("a translation is Chinese and has the slots of its sentence", () => {
 
 test("Chinese is punctuated as Chinese, and claims no compliance", () => {
   const wrong = /\p{Script=Han}[,.:;?!()]|[,:;?!()]\p{Script=Han}|合规|认证|满足|证明|保证|符合/u;
-  expect(entries.filter(([, chinese]) => wrong.test(chinese))).toEqual([]);
+  expect(entries.filter(([, chinese]) => wrong.test(chinese.replace(/\{\d+:/g, "{")))).toEqual([]);
 });
 
 test("the table of released codes never changes", () => {

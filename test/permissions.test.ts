@@ -24,6 +24,7 @@ import { clusterMetrics } from "../src/targets/cluster/look/metrics.ts";
 import { waitNodesReady } from "../src/targets/cluster/operations/power/wait-ready.ts";
 import { type KubeOp, performKubeOp } from "../src/targets/kube/ops.ts";
 import { kubeadm } from "../src/targets/layouts/kubeadm/index.ts";
+import { say } from "../src/text/say.ts";
 import { CONTRACT_CASES } from "./support/contract-cases.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { fakeNode } from "./support/fake-node.ts";
@@ -41,8 +42,8 @@ function compare(
   const has = declared.flatMap(accessesOf);
   const isAsked = (access: KubeAccess): boolean => asked.some((each) => covers(access, each));
   return {
-    undeclared: say(asked.filter((access) => !PUBLIC.has(access.on) && !has.some((each) => covers(each, access)))),
-    unused: say(
+    undeclared: listed(asked.filter((access) => !PUBLIC.has(access.on) && !has.some((each) => covers(each, access)))),
+    unused: listed(
       declared
         .filter(({ optional }) => optional !== true)
         .flatMap(accessesOf)
@@ -50,11 +51,11 @@ function compare(
     ),
   };
 }
-const say = (accesses: readonly KubeAccess[]): string[] => [...new Set(accesses.map(sayAccess))];
+const listed = (accesses: readonly KubeAccess[]): string[] => [...new Set(accesses.map(sayAccess))];
 const EXACT = { undeclared: [], unused: [] };
 
 test("a call that was not declared is told, and so is a declaration that nobody uses", () => {
-  const declared: Permission[] = [{ verbs: ["list"], on: "pods", namespace: "demo", purpose: "x" }];
+  const declared: Permission[] = [{ verbs: ["list"], on: "pods", namespace: "demo", purpose: say`x` }];
   expect(compare(declared, [{ verb: "list", on: "pods" }])).toEqual({
     undeclared: ["list pods in every namespace"],
     unused: ["list pods in namespace demo"],
@@ -148,7 +149,7 @@ function placed(permissions: readonly Permission[]): readonly Permission[] {
   return permissions.map((each) => (each.namespace === CANARY_NAMESPACE ? { ...each, namespace: RUN_NAMESPACE } : each));
 }
 /** Its own namespace is every run's to make. */
-const NAMESPACES: readonly Permission[] = [{ verbs: ["get", "create"], on: "namespaces", purpose: "" }];
+const NAMESPACES: readonly Permission[] = [{ verbs: ["get", "create"], on: "namespaces", purpose: say`` }];
 const withoutNamespaces = (accesses: readonly KubeAccess[]): readonly KubeAccess[] =>
   accesses.filter((access) => !NAMESPACES.flatMap(accessesOf).some((each) => covers(each, access)) || access.name === "default");
 

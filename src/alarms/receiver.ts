@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Alerting } from "../core/alarm.ts";
-import { errorLine, FiredrillError } from "../core/errors.ts";
+import { errorLine, errorOf, errorText } from "../core/errors.ts";
 import { markup } from "../report/markup.ts";
 import { parseLang } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
@@ -48,10 +48,12 @@ export async function openReceiver({ host, port }: NonNullable<Alerting["receive
     server.once("error", reject);
     server.listen(port, host, resolve);
   }).catch((error: unknown) => {
-    throw new FiredrillError("PORT_TAKEN", `alarms cannot be received on "${host}:${port}": ${errorLine(error)}`, {
-      hint: "give spec.alerting.receiver an address of this machine and a free port",
-      cause: error,
-    });
+    throw errorOf(
+      "PORT_TAKEN",
+      say`alarms cannot be received on "${host}:${port}": ${errorText(error)}`,
+      say`give spec.alerting.receiver an address of this machine and a free port`,
+      error,
+    );
   });
   const address = server.address() as AddressInfo;
   return {

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion, type Finding, remembered } from "../core/assertion.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorText, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
-import { errorText, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import { joinTexts } from "../text/lists.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
@@ -32,7 +32,7 @@ export const apiErrorRate = defineAssertion({
       .describe("metrics: everybody's calls since the run began; shots: 100 GETs of our own, now."),
   }),
   permissions: ({ from }) =>
-    from === "shots" ? [READ_ONE] : [{ verbs: ["get"], on: "/metrics", purpose: "read the API servers' own counters" }],
+    from === "shots" ? [READ_ONE] : [{ verbs: ["get"], on: "/metrics", purpose: say`read the API servers' own counters` }],
   remember: async ({ target, signal }, { from }): Promise<Json> => {
     if (from === "shots" || target.kube === null) return null;
     const { counts } = await countAll(target.kube, signal);

@@ -58,7 +58,7 @@ export const apiLatency = defineAssertion({
 });
 
 /** What `getOne` takes. */
-export const READ_ONE: Permission = { verbs: ["get"], on: "namespaces", name: "default", purpose: "time reads of the API" };
+export const READ_ONE: Permission = { verbs: ["get"], on: "namespaces", name: "default", purpose: say`time reads of the API` };
 
 /** One small object that is always there. */
 export function getOne(kube: KubeClient, server: string | null, verb: "read" | "cached-read", signal: AbortSignal): Promise<unknown> {

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorText, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
-import { errorText, inOne, recorded } from "../core/recorded.ts";
+import { inOne, recorded } from "../core/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 import { withKube } from "./kube-look.ts";
 
@@ -21,7 +21,7 @@ export const apiReady = defineAssertion({
       .default("all")
       .describe("How many API servers must be ready, at least."),
   }),
-  permissions: () => [{ verbs: ["get"], on: "/readyz", purpose: "see whether API servers are ready" }],
+  permissions: () => [{ verbs: ["get"], on: "/readyz", purpose: say`see whether API servers are ready` }],
   check: (context, { servers }) =>
     withKube(context, async (kube) => {
       const asked = await Promise.all(

@@ -7,6 +7,7 @@ import type { KubeClient } from "../core/kube.ts";
 import type { KubeObject } from "../core/kube-objects.ts";
 import { kubeStatusOf } from "../core/kube-status.ts";
 import { ensureNamespace } from "../core/run-namespace.ts";
+import { say } from "../text/say.ts";
 import { deadline, monoMs, sleep } from "../util/clock.ts";
 import { holdsWithin } from "../util/holds-within.ts";
 import { together } from "../util/together.ts";
@@ -43,7 +44,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
   let lastMs: number | null = null;
 
   const write = async (): Promise<void> => {
-    using limit = deadline("a write of the canary", BEAT_DEADLINE_MS, ending.signal);
+    using limit = deadline(say`a write of the canary`, BEAT_DEADLINE_MS, ending.signal);
     const data = { beat: String(beat) };
     const call = { namespace, deadlineMs: BEAT_DEADLINE_MS };
     try {
@@ -109,7 +110,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
       if (ending.signal.aborted) return;
       ending.abort(new Error("the run is over"));
       watches[Symbol.dispose]();
-      using budget = deadline("removing the canary", REMOVE_BUDGET_MS);
+      using budget = deadline(say`removing the canary`, REMOVE_BUDGET_MS);
       await kube.remove("configmaps", NAME, { namespace }, budget.signal).catch(() => false);
       await beating;
     },

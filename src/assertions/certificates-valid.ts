@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion, type Finding } from "../core/assertion.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorText, FiredrillError } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
-import { errorText, inOne, recorded } from "../core/recorded.ts";
+import { inOne, recorded } from "../core/recorded.ts";
 import type { NodeCertificate } from "../core/target.ts";
 import { joinTexts, some } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";

@@ -31,7 +31,7 @@ export const etcdConsistent = defineAssertion({
       return { ok: false, ...recorded("observed", say`cannot be compared, because it does not answer: ${silent.join(", ")}`) };
     const voters = listed.map((member) => member.name);
     let revision = 0;
-    using limit = deadline("catching up", CATCH_UP_MS + slowestPassMs(databaseBytes(view)), signal);
+    using limit = deadline(say`catching up`, CATCH_UP_MS + slowestPassMs(databaseBytes(view)), signal);
     let finding: Finding = { ok: false, ...recorded("observed", say`not compared`) };
     try {
       for (let look = 0; ; look += 1) {

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { errorText, inOne, recorded } from "../core/recorded.ts";
+import { errorText } from "../core/errors.ts";
+import { inOne, recorded } from "../core/recorded.ts";
 import { counted, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { memberProblem } from "./standing.ts";

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
+import { errorText } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
-import { errorText, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import { say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 

@@ -36,7 +36,7 @@ export const events = defineAssertion({
     atLeast: z.int().min(1).optional().describe("Fewest events there must be."),
     atMost: z.int().min(0).optional().describe("Most events there may be."),
   }),
-  permissions: ({ namespace }) => [{ verbs: ["list"], on: "events", namespace, purpose: "count events" }],
+  permissions: ({ namespace }) => [{ verbs: ["list"], on: "events", namespace, purpose: say`count events` }],
   remember: async ({ target, signal }, params): Promise<Json> => {
     if (target.kube === null) return null;
     const found = await listEvents(target.kube, params, signal);

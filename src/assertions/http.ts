@@ -19,7 +19,7 @@ export const http = defineAssertion({
   }),
   check: async ({ signal }, { url, status, timeout }) => {
     const startedMs = monoMs();
-    using limit = deadline(`GET ${url}`, timeout, signal);
+    using limit = deadline(say`GET ${url}`, timeout, signal);
     try {
       const response = await fetch(url, { signal: limit.signal, redirect: "manual" });
       await response.body?.cancel();

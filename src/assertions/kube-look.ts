@@ -1,7 +1,7 @@
 import type { CheckContext, Finding } from "../core/assertion.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorText, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
-import { errorText, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 
 /** Looks at Kubernetes; an API that is not there or refuses is a finding, not an error. */

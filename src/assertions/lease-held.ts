@@ -37,7 +37,7 @@ export const leaseHeld = defineAssertion({
       verbs: ["get"],
       on: "leases",
       ...placeOf(id),
-      purpose: "see that a lease is renewed",
+      purpose: say`see that a lease is renewed`,
     })),
   remember: async ({ target, signal }, { lease, unchanged }): Promise<Json> => {
     const { kube } = target;

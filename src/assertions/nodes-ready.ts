@@ -19,7 +19,7 @@ export const nodesReady = defineAssertion({
       .describe("How many nodes must be ready, at least."),
     unschedulable: z.boolean().default(true).describe("A cordoned node counts, too."),
   }),
-  permissions: () => [{ verbs: ["list"], on: "nodes", purpose: "see whether nodes are ready" }],
+  permissions: () => [{ verbs: ["list"], on: "nodes", purpose: say`see whether nodes are ready` }],
   check: (context, { atLeast, unschedulable }) =>
     withKube(context, async (kube) => {
       const { items } = await kube.list<Node>("nodes", {}, context.signal);

@@ -38,7 +38,7 @@ export const pdbRespected = defineAssertion({
       verbs: FOLLOW,
       on,
       namespace,
-      purpose: "hold healthy pods against their budgets",
+      purpose: say`hold healthy pods against their budgets`,
     })),
   follow: async ({ target, signal }, picked): Promise<Following> => {
     const { kube } = target;

@@ -26,7 +26,7 @@ export const podSchedulable = defineAssertion({
   params: z.strictObject({}),
   permissions: () => [
     ...SCHEDULE_PODS,
-    { verbs: ["get"], on: "pods", namespace: CANARY_NAMESPACE, purpose: "ask for its pod when no watch tells" },
+    { verbs: ["get"], on: "pods", namespace: CANARY_NAMESPACE, purpose: say`ask for its pod when no watch tells` },
   ],
   check: (context) =>
     withKube(context, async (kube) => {
@@ -68,7 +68,7 @@ export const podSchedulable = defineAssertion({
           pod === null ? say`it is gone` : (conditionOf(pod, "PodScheduled")?.message ?? say`no scheduler has looked at it`);
         return { ok: false, ...recorded("observed", say`a new pod got no node within ${time}: ${why}`) };
       } finally {
-        using budget = deadline("removing the canary", REMOVE_BUDGET_MS);
+        using budget = deadline(say`removing the canary`, REMOVE_BUDGET_MS);
         await kube.remove("pods", name, { namespace, gracePeriodSeconds: 0 }, budget.signal).catch(() => false);
       }
     }),
@@ -81,7 +81,7 @@ async function ready(
   runId: string,
   signal: AbortSignal,
 ): Promise<string | null> {
-  using budget = deadline("the run's namespace", NAMESPACE_BUDGET_MS, signal);
+  using budget = deadline(say`the run's namespace`, NAMESPACE_BUDGET_MS, signal);
   try {
     return await prepare(kube, runId, budget.signal);
   } catch (error) {

@@ -27,7 +27,7 @@ export const podsReady = defineAssertion({
       .default(false)
       .describe("They are the very pods of the start of the run, and no container was restarted: nothing touched them."),
   }),
-  permissions: ({ namespace }) => [{ verbs: ["list"], on: "pods", namespace, purpose: "see whether pods are ready" }],
+  permissions: ({ namespace }) => [{ verbs: ["list"], on: "pods", namespace, purpose: say`see whether pods are ready` }],
   remember: async ({ target, signal }, params): Promise<Json> => {
     if (!params.unchanged || target.kube === null) return null;
     return Object.fromEntries((await pick(target.kube, params, signal)).map((pod) => [objectName(pod), identityOf(pod)]));

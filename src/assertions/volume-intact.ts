@@ -66,7 +66,7 @@ export const volumeIntact = defineAssertion({
 });
 
 async function readLedger(kube: KubeClient, namespace: string, signal: AbortSignal): Promise<readonly LedgerLine[]> {
-  using limit = deadline("reading the ledger", READ_MS, signal);
+  using limit = deadline(say`reading the ledger`, READ_MS, signal);
   const parts: Uint8Array[] = [];
   for await (const part of await kube.exec({ namespace, pod: LEDGER_POD, argv: ["cat", LEDGER_FILE] }, limit.signal)) parts.push(part);
   return Buffer.concat(parts)

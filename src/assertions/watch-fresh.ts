@@ -28,7 +28,7 @@ export const watchFresh = defineAssertion({
       .describe("Which resources to compare."),
   }),
   permissions: ({ resources }) => [
-    ...resources.map((on) => ({ verbs: ["get", "list"], on, purpose: "compare watch caches with what is stored" }) as const),
+    ...resources.map((on) => ({ verbs: ["get", "list"], on, purpose: say`compare watch caches with what is stored` }) as const),
     ...DELIVER_CONFIGMAPS,
   ],
   follow: ({ target, runId, signal }) =>

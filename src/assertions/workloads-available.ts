@@ -30,7 +30,7 @@ export const workloadsAvailable = defineAssertion({
       .describe("Which kinds to look at."),
   }),
   permissions: ({ namespace, kinds }) =>
-    kinds.map((on) => ({ verbs: ["list"], on, namespace, purpose: "see whether workloads are available" })),
+    kinds.map((on) => ({ verbs: ["list"], on, namespace, purpose: say`see whether workloads are available` })),
   check: (context, { namespace, name, kinds }) =>
     withKube(context, async (kube) => {
       const lists = await Promise.all(kinds.map((kind) => standings(kube, kind, namespace, context.signal)));

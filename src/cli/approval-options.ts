@@ -2,11 +2,12 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Approval } from "../core/approval.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { Target } from "../core/target.ts";
 import type { CountersignedPlan } from "../evidence/approval/two-people.ts";
 import { wantsApproval } from "../runner/approval-guards.ts";
 import { targetText } from "../targets/index.ts";
+import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
 import type { Io } from "./io.ts";
 
@@ -30,7 +31,7 @@ export async function approvalOf(io: Io, options: ParsedOptions): Promise<Counte
   const [planFile, named] = [options.text("plan"), options.text("approval")];
   if (planFile === undefined) {
     if (named === undefined) return null;
-    throw new FiredrillError("USAGE", "--approval goes with the plan that was approved", { hint: "add: --plan plan.json" });
+    throw errorOf("USAGE", say`--approval goes with the plan that was approved`, say`add: --plan plan.json`);
   }
   const [{ approvalFileOf, readApproval }, { countersign }] = await Promise.all([
     import("../evidence/approval/approval-file.ts"),

@@ -2,10 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Comparison } from "../core/backup-evidence.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { RunRecord } from "../core/record.ts";
 import { rehearsedIn } from "../report/backup-facts.ts";
 import { targetText } from "../targets/index.ts";
+import { say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { ParsedOptions } from "./command.ts";
 import type { Io } from "./io.ts";
@@ -17,15 +18,16 @@ export async function countsOfCluster(io: Io, options: ParsedOptions): Promise<C
   const request = targetRequest({ ...options, text: (flag) => options.text(flag === "target" ? "against" : flag) });
   const name = namedTarget(request);
   if (name === null)
-    throw new FiredrillError("USAGE", `--against "${options.text("against") ?? ""}" names no cluster`, {
-      hint: "for example: --against cluster:prod, or --against cluster --context prod",
-    });
+    throw errorOf(
+      "USAGE",
+      say`--against "${options.text("against") ?? ""}" names no cluster`,
+      say`for example: --against cluster:prod, or --against cluster --context prod`,
+    );
   const { configFile, context } = request;
   const where = { ...(configFile === undefined ? {} : { configFile }), ...(context === undefined ? {} : { context }) };
   await using target = await openTarget(io, { ...name, ...where }, io.interrupted);
   const what = targetText(name);
-  if (target.kube === null)
-    throw new FiredrillError("USAGE", `${what} has no Kubernetes whose objects could be counted`, { hint: "leave --against out" });
+  if (target.kube === null) throw errorOf("USAGE", say`${what} has no Kubernetes whose objects could be counted`, say`leave --against out`);
   const { clusterUid, countObjects } = await import("../targets/kube/inventory.ts");
   io.stderr.write(`counting the objects of ${what}\n`);
   const cluster = await clusterUid(target.kube, io.interrupted);

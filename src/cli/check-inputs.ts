@@ -1,11 +1,12 @@
 // What `firedrill check` takes besides the cluster: a baseline, a folder of backups, drills that restored one, and which cluster is meant.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
 import type { Acceptance } from "../core/readiness.ts";
 import type { Target } from "../core/target.ts";
 import type { OutsideCluster } from "../readiness/collect.ts";
 import type { RunSummary } from "../report/index-summary.ts";
+import { say } from "../text/say.ts";
 import { isFolder } from "../util/is-folder.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { Io } from "./io.ts";
@@ -15,7 +16,7 @@ const MOST_BYTES = 1024 * 1024;
 /** Reads a baseline. Throws USAGE with all problems of one that has any. */
 export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<readonly Acceptance[]> {
   const path = resolve(io.cwd, file);
-  const unusable = (why: string, hint: string): FiredrillError => new FiredrillError("USAGE", `"${file}" ${why}`, { hint });
+  const unusable = (why: string, hint: string): FiredrillError => errorOf("USAGE", say`"${file}" ${why}`, hint);
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat === undefined) throw unusable("is not there", `write one: firedrill check --write-baseline ${file}`);
   if (!stat.isFile()) throw unusable("is not a file", "name a baseline file");
@@ -30,9 +31,7 @@ export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<r
   const parsed = parseBaseline(decoded.text, file);
   if ("accepted" in parsed) return parsed.accepted;
   const problems = renderProblems(parsed.problems, new Map([[file, decoded.text]]), false).trimEnd();
-  throw new FiredrillError("USAGE", `"${file}" cannot be used as a baseline\n${problems}`, {
-    hint: "correct the file, and run the check again",
-  });
+  throw errorOf("USAGE", say`"${file}" cannot be used as a baseline\n${problems}`, say`correct the file, and run the check again`);
 }
 
 /** Where backups are: a whole path, or the address of a bucket. */
@@ -44,11 +43,13 @@ export function backupsPlace({ cwd }: Pick<Io, "cwd">, path: string): string {
 export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, path: string): Promise<OutsideCluster["backups"]> {
   const from = backupsPlace(io, path);
   if (path.startsWith("pvc://"))
-    throw new FiredrillError("USAGE", `"${path}" takes a pod to read, and a check starts none`, {
-      hint: `leave --backups out, and run: firedrill rehearse-backup ${path}`,
-    });
+    throw errorOf(
+      "USAGE",
+      say`"${path}" takes a pod to read, and a check starts none`,
+      say`leave --backups out, and run: firedrill rehearse-backup ${path}`,
+    );
   if (!from.startsWith("s3://") && !existsSync(from))
-    throw new FiredrillError("USAGE", `there is no file or folder "${path}"`, { hint: "name where backups of etcd are kept" });
+    throw errorOf("USAGE", say`there is no file or folder "${path}"`, say`name where backups of etcd are kept`);
   const { findBackup } = await import("../targets/backups/find.ts");
   try {
     const { file, takenAt } = await findBackup(from, io.env, io.interrupted);
@@ -105,10 +106,9 @@ export async function currentContext({ env }: Pick<Io, "env">): Promise<string> 
     .then(mergeKubeconfigs)
     .then((merged) => merged.currentContext)
     .catch((error: unknown) => {
-      if (error instanceof FiredrillError)
-        throw new FiredrillError("USAGE", `there is no cluster to check: ${error.message}`, { hint, cause: error });
+      if (error instanceof FiredrillError) throw errorOf("USAGE", say`there is no cluster to check: ${error.message}`, hint, error);
       throw error;
     });
-  if (current === "") throw new FiredrillError("USAGE", `"${list}" names no current context`, { hint });
+  if (current === "") throw errorOf("USAGE", say`"${list}" names no current context`, hint);
   return current;
 }

@@ -1,6 +1,7 @@
 // One table a command: the parser, --help, docs/generated/cli.md and shell completion are made from it.
 import { parseArgs } from "node:util";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
+import { type Message, say } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import type { Io } from "./io.ts";
 
@@ -70,11 +71,11 @@ export function parseOptions(help: CommandHelp, args: readonly string[]): Parsed
     if (token.kind !== "option") continue;
     const option = table.find((candidate) => candidate.flag === token.name);
     if (option === undefined) throw unknownOption(help, token.rawName);
-    if (option.value === undefined && token.value !== undefined) throw usage(help, `"${token.rawName}" takes no value`);
-    if (option.value !== undefined && token.value === undefined) throw usage(help, `"${token.rawName}" needs a value: ${option.value}`);
+    if (option.value === undefined && token.value !== undefined) throw usage(help, say`"${token.rawName}" takes no value`);
+    if (option.value !== undefined && token.value === undefined) throw usage(help, say`"${token.rawName}" needs a value: ${option.value}`);
     const before = given.get(option.flag);
     if (before !== undefined && option.value !== undefined && option.multiple !== true)
-      throw usage(help, `"${token.rawName}" is given twice`);
+      throw usage(help, say`"${token.rawName}" is given twice`);
     given.set(option.flag, [...(before ?? []), token.value ?? ""]);
   }
   const list = (flag: string): readonly string[] => given.get(flag) ?? [];
@@ -82,8 +83,8 @@ export function parseOptions(help: CommandHelp, args: readonly string[]): Parsed
 }
 
 /** A USAGE error that points at the command's own help. */
-export function usage(help: CommandHelp, message: string): FiredrillError {
-  return new FiredrillError("USAGE", message, { hint: `run \`firedrill ${help.name} --help\`` });
+export function usage(help: CommandHelp, message: Message): FiredrillError {
+  return errorOf("USAGE", message, say`run \`firedrill ${help.name} --help\``);
 }
 
 function unknownOption(help: CommandHelp, rawName: string): FiredrillError {
@@ -92,7 +93,7 @@ function unknownOption(help: CommandHelp, rawName: string): FiredrillError {
     help.options.map((option) => option.flag),
   );
   const hint = near === undefined ? `run \`firedrill ${help.name} --help\`` : `did you mean "--${near}"?`;
-  return new FiredrillError("USAGE", `unknown option "${rawName}"`, { hint });
+  return errorOf("USAGE", say`unknown option "${rawName}"`, hint);
 }
 
 /** Of every command that takes playbooks. */

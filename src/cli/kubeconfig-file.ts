@@ -1,9 +1,10 @@
 // The file of `firedrill up --kubeconfig FILE`. What somebody else wrote there is never lost.
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { errorLine, FiredrillError } from "../core/errors.ts";
+import { errorOf, errorText } from "../core/errors.ts";
 import type { TargetName } from "../core/target-type.ts";
 import { typeOf } from "../targets/index.ts";
+import { say } from "../text/say.ts";
 import { makeFolder } from "../util/make-folder.ts";
 import type { Io } from "./io.ts";
 
@@ -12,7 +13,7 @@ export function requireOwnKubeconfig(io: Io, target: TargetName, kubeconfig: str
   const file = resolve(io.cwd, kubeconfig);
   if (!existsSync(file)) return;
   const refuse = (why: string, hint: string): never => {
-    throw new FiredrillError("USAGE", `"${file}" ${why}`, { hint });
+    throw errorOf("USAGE", say`"${file}" ${why}`, hint);
   };
   if (!statSync(file).isFile()) refuse("is no file, and a kubeconfig is to be written there", "name a file");
   if (holdsOnly(target, readFileSync(file, "utf8"))) return;
@@ -29,10 +30,12 @@ export function copyKubeconfig(io: Io, target: TargetName, from: string, to: str
     writeFileSync(file, readFileSync(from), { mode: 0o600 });
     chmodSync(file, 0o600);
   } catch (error) {
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `the kubeconfig "${file}" cannot be written: ${errorLine(error)}`, {
-      hint: `the target is up, and its own is ${from}`,
-      cause: error,
-    });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`the kubeconfig "${file}" cannot be written: ${errorText(error)}`,
+      say`the target is up, and its own is ${from}`,
+      error,
+    );
   }
 }
 

@@ -1,7 +1,7 @@
 // In which language a command speaks: asked for by a flag, by Firedrill's own variable, or by the locale.
 import { LANGS, type Lang, parseLang } from "../text/lang.ts";
-import { ENGLISH, type Language } from "../text/say.ts";
-import { type CommandHelp, type OptionHelp, type ParsedOptions, usage } from "./command.ts";
+import { ENGLISH, type Language, say } from "../text/say.ts";
+import { type CommandHelp, type OptionHelp, type ParsedOptions, parseOptions, usage } from "./command.ts";
 import type { Io } from "./io.ts";
 
 /** Of every command that writes or shows reports. */
@@ -20,7 +20,7 @@ export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOp
   const flag = options.text("lang");
   if (flag !== undefined) {
     const lang = parseLang(flag);
-    if (lang === undefined) throw usage(help, `there is no language "${flag}": use ${LANGS.join(" or ")}`);
+    if (lang === undefined) throw usage(help, say`there is no language "${flag}": use en or zh-CN`);
     return lang;
   }
   const named = ["FIREDRILL_LANG", ...LOCALE].map((name) => io.env[name] ?? "").find((value) => value !== "");
@@ -31,4 +31,13 @@ export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOp
 export async function languageFor(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Promise<Language> {
   const lang = langOf(io, help, options);
   return lang === "en" ? ENGLISH : (await import("../text/languages.ts")).LANGUAGES[lang];
+}
+
+/** The language for a command's error: English if the command has no --lang, or its arguments are what is wrong. */
+export async function errorLanguage(io: Pick<Io, "env">, help: CommandHelp, args: readonly string[]): Promise<Language> {
+  try {
+    return help.options.includes(LANG_OPTION) ? await languageFor(io, help, parseOptions(help, args)) : ENGLISH;
+  } catch {
+    return ENGLISH;
+  }
 }

@@ -3,8 +3,9 @@ import { setMaxListeners } from "node:events";
 import { fstatSync, writeSync } from "node:fs";
 import { userInfo } from "node:os";
 import { createInterface } from "node:readline/promises";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
+import { say } from "../text/say.ts";
 import { stateFolder, withoutEmpty } from "../util/user-folders.ts";
 import { version } from "../util/version.ts";
 import { systemCode, writeHint } from "../util/write-error.ts";
@@ -67,9 +68,8 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
     return await command.run(args, io);
   } catch (error) {
     if (asked === null) return renderError(error, io);
-    const { spokenError } = await import("./spoken-error.ts");
-    const spoken = await spokenError(error, asked.help, asked.args, io);
-    return renderError(spoken.error, io, spoken.next);
+    const { errorLanguage } = await import("./lang.ts");
+    return renderError(error, io, await errorLanguage(io, asked.help, asked.args));
   }
 }
 
@@ -146,9 +146,11 @@ function processIo(): Io {
     },
     ask: async (question, signal) => {
       if (process.stdin.isTTY !== true)
-        throw new FiredrillError("USAGE", "a manual step needs a person at a terminal, and standard input is none", {
-          hint: "run it in a terminal, or leave the step out",
-        });
+        throw errorOf(
+          "USAGE",
+          say`a manual step needs a person at a terminal, and standard input is none`,
+          say`run it in a terminal, or leave the step out`,
+        );
       const reader = createInterface({ input: process.stdin, output: process.stderr });
       try {
         return await reader.question(`${question}\n> `, { signal });

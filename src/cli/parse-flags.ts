@@ -1,11 +1,12 @@
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
+import { say } from "../text/say.ts";
 import type { CommandHelp, ParsedOptions } from "./command.ts";
 
 /** `--set name=value`, repeated, as a record. */
 export function setFlags(options: ParsedOptions): Readonly<Record<string, string>> {
   const pairs = options.list("set").map((text): readonly [string, string] => {
     const at = text.indexOf("=");
-    if (at < 1) throw new FiredrillError("USAGE", `--set "${text}" is not NAME=VALUE`, { hint: "for example: --set hold=5s" });
+    if (at < 1) throw errorOf("USAGE", say`--set "${text}" is not NAME=VALUE`, say`for example: --set hold=5s`);
     return [text.slice(0, at), text.slice(at + 1)];
   });
   return Object.fromEntries(pairs);
@@ -17,7 +18,7 @@ export function numberFlag(options: ParsedOptions, flag: string, min: number, ma
   if (text === undefined) return undefined;
   const value = Number(text);
   if (!/^\d+$/.test(text) || value < min || value > max) {
-    throw new FiredrillError("USAGE", `--${flag} "${text}" is not a whole number from ${min} to ${max}`);
+    throw errorOf("USAGE", say`--${flag} "${text}" is not a whole number from ${min} to ${max}`);
   }
   return value;
 }
@@ -26,9 +27,11 @@ export function numberFlag(options: ParsedOptions, flag: string, min: number, ma
 export function membersFlag(options: ParsedOptions): number | undefined {
   const members = numberFlag(options, "members", 1, 5);
   if (members !== undefined && members % 2 === 0) {
-    throw new FiredrillError("USAGE", `--members ${members}: an even number of voters adds a way to fail and tolerates no more failures`, {
-      hint: "use 1, 3 or 5",
-    });
+    throw errorOf(
+      "USAGE",
+      say`--members ${members}: an even number of voters adds a way to fail and tolerates no more failures`,
+      say`use 1, 3 or 5`,
+    );
   }
   return members;
 }
@@ -37,6 +40,6 @@ export function membersFlag(options: ParsedOptions): number | undefined {
 export function expectPositionals(help: CommandHelp, options: ParsedOptions, min: number, max: number): void {
   const count = options.positionals.length;
   if (count >= min && count <= max) return;
-  const what = count < min ? "something is missing" : `"${options.positionals[max] ?? ""}" is one too many`;
-  throw new FiredrillError("USAGE", what, { hint: `usage: firedrill ${help.name} ${help.usage}` });
+  const what = count < min ? say`missing argument` : say`unexpected argument "${options.positionals[max] ?? ""}"`;
+  throw errorOf("USAGE", what, say`usage: firedrill ${help.name} ${help.usage}`);
 }

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
 import { planDigest } from "../runner/plan.ts";
+import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { decodeText } from "../util/decode-text.ts";
 import { isObject, parseJson } from "../util/json.ts";
@@ -20,20 +21,24 @@ export async function readPlanFile(io: Io, file: string): Promise<{ readonly dig
     const decoded = decodeText(readFileSync(resolve(io.cwd, file)));
     text = "text" in decoded ? decoded.text.replace(/^\ufeff/, "") : "";
   } catch (error) {
-    throw new FiredrillError("USAGE", `the plan "${file}" cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
-      hint: "make one with: firedrill plan --out FILE PLAYBOOK",
-      cause: error,
-    });
+    throw errorOf(
+      "USAGE",
+      say`the plan "${file}" cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+      say`make one with: firedrill plan --out FILE PLAYBOOK`,
+      error,
+    );
   }
   const value = parseJson(text);
   const plan = isObject(value) && isPlan(value["plan"]) ? value["plan"] : null;
   if (!isObject(value) || plan === null || typeof value["digest"] !== "string") {
-    throw new FiredrillError("USAGE", `"${file}" is not a plan`, { hint: "make one with: firedrill plan --out FILE PLAYBOOK" });
+    throw errorOf("USAGE", say`"${file}" is not a plan`, say`make one with: firedrill plan --out FILE PLAYBOOK`);
   }
   if (planDigest(plan) !== value["digest"]) {
-    throw new FiredrillError("PLAN_DRIFTED", `the plan "${file}" was changed after it was made: its digest no longer holds`, {
-      hint: "make and approve a new one",
-    });
+    throw errorOf(
+      "PLAN_DRIFTED",
+      say`the plan "${file}" was changed after it was made: its digest no longer holds`,
+      say`make and approve a new one`,
+    );
   }
   return { digest: value["digest"], seed: plan.seed, plan };
 }

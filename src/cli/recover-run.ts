@@ -1,7 +1,6 @@
 // One run that ended without undoing: recovered by its journal on its target, or closed because that is gone.
 import { dirname } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
-import { errorAndCure, errorText } from "../core/recorded.ts";
+import { errorAndCure, errorText, FiredrillError } from "../core/errors.ts";
 import type { Target } from "../core/target.ts";
 import type { Signer } from "../evidence/keys.ts";
 import type { ActiveRun } from "../runner/state.ts";

@@ -1,6 +1,7 @@
 import { ERROR_CODES, FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { RunAborted } from "../runner/abort.ts";
+import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
 import { redact } from "../util/redact.ts";
 import { FileWriteError } from "../util/write-error.ts";
@@ -27,17 +28,20 @@ const REFUSED: ReadonlySet<string> = new Set([
 ]);
 
 /** Prints an error and gives the exit code it stands for. Only bugs show a stack. */
-export function renderError(error: unknown, io: Pick<Io, "stderr" | "color" | "env">, next = "next: "): number {
+export function renderError(error: unknown, io: Pick<Io, "stderr" | "color" | "env">, language = ENGLISH): number {
+  const print = (what: Text, cure?: Text): void => {
+    io.stderr.write(`${paint(io, "red", "firedrill:")} ${redact(messageText(what, language))}\n`);
+    if (cure !== undefined)
+      io.stderr.write(`  ${paint(io, "dim", messageText(say`next: `, language))}${redact(messageText(cure, language))}\n`);
+  };
   if (error instanceof FiredrillError) {
-    io.stderr.write(`${paint(io, "red", "firedrill:")} ${redact(error.message)}\n`);
-    if (error.hint !== undefined) io.stderr.write(`  ${paint(io, "dim", next)}${redact(error.hint)}\n`);
+    print(error.said, error.cure);
     if (error.code === "LEFT_BROKEN") return EXIT.leftBroken;
     if (USAGE.has(error.code)) return EXIT.usage;
     return REFUSED.has(error.code) ? EXIT.refused : error.code === "INTERRUPTED" ? EXIT.interrupted : EXIT.inconclusive;
   }
   if (error instanceof FileWriteError) {
-    io.stderr.write(`${paint(io, "red", "firedrill:")} ${redact(error.message)}\n`);
-    io.stderr.write(`  ${paint(io, "dim", "next:")} ${error.hint}\n`);
+    print(error.said, error.cure);
     return EXIT.inconclusive;
   }
   if (error instanceof RunAborted) {
@@ -45,7 +49,7 @@ export function renderError(error: unknown, io: Pick<Io, "stderr" | "color" | "e
     return EXIT.interrupted;
   }
   if (error instanceof DeadlineError) {
-    io.stderr.write(`${paint(io, "red", "firedrill:")} ${error.message}\n`);
+    print(error.said);
     return EXIT.inconclusive;
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -1,8 +1,10 @@
 // What the options of `report review` and its file ask for, as one change.
-import { FiredrillError } from "../core/errors.ts";
+
+import { errorOf } from "../core/errors.ts";
 import { DECISIONS, findingId, personName, type ReviewDecision } from "../core/review.ts";
 import type { FindingMove, ReviewChange } from "../evidence/review-change.ts";
 import type { ReviewFile } from "../playbook/review.ts";
+import { say } from "../text/say.ts";
 import type { ParsedOptions } from "./command.ts";
 
 /** Options that change a review; without one of them it is only shown. */
@@ -20,8 +22,7 @@ export function changeOf(
   runId: (run: string, mustHavePassed: boolean) => string,
 ): ReviewChange {
   const reviewer = one("reviewer", options.text("reviewer"), file?.reviewer);
-  if (reviewer === null)
-    throw new FiredrillError("USAGE", "who reviewed is missing", { hint: "add --reviewer NAME, or reviewer: to the file" });
+  if (reviewer === null) throw errorOf("USAGE", say`who reviewed is missing`, say`add --reviewer NAME, or reviewer: to the file`);
   const retestedBy = options.text("retested-by");
   const retestOf = options.text("retest-of");
   return {
@@ -36,16 +37,15 @@ export function changeOf(
 
 function one(flag: string, given: string | undefined, inFile: string | undefined): string | null {
   if (given !== undefined && inFile !== undefined && given !== inFile)
-    throw new FiredrillError("USAGE", `--${flag} and the file differ`, { hint: "give it once" });
-  if (given !== undefined && !personName.safeParse(given).success)
-    throw new FiredrillError("USAGE", `--${flag} takes 1 to 2000 characters`);
+    throw errorOf("USAGE", say`--${flag} and the file differ`, say`give it once`);
+  if (given !== undefined && !personName.safeParse(given).success) throw errorOf("USAGE", say`--${flag} takes 1 to 2000 characters`);
   return given ?? inFile ?? null;
 }
 
 function decisionOf(text: string | null): ReviewDecision | null {
   const decision = DECISIONS.find((known) => known === text);
   if (text !== null && decision === undefined)
-    throw new FiredrillError("USAGE", `there is no decision "${text}"`, { hint: `use ${DECISIONS.join(", ")}` });
+    throw errorOf("USAGE", say`there is no decision "${text}"`, say`use ${DECISIONS.join(", ")}`);
   return decision ?? null;
 }
 
@@ -53,16 +53,14 @@ function movesOf(options: ParsedOptions, retestedBy: string | null): readonly Fi
   const note = one("note", options.text("note"), undefined);
   const [close, accept, reopen] = [options.list("close"), options.list("accept"), options.list("reopen")];
   if (close.length + accept.length + reopen.length === 0 && (note !== null || options.on("retested-by")))
-    throw new FiredrillError("USAGE", "--note and --retested-by belong to --close, --accept or --reopen");
+    throw errorOf("USAGE", say`--note and --retested-by belong to --close, --accept or --reopen`);
   if (close.length > 0 && note === null && retestedBy === null)
-    throw new FiredrillError("USAGE", "a finding is closed with a word on how that is known", {
-      hint: "add --note TEXT or --retested-by RUN",
-    });
+    throw errorOf("USAGE", say`a finding is closed with a word on how that is known`, say`add --note TEXT or --retested-by RUN`);
   if (accept.length + reopen.length > 0 && note === null)
-    throw new FiredrillError("USAGE", "a finding is accepted or reopened for a reason", { hint: "add --note TEXT" });
-  if (close.length === 0 && retestedBy !== null) throw new FiredrillError("USAGE", "--retested-by belongs to --close");
+    throw errorOf("USAGE", say`a finding is accepted or reopened for a reason`, say`add --note TEXT`);
+  if (close.length === 0 && retestedBy !== null) throw errorOf("USAGE", say`--retested-by belongs to --close`);
   for (const id of [...close, ...accept, ...reopen])
-    if (!findingId.safeParse(id).success) throw new FiredrillError("USAGE", `"${id}" is no finding's id`);
+    if (!findingId.safeParse(id).success) throw errorOf("USAGE", say`"${id}" is no finding's id`);
   return [
     ...close.map((id) => ({ id, to: "fixed", note, retestedBy }) as const),
     ...accept.map((id) => ({ id, to: "accepted", note, retestedBy: null }) as const),

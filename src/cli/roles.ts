@@ -1,6 +1,7 @@
 // Permissions as roles of Kubernetes: each thing once, with everything that needs it.
 import { groupOf, type KubeAccess, type KubeVerb, mergeAccesses, resourceOf } from "../core/permission.ts";
 import type { AskedPermission } from "../runner/permissions.ts";
+import { messageText } from "../text/say.ts";
 
 export interface RoleRule {
   readonly rule: {
@@ -57,5 +58,8 @@ function ruleOf({ on, name }: KubeAccess, verbs: readonly KubeVerb[]): RoleRule[
 
 function needsOf(reasons: readonly AskedPermission[]): RoleRule["needs"] {
   const parts = [...new Set(reasons.map(({ by }) => by))];
-  return parts.map((by) => ({ by, purposes: [...new Set(reasons.filter((each) => each.by === by).map(({ purpose }) => purpose))] }));
+  return parts.map((by) => ({
+    by,
+    purposes: [...new Set(reasons.filter((each) => each.by === by).map(({ purpose }) => messageText(purpose)))],
+  }));
 }

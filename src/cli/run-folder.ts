@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
+import { say } from "../text/say.ts";
 import { isFolder } from "../util/is-folder.ts";
 import type { Io } from "./io.ts";
 
@@ -8,8 +9,8 @@ import type { Io } from "./io.ts";
 export function expectFolder(io: Pick<Io, "cwd">, dir: string): void {
   if (isFolder(dir)) return;
   const shown = relative(io.cwd, dir) || ".";
-  if (existsSync(dir)) throw new FiredrillError("RUN_UNKNOWN", `"${shown}" is no folder`, { hint: "name the folder that runs are in" });
-  throw new FiredrillError("RUN_UNKNOWN", `there is no folder "${shown}"`, { hint: "the first run makes it" });
+  if (existsSync(dir)) throw errorOf("RUN_UNKNOWN", say`"${shown}" is no folder`, say`name the folder that runs are in`);
+  throw errorOf("RUN_UNKNOWN", say`there is no folder "${shown}"`, say`the first run makes it`);
 }
 
 /** A run's folder from its path, its id, or the end of its id. RUN_UNKNOWN when there is none or more than one. */
@@ -19,7 +20,9 @@ export function runFolder(io: Io, run: string, reportsDir: string): string {
   const names = isFolder(reportsDir) ? readdirSync(reportsDir).filter((name) => name === run || name.endsWith(`-${run}`)) : [];
   const [name] = names;
   if (name !== undefined && names.length === 1) return join(reportsDir, name);
-  throw new FiredrillError("RUN_UNKNOWN", `no run "${run}"`, {
-    hint: `name a folder with an events.jsonl, such as those in ${relative(io.cwd, reportsDir) || "."}`,
-  });
+  throw errorOf(
+    "RUN_UNKNOWN",
+    say`no run "${run}"`,
+    say`name a folder with an events.jsonl, such as those in ${relative(io.cwd, reportsDir) || "."}`,
+  );
 }

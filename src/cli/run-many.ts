@@ -1,11 +1,10 @@
 // Runs playbooks one after the other, each on its target, and says how they ended.
 
 import { relative, resolve } from "node:path";
-import { errorLine, FiredrillError } from "../core/errors.ts";
+import { errorLine, errorText, FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../core/playbook.ts";
 import type { RunRecord } from "../core/record.ts";
-import { errorText } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import type { TargetWishes } from "../core/target-type.ts";
 import type { CountersignedPlan } from "../evidence/approval/two-people.ts";

@@ -1,7 +1,6 @@
 // The target that an unfinished run was on. Not to find it is no sign that its machines are gone: they may be on another docker, or another machine.
 import { existsSync } from "node:fs";
-import { FiredrillError } from "../core/errors.ts";
-import { errorText, errorWhat } from "../core/recorded.ts";
+import { errorText, errorWhat, FiredrillError } from "../core/errors.ts";
 import type { Target } from "../core/target.ts";
 import type { Fate } from "../core/target-type.ts";
 import { readJournal } from "../runner/journal.ts";

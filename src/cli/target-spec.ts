@@ -1,10 +1,12 @@
 // What a throw-away target is made of: the playbook's own wishes, what its drills need, and then the command line's.
-import { FiredrillError } from "../core/errors.ts";
+
+import { errorOf } from "../core/errors.ts";
 import type { Playbook, Registry, TargetSpec } from "../core/playbook.ts";
 import { needsOf } from "../core/playbook-needs.ts";
 import type { Capability } from "../core/target.ts";
 import type { TargetMaker, TargetWishes } from "../core/target-type.ts";
 import { targetTypes, typeOf } from "../targets/index.ts";
+import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
 import { membersFlag } from "./parse-flags.ts";
 
@@ -68,7 +70,7 @@ export function targetWishes(options: ParsedOptions): TargetWishes {
 export function withKubernetesFlag(options: ParsedOptions): boolean {
   const text = options.text("with");
   if (text === undefined || text === "kubernetes") return text !== undefined;
-  throw new FiredrillError("USAGE", `--with "${text}" is not something to add`, { hint: "use --with kubernetes" });
+  throw errorOf("USAGE", say`--with "${text}" is not something to add`, say`use --with kubernetes`);
 }
 
 /** What is made for a playbook when no target is named; null where the type makes none. `type`: as the command line says, null when it says nothing. */
@@ -86,7 +88,7 @@ function refuseStray(wishes: TargetWishes, chosen: string, maker: TargetMaker | 
   for (const [flag, isGiven] of Object.entries(given)) {
     if (!isGiven || maker?.flags.includes(flag) === true) continue;
     const other = targetTypes.find((each) => each.type !== chosen && each.maker?.flags.includes(flag) === true)?.type ?? "";
-    throw new FiredrillError("USAGE", `--${flag} is for a ${other} target`, { hint: maker?.instead ?? `add --target ${other}` });
+    throw errorOf("USAGE", say`--${flag} is for a ${other} target`, maker?.instead ?? say`add --target ${other}`);
   }
 }
 

@@ -1,8 +1,8 @@
 // A run whose target is gone: members and nodes went with it, but what a command of the playbook's did elsewhere may still be in.
 import { existsSync } from "node:fs";
+import { errorText } from "../core/errors.ts";
 import { isStandaloneCommand } from "../core/operations/hatches.ts";
 import { opsSchema } from "../core/operations/index.ts";
-import { errorText } from "../core/recorded.ts";
 import { readJournal } from "../runner/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import { openIntents } from "../runner/undo.ts";

@@ -1,11 +1,11 @@
 // From `--target` to an open target: an existing one by name, or a throw-away one that goes when the command is done.
 
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { TargetSpec } from "../core/playbook.ts";
 import type { Target } from "../core/target.ts";
 import type { TargetName } from "../core/target-type.ts";
 import { findType, targetTypes, typeOf } from "../targets/index.ts";
-import type { Text } from "../text/say.ts";
+import { say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import type { ParsedOptions } from "./command.ts";
 import type { Io } from "./io.ts";
@@ -31,9 +31,7 @@ export function targetRequest(options: ParsedOptions): TargetRequest {
   const nameOf = request.type === null ? null : (findType(request.type)?.nameByContext ?? null);
   if (nameOf !== null && request.name === null) return { ...where, name: nameOf(context), context };
   const type = targetTypes.find(({ nameByContext }) => nameByContext !== null)?.type ?? "";
-  throw new FiredrillError("USAGE", "--context is for a cluster that no file describes", {
-    hint: `use --target ${type} --context ${context}`,
-  });
+  throw errorOf("USAGE", say`--context is for a cluster that no file describes`, say`use --target ${type} --context ${context}`);
 }
 
 /** "local", "local:NAME", "kind", "kind:NAME", and so on for every type there is. */
@@ -43,9 +41,11 @@ export function parseTarget(text: string | undefined): TargetRequest {
   const name = rest.join(":");
   if (findType(type) !== undefined) return { type, name: name === "" ? null : checkName(name) };
   const forms = targetTypes.flatMap((known) => known.forms.map(({ id }) => id));
-  throw new FiredrillError("TARGET_UNKNOWN", `"${text}" is not a target`, {
-    hint: `use ${forms.slice(0, -1).join(", ")} or ${forms.at(-1) ?? ""} (see: firedrill list targets)`,
-  });
+  throw errorOf(
+    "TARGET_UNKNOWN",
+    say`"${text}" is not a target`,
+    say`use ${forms.slice(0, -1).join(", ")} or ${forms.at(-1) ?? ""} (see: firedrill list targets)`,
+  );
 }
 
 /** The target that `--target` names; where no type was said, of the first there is. */
@@ -57,14 +57,14 @@ export function namedTarget({ type, name }: TargetRequest): TargetName | null {
 export function parseNamed(text: string): { readonly type: string | null; readonly name: string } {
   if (!text.includes(":")) return { type: null, name: text };
   const { type, name } = parseTarget(text);
-  if (name === null) throw new FiredrillError("USAGE", `"${text}" names no target`, { hint: `for example: ${type ?? "local"}:lab` });
+  if (name === null) throw errorOf("USAGE", say`"${text}" names no target`, say`for example: ${type ?? "local"}:lab`);
   return { type, name };
 }
 
 /** A target's name: becomes a folder name and part of ids. */
 export function checkName(name: string): string {
   if (/^[a-z0-9][a-z0-9-]{0,39}$/.test(name)) return name;
-  throw new FiredrillError("USAGE", `"${name}" cannot name a target`, { hint: "use up to 40 lower-case letters, digits and dashes" });
+  throw errorOf("USAGE", say`"${name}" cannot name a target`, say`use up to 40 lower-case letters, digits and dashes`);
 }
 
 export interface UsedTarget {
@@ -92,7 +92,7 @@ export async function useTarget(
     release: async (keep) => {
       await target[Symbol.asyncDispose]();
       if (keep || !goes) return;
-      using budget = deadline("deleting the disposable cluster", DESTROY_BUDGET_MS);
+      using budget = deadline(say`deleting the disposable cluster`, DESTROY_BUDGET_MS);
       await destroyTarget(io, { ...name, force: false }, budget.signal);
     },
   };
@@ -108,9 +108,11 @@ async function makeOne(
 ): Promise<{ readonly name: TargetName; readonly goes: boolean }> {
   const maker = spec === null ? null : typeOf({ type: spec.type, name: "" }).maker;
   if (spec === null || maker === null)
-    throw new FiredrillError("USAGE", `--target ${type ?? ""} needs a name or a context`, {
-      hint: `for example: --target ${type ?? ""}:prod (see: firedrill target list), or --target ${type ?? ""} --context prod`,
-    });
+    throw errorOf(
+      "USAGE",
+      say`--target ${type ?? ""} needs a name or a context`,
+      say`for example: --target ${type ?? ""}:prod (see: firedrill target list), or --target ${type ?? ""} --context prod`,
+    );
   const { name, stays } = await maker.forRun(hostOf(io, onProgress), spec, signal);
   return { name: { type: spec.type, name }, goes: !stays };
 }

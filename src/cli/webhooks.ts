@@ -57,7 +57,7 @@ async function post(url: URL, body: string, signal: AbortSignal): Promise<void> 
   const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
   await new Promise<void>((done, fail) => {
     const request = (isSecure ? secure : plain)(url, { method: "POST", headers, signal, ...(agent === undefined ? {} : { agent }) });
-    request.on("error", (error) => fail(new Undelivered(say`it cannot be reached (${systemCode(error) ?? "no connection"})`, error)));
+    request.on("error", (error) => fail(new Undelivered(say`it cannot be reached (${systemCode(error) ?? say`no connection`})`, error)));
     request.on("response", (response) => {
       response.resume();
       const { statusCode: status = 0 } = response;

@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
+import { say } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
 /** Writes a file and the folders above it. `keep` refuses when there is one already. */
@@ -18,14 +19,8 @@ export async function writeText(
     io.interrupted.throwIfAborted();
     const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
     if (code === "EEXIST" && existing === "keep") {
-      throw new FiredrillError("USAGE", `"${file}" is there already`, {
-        hint: "nothing was changed; remove it first, or name another folder",
-        cause: error,
-      });
+      throw errorOf("USAGE", say`"${file}" is there already`, say`nothing was changed; remove it first, or name another folder`, error);
     }
-    throw new FiredrillError("USAGE", `"${file}" cannot be written (${code})`, {
-      hint: "check the path and its permissions",
-      cause: error,
-    });
+    throw errorOf("USAGE", say`"${file}" cannot be written (${code})`, say`check the path and its permissions`, error);
   }
 }

@@ -1,11 +1,12 @@
-import type { Message } from "../text/say.ts";
+import { type Message, messageText, say, type Text } from "../text/say.ts";
+import { DeadlineError } from "../util/clock.ts";
 
 /** Every expected failure's code. Documented in docs/errors.md; never reused for something else. */
 export const ERROR_CODES = {
   USAGE: "The command line is wrong.",
   PLATFORM_UNSUPPORTED: "The command needs Linux.",
   PLAYBOOK_INVALID: "A playbook has problems; each is listed with its place.",
-  PLAYBOOK_UNREADABLE: "A playbook file is missing, too large, binary or not UTF-8.",
+  PLAYBOOK_UNREADABLE: "A playbook file is missing, too large, binary, or neither UTF-8 nor UTF-16.",
   TARGET_UNKNOWN: "No target of that name or type.",
   TARGET_EXISTS: "A target of that name is already up.",
   TARGET_UNREACHABLE: "The target's supervisor or members do not answer.",
@@ -44,35 +45,50 @@ export const ERROR_CODES = {
 
 export type ErrorCode = keyof typeof ERROR_CODES;
 
-export interface ErrorOptions_ {
-  /** What to do next, in the imperative. */
-  readonly hint?: string;
-  /** What the message was made from, for journals and other languages. */
-  readonly said?: Message;
-  /** What the hint was made from. */
-  readonly cure?: Message;
-  readonly cause?: unknown;
-}
-
 /** A failure we expect: what happened (with the value in quotes), and what to do next. Anything else that is thrown is a bug. */
 export class FiredrillError extends Error {
   readonly code: ErrorCode;
+  /** `message` and `hint` are the English of `said` and `cure`. */
   readonly hint: string | undefined;
-  readonly said: Message | undefined;
-  readonly cure: Message | undefined;
-  constructor(code: ErrorCode, message: string, options: ErrorOptions_ = {}) {
-    super(message, options.cause === undefined ? undefined : { cause: options.cause });
+  readonly said: Message;
+  readonly cure: Text | undefined;
+  constructor(code: ErrorCode, said: Message, cure?: Text, cause?: unknown) {
+    super(messageText(said), cause === undefined ? undefined : { cause });
     this.name = "FiredrillError";
     this.code = code;
-    this.hint = options.hint;
-    this.said = options.said;
-    this.cure = options.cure;
+    this.hint = cure === undefined ? undefined : messageText(cure);
+    this.said = said;
+    this.cure = cure;
   }
 }
 
-/** One line for a log or a journal: the message and the code of an expected error, the bare message of any other. */
+/** An expected error: what is wrong, and what to do about it in the imperative. */
+export function errorOf(code: ErrorCode, what: Message, cure?: Text, cause?: unknown): FiredrillError {
+  return new FiredrillError(code, what, cure, cause);
+}
+
+/** The same failure under another code, and with another cure if one is given. */
+export function errorAs(code: ErrorCode, error: FiredrillError, cure = error.cure): FiredrillError {
+  return errorOf(code, error.said, cure, error);
+}
+
+/** What any error says, without its code. */
+export function errorWhat(error: unknown): Text {
+  if (error instanceof FiredrillError || error instanceof DeadlineError) return error.said;
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** What any error says; an expected one with its code. */
+export function errorText(error: unknown): Text {
+  return error instanceof FiredrillError ? say`${error.said} (${error.code})` : errorWhat(error);
+}
+
+/** The same in English, for a log. */
 export function errorLine(error: unknown): string {
-  if (error instanceof FiredrillError) return `${error.message} (${error.code})`;
-  if (error instanceof Error) return error.message;
-  return String(error);
+  return messageText(errorText(error));
+}
+
+/** What an expected error says, without its code, and what to do about it. */
+export function errorAndCure({ said, cure }: FiredrillError): Message {
+  return cure === undefined ? said : say`${said}; ${cure}`;
 }

@@ -1,5 +1,7 @@
 // What an API server said when it refused: kept on the error, so that nobody has to read it out of a sentence.
-import { type ErrorCode, type ErrorOptions_, FiredrillError } from "./errors.ts";
+
+import type { Message, Text } from "../text/say.ts";
+import { type ErrorCode, FiredrillError } from "./errors.ts";
 
 /** A failed call's answer. */
 export interface KubeStatus {
@@ -17,8 +19,8 @@ export interface KubeStatus {
 /** A failed call of the Kubernetes API. */
 export class KubeError extends FiredrillError {
   readonly status: KubeStatus;
-  constructor(code: ErrorCode, message: string, status: KubeStatus, options: ErrorOptions_ = {}) {
-    super(code, message, options);
+  constructor(code: ErrorCode, said: Message, status: KubeStatus, cure?: Text, cause?: unknown) {
+    super(code, said, cure, cause);
     this.name = "KubeError";
     this.status = status;
   }

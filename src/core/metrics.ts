@@ -1,4 +1,6 @@
 // Processes of a cluster that serve metrics, and their pages.
+
+import { say } from "../text/say.ts";
 import { KUBE_ROLES } from "./kube.ts";
 import type { Permission } from "./permission.ts";
 
@@ -6,17 +8,17 @@ export const METRIC_COMPONENTS = ["etcd", ...KUBE_ROLES] as const;
 export type MetricComponent = (typeof METRIC_COMPONENTS)[number];
 
 const throughPods: readonly Permission[] = [
-  { verbs: ["list"], on: "pods", namespace: "kube-system", purpose: "find the pods whose metrics are read" },
-  { verbs: ["get"], on: "pods/proxy", namespace: "kube-system", purpose: "read their metrics through the API" },
+  { verbs: ["list"], on: "pods", namespace: "kube-system", purpose: say`find the pods whose metrics are read` },
+  { verbs: ["get"], on: "pods/proxy", namespace: "kube-system", purpose: say`read their metrics through the API` },
 ];
 
 /** What reading the pages of a component asks of the Kubernetes API, where nobody gets to the nodes. */
 export const METRIC_PERMISSIONS: Readonly<Record<MetricComponent, readonly Permission[]>> = {
   etcd: [],
-  apiserver: [{ verbs: ["get"], on: "/metrics", purpose: "read the API servers' metrics" }],
+  apiserver: [{ verbs: ["get"], on: "/metrics", purpose: say`read the API servers' metrics` }],
   kubelet: [
-    { verbs: ["list"], on: "nodes", purpose: "find the kubelets whose metrics are read" },
-    { verbs: ["get"], on: "nodes/proxy", purpose: "read kubelets' metrics through the API" },
+    { verbs: ["list"], on: "nodes", purpose: say`find the kubelets whose metrics are read` },
+    { verbs: ["get"], on: "nodes/proxy", purpose: say`read kubelets' metrics through the API` },
   ],
   "controller-manager": throughPods,
   scheduler: throughPods,

@@ -20,7 +20,7 @@ export interface Permission {
   /** Absent: whatever it is called. */
   readonly name?: string | undefined;
   /** As in "needs … to …": "evict pods". */
-  readonly purpose: string;
+  readonly purpose: Message;
   /** Firedrill tries, and does without it: nobody has to grant it. */
   readonly optional?: true;
 }

@@ -3,11 +3,11 @@
 import { type Message, say } from "../text/say.ts";
 import { poll } from "../util/poll.ts";
 import { canaryMeta, canaryNamespace } from "./canaries.ts";
-import { FiredrillError } from "./errors.ts";
+import { errorOf, FiredrillError } from "./errors.ts";
 import { type KubeClient, RUN_LABEL } from "./kube.ts";
 import type { KubeObject } from "./kube-objects.ts";
 import { kubeStatusOf } from "./kube-status.ts";
-import { errorOf, inOne } from "./recorded.ts";
+import { inOne } from "./recorded.ts";
 
 const ACCOUNT_EVERY_MS = 100;
 

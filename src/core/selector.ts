@@ -1,5 +1,5 @@
 import { say } from "../text/say.ts";
-import { errorOf } from "./recorded.ts";
+import { errorOf } from "./errors.ts";
 import type { ClusterView, MemberView } from "./view.ts";
 
 export const ROLES = ["leader", "follower", "learner", "one", "minority", "majority", "all"] as const;

@@ -1,4 +1,4 @@
-import type { Text } from "../text/say.ts";
+import { say, type Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { Approvers, FreezeWindows } from "./approval.ts";
 import type { ClusterIdentity, Environment } from "./environment.ts";
@@ -16,23 +16,23 @@ import type { ClusterView } from "./view.ts";
 
 /** What a target can do, by name. Decided before anything is touched. */
 export const CAPABILITIES = {
-  etcd: "talk to etcd members as a client",
-  etcdProcess: "stop, kill, pause and start an etcd member's process",
-  etcdData: "move, copy and restore an etcd member's data folder",
-  peerNetwork: "cut the network between etcd members",
-  peerDelay: "slow the network between etcd members",
-  kube: "talk to the Kubernetes API",
-  kubeProcess: "stop, kill, pause and start API servers, controller managers and schedulers",
-  kubelet: "stop and start a node's kubelet",
-  container: "kill a container on its node",
-  nodePower: "pause, stop, start and reboot nodes",
-  nodeFence: "prove that a node's machine is off",
-  nodeNetwork: "cut the network between nodes",
-  certificates: "read and renew kubeadm's certificates on a node",
-  upgrade: "upgrade nodes with kubeadm",
-  backup: "boot a backup alone on the runner's machine",
-  command: "run a command on the runner's machine",
-  operator: "ask a person",
+  etcd: say`talk to etcd members as a client`,
+  etcdProcess: say`stop, kill, pause and start an etcd member's process`,
+  etcdData: say`move, copy and restore an etcd member's data folder`,
+  peerNetwork: say`cut the network between etcd members`,
+  peerDelay: say`slow the network between etcd members`,
+  kube: say`talk to the Kubernetes API`,
+  kubeProcess: say`stop, kill, pause and start API servers, controller managers and schedulers`,
+  kubelet: say`stop and start a node's kubelet`,
+  container: say`kill a container on its node`,
+  nodePower: say`pause, stop, start and reboot nodes`,
+  nodeFence: say`prove that a node's machine is off`,
+  nodeNetwork: say`cut the network between nodes`,
+  certificates: say`read and renew kubeadm's certificates on a node`,
+  upgrade: say`upgrade nodes with kubeadm`,
+  backup: say`boot a backup alone on the runner's machine`,
+  command: say`run a command on the runner's machine`,
+  operator: say`ask a person`,
 } as const;
 export type Capability = keyof typeof CAPABILITIES;
 

@@ -1,5 +1,6 @@
 // How a backup in a PersistentVolumeClaim is read: pvc://NAMESPACE/CLAIM/PATH.
 import { z } from "zod";
+import { say } from "../text/say.ts";
 import type { Permission } from "./permission.ts";
 
 /** Kubernetes' own rules for names. */
@@ -39,13 +40,13 @@ export type VolumeAccess = z.output<typeof volumeAccess>;
 
 /** What reading a claim asks of the API of its cluster. */
 export function volumePermissions({ namespace, claim }: VolumePlace): readonly Permission[] {
-  const purpose = "read a backup in a volume claim";
+  const purpose = say`read a backup in a volume claim`;
   return [
     { verbs: ["get"], on: "persistentvolumeclaims", namespace, name: claim, purpose },
     { verbs: ["list", "get", "create", "delete"], on: "pods", namespace, purpose },
     // A stream is asked for with GET, and newer API servers want to see the right to create it as well.
     { verbs: ["get", "create"], on: "pods/exec", namespace, purpose },
-    { verbs: ["list"], on: "nodes", purpose: "see which images the nodes have", optional: true },
-    { verbs: ["list"], on: "events", namespace, purpose: "say why a pod does not start", optional: true },
+    { verbs: ["list"], on: "nodes", purpose: say`see which images the nodes have`, optional: true },
+    { verbs: ["list"], on: "events", namespace, purpose: say`say why a pod does not start`, optional: true },
   ];
 }

@@ -1,5 +1,7 @@
 // The ledger that the probe volume-ledger keeps in a volume: a StatefulSet of the run's own whose pod writes numbered lines, each of them synced to the disk
 // before it counts. Whoever reads along learns of a line only then, so what was read once has to be there for ever.
+
+import { say } from "../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
 import type { KubeClient } from "./kube.ts";
 import type { Permission } from "./permission.ts";
@@ -26,7 +28,7 @@ export const READ_LEDGER: Permission = {
   verbs: ["get", "create"],
   on: "pods/exec",
   namespace: CANARY_NAMESPACE,
-  purpose: "read the ledger in its volume",
+  purpose: say`read the ledger in its volume`,
 };
 
 /** Null for what was not written to its end. */
@@ -55,7 +57,7 @@ const STREAM_MS = 60_000;
 export function followLedger(kube: Pick<KubeClient, "exec">, namespace: string, onLine: (line: LedgerLine) => void): Disposable {
   const ending = new AbortController();
   const read = async (): Promise<void> => {
-    using limit = deadline("reading the ledger", STREAM_MS, ending.signal);
+    using limit = deadline(say`reading the ledger`, STREAM_MS, ending.signal);
     const silent = new AbortController();
     let heardMs = monoMs();
     using _watch = every(AGAIN_MS, () => {

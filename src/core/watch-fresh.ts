@@ -10,10 +10,10 @@ import { holdsWithin } from "../util/holds-within.ts";
 import { randomHex } from "../util/random.ts";
 import { together } from "../util/together.ts";
 import { canaryMeta } from "./canaries.ts";
-import { FiredrillError } from "./errors.ts";
+import { errorText, FiredrillError } from "./errors.ts";
 import type { KubeClient } from "./kube.ts";
 import { type KubeObject, type KubeResource, objectName } from "./kube-objects.ts";
-import { errorText, type FromMessage, recorded } from "./recorded.ts";
+import { type FromMessage, recorded } from "./recorded.ts";
 import { ensureNamespace } from "./run-namespace.ts";
 import type { EtcdReader } from "./target.ts";
 import { compareCache, type Difference, storedByApi, storedInEtcd, versionNumber } from "./watch-cache.ts";
@@ -181,7 +181,7 @@ async function deliver(
       }
     }
   } finally {
-    using budget = deadline("removing the canary", REMOVE_BUDGET_MS);
+    using budget = deadline(say`removing the canary`, REMOVE_BUDGET_MS);
     // The whole namespace goes at the end of the run.
     await kube.remove("configmaps", name, { namespace }, budget.signal).catch(() => false);
   }

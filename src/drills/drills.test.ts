@@ -2,8 +2,9 @@
 import { expect, test } from "vitest";
 import { lookAt, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { StepPlan } from "../core/drill.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { Op } from "../core/operations/index.ts";
+import { say } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import { drills } from "./index.ts";
 
@@ -227,7 +228,7 @@ test("a compressed backup is unpacked to a file of the step's own, which goes wh
 
 test("a backup that cannot be restored ends the step before it has a plan; while planning it may still be to come", async () => {
   const readBackup = async (): Promise<never> => {
-    throw new FiredrillError("SNAPSHOT_INVALID", "it is empty");
+    throw errorOf("SNAPSHOT_INVALID", say`it is empty`);
   };
   const look = lookAt({ ...memoryTarget(), readBackup });
   const drill = bound("etcd-snapshot-restore", { from: "/a.db" });

@@ -1,7 +1,8 @@
 // Where a signing key comes from: a file or the environment, never the command line, which everybody on a machine can read.
 import { readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
+import { say } from "../text/say.ts";
 import { parseSigner, type Signer } from "./keys.ts";
 
 /** Opens an encrypted private key, and encrypts a new one. */
@@ -39,9 +40,11 @@ export function findSigner(request: SignerRequest): FoundSigner | null {
 
 function fromFile(file: string, named: string, cwd: string, passphrase: string | undefined): FoundSigner {
   if (file.includes("-----BEGIN"))
-    throw new FiredrillError("KEY_UNUSABLE", `${named} takes the name of a file, and was given a key`, {
-      hint: "take that key out of use: what was on a command line or in a log is no secret any more",
-    });
+    throw errorOf(
+      "KEY_UNUSABLE",
+      say`${named} takes the name of a file, and was given a key`,
+      say`take that key out of use: what was on a command line or in a log is no secret any more`,
+    );
   const path = resolve(cwd, file);
   const pem = readKeyFile(path, file);
   const open = statSync(path).mode & 0o077;
@@ -58,7 +61,7 @@ export function readKeyFile(path: string, shown: string): string {
     return readFileSync(path, "utf8");
   } catch (error) {
     const why = error instanceof Error && "code" in error ? String(error.code) : error instanceof Error ? error.message : "unknown";
-    throw new FiredrillError("KEY_UNUSABLE", `the key "${shown}" cannot be read (${why})`, { hint: "check the path and its permissions" });
+    throw errorOf("KEY_UNUSABLE", say`the key "${shown}" cannot be read (${why})`, say`check the path and its permissions`);
   }
 }
 

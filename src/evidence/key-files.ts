@@ -1,7 +1,8 @@
 // Keys as files: made once, never overwritten, readable by their owner alone.
 import { closeSync, existsSync, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
+import { say } from "../text/say.ts";
 import { makeFolder } from "../util/make-folder.ts";
 import { systemCode, writeHint } from "../util/write-error.ts";
 import { PASSPHRASE_VARIABLE, readKeyFile } from "./find-signer.ts";
@@ -53,24 +54,23 @@ function create(path: string, shown: string, text: string, mode: number): void {
   } catch (error) {
     const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
     if (code === "EEXIST") throw isThere(shown);
-    throw new FiredrillError("USAGE", `"${shown}" cannot be written (${code})`, {
-      hint: writeHint(code),
-      cause: error,
-    });
+    throw errorOf("USAGE", say`"${shown}" cannot be written (${code})`, writeHint(code), error);
   }
   try {
     writeSync(handle, text);
     fsyncSync(handle);
   } catch (error) {
     rmSync(path, { force: true });
-    throw new FiredrillError("USAGE", `"${shown}" cannot be written`, { hint: writeHint(systemCode(error)), cause: error });
+    throw errorOf("USAGE", say`"${shown}" cannot be written`, writeHint(systemCode(error)), error);
   } finally {
     closeSync(handle);
   }
 }
 
 function isThere(shown: string): FiredrillError {
-  return new FiredrillError("USAGE", `"${shown}" is there already`, {
-    hint: "nothing was changed; name another file, or move that key away: what it signed needs it",
-  });
+  return errorOf(
+    "USAGE",
+    say`"${shown}" is there already`,
+    say`nothing was changed; name another file, or move that key away: what it signed needs it`,
+  );
 }

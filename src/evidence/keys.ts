@@ -1,6 +1,7 @@
 // Keys are ECDSA P-256: what openssl and cosign both verify. Ed25519 is refused, because cosign with its default settings cannot verify it.
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from "node:crypto";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
+import { say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 
 /** A private key that can sign. The key itself does not come out. */
@@ -56,14 +57,16 @@ export function parseSigner(pem: string, where: string, passphrase: string | und
 /** Reads a public key from SPKI PEM. Throws KEY_UNUSABLE, also for a private key: whoever verifies has no business with one. */
 export function parsePublicKey(pem: string, where: string): PublicKey {
   if (/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem))
-    throw new FiredrillError("KEY_UNUSABLE", `${where} is a private key, and verifying takes the public one`, {
-      hint: "get it from the private one with: firedrill keys show FILE",
-    });
+    throw errorOf(
+      "KEY_UNUSABLE",
+      say`${where} is a private key, and verifying takes the public one`,
+      say`get it from the private one with: firedrill keys show FILE`,
+    );
   let key: KeyObject;
   try {
     key = createPublicKey({ key: pem, format: "pem" });
   } catch {
-    throw new FiredrillError("KEY_UNUSABLE", `${where} is not a public key in PEM`, { hint: "it starts with -----BEGIN PUBLIC KEY-----" });
+    throw errorOf("KEY_UNUSABLE", say`${where} is not a public key in PEM`, say`it starts with -----BEGIN PUBLIC KEY-----`);
   }
   refuseOtherThanP256(key, where);
   return { keyId: keyIdOf(key), pem: pemOf(key), verify: (bytes, signature) => verify("sha256", bytes, key, signature) };
@@ -71,23 +74,18 @@ export function parsePublicKey(pem: string, where: string): PublicKey {
 
 function privateProblem(where: string, encrypted: boolean, withPassphrase: boolean): FiredrillError {
   if (encrypted && !withPassphrase)
-    return new FiredrillError("KEY_UNUSABLE", `the key ${where} is encrypted, and there is no passphrase`, {
-      hint: "set FIREDRILL_KEY_PASSPHRASE",
-    });
-  if (encrypted)
-    return new FiredrillError("KEY_UNUSABLE", `the passphrase does not open the key ${where}`, { hint: "check FIREDRILL_KEY_PASSPHRASE" });
-  return new FiredrillError("KEY_UNUSABLE", `the key ${where} is not a private key in PEM`, { hint: "make one with: firedrill keys init" });
+    return errorOf("KEY_UNUSABLE", say`the key ${where} is encrypted, and there is no passphrase`, say`set FIREDRILL_KEY_PASSPHRASE`);
+  if (encrypted) return errorOf("KEY_UNUSABLE", say`the passphrase does not open the key ${where}`, say`check FIREDRILL_KEY_PASSPHRASE`);
+  return errorOf("KEY_UNUSABLE", say`the key ${where} is not a private key in PEM`, say`make one with: firedrill keys init`);
 }
 
 function refuseOtherThanP256(key: KeyObject, where: string): void {
   const { asymmetricKeyType: type, asymmetricKeyDetails: details } = key;
   if (type === "ec" && details?.namedCurve === "prime256v1") return;
-  throw new FiredrillError(
+  throw errorOf(
     "KEY_UNUSABLE",
-    `the key ${where} is ${details?.namedCurve ?? type ?? "of an unknown kind"}, and only P-256 is used`,
-    {
-      hint: "make one with: firedrill keys init",
-    },
+    say`the key ${where} is ${details?.namedCurve ?? type ?? say`of an unknown kind`}, and only P-256 is used`,
+    say`make one with: firedrill keys init`,
   );
 }
 

@@ -1,7 +1,7 @@
 // Whose signatures count. The list comes from whoever verifies, by another way than the report: a key that lies beside a report says nothing.
 import { resolve } from "node:path";
 import { z } from "zod";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import { type Message, say } from "../text/say.ts";
 import { parseJson } from "../util/json.ts";
 import { readKeyFile } from "./find-signer.ts";
@@ -59,16 +59,20 @@ export function readKnownKeys(file: string, cwd: string): readonly KnownKey[] {
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const at = issue === undefined || issue.path.length === 0 ? "" : ` at ${issue.path.join(".")}`;
-    throw new FiredrillError("KEY_UNUSABLE", `"${file}" is not a list of keys: ${issue?.message ?? "unreadable"}${at}`, {
-      hint: 'a JSON list of {"name", "publicKey", "notBefore", "notAfter", "roles"}; see docs/verify.md',
-    });
+    throw errorOf(
+      "KEY_UNUSABLE",
+      say`"${file}" is not a list of keys: ${issue?.message ?? "unreadable"}${at}`,
+      say`a JSON list of {"name", "publicKey", "notBefore", "notAfter", "roles"}; see docs/verify.md`,
+    );
   }
   return parsed.data.map(({ keyId, name, publicKey: pem, notBefore, notAfter, roles }, index) => {
     const publicKey = parsePublicKey(pem, `the public key of "${name}" in "${file}"`);
     if (keyId !== undefined && keyId !== publicKey.keyId)
-      throw new FiredrillError("KEY_UNUSABLE", `"${file}": entry ${index + 1} ("${name}") has the id of another key`, {
-        hint: `the id of its public key is ${publicKey.keyId}`,
-      });
+      throw errorOf(
+        "KEY_UNUSABLE",
+        say`"${file}": entry ${index + 1} ("${name}") has the id of another key`,
+        say`the id of its public key is ${publicKey.keyId}`,
+      );
     return { keyId: publicKey.keyId, name, publicKey, notBefore: startOf(notBefore), notAfter: endOf(notAfter), roles };
   });
 }

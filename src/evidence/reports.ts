@@ -1,7 +1,7 @@
 // Writes a run's derived files beside its journal. All of them can be rebuilt from events.jsonl and are byte-identical when they are.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { RunEvent } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
 import { foldRun } from "../measure/fold.ts";
@@ -16,7 +16,7 @@ import { renderOscal } from "../report/oscal.ts";
 import { readJournal } from "../runner/journal.ts";
 import { LANGS } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
-import { ENGLISH, type Language, type Message, type Text } from "../text/say.ts";
+import { ENGLISH, type Language, type Message, say, type Text } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { digestsText, parseDigests, readRedactedJournal } from "./redact/read.ts";
 
@@ -81,7 +81,7 @@ export function renderRun(dir: string, format: string, language: Language): stri
 /** One format of a record: html, md, github, junit, ctrf, oscal or json. The record has to be printed in the same language. */
 export function renderAs(record: RunRecord, format: string, language: Language = ENGLISH): string {
   const render = Object.hasOwn(RENDERERS, format) ? RENDERERS[format] : undefined;
-  if (render === undefined) throw new FiredrillError("USAGE", `there is no format "${format}"`, { hint: `use ${FORMATS.join(", ")}` });
+  if (render === undefined) throw errorOf("USAGE", say`there is no format "${format}"`, say`use ${FORMATS.join(", ")}`);
   return render(record, language);
 }
 

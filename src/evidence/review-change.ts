@@ -1,5 +1,6 @@
 // A revision of a review from the one before it and what is to change. Pure: nothing that was written down is ever taken away.
-import { FiredrillError } from "../core/errors.ts";
+
+import { errorOf } from "../core/errors.ts";
 import {
   digestOfReview,
   type FindingStatus,
@@ -9,6 +10,7 @@ import {
   type ReviewDecision,
   type ReviewFinding,
 } from "../core/review.ts";
+import { say } from "../text/say.ts";
 
 /** A finding as it was read: without an id it is a new one, with a known id it changes what it gives. */
 export interface FindingInput {
@@ -59,13 +61,12 @@ export function nextRevision(
 ): Review {
   const last = before?.review ?? null;
   const decision = change.decision ?? last?.decision;
-  if (decision === undefined)
-    throw new FiredrillError("USAGE", "what was decided is missing", { hint: "add --decision, or decision: to the file" });
+  if (decision === undefined) throw errorOf("USAGE", say`what was decided is missing`, say`add --decision, or decision: to the file`);
   const findings = move(merge(last?.findings ?? [], change.findings, at), change, at);
   refuseContradiction(decision, findings);
   const history = last === null || before === null ? [] : [...last.history, { ...revisionOf(last), signature: before.signature }];
   if (findings.length > MOST || history.length > MOST)
-    throw new FiredrillError("USAGE", `a review has at most ${MOST} findings and as many revisions before the latest`);
+    throw errorOf("USAGE", say`a review has at most ${MOST} findings and as many revisions before the latest`);
   return {
     schema: "firedrill.dev/review/v1",
     run: of.run,
@@ -123,15 +124,14 @@ function freeId(taken: ReadonlySet<string>): string {
 
 function move(findings: readonly ReviewFinding[], change: ReviewChange, at: string): readonly ReviewFinding[] {
   const moves = new Map(change.moves.map((one) => [one.id, one]));
-  if (moves.size < change.moves.length)
-    throw new FiredrillError("USAGE", "a finding is named twice", { hint: "close, accept or reopen each once" });
+  if (moves.size < change.moves.length) throw errorOf("USAGE", say`a finding is named twice`, say`close, accept or reopen each once`);
   for (const { id, to } of moves.values()) {
     const finding = findings.find((one) => one.id === id);
     if (finding === undefined) {
       const hint = findings.length === 0 ? "the review has none" : `there are ${findings.map((one) => one.id).join(", ")}`;
-      throw new FiredrillError("USAGE", `there is no finding "${id}"`, { hint });
+      throw errorOf("USAGE", say`there is no finding "${id}"`, hint);
     }
-    if (finding.status === to) throw new FiredrillError("USAGE", `finding "${id}" is ${to} already`);
+    if (finding.status === to) throw errorOf("USAGE", say`finding "${id}" is ${to} already`);
   }
   return findings.map((finding) => {
     const to = moves.get(finding.id);
@@ -152,9 +152,11 @@ function move(findings: readonly ReviewFinding[], change: ReviewChange, at: stri
 function refuseContradiction(decision: ReviewDecision, findings: readonly ReviewFinding[]): void {
   const open = openFindings({ findings: [...findings] }).map(({ id }) => id);
   if (decision === "accepted" && open.length > 0)
-    throw new FiredrillError("USAGE", `"accepted" while ${open.join(", ")} ${open.length === 1 ? "is" : "are"} open`, {
-      hint: "decide accepted-with-findings, or close or accept the findings",
-    });
+    throw errorOf(
+      "USAGE",
+      say`the decision is "accepted", but findings are open: ${open.join(", ")}`,
+      say`decide accepted-with-findings, or close or accept the findings`,
+    );
   if (decision === "accepted-with-findings" && findings.length === 0)
-    throw new FiredrillError("USAGE", '"accepted-with-findings" without a finding', { hint: "name them in a file: --file review.yaml" });
+    throw errorOf("USAGE", say`"accepted-with-findings" without a finding`, say`name them in a file: --file review.yaml`);
 }

@@ -1,11 +1,11 @@
 // Adds a revision to the review beside a run. The run's own files are read and never written.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { RunRecord } from "../core/record.ts";
 import { type Review, renderReview } from "../core/review.ts";
 import { withFileLock } from "../runner/file-lock.ts";
-import { messageText } from "../text/say.ts";
+import { type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { systemCode, writeHint } from "../util/write-error.ts";
@@ -27,9 +27,7 @@ export function reviewedRun(dir: string): ReviewedRun {
   const bytes = existsSync(file) ? readFileSync(file) : null;
   const record = bytes === null ? undefined : parseJson(bytes.toString("utf8"));
   if (bytes === null || !isObject(record) || record["schema"] !== "firedrill.dev/run/v1")
-    throw new FiredrillError("RUN_UNKNOWN", `"${dir}" holds no run.json to review`, {
-      hint: "write it from the journal with: firedrill report render",
-    });
+    throw errorOf("RUN_UNKNOWN", say`"${dir}" holds no run.json to review`, say`write it from the journal with: firedrill report render`);
   const run = record as unknown as RunRecord;
   const sums = join(dir, SUMS_FILE);
   return {
@@ -42,15 +40,15 @@ export function reviewedRun(dir: string): ReviewedRun {
  * Why one of two runs cannot have looked again at what the other found; null when it can. `isRetest`: `other` is the one that came later and has
  * to have passed; otherwise it is the earlier one.
  */
-export function retestProblem(reviewed: RunRecord, other: RunRecord, isRetest: boolean): string | null {
+export function retestProblem(reviewed: RunRecord, other: RunRecord, isRetest: boolean): Message | null {
   const { run } = other.run;
-  if (run === reviewed.run.run) return "a run cannot be its own retest";
-  if (isRetest && other.outcome !== "passed") return `run ${run} is ${other.outcome}, and only a passed one closes a finding`;
+  if (run === reviewed.run.run) return say`a run cannot be its own retest`;
+  if (isRetest && other.outcome !== "passed") return say`run ${run} is ${other.outcome}, and only a passed one closes a finding`;
   const [earlier, later] = isRetest ? [reviewed, other] : [other, reviewed];
   if (Date.parse(later.startedAt) >= Date.parse(earlier.startedAt)) return null;
   return isRetest
-    ? `run ${run} is older than the reviewed one, and cannot have retested it`
-    : `run ${run} is newer than the reviewed one, which cannot have retested it`;
+    ? say`run ${run} is older than the reviewed one, and cannot have retested it`
+    : say`run ${run} is newer than the reviewed one, which cannot have retested it`;
 }
 
 export interface RecordOptions {
@@ -69,9 +67,10 @@ export function recordReview(dir: string, run: ReviewedRun, change: ReviewChange
   return writing(dir, () => {
     settleReview(dir);
     const { review: last, signature, problem } = readReview(dir);
-    if (problem !== null) throw refused(messageText(problem), "put back review.json and review.json.sig as they were");
+    if (problem !== null) throw errorOf("REVIEW_REFUSED", problem, say`put back review.json and review.json.sig as they were`);
     if (last !== null) refuseOtherThan(last, run.of);
-    if (last?.keyId != null && signer === null) throw refused("the review was signed until now", "sign this revision, too: --key FILE");
+    if (last?.keyId != null && signer === null)
+      throw errorOf("REVIEW_REFUSED", say`the review was signed until now`, say`sign this revision, too: --key FILE`);
     const before = last === null ? null : { review: last, signature: signature?.toString("base64") ?? null };
     const next = nextRevision(before, run.of, change, { keyId: signer?.keyId ?? null, sameKey }, options.now.toISOString());
     const text = renderReview(next);
@@ -87,27 +86,29 @@ function writing(dir: string, work: () => Review): Review {
   } catch (error) {
     const code = systemCode(error);
     if (code === null) throw error;
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `review.json cannot be written in "${dir}" (${code})`, {
-      hint: writeHint(code, "another folder"),
-      cause: error,
-    });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`review.json cannot be written in "${dir}" (${code})`,
+      writeHint(code, say`another folder`),
+      error,
+    );
   }
 }
 
 function refuseSameKey(dir: string, allowed: boolean): void {
   if (allowed && isDisposable(dir)) return;
-  throw refused(
-    "the key that signed the run cannot sign its review",
-    isDisposable(dir) ? "use another key, or --same-key: the review says so then" : "use another key; --same-key is for disposable targets",
+  throw errorOf(
+    "REVIEW_REFUSED",
+    say`the key that signed the run cannot sign its review`,
+    isDisposable(dir)
+      ? say`use another key, or --same-key: the review says so then`
+      : say`use another key; --same-key is for disposable targets`,
   );
 }
 
 function refuseOtherThan(last: Review, of: Reviewed): void {
   const differs =
     last.run !== of.run || last.runDigest !== of.runDigest ? "run.json" : last.sums !== of.sums && last.sums !== null ? SUMS_FILE : null;
-  if (differs !== null) throw refused(`${differs} is not the one that was reviewed`, "see what changed with: firedrill report verify");
-}
-
-function refused(message: string, hint: string): FiredrillError {
-  return new FiredrillError("REVIEW_REFUSED", message, { hint });
+  if (differs !== null)
+    throw errorOf("REVIEW_REFUSED", say`${differs} is not the one that was reviewed`, say`see what changed with: firedrill report verify`);
 }

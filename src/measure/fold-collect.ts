@@ -1,9 +1,10 @@
 // One pass over a journal's events: what happened, sorted by subject. No judgement here.
 import type { AlarmSeen } from "../core/alarm.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { Act, EventBody, ProbeRow, RunEvent, RunStarted, SentinelCheck, StepIntent } from "../core/event.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Residue, TargetFacts } from "../core/target.ts";
+import { say } from "../text/say.ts";
 import type { Sighting } from "./leaders.ts";
 import type { Observed } from "./recovery.ts";
 import { collectSeries, type Series, type SeriesCollector } from "./series.ts";
@@ -73,9 +74,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
   const iterator = events[Symbol.iterator]();
   const first = iterator.next();
   if (first.done === true || first.value.type !== "run.started") {
-    throw new FiredrillError("JOURNAL_DAMAGED", 'the journal does not begin with "run.started"', {
-      hint: "nothing can be said about this run",
-    });
+    throw errorOf("JOURNAL_DAMAGED", say`the journal does not begin with "run.started"`, say`nothing can be said about this run`);
   }
   const run = first.value.data;
   const steps = new Map<string, DraftStep>();

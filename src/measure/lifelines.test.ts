@@ -12,7 +12,7 @@ function fold(registry: Behaviour, text?: typeof CHINESE): RunRecord {
     { row: row(), behave: held(10_000, 11_240) },
     { row: lifeline, behave: registry },
   ];
-  return printedRun(crashRun({ rows }), { head: "", problem: null, ...(text === undefined ? {} : { text }) });
+  return printedRun(crashRun({ rows }), { head: "", problem: null, ...(text === undefined ? {} : { language: text }) });
 }
 
 const DOWN = 'Lifeline "registry" was down while the fault was in: nobody could have used it for the repair.';

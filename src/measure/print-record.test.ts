@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun } from "../../test/support/synthetic-run.ts";
+import { errorText } from "../core/errors.ts";
 import type { RunEvent } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
-import { errorText, inOne, recorded } from "../core/recorded.ts";
+import { inOne, recorded } from "../core/recorded.ts";
 import { CHINESE } from "../text/languages.ts";
 import { ENGLISH, type Language, say } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
@@ -40,7 +41,7 @@ test("steps of a shipped playbook have their Chinese names; those that somebody 
 });
 
 test("why an operation failed is said in the reader's language, and no code of it is in the English record", () => {
-  const late = recorded("evidence", errorText(new DeadlineError("the soak", 60_000)));
+  const late = recorded("evidence", errorText(new DeadlineError(say`the soak`, 60_000)));
   const events = crashRun({}).map((event) => (event.type === "act" ? { ...event, data: { ...event.data, ok: false, ...late } } : event));
   const [english, chinese] = [ENGLISH, CHINESE].map(
     (text) => printedRun(events, { head: "", problem: null, language: text }).steps[0]?.acts[0],

@@ -1,8 +1,10 @@
 // The generated docs pages. Pure: text in, text out; scripts/generate.ts reads and writes the files.
+
 import { ERROR_CODES } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import type { Registry } from "../core/playbook.ts";
 import { CAPABILITIES } from "../core/target.ts";
+import { messageText } from "../text/say.ts";
 import { explainAssertion, explainDrill, explainProbe, explanationMarkdown, rowsMarkdown } from "./explain.ts";
 import { allFields } from "./fields.ts";
 import { PARAMETER_TYPES, parameterTypes } from "./parameters.ts";
@@ -33,7 +35,7 @@ export function drillsPage(registry: Registry, filesOf: (id: string) => DrillFil
       ...(example === null ? [] : [`A whole playbook:\n\n\`\`\`yaml\n${example.trim()}\n\`\`\``]),
     ].join("\n\n");
   });
-  const capabilities = Object.entries(CAPABILITIES).map(([name, what]) => `- \`${name}\`: ${what}`);
+  const capabilities = Object.entries(CAPABILITIES).map(([name, what]) => `- \`${name}\`: ${messageText(what)}`);
   return page("Drills", [table.join("\n"), "What a target must be able to do:", capabilities.join("\n"), ...sections]);
 }
 

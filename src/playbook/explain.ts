@@ -4,6 +4,7 @@ import type { Drill } from "../core/drill.ts";
 import type { Registry } from "../core/playbook.ts";
 import type { ProbeKind } from "../core/probe.ts";
 import { CAPABILITIES, type Capability } from "../core/target.ts";
+import { messageText } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { type FieldRow, fieldRows, inline, sampleOf } from "./describe.ts";
 import { fieldAt } from "./fields.ts";
@@ -108,7 +109,7 @@ export function explainProbe(kind: ProbeKind): Explanation {
 }
 
 function needs(capabilities: readonly Capability[]): string {
-  return capabilities.length === 0 ? "nothing" : capabilities.map((name) => `${name} (${CAPABILITIES[name]})`).join("; ");
+  return capabilities.length === 0 ? "nothing" : capabilities.map((name) => `${name} (${messageText(CAPABILITIES[name])})`).join("; ");
 }
 
 // What must be given, or else the first field, so that the example shows how.

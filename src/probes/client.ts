@@ -1,8 +1,7 @@
 // The run's side of the probe worker.
 import { Worker } from "node:worker_threads";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
 import type { ProbeRow, SentinelWrite, Shot } from "../core/event.ts";
-import { errorOf, errorText } from "../core/recorded.ts";
 import { say, type Text } from "../text/say.ts";
 import { deferred } from "../util/deferred.ts";
 import { programFile } from "../util/package-files.ts";

@@ -1,6 +1,7 @@
 // One HTTP/2 connection that is there whenever it can be: made again at once when it is lost, and every 20 ms while the other side refuses.
 import { type ClientHttp2Session, connect, type SecureClientSessionOptions } from "node:http2";
 import { errorLine } from "../core/errors.ts";
+import { say } from "../text/say.ts";
 import { deadline, every, sleep } from "../util/clock.ts";
 import { type Deferred, deferred } from "../util/deferred.ts";
 
@@ -28,7 +29,7 @@ export function openLink(url: string, options: SecureClientSessionOptions): Link
   /** One connection, from the first attempt to its end. */
   const keep = async (): Promise<void> => {
     const session = connect(url, options);
-    using attempt = deadline("connecting", CONNECT_WITHIN_MS, ending.signal);
+    using attempt = deadline(say`connecting`, CONNECT_WITHIN_MS, ending.signal);
     const over = deferred<string>();
     let why = "the connection was closed";
     session.on("error", (error) => {
@@ -72,7 +73,7 @@ export function openLink(url: string, options: SecureClientSessionOptions): Link
 
 function ping(session: ClientHttp2Session): void {
   if (session.closed || session.destroyed) return;
-  const limit = deadline("a ping", PING_WITHIN_MS);
+  const limit = deadline(say`a ping`, PING_WITHIN_MS);
   limit.signal.addEventListener("abort", () => session.destroy(), { once: true });
   session.ping(() => limit[Symbol.dispose]());
 }

@@ -8,6 +8,7 @@ import { fakeKube } from "../../test/support/fake-kube.ts";
 import { opens, RUN_NAMESPACE, shotContext } from "../../test/support/kube-shots.ts";
 import { KubeError } from "../core/kube-status.ts";
 import type { Connection } from "../core/target.ts";
+import { say } from "../text/say.ts";
 import { probes } from "./index.ts";
 import { prepareKube } from "./prepare-kube.ts";
 import { type PlannedRow, planRows } from "./rows.ts";
@@ -57,7 +58,7 @@ describe("prepareKube", () => {
       ...fake,
       create: async (what, object, query, given) => {
         if (what !== resource) return fake.create(what, object, query, given);
-        throw new KubeError("KUBE_CALL_FAILED", message, { code, reason: "", message, retryAfterS: null, causes: [] });
+        throw new KubeError("KUBE_CALL_FAILED", say`${message}`, { code, reason: "", message, retryAfterS: null, causes: [] });
       },
     };
     await expect(prepareKube(rowsOf(type), { connection, runId, open: opens(refusing) }, signal)).rejects.toMatchObject({

@@ -1,9 +1,9 @@
 // What has to be there before the first shot at a Kubernetes API.
 
 import { canaryNamespace } from "../core/canaries.ts";
+import { errorOf } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
 import { KUBE_RESOURCES } from "../core/kube-objects.ts";
-import { errorOf, waiting } from "../core/recorded.ts";
 import { ensureNamespace, namespaceForPods, refusedByRules } from "../core/run-namespace.ts";
 import type { Connection } from "../core/target.ts";
 import { openKube } from "../targets/kube/client.ts";
@@ -49,7 +49,7 @@ export async function prepareKube(rows: readonly PlannedRow[], options: PrepareO
     return;
   }
   const name = canaryNamespace(kube, runId);
-  using limit = deadline(waiting(say`preparing namespace "${name}"`), withinMs, signal);
+  using limit = deadline(say`preparing namespace "${name}"`, withinMs, signal);
   try {
     if (trials.has("pods")) await namespaceForPods(kube, runId, limit.signal);
     else await ensureNamespace(kube, runId, limit.signal);

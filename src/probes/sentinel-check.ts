@@ -1,5 +1,6 @@
+import { errorText } from "../core/errors.ts";
 import type { SentinelCheck, SentinelWrite } from "../core/event.ts";
-import { errorText, type FromMessage, recorded } from "../core/recorded.ts";
+import { type FromMessage, recorded } from "../core/recorded.ts";
 import type { EtcdReader } from "../core/target.ts";
 import { say } from "../text/say.ts";
 import { compareSentinel } from "./compare-sentinel.ts";

@@ -1,8 +1,8 @@
 // One run's probes inside the worker: rows, shots in flight, the sentinel writer, and the batches that go out.
 
+import { errorText } from "../core/errors.ts";
 import type { SentinelWrite, Shot } from "../core/event.ts";
 import { SHOT, type ShotCode } from "../core/probe.ts";
-import { errorText } from "../core/recorded.ts";
 import { classifyEtcdError } from "../targets/etcd/client.ts";
 import { counted, say } from "../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
@@ -102,7 +102,7 @@ export async function runSession(
   });
   loop[Symbol.dispose]();
   const longestMs = Math.max(setup.sentinel?.deadlineMs ?? 0, ...rows.map((row) => row.deadlineMs));
-  using settling = deadline("settling the last shots", longestMs + SETTLE_MS);
+  using settling = deadline(say`settling the last shots`, longestMs + SETTLE_MS);
   const givenUp = new Promise<void>((resolve) => {
     settling.signal.addEventListener("abort", () => resolve(), { once: true });
   });

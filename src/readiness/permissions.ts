@@ -1,23 +1,24 @@
 // What `firedrill check` reads through the Kubernetes API, besides what opening and looking at its target takes. What it may not read it lists as not checked.
 import { METRIC_PERMISSIONS } from "../core/metrics.ts";
 import type { KubeSubject, Permission } from "../core/permission.ts";
+import { type Message, say } from "../text/say.ts";
 
-const lists = (purpose: string, ...all: readonly KubeSubject[]): readonly Permission[] =>
+const lists = (purpose: Message, ...all: readonly KubeSubject[]): readonly Permission[] =>
   all.map((on) => ({ verbs: ["list"], on, purpose }));
 
 export const CHECK_PERMISSIONS: readonly Permission[] = [
-  ...lists("see nodes and what runs on them", "nodes", "pods"),
-  ...lists("find workloads that one failure takes away", "deployments", "statefulsets", "services"),
-  ...lists("find budgets that block every drain", "poddisruptionbudgets"),
+  ...lists(say`see nodes and what runs on them`, "nodes", "pods"),
+  ...lists(say`find workloads that one failure takes away`, "deployments", "statefulsets", "services"),
+  ...lists(say`find budgets that block every drain`, "poddisruptionbudgets"),
   ...lists(
-    "find webhooks that fail closed",
+    say`find webhooks that fail closed`,
     "validatingwebhookconfigurations.admissionregistration.k8s.io",
     "mutatingwebhookconfigurations.admissionregistration.k8s.io",
   ),
-  ...lists("find aggregated APIs that are down", "apiservices.apiregistration.k8s.io"),
-  ...lists("see how much memory nodes use", "nodes.metrics.k8s.io"),
-  ...lists("find backups of etcd", "cronjobs.batch", "etcdsnapshotfiles.k3s.cattle.io", "backups.velero.io"),
-  { verbs: ["list"], on: "leases", namespace: "kube-system", purpose: "see who leads" },
-  { verbs: ["get"], on: "nodes/proxy", purpose: "read kubelets' settings" },
+  ...lists(say`find aggregated APIs that are down`, "apiservices.apiregistration.k8s.io"),
+  ...lists(say`see how much memory nodes use`, "nodes.metrics.k8s.io"),
+  ...lists(say`find backups of etcd`, "cronjobs.batch", "etcdsnapshotfiles.k3s.cattle.io", "backups.velero.io"),
+  { verbs: ["list"], on: "leases", namespace: "kube-system", purpose: say`see who leads` },
+  { verbs: ["get"], on: "nodes/proxy", purpose: say`read kubelets' settings` },
   ...Object.values(METRIC_PERMISSIONS).flat(),
 ];

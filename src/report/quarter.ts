@@ -1,4 +1,5 @@
 // Quarters of the calendar, and other periods that people are audited for, UTC.
+import { type Message, say } from "../text/say.ts";
 
 export interface Period {
   /** "2026Q4", or "2026-04-01 – 2027-03-31" with both days in it. */
@@ -22,14 +23,14 @@ export function parseQuarter(text: string): Period | undefined {
 }
 
 /** From one day to another, both in it; a day that is none, or an order that is none, is told in words. */
-export function parseDays(from: string, to: string): Period | string {
+export function parseDays(from: string, to: string): Period | Message {
   const [first, last] = [dayStart(from), dayStart(to)];
   for (const [text, start] of [
     [from, first],
     [to, last],
   ] as const)
-    if (start === null) return `"${text}" is not a day such as 2026-04-01`;
-  if (first === null || last === null || last < first) return `the period ends on ${to}, before it begins on ${from}`;
+    if (start === null) return say`"${text}" is not a day such as 2026-04-01`;
+  if (first === null || last === null || last < first) return say`the period ends on ${to}, before it begins on ${from}`;
   const until = new Date(last + DAY_MS).toISOString();
   return { name: `${from} – ${to}`, fileName: `${from}_${to}`, from: new Date(first).toISOString(), until };
 }

@@ -1,6 +1,7 @@
+import { errorText } from "../core/errors.ts";
 import type { ActPhase, EventBody } from "../core/event.ts";
 import { factsOf, type Op } from "../core/operations/index.ts";
-import { errorText, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";

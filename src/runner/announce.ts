@@ -76,7 +76,7 @@ function openLine(webhook: Webhook, withinMs: number) {
   const failures: Text[] = [];
   const deliver = async (notice: Notice, number: number): Promise<void> => {
     if (number < skipBefore) return void failures.push(say`the run ended first`);
-    using budget = deadline("the webhook", withinMs);
+    using budget = deadline(say`the webhook`, withinMs);
     try {
       await webhook.send(notice, budget.signal);
     } catch (error) {

@@ -1,7 +1,8 @@
 // API servers that do not answer although they could: nothing that is put back through the API can be, and nothing in it is seen.
+
+import { errorText } from "../core/errors.ts";
 import type { KubeComponentView } from "../core/kube.ts";
 import { waitForApiServers } from "../core/operations/processes.ts";
-import { errorText } from "../core/recorded.ts";
 import type { Residue, Target } from "../core/target.ts";
 import { type ClusterView, memberOf } from "../core/view.ts";
 import type { Text } from "../text/say.ts";

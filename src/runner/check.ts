@@ -1,11 +1,11 @@
 import type { Assertion, CheckContext, Finding } from "../core/assertion.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
 import type { AssertionChecked } from "../core/event.ts";
 import type { Expectation, Registry } from "../core/playbook.ts";
-import { errorOf, errorText, recorded, waiting } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import { databaseBytes } from "../core/view.ts";
-import { messageText, say, type Text } from "../text/say.ts";
-import { DeadlineError, deadline, monoMs, sleep } from "../util/clock.ts";
+import { messageText, say } from "../text/say.ts";
+import { deadline, monoMs, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { slowestPassMs } from "../util/size.ts";
 import { AGAIN_AFTER_MS } from "./look-again.ts";
@@ -34,20 +34,14 @@ export async function checkExpectation(
   const lookMs = ONE_LOOK_MS + (assertion.readsAll ? await passMs(context, signal) : 0);
   for (let looks = 1; ; looks += 1) {
     const lookStartedMs = monoMs();
-    using budget = deadline(
-      waiting(say`assertion ${assertion.id}`),
-      Math.max(startedMs + expectation.withinMs - lookStartedMs, lookMs),
-      signal,
-    );
+    using budget = deadline(say`assertion ${assertion.id}`, Math.max(startedMs + expectation.withinMs - lookStartedMs, lookMs), signal);
     try {
       finding = await check({ ...context, signal: budget.signal });
     } catch (error) {
       signal.throwIfAborted();
       // Before the drill that is no finding about the cluster, and asking again changes nothing.
       if (phase === "before" && error instanceof FiredrillError && error.code === "CANARY_REFUSED") throw error;
-      const isLate = error instanceof DeadlineError && error === budget.signal.reason;
-      const why: Text = isLate ? say`assertion ${assertion.id} took longer than ${error.budget}` : errorText(error);
-      finding = { ok: false, ...recorded("observed", why) };
+      finding = { ok: false, ...recorded("observed", errorText(error)) };
     }
     if (finding.ok) {
       tookMs = Math.max(1, Math.round(monoMs() - startedMs));

@@ -1,8 +1,8 @@
 // What the claim guard records: the English words, and the message that makes the Chinese ones.
 import { expect, test } from "vitest";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { Claim, Precautions } from "../core/precautions.ts";
-import { errorOf, recorded, recordedText } from "../core/recorded.ts";
+import { recorded, recordedText } from "../core/recorded.ts";
 import { CHINESE } from "../text/languages.ts";
 import { messageText, say } from "../text/say.ts";
 import { opened } from "../util/opened.ts";
@@ -41,6 +41,6 @@ test("a cluster that another run has is refused with the cure, and an error with
     'run "r1" (by bob on laptop) is using this cluster; wait for it, or end it there with: firedrill stop r1; a runner that died is noticed after a minute',
     "运行“r1”（由 bob 在 laptop 上执行）正在使用该集群；请等待其结束，或在该机器上执行 firedrill stop r1；执行进程若已终止，一分钟后即可发现",
   ]);
-  const other = new FiredrillError("GUARD_REFUSED", "no way in", { hint: "open one" });
+  const other = errorOf("GUARD_REFUSED", say`no way in`, say`open one`);
   expect(await guardOf(() => Promise.reject(other))).toEqual([false, "no way in; open one", "no way in；open one"]);
 });

@@ -1,10 +1,12 @@
 // One run for each cluster, for runners on other machines to see as well. state.ts has the lock of this machine.
-import { FiredrillError } from "../core/errors.ts";
+
+import { errorAndCure, FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Claim } from "../core/precautions.ts";
-import { errorAndCure, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
+import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import type { Opened } from "../util/opened.ts";
 import type { GuardFinding } from "./guards.ts";
@@ -33,7 +35,7 @@ export async function claimFor(
 /** The same for putting right what a dead runner left. Throws LOCKED while a runner elsewhere lives. */
 export async function takeOver({ precautions }: Pick<Target, "precautions">, run: string, operator: string): Promise<Claim | null> {
   if (precautions === undefined) return null;
-  using budget = deadline("taking the cluster over", TAKE_OVER_MS);
+  using budget = deadline(say`taking the cluster over`, TAKE_OVER_MS);
   return await precautions.claim({ run, operator, takeOver: true }, budget.signal);
 }
 

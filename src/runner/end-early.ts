@@ -1,7 +1,7 @@
 // Why a run ended before its method was done, and what that makes of it.
 
-import { FiredrillError } from "../core/errors.ts";
-import { errorAndCure, errorText, errorWhat, recorded } from "../core/recorded.ts";
+import { errorAndCure, errorText, errorWhat, FiredrillError } from "../core/errors.ts";
+import { recorded } from "../core/recorded.ts";
 import { say } from "../text/say.ts";
 import { RunAborted } from "./abort.ts";
 import { appendIfPossible } from "./acts.ts";

@@ -2,12 +2,12 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Approval } from "../core/approval.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorText, FiredrillError } from "../core/errors.ts";
 import type { RunEvent, StepIntent } from "../core/event.ts";
 import type { Webhook } from "../core/notice.ts";
 import { exitCode, type Outcome } from "../core/outcome.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import { errorText, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { judge } from "../measure/fold.ts";
 import { messageText, say, type Text } from "../text/say.ts";
@@ -143,7 +143,7 @@ export async function runPlaybook(request: RunOptions, userSignal: AbortSignal):
     const expected = error instanceof FiredrillError;
     if (journal === null) closeActive(options.home, runId);
     const outcome: Outcome = expected && (error.code === "LOCKED" || error.code === "GUARD_REFUSED") ? "refused" : "error";
-    const cure = expected ? (error.cure ?? error.hint) : undefined;
+    const cure = expected ? error.cure : undefined;
     const why: Text = cure === undefined ? errorText(error) : say`${errorText(error)} (${cure})`;
     const result: RunResult = {
       runId,

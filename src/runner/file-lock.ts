@@ -1,5 +1,5 @@
 import { closeSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
-import { errorOf } from "../core/recorded.ts";
+import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { processStartTime } from "../util/process-identity.ts";
 

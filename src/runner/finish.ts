@@ -1,10 +1,12 @@
 // What comes after the method: the steady state once more, the data check that counts, cleaning up, and a look for leftovers.
+
+import { errorText } from "../core/errors.ts";
 import type { AssertionChecked, SentinelCheck } from "../core/event.ts";
 import { runNamespace } from "../core/kube.ts";
 import { deleteRunKeys } from "../core/operations/etcd.ts";
 import type { Op } from "../core/operations/index.ts";
 import { deleteRunCanaries } from "../core/operations/namespaces.ts";
-import { errorText, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
@@ -30,7 +32,7 @@ export async function checkAfter(
   journal: Journal,
   leftBroken: boolean,
 ): Promise<void> {
-  using budget = deadline("the steady state after", options.playbook.after.recoverWithinMs);
+  using budget = deadline(say`the steady state after`, options.playbook.after.recoverWithinMs);
   const startedMs = journal.nowMs();
   const failed: string[] = [];
   for (const expectation of options.playbook.after.expect) {
@@ -76,7 +78,7 @@ export async function lastDataCheck(
   measure: Pick<Measuring, "sentinel" | "writes" | "earlier" | "waitUntilNothingCanLand">,
 ): Promise<SentinelCheck | null> {
   if (measure.sentinel === null) return null;
-  using budget = deadline("the last data check", 60_000);
+  using budget = deadline(say`the last data check`, 60_000);
   await measure.waitUntilNothingCanLand(budget.signal);
   const options = { target: context.target, sentinel: measure.sentinel, writes: measure.writes, earlier: measure.earlier };
   let last: SentinelCheck | null = null;
@@ -126,7 +128,7 @@ export async function cleanUp(
   measuring: Measuring | null,
   journal: Journal,
 ): Promise<void> {
-  using budget = deadline("cleaning up", CLEANUP_BUDGET_MS);
+  using budget = deadline(say`cleaning up`, CLEANUP_BUDGET_MS);
   const { namespace } = options.playbook.canaries;
   if (context !== null) {
     for (const intent of context.settled.toReversed()) {
@@ -139,7 +141,7 @@ export async function cleanUp(
     }
   } else await removeEarlyCanaries(options.target, runId, namespace, journal, budget.signal);
   if (measuring === null) return;
-  using looking = deadline("looking for leftovers", RESIDUE_BUDGET_MS);
+  using looking = deadline(say`looking for leftovers`, RESIDUE_BUDGET_MS);
   try {
     appendIfPossible(journal, { type: "residue.scanned", data: { found: await lookForResidue(options.target, looking.signal) } });
   } catch (error) {

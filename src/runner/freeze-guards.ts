@@ -1,7 +1,7 @@
 // Times in which nothing may be broken. A run has to fit in before the next one, with the time that its undo may take.
 import type { FreezeWindow } from "../core/approval.ts";
-import { FiredrillError } from "../core/errors.ts";
-import { errorAndCure, recorded } from "../core/recorded.ts";
+import { errorAndCure, FiredrillError } from "../core/errors.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { type Message, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";

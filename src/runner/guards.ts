@@ -1,12 +1,13 @@
 // Conditions that refuse a run before anything is touched. Each says what it compared.
 
 import { largestFollowing } from "../core/apart.ts";
+import { errorOf } from "../core/errors.ts";
 import { isComponentUp } from "../core/kube.ts";
 import { type Need, THIS_MACHINE } from "../core/need.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
 import { needsOf } from "../core/playbook-needs.ts";
-import { errorOf, type FromMessage, inOne, recorded } from "../core/recorded.ts";
+import { type FromMessage, inOne, recorded } from "../core/recorded.ts";
 import { quorumOf } from "../core/selector.ts";
 import type { Target } from "../core/target.ts";
 import { CAPABILITIES } from "../core/target.ts";

@@ -1,7 +1,8 @@
 // Whether a target is whole, by looking: what the next drill on it starts from, and what a reader of its report relies on.
+
+import { errorText } from "../core/errors.ts";
 import { isComponentUp } from "../core/kube.ts";
 import { isNodeReady, type Node } from "../core/kube-objects.ts";
-import { errorText } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";
 import { POWER_TEXT } from "../core/view.ts";
 import { joinTexts } from "../text/lists.ts";
@@ -26,7 +27,7 @@ export interface Health {
 export async function provedHealthy(target: Target, signal: AbortSignal, withinMs: number = HEALTHY_WITHIN_MS): Promise<Health> {
   const startMs = monoMs();
   let wrong: readonly Text[] = [];
-  using budget = deadline("the target becoming healthy", withinMs, signal);
+  using budget = deadline(say`the target becoming healthy`, withinMs, signal);
   try {
     const because = await poll(
       async () => {

@@ -14,9 +14,8 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
 import type { EventBody, RunEvent } from "../core/event.ts";
-import { errorOf } from "../core/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 import { fsyncFolder } from "../util/atomic-file.ts";
 import { monoMs, wallNow } from "../util/clock.ts";

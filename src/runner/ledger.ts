@@ -3,7 +3,7 @@
 
 import { closeSync, existsSync, fsyncSync, ftruncateSync, mkdirSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../core/recorded.ts";
+import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";

@@ -1,9 +1,10 @@
 import { expect, test, vi } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import { pickMembers } from "../core/selector.ts";
 import type { Residue, Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
+import { say } from "../text/say.ts";
 import { lookAtCluster, lookForResidue, lookUntilPicked } from "./look-again.ts";
 
 // What is counted here are looks, not seconds.
@@ -97,7 +98,7 @@ test("what fits nobody in a cluster where everybody answers is said after two tr
   const pick = (code: "NOTHING_PICKED" | "GUARD_REFUSED") => async (patient: Target) => {
     tries += 1;
     await patient.look(never);
-    throw new FiredrillError(code, "no");
+    throw errorOf(code, say`no`);
   };
   await expect(lookUntilPicked(memoryTarget(), pick("NOTHING_PICKED"), never)).rejects.toThrow("no");
   expect(tries).toBe(2);

@@ -2,8 +2,7 @@
 // judged by looking is seen twice, some time apart, before it counts against a cluster.
 
 import { allAnswer } from "../core/answers.ts";
-import { type ErrorCode, FiredrillError } from "../core/errors.ts";
-import { errorOf } from "../core/recorded.ts";
+import { type ErrorCode, errorOf, FiredrillError } from "../core/errors.ts";
 import { damageIn, type Residue, type Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
 import { type Message, say } from "../text/say.ts";
@@ -76,7 +75,7 @@ export async function lookUntilPicked<T>(target: Target, look: (target: Target) 
 
 /** Why nobody was found: those who say nothing cannot be told from those who have no time to. */
 function withSilent(error: FiredrillError, silent: readonly string[]): FiredrillError {
-  const what = error.said ?? error.message;
+  const what = error.said;
   const names = silent.join(", ");
   const said: Message = silent.length === 1 ? say`${names} does not answer` : say`${names} do not answer`;
   return errorOf(

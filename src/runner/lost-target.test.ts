@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { ClusterView, MachineView } from "../core/view.ts";
 import { say } from "../text/say.ts";
 import { lostBy, lostTarget } from "./lost-target.ts";
@@ -44,7 +44,7 @@ test("machines that are silent without anybody saying why are looked at again, a
 
 test("a target that cannot be looked at at all says so", async () => {
   const look = async () => {
-    throw new FiredrillError("TARGET_UNREACHABLE", "its supervisor does not answer");
+    throw errorOf("TARGET_UNREACHABLE", say`its supervisor does not answer`);
   };
   expect(await lostTarget({ type: "local", name: "lab", look })).toEqual({
     gone: false,

@@ -1,6 +1,6 @@
 // Whether there is still anybody to put things back for, asked when an undo did not work.
 
-import { errorText } from "../core/recorded.ts";
+import { errorText } from "../core/errors.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
 import { type Message, say } from "../text/say.ts";
@@ -20,7 +20,7 @@ export interface LostTarget {
 
 /** Looks until it is clear whether the whole target is out of reach, or gone; null when some of it can be asked. */
 export async function lostTarget(target: Pick<Target, "look" | "type" | "name">): Promise<LostTarget | null> {
-  using budget = deadline("asking what is left of the target", ASK_MS);
+  using budget = deadline(say`asking what is left of the target`, ASK_MS);
   try {
     return await poll(async () => lostBy(await target.look(budget.signal), `${target.type}:${target.name}`), {
       everyMs: ASK_EVERY_MS,

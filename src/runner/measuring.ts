@@ -1,10 +1,11 @@
 // Probes and the sentinel writer over a whole run: started before the first fault, journaled as they report, stopped after the soak.
 import { type CheckContext, type Following, followAll, followedKey, rememberAll } from "../core/assertion.ts";
+import { errorWhat } from "../core/errors.ts";
 import type { SentinelCheck, SentinelWrite } from "../core/event.ts";
 import { isComponentUp } from "../core/kube.ts";
 import type { Expectation, Playbook, Registry } from "../core/playbook.ts";
 import { lifelineType, type ProbeSpec, WRITE } from "../core/probe.ts";
-import { errorWhat, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { startProbes } from "../probes/client.ts";
 import { say } from "../text/say.ts";
@@ -130,7 +131,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
   let stopping: Promise<void> | null = null;
   const stop = (): Promise<void> => {
     stopping ??= (async () => {
-      using budget = deadline("stopping the probes", 30_000);
+      using budget = deadline(say`stopping the probes`, 30_000);
       const atMs = journal.nowMs();
       await run.stop(budget.signal).catch((error: unknown) =>
         appendIfPossible(journal, {

@@ -1,6 +1,7 @@
+import { errorOf } from "../core/errors.ts";
 import { factsOf } from "../core/operations/index.ts";
 import type { MethodStep } from "../core/playbook.ts";
-import { errorOf, recorded } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { seeded } from "../util/random.ts";

@@ -8,6 +8,7 @@ import { drills } from "../drills/index.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { probes } from "../probes/index.ts";
 import { refusedAccesses } from "../targets/kube/access-review.ts";
+import { say } from "../text/say.ts";
 import { checkPermissions, permissionsOf } from "./permissions.ts";
 
 const registry = { drills, assertions, probes };
@@ -26,7 +27,7 @@ const said = (spec: string, etcd = false): readonly string[] =>
 test("everything that is missing is named at once, undo included", async () => {
   const kube = fakeKube();
   const permissions = {
-    own: [{ verbs: ["list"], on: "nodepools.karpenter.sh", purpose: "see who would step in" }] as const,
+    own: [{ verbs: ["list"], on: "nodepools.karpenter.sh", purpose: say`see who would step in` }] as const,
     refused: (asked: Parameters<typeof refusedAccesses>[1], within: AbortSignal) => refusedAccesses(kube, asked, within),
   };
   const target = { ...memoryTarget({ lacks: ["etcd"] }), permissions };

@@ -56,7 +56,7 @@ const CACHES: readonly Permission[] = [
   ...(["pods", "nodes", "configmaps"] as const).map((on) => ({
     verbs: ["get", "list"] as const,
     on,
-    purpose: "compare watch caches with what etcd holds",
+    purpose: say`compare watch caches with what etcd holds`,
   })),
   ...DELIVER_CONFIGMAPS,
 ];
@@ -67,13 +67,13 @@ function cleaning(asked: readonly Permission[], namespace: string | null): reado
     verbs: ["get"],
     on: "namespaces",
     name: namespace ?? undefined,
-    purpose: "see whether the run's canaries left anything",
+    purpose: say`see whether the run's canaries left anything`,
   };
   const cleanup = opPermissions(canaryCleanup(namespace));
   // Whoever makes canaries of a kind may delete them; all kinds are looked for.
   if (namespace !== null) return [look, ...cleanup.map((each): Permission => ({ ...each, verbs: ["list"] }))];
   if (!asked.some((each) => each.namespace === CANARY_NAMESPACE)) return [look];
-  return [look, { verbs: ["create"], on: "namespaces", purpose: "make the run's own namespace" }, ...cleanup];
+  return [look, { verbs: ["create"], on: "namespaces", purpose: say`make the run's own namespace` }, ...cleanup];
 }
 
 /** A run's own namespace has a new name each time, so that roles can only allow what is done there everywhere. */

@@ -1,9 +1,9 @@
 import { type BoundDrill, type Drill, type LookContext, type StepPlan, victimsOf } from "../core/drill.ts";
+import { errorOf } from "../core/errors.ts";
 import { KUBE_ROLES, type KubeRole } from "../core/kube.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { MethodStep, Playbook, Registry } from "../core/playbook.ts";
-import { errorOf } from "../core/recorded.ts";
 import { quorumOf } from "../core/selector.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";

@@ -1,6 +1,7 @@
+import { errorOf } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook } from "../core/playbook.ts";
-import { errorOf, inOne, recorded } from "../core/recorded.ts";
+import { inOne, recorded } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say } from "../text/say.ts";

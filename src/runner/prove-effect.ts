@@ -1,8 +1,9 @@
 // Whether what a drill broke shows: looked at again and again until it does, or its time is up.
 import type { Proof } from "../core/drill.ts";
-import { errorWhat, recorded } from "../core/recorded.ts";
-import { say, type Text } from "../text/say.ts";
-import { DeadlineError, deadline, sleep } from "../util/clock.ts";
+import { errorWhat } from "../core/errors.ts";
+import { recorded } from "../core/recorded.ts";
+import { say } from "../text/say.ts";
+import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 
 const EVERY_MS = 200;
@@ -16,7 +17,7 @@ export interface Effect {
 
 /** The last word on it, with the fingerprint that it was said of; null when none could be taken. */
 export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<{ readonly proof: Proof; readonly after: Json }> {
-  using budget = deadline("proving the effect", effect.withinMs, signal);
+  using budget = deadline(say`proving the effect`, effect.withinMs, signal);
   let after: Json = null;
   let proof: Proof | null = null;
   for (;;) {
@@ -26,15 +27,10 @@ export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<
     } catch (error) {
       signal.throwIfAborted();
       // A look that the end of the time cut short has seen nothing: what the one before it said is the reason.
-      if (proof === null || !budget.signal.aborted) proof = { proved: false, ...recorded("because", reasonOf(error, budget.signal)) };
+      if (proof === null || !budget.signal.aborted) proof = { proved: false, ...recorded("because", errorWhat(error)) };
     }
     if (proof.proved || proof.failed === true || budget.signal.aborted) return { proof, after };
     await sleep(EVERY_MS, budget.signal).catch(() => undefined);
     signal.throwIfAborted();
   }
-}
-
-function reasonOf(error: unknown, budget: AbortSignal): Text {
-  if (error instanceof DeadlineError && error === budget.reason) return say`proving the effect took longer than ${error.budget}`;
-  return errorWhat(error);
 }

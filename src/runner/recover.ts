@@ -72,7 +72,7 @@ export async function recoverRun(run: ActiveRun, target: Target, options: Recove
     if (undone.verified) restored.push(say`"${intent.name}" undone`);
     else left.push(say`"${intent.name}" could not be undone: ${undone.message ?? undone.because}`);
   }
-  using budget = deadline("cleaning up", CLEANUP_BUDGET_MS);
+  using budget = deadline(say`cleaning up`, CLEANUP_BUDGET_MS);
   for (const intent of uncleanedIntents(read.events)) {
     options.onProgress(say`cleaning up after "${intent.name}"`);
     const failures = await performOpsStubbornly(context, intent.step, "cleanup", intent.cleanup, budget.signal);

@@ -67,7 +67,7 @@ export async function holdBetween(options: SettleOptions, earlier: readonly stri
 async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "service" | "all" = "all"): Promise<boolean> {
   const { playbook, watch, journal, aborted } = options;
   const waitMs = aborted ? Math.min(ABORTED_WAIT_MS, playbook.after.recoverWithinMs) : playbook.after.recoverWithinMs;
-  using budget = deadline("recovery", waitMs, signal);
+  using budget = deadline(say`recovery`, waitMs, signal);
   const redundancy = playbook.probes.find(({ type }) => type === KUBE_REDUNDANCY)?.id ?? KUBE_REDUNDANCY;
   // What was never whole, not even before the fault, is not waited for.
   const awaited = (live: LiveProbe): boolean => live.probe === redundancy && live.lastOkMs !== null;
@@ -120,7 +120,7 @@ async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "
 }
 
 async function proveHold({ playbook, live }: SettleOptions): Promise<void> {
-  using budget = deadline("a hold window without stalls", PROOF_WAIT_MS);
+  using budget = deadline(say`a hold window without stalls`, PROOF_WAIT_MS);
   const needed = neededProbes(playbook);
   const isProved = (): boolean =>
     live.probes().every(({ probe, everyMs }) => !needed.has(probe) || live.provedGoodMs(probe) + everyMs >= playbook.after.recoveredForMs);
@@ -129,7 +129,7 @@ async function proveHold({ playbook, live }: SettleOptions): Promise<void> {
 
 async function soak({ playbook, journal }: SettleOptions): Promise<void> {
   appendIfPossible(journal, { type: "hold", data: { step: "soak", plannedMs: playbook.after.soakMs } });
-  using budget = deadline("the soak", playbook.after.soakMs + 60_000);
+  using budget = deadline(say`the soak`, playbook.after.soakMs + 60_000);
   await sleep(playbook.after.soakMs, budget.signal);
 }
 

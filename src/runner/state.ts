@@ -2,7 +2,7 @@
 
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../core/recorded.ts";
+import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { isObject, parseJson } from "../util/json.ts";

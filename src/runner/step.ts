@@ -3,10 +3,11 @@
 
 import type { CheckContext } from "../core/assertion.ts";
 import { type LookContext, victimsOf } from "../core/drill.ts";
+import { errorWhat } from "../core/errors.ts";
 import type { StepIntent } from "../core/event.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../core/playbook.ts";
-import { errorWhat, recorded, waiting } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { say, type Text } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
@@ -93,7 +94,7 @@ export async function runDrillStep(
   }
 
   // 4. Act.
-  using budget = deadline(waiting(say`step "${step.name}"`), deadlineMs, signal);
+  using budget = deadline(say`step "${step.name}"`, deadlineMs, signal);
   context.watch.fault();
   const faultAtMs = journal.nowMs();
   const broke = await performOps(context, id, "break", planned.breaks, budget.signal);

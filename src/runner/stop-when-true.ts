@@ -1,7 +1,8 @@
 // Assertions that stop a run as soon as they hold, such as a metric above its limit.
 import { type CheckContext, type Finding, followAll, followedKey } from "../core/assertion.ts";
+import { errorWhat } from "../core/errors.ts";
 import type { Expectation, Playbook, Registry } from "../core/playbook.ts";
-import { errorWhat, recorded, waiting } from "../core/recorded.ts";
+import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
@@ -80,7 +81,7 @@ async function look(
   followed: CheckContext["followed"],
   signal: AbortSignal,
 ): Promise<Finding> {
-  using limit = deadline(waiting(say`stop condition ${condition.assertion}`), ONE_LOOK_MS, signal);
+  using limit = deadline(say`stop condition ${condition.assertion}`, ONE_LOOK_MS, signal);
   const check = assertionOf(registry, condition).bind(condition.params);
   const context = { target, runId, baseline: null, output: () => undefined, signal: limit.signal, stopping: true } as const;
   try {

@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import { claimed } from "../../test/support/watched-run.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { Node } from "../core/kube-objects.ts";
 import type { Residue, Target } from "../core/target.ts";
 import { findKubeResidue } from "../targets/kube/residue.ts";
-import { messageText } from "../text/say.ts";
+import { messageText, say } from "../text/say.ts";
 import { startApiServers, sweepTarget } from "./sweep.ts";
 
 const signal = new AbortController().signal;
@@ -120,7 +120,7 @@ test("one that is never ready does not keep the rest from being done, and is nam
   const target: Target = {
     ...looking(memory),
     perform: async (op, within) => {
-      if (op.op === "component.start" && op.component === "apiserver-1") throw new FiredrillError("TIMED_OUT", "it does not start");
+      if (op.op === "component.start" && op.component === "apiserver-1") throw errorOf("TIMED_OUT", say`it does not start`);
       return memory.perform(op, within);
     },
   };

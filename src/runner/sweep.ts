@@ -1,8 +1,9 @@
 // Putting right what is found on a target by looking: no journal is needed.
+
+import { errorOf, errorText } from "../core/errors.ts";
 import type { RunEvent } from "../core/event.ts";
 import type { Webhook } from "../core/notice.ts";
 import type { Op } from "../core/operations/index.ts";
-import { errorOf, errorText } from "../core/recorded.ts";
 import { damageIn, type Residue, type Target } from "../core/target.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
@@ -43,7 +44,7 @@ export interface Recovered {
 export async function sweepTarget(target: Target, run: string | null, options: RecoverOptions): Promise<Recovered> {
   using _lock = lockForSweep(target, run, options);
   await using _claim = await takeOver(target, run ?? "sweep", options.operator);
-  using budget = deadline("sweeping", SWEEP_BUDGET_MS);
+  using budget = deadline(say`sweeping`, SWEEP_BUDGET_MS);
   const mending = startMending(target, options, budget.signal);
   // Before anything is put back through the API, in vain.
   await mending.apiServers();
@@ -79,7 +80,7 @@ export async function sweepTarget(target: Target, run: string | null, options: R
 export async function startApiServers(target: Target, options: RecoverOptions): Promise<readonly Text[]> {
   using _lock = lockForSweep(target, null, options);
   await using _claim = await takeOver(target, "sweep", options.operator);
-  using budget = deadline("starting API servers", API_BUDGET_MS);
+  using budget = deadline(say`starting API servers`, API_BUDGET_MS);
   const mending = startMending(target, options, budget.signal);
   await mending.apiServers();
   return mending.restored;
@@ -136,7 +137,7 @@ function startMending(target: Target, options: RecoverOptions, signal: AbortSign
 
 /** What of ours is on the target now. Throws TARGET_UNREACHABLE when nobody can say. */
 export async function lookForLeftovers(target: Target): Promise<readonly Residue[]> {
-  using budget = deadline("looking for leftovers", LOOK_BUDGET_MS);
+  using budget = deadline(say`looking for leftovers`, LOOK_BUDGET_MS);
   try {
     return await lookForResidue(target, budget.signal);
   } catch (error) {

@@ -5,9 +5,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type MemoryOptions, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
-import { FiredrillError } from "../core/errors.ts";
+import { errorOf } from "../core/errors.ts";
 import type { Circumstances, Precautions } from "../core/precautions.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
+import { say } from "../text/say.ts";
 import { type RunResult, runPlaybook } from "./execute.ts";
 
 let dir: string;
@@ -91,7 +92,7 @@ const quiet: Circumstances = { clocks: [], underWay: [], healers: [], notAsked: 
 
 test("a cluster that another run has is refused with that run's name", async () => {
   const claim = async (): Promise<never> => {
-    throw new FiredrillError("LOCKED", 'run "r0" is using this cluster', { hint: "wait for it" });
+    throw errorOf("LOCKED", say`run "r0" is using this cluster`, say`wait for it`);
   };
   const { result, ledger } = await attempt({}, { precautions: { claim, findings: async () => quiet } });
   expect(result).toMatchObject({ outcome: "refused", exitCode: 5 });

@@ -1,9 +1,11 @@
 // Putting back what a step broke. The same code runs after success, after an abort, and in another process after the runner died:
 // all it needs is the recorded intent and a target that can be reached.
+
+import { errorText } from "../core/errors.ts";
 import type { RunEvent, StepIntent } from "../core/event.ts";
 import { factsOf, type Op, subjectOf } from "../core/operations/index.ts";
 import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../core/operations/undone.ts";
-import { errorText, type FromMessage, recorded, waiting } from "../core/recorded.ts";
+import { type FromMessage, recorded } from "../core/recorded.ts";
 import type { DeadManState, Residue } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
 import { joinTexts } from "../text/lists.ts";
@@ -40,7 +42,7 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
   const id = deadManId(run, intent.step);
   const withinMs = intent.undoWithinMs ?? UNDO_BUDGET_MS;
   const fired = await settleTimer(context, intent, id, withinMs);
-  using budget = deadline(waiting(say`undoing "${intent.name}"`), withinMs);
+  using budget = deadline(say`undoing "${intent.name}"`, withinMs);
   const failures = await performOpsStubbornly(context, intent.step, "undo", intent.undo, budget.signal);
   const problems = [
     ...failures,
@@ -57,9 +59,9 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
 
 /** The timer must not fire into the middle of an undo, but stay in case this process dies now. Gives whether it had fired. */
 async function settleTimer(context: ActContext, { name, undo }: StepIntent, id: string, withinMs: number): Promise<boolean> {
-  using looking = deadline(waiting(say`the auto-undo timer of "${name}"`), withinMs);
+  using looking = deadline(say`the auto-undo timer of "${name}"`, withinMs);
   const fired = await noteIfFired(context, name, id, looking.signal);
-  using arming = deadline(waiting(say`arming the auto-undo timer of "${name}"`), ARM_MS);
+  using arming = deadline(say`arming the auto-undo timer of "${name}"`, ARM_MS);
   await context.target.armDeadMan({ id, afterMs: withinMs + ARM_MS, ops: undo }, arming.signal).catch(() => undefined);
   return fired;
 }
@@ -95,7 +97,7 @@ async function noteIfFired(context: ActContext, name: string, id: string, signal
 }
 
 async function verifyUndone(context: ActContext, ops: readonly Op[], budgetMs: number, signal: AbortSignal): Promise<readonly Message[]> {
-  using budget = deadline("verifying the undo", budgetMs, signal);
+  using budget = deadline(say`verifying the undo`, budgetMs, signal);
   // After an operation that failed, waiting mends nothing.
   const isPatient = budgetMs === VERIFY_BUDGET_MS;
   for (;;) {
@@ -112,7 +114,7 @@ async function lookForProblems(
   withinMs: number,
   signal: AbortSignal,
 ): Promise<readonly UndoProblem[]> {
-  using limit = deadline("looking at what was undone", withinMs, signal);
+  using limit = deadline(say`looking at what was undone`, withinMs, signal);
   try {
     const [view, residue] = await Promise.all([target.look(limit.signal), target.residue([], limit.signal)]);
     return undoProblems(ops, view, residue);

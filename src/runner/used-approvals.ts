@@ -2,7 +2,7 @@
 
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../core/recorded.ts";
+import { errorOf } from "../core/errors.ts";
 import { type Message, say } from "../text/say.ts";
 import { fsyncFolder } from "../util/atomic-file.ts";
 import { makeFolder } from "../util/make-folder.ts";

@@ -1,7 +1,9 @@
 // Looks at the cluster every two seconds, and around a fault five times a second. Journals who leads, and from the first fault on the moments at which
 // redundancy was lost and restored and the data was first found whole.
+
+import { errorText } from "../core/errors.ts";
 import type { SentinelCheck, SentinelWrite } from "../core/event.ts";
-import { errorText, inOne, recorded } from "../core/recorded.ts";
+import { inOne, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
 import { checkWatchCaches } from "../core/watch-fresh.ts";
@@ -193,7 +195,7 @@ async function checkCaches(
   signal: AbortSignal,
 ): Promise<Awaited<ReturnType<typeof checkWatchCaches>> | null> {
   if (target.kube === null) return null;
-  using budget = deadline("checking the watch caches", CHECK_BUDGET_MS, signal);
+  using budget = deadline(say`checking the watch caches`, CHECK_BUDGET_MS, signal);
   // Lists are served from the watch cache themselves since 1.31: what is stored is asked of etcd, where it can be.
   const etcd = target.capabilities.has("etcd") ? target.etcd : null;
   // Awaited here: the time is up only while this function is not left.
@@ -206,7 +208,7 @@ export async function checkData(
   view: ClusterView,
   signal: AbortSignal,
 ): Promise<SentinelCheck> {
-  using budget = deadline("checking the data", CHECK_BUDGET_MS, signal);
+  using budget = deadline(say`checking the data`, CHECK_BUDGET_MS, signal);
   const since = await checkSentinel(
     {
       etcd: options.target.etcd,

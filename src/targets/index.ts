@@ -1,6 +1,8 @@
 // THE registration point of types of target. Whoever has a target's text ("kind:lab") asks here, and knows no type by name.
-import { FiredrillError } from "../core/errors.ts";
+
+import { errorOf } from "../core/errors.ts";
 import type { TargetName, TargetType } from "../core/target-type.ts";
+import { say } from "../text/say.ts";
 import { kindType } from "./kind/type.ts";
 import { localType } from "./local/type.ts";
 import { clusterType } from "./profile/type.ts";
@@ -22,7 +24,9 @@ export function findType(type: string): TargetType | undefined {
 export function typeOf({ type, name }: TargetName): TargetType {
   const found = findType(type);
   if (found !== undefined) return found;
-  throw new FiredrillError("TARGET_UNKNOWN", `"${type}:${name}" is a target of a type that this version does not know`, {
-    hint: "use the version of firedrill that wrote it",
-  });
+  throw errorOf(
+    "TARGET_UNKNOWN",
+    say`"${type}:${name}" is a target of a type that this version does not know`,
+    say`use the version of firedrill that wrote it`,
+  );
 }

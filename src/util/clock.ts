@@ -1,6 +1,7 @@
 // The only file that may read a clock or set a timer. Monotonic to subtract, wall only to show.
 import { setMaxListeners } from "node:events";
 import { setTimeout as wait } from "node:timers/promises";
+import { type Message, messageText, say, type Text } from "../text/say.ts";
 
 /** Milliseconds on the machine's monotonic clock (CLOCK_MONOTONIC), comparable between processes of one boot. */
 export function monoMs(): number {
@@ -29,27 +30,14 @@ export interface Deadline extends Disposable {
   readonly expired: () => boolean;
 }
 
-/** What is waited for, and what its words were made from, which is no business of the clock's. */
-export interface Waited {
-  readonly words: string;
-  readonly said: object;
-}
-
 /** Thrown into a deadline's signal when the time is up. `budgetMs` is what was allowed. */
 export class DeadlineError extends Error {
-  /** What was waited for: "the soak". */
-  readonly what: string;
-  readonly said: object | undefined;
+  readonly said: Message;
   readonly budgetMs: number;
-  /** The time as the message has it: "1.5 s". */
-  readonly budget: string;
-  constructor(what: string | Waited, budgetMs: number) {
-    const budget = formatBudget(budgetMs);
-    const { words, said } = typeof what === "string" ? { words: what, said: undefined } : what;
-    super(`${words} took longer than ${budget}`);
-    this.what = words;
+  constructor(what: Text, budgetMs: number) {
+    const said = say`${what} took longer than ${formatBudget(budgetMs)}`;
+    super(messageText(said));
     this.said = said;
-    this.budget = budget;
     this.name = "DeadlineError";
     this.budgetMs = budgetMs;
   }
@@ -60,7 +48,7 @@ function formatBudget(ms: number): string {
 }
 
 /** A signal that aborts after `ms`, or when `parent` does. Without a parent it is deaf to everything but time: undo uses that. */
-export function deadline(what: string | Waited, ms: number, parent?: AbortSignal): Deadline {
+export function deadline(what: Text, ms: number, parent?: AbortSignal): Deadline {
   const controller = new AbortController();
   // Many deadlines within one are no leak, which Node 20 takes more than ten for.
   setMaxListeners(0, controller.signal);

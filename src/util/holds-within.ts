@@ -1,3 +1,4 @@
+import { say } from "../text/say.ts";
 import { deadline } from "./clock.ts";
 import { poll } from "./poll.ts";
 
@@ -5,7 +6,7 @@ const LOOK_EVERY_MS = 20;
 
 /** Waits until `condition` is true, at most `ms`; false when it never was. Only an abort of `signal` is thrown. */
 export async function holdsWithin(ms: number, condition: () => boolean, signal: AbortSignal): Promise<boolean> {
-  using limit = deadline("waiting", ms, signal);
+  using limit = deadline(say`waiting`, ms, signal);
   try {
     return await poll(async () => condition() || undefined, { everyMs: LOOK_EVERY_MS, signal: limit.signal });
   } catch (error) {

@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { get as getHttp, type IncomingMessage } from "node:http";
 import { get as getHttps } from "node:https";
+import { say } from "../text/say.ts";
 import { deadline } from "./clock.ts";
 import { formatSize } from "./size.ts";
 
@@ -24,7 +25,7 @@ export async function getPage(request: PageRequest, signal?: AbortSignal): Promi
   const { url, deadlineMs, mostBytes = MOST_BYTES, tokenFile = null, caFile = null } = request;
   const headers = tokenFile === null ? {} : { Authorization: `Bearer ${(await readFile(tokenFile, "utf8")).trim()}` };
   const tls = { ...request.tls, ...(caFile === null ? {} : { ca: await readFile(caFile) }) };
-  using limit = deadline(`GET ${url.pathname}`, deadlineMs, signal);
+  using limit = deadline(say`GET ${url.pathname}`, deadlineMs, signal);
   try {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = { signal: limit.signal, agent: false as const, headers };

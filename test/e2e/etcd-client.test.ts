@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SHOT, WRITE } from "../../src/core/probe.ts";
 import { classifyEtcdError, connectEtcd, type EtcdClients } from "../../src/targets/etcd/client.ts";
+import { say } from "../../src/text/say.ts";
 import { deadline } from "../../src/util/clock.ts";
 import { parseMetrics, valueOf } from "../../src/util/metrics/text.ts";
 import { poll } from "../../src/util/poll.ts";
@@ -25,7 +26,7 @@ afterAll(async () => {
 });
 
 async function leaderName(): Promise<string> {
-  using limit = deadline("electing a leader", 15_000);
+  using limit = deadline(say`electing a leader`, 15_000);
   return await poll(
     async () => {
       for (const name of clients.names) {
@@ -82,7 +83,7 @@ describe("the etcd client against three real members", () => {
   it("watches from a past revision and on", async () => {
     const { revision } = await clients.of("m1").put("/w/a", "1", CALL_MS);
     const seen: string[] = [];
-    using limit = deadline("watch events", 10_000);
+    using limit = deadline(say`watch events`, 10_000);
     using _watch = clients.of("m2").watch("/w/", {
       fromRevision: revision,
       onEvent: (event) => seen.push(`${event.type} ${event.key}=${event.value}`),
@@ -98,7 +99,7 @@ describe("the etcd client against three real members", () => {
     const dir = await mkdtemp(join(tmpdir(), "firedrill-test-snap-"));
     try {
       const file = join(dir, "a.db");
-      using limit = deadline("snapshot", 20_000);
+      using limit = deadline(say`snapshot`, 20_000);
       const { sizeBytes } = await clients.of("m1").snapshot(file, limit.signal);
       const bytes = await readFile(file);
       expect(bytes.length).toBe(sizeBytes);
@@ -137,7 +138,7 @@ describe("the etcd client against three real members", () => {
     expect(slow).toMatchObject({ shot: SHOT.deadline, write: WRITE.indeterminate });
 
     await cluster.kill(victim);
-    using limit = deadline("restart", 20_000);
+    using limit = deadline(say`restart`, 20_000);
     const refused = await poll(
       async () => {
         const error: unknown = await clients
@@ -171,7 +172,7 @@ describe("the etcd client against three real members", () => {
     const leader = await leaderName();
     const [lone = "", ...rest] = clients.names.filter((name) => name !== leader).concat(leader);
     for (const name of rest) await cluster.kill(name);
-    using limit = deadline("losing the leader", 20_000);
+    using limit = deadline(say`losing the leader`, 20_000);
     const status = await poll(
       async () => {
         const seen = await clients.of(lone).status(1000);

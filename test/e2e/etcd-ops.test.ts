@@ -4,6 +4,7 @@ import type { Op } from "../../src/core/operations/index.ts";
 import { connectEtcd, type EtcdClients } from "../../src/targets/etcd/client.ts";
 import { type EtcdOp, type EtcdOpContext, performEtcdOp } from "../../src/targets/etcd/ops.ts";
 import { etcdReader } from "../../src/targets/etcd/reader.ts";
+import { say } from "../../src/text/say.ts";
 import { deadline } from "../../src/util/clock.ts";
 import type { Json } from "../../src/util/json.ts";
 import { type PlainEtcd, startPlainEtcd } from "./support/plain-etcd.ts";
@@ -48,7 +49,7 @@ it("moves the leader, fills to the quota and clears up again", async () => {
   using clients = connectEtcd(cluster.connection);
   const context = contextOf(cluster, clients);
   const reader = etcdReader(clients);
-  using limit = deadline("etcd operations", 100_000);
+  using limit = deadline(say`etcd operations`, 100_000);
   const run = (op: EtcdOp): Promise<Json> => performEtcdOp(op, context, limit.signal);
 
   expect(await run({ op: "wait.answers", members: ["m1", "m2", "m3"], withLeader: true })).toMatchObject({ leader: expect.any(String) });
@@ -77,7 +78,7 @@ it("replaces a member, and reinstates it from every stage a replacement can stop
   await using cluster = await startPlainEtcd(3);
   using clients = connectEtcd(cluster.connection);
   const context = contextOf(cluster, clients);
-  using limit = deadline("member replacement", 170_000);
+  using limit = deadline(say`member replacement`, 170_000);
   const run = (op: EtcdOp): Promise<Json> => performEtcdOp(op, context, limit.signal);
   const act = (op: Op): Promise<Json> => context.perform(op, limit.signal);
   const idOf = async (name: string): Promise<string> => (await clients.of(name).status(2000)).memberId;

@@ -9,7 +9,7 @@ import type { Target } from "../../src/core/target.ts";
 import { type ProbeRun, startProbes } from "../../src/probes/client.ts";
 import { FRONT_CHECK } from "../../src/targets/local/front.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
-import type { Text } from "../../src/text/say.ts";
+import { say, type Text } from "../../src/text/say.ts";
 import { deadline, monoMs, sleep } from "../../src/util/clock.ts";
 import { poll } from "../../src/util/poll.ts";
 import { needs } from "../support/needs.ts";
@@ -127,7 +127,7 @@ async function perform(lab: Target, signal: AbortSignal, ...ops: readonly Op[]):
 }
 
 test("every probe succeeds on a healthy control plane, and the pods are gone afterwards", needs(missing), async () => {
-  using limit = deadline("healthy", 60_000);
+  using limit = deadline(say`healthy`, 60_000);
   const runId = "20260101T000000Z-probes-ok01";
   await using recording = await record(
     target,
@@ -167,7 +167,7 @@ test("every probe succeeds on a healthy control plane, and the pods are gone aft
 });
 
 test("a paused API server runs its own rows into their deadline, and the front only until its checks notice", needs(missing), async () => {
-  using limit = deadline("pause", 120_000);
+  using limit = deadline(say`pause`, 120_000);
   await until(target, (up) => SERVERS.every((name) => up.has(name)), limit.signal);
   await using recording = await record(
     target,
@@ -204,7 +204,7 @@ test(
   "without schedulers no pod finds a node, without controller managers nothing is reconciled, and nothing else fails",
   needs(missing),
   async () => {
-    using limit = deadline("canaries", 120_000);
+    using limit = deadline(say`canaries`, 120_000);
     await until(target, (up) => SERVERS.every((name) => up.has(name)), limit.signal);
     await using recording = await record(
       target,

@@ -11,7 +11,7 @@ import { type ProbeRun, startProbes } from "../../src/probes/client.ts";
 import { checkSentinel } from "../../src/probes/sentinel-check.ts";
 import { connectEtcd } from "../../src/targets/etcd/client.ts";
 import { etcdReader } from "../../src/targets/etcd/reader.ts";
-import type { Text } from "../../src/text/say.ts";
+import { say, type Text } from "../../src/text/say.ts";
 import { deadline, monoMs, sleep } from "../../src/util/clock.ts";
 import { poll } from "../../src/util/poll.ts";
 import { type PlainEtcd, startPlainEtcd } from "./support/plain-etcd.ts";
@@ -84,7 +84,7 @@ function longestGap(recording: Recording, probeId: string): number {
 it("sees a leader crash in every probe that should, loses no acknowledged write, and sees redundancy return", async () => {
   await using cluster = await startPlainEtcd(3);
   using clients = connectEtcd(cluster.connection);
-  using limit = deadline("leader crash", 90_000);
+  using limit = deadline(say`leader crash`, 90_000);
   const recording = await record(
     cluster,
     [
@@ -177,7 +177,7 @@ it("sees a leader crash in every probe that should, loses no acknowledged write,
 
 it("never takes its own standstill for an outage", async () => {
   await using cluster = await startPlainEtcd(3);
-  using limit = deadline("standstill", 60_000);
+  using limit = deadline(say`standstill`, 60_000);
   const child = spawn(
     process.execPath,
     [fileURLToPath(new URL("support/probe-child.ts", import.meta.url)), JSON.stringify(cluster.connection)],
@@ -215,7 +215,7 @@ it("never takes its own standstill for an outage", async () => {
 });
 
 it("probes HTTP, TCP and DNS without etcd", async () => {
-  using limit = deadline("network probes", 30_000);
+  using limit = deadline(say`network probes`, 30_000);
   let status = 200;
   const http = createHttp((_request, response) => response.writeHead(status).end("x")).listen(0, "127.0.0.1");
   const tcp = createTcp((socket) => socket.destroy()).listen(0, "127.0.0.1");

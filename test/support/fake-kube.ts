@@ -6,6 +6,7 @@ import { type EndpointSlice, KUBE_RESOURCES, type KubeObject, type KubeResource,
 import { KubeError } from "../../src/core/kube-status.ts";
 import { type KubeAccess, type KubeSubject, type KubeVerb, sayAccess } from "../../src/core/permission.ts";
 import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../src/core/webhooks.ts";
+import { say } from "../../src/text/say.ts";
 
 type Type = "ADDED" | "MODIFIED" | "DELETED";
 interface Watcher {
@@ -68,12 +69,12 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
   const reach = (server: string | undefined, verb: string, what: string): void => {
     calls.push(`${verb} ${what}`);
     if (server === undefined ? servers.every((one) => down.has(one)) : down.has(server)) {
-      throw new KubeError("KUBE_UNREACHABLE", `${server ?? "front"} does not answer`, status(0, "", "connection refused"));
+      throw new KubeError("KUBE_UNREACHABLE", say`${server ?? "front"} does not answer`, status(0, "", "connection refused"));
     }
     if (server !== undefined && expired.has(server))
       throw new KubeError(
         "KUBE_UNAUTHORIZED",
-        `the serving certificate of ${server} is not accepted`,
+        say`the serving certificate of ${server} is not accepted`,
         status(0, "", "certificate has expired"),
       );
   };
@@ -115,7 +116,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
       const { namespace = "", name: service = "" } = clientConfig?.service ?? {};
       if (failurePolicy === "Ignore" || served.has(`${namespace}/${service}`)) continue;
       const message = `Internal error occurred: failed calling webhook "${name}": failed to call webhook: Post "https://${service}.${namespace}.svc:443/?timeout=1s": service "${service}" not found`;
-      throw new KubeError("KUBE_CALL_FAILED", message, status(500, "InternalError", message));
+      throw new KubeError("KUBE_CALL_FAILED", say`${message}`, status(500, "InternalError", message));
     }
   };
   const fake: FakeKube = {
@@ -180,7 +181,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
       ask("create", resource, namespace);
       reach(query.server, "create", `${resource} ${keyOf(namespace, object.metadata.name)}`);
       if (of(resource).has(keyOf(namespace, object.metadata.name)))
-        throw new KubeError("KUBE_CALL_FAILED", "exists", status(409, "AlreadyExists", "exists"));
+        throw new KubeError("KUBE_CALL_FAILED", say`exists`, status(409, "AlreadyExists", "exists"));
       if (resource === "pods") admit();
       if (query.dryRun === true) return object;
       const metadata = namespace === undefined ? object.metadata : { ...object.metadata, namespace };
@@ -195,7 +196,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
       ask("patch", resource, query.namespace, name);
       reach(query.server, "patch", `${resource} ${keyOf(query.namespace, name)}`);
       const object = of(resource).get(keyOf(query.namespace, name));
-      if (object === undefined) throw new KubeError("KUBE_CALL_FAILED", "not found", status(404, "NotFound", "not found"));
+      if (object === undefined) throw new KubeError("KUBE_CALL_FAILED", say`not found`, status(404, "NotFound", "not found"));
       return fake.put(resource, merge(object, patch) as KubeObject) as T;
     },
     remove: async (resource, name, query) => {

@@ -1,10 +1,12 @@
 // The machines of nodes in memory: their power, the processes and containers on them, packet filter rules, and kubeadm's certificates.
 // Members are named by their node and components by role and node, as on a cluster that kubeadm made.
-import { FiredrillError } from "../../src/core/errors.ts";
+
+import { errorOf } from "../../src/core/errors.ts";
 import { KUBE_ROLES } from "../../src/core/kube.ts";
 import { isNodeReady, type Node, type Pod } from "../../src/core/kube-objects.ts";
 import type { MachineReader, NodeCertificate, NodeContainer } from "../../src/core/target.ts";
 import type { MachineView } from "../../src/core/view.ts";
+import { say } from "../../src/text/say.ts";
 import { byKey, type FakeCluster } from "./fake-cluster.ts";
 import type { FakeControlPlane } from "./fake-components.ts";
 import { certificatesOn, type FakePki, freshPki } from "./fake-pki.ts";
@@ -85,14 +87,14 @@ export function fakeMachines(controlPlanes: readonly string[], workers: readonly
 
 export function machineNamed(site: Pick<FakeSite, "machines">, name: string): FakeMachine {
   const found = site.machines.all.get(name);
-  if (found === undefined) throw new FiredrillError("USAGE", `the fake has no machine "${name}"`);
+  if (found === undefined) throw errorOf("USAGE", say`the fake has no machine "${name}"`);
   return found;
 }
 
 /** The same, when it can be asked. */
 export function machineUp(site: Pick<FakeSite, "machines">, name: string): FakeMachine {
   const found = machineNamed(site, name);
-  if (found.power !== "running") throw new FiredrillError("TARGET_UNREACHABLE", `the machine of ${name} is ${found.power}`);
+  if (found.power !== "running") throw errorOf("TARGET_UNREACHABLE", say`the machine of ${name} is ${found.power}`);
   return found;
 }
 

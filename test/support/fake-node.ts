@@ -1,8 +1,9 @@
 // A node's machine for tests: what it says is set, what it is asked is kept.
 
 import { writeFileSync } from "node:fs";
-import { FiredrillError } from "../../src/core/errors.ts";
+import { errorOf, FiredrillError } from "../../src/core/errors.ts";
 import type { NodeAccess, NodeMachine, NodePower, NodeResult, NodeTools, OwnConnection } from "../../src/targets/access/node-access.ts";
+import { say } from "../../src/text/say.ts";
 
 /** What a fake node does. Everything may be changed while it is used. */
 export interface FakeNode extends NodeMachine {
@@ -41,7 +42,7 @@ export function fakeNode(
   const tools: NodeTools = { systemd: true, packetFilter: filter, holdFilter: filter, holdLacks: [], crictl: true, ...options.tools };
   const reach = async (signal: AbortSignal): Promise<void> => {
     signal.throwIfAborted();
-    if (node.power !== "running") throw new FiredrillError("TARGET_UNREACHABLE", `node "${name}" is ${node.power}`);
+    if (node.power !== "running") throw errorOf("TARGET_UNREACHABLE", say`node "${name}" is ${node.power}`);
     if (node.silent) await new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason as Error)));
   };
   const resultOf = (answer: string | NodeResult): NodeResult =>
@@ -53,7 +54,7 @@ export function fakeNode(
       await reach(AbortSignal.any([signal, limit]));
     } catch (error) {
       signal.throwIfAborted();
-      throw error instanceof FiredrillError ? error : new FiredrillError("TARGET_UNREACHABLE", `node "${name}" does not answer`);
+      throw error instanceof FiredrillError ? error : errorOf("TARGET_UNREACHABLE", say`node "${name}" does not answer`);
     }
     return work();
   };
@@ -74,18 +75,17 @@ export function fakeNode(
       within(1000, signal, () => {
         calls.push(`read ${path}`);
         const bytes = node.files.get(path);
-        if (bytes === undefined) throw new FiredrillError("TOOL_FAILED", `there is no file "${path}" on "${name}"`);
+        if (bytes === undefined) throw errorOf("TOOL_FAILED", say`there is no file "${path}" on "${name}"`);
         return bytes;
       }),
     writeFile: (path, bytes, _mode, signal) => within(1000, signal, () => void node.files.set(path, Buffer.from(bytes))),
     fetchFile: async (path, localPath) => {
       const bytes = node.files.get(path);
-      if (!node.fetchable || bytes === undefined)
-        throw new FiredrillError("TARGET_UNREACHABLE", `"${path}" cannot be fetched from "${name}"`);
+      if (!node.fetchable || bytes === undefined) throw errorOf("TARGET_UNREACHABLE", say`"${path}" cannot be fetched from "${name}"`);
       writeFileSync(localPath, bytes);
     },
     sendFile: async () => {
-      throw new FiredrillError("TARGET_UNREACHABLE", `a fake node takes no files`);
+      throw errorOf("TARGET_UNREACHABLE", say`a fake node takes no files`);
     },
     tools: (signal) => within(1000, signal, () => node.tools),
     ownConnections: async () => node.ownConnections,

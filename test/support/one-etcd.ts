@@ -11,6 +11,7 @@ import { createPki } from "../../src/targets/local/pki.ts";
 import { type EtcdTools, findEtcd } from "../../src/targets/tools/assets.ts";
 import { runTool } from "../../src/targets/tools/exec.ts";
 import { etcdToolEnv } from "../../src/targets/tools/tool-env.ts";
+import { say } from "../../src/text/say.ts";
 import { deadline } from "../../src/util/clock.ts";
 import { poll } from "../../src/util/poll.ts";
 
@@ -65,7 +66,7 @@ export async function startOneEtcd(tools: EtcdTools): Promise<OneEtcd> {
     kube: null,
   };
   const base = [`--endpoints=${clientUrl}`, `--cacert=${pki.caFile}`, `--cert=${pki.clientCertFile}`, `--key=${pki.clientKeyFile}`];
-  using limit = deadline("starting an etcd for a test", 30_000);
+  using limit = deadline(say`starting an etcd for a test`, 30_000);
   const run = async (args: readonly string[], allowFailure: boolean, signal: AbortSignal): Promise<{ exitCode: number; stdout: string }> =>
     runTool(tools.etcdctl, [...base, ...args], { timeoutMs: 30_000, env: etcdToolEnv(), allowFailure }, signal);
   const stop = async (): Promise<void> => {

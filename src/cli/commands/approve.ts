@@ -1,6 +1,7 @@
 import { relative, resolve } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";
 import { randomHex } from "../../util/random.ts";
@@ -57,9 +58,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   if (plan.target.throwAway)
-    throw new FiredrillError("USAGE", `"${file}" is the plan of a disposable cluster, which needs no approval`, {
-      hint: "plan against the cluster itself: firedrill plan --target cluster:NAME --out plan.json PLAYBOOK",
-    });
+    throw errorOf(
+      "USAGE",
+      say`"${file}" is the plan of a disposable cluster, which needs no approval`,
+      say`plan against the cluster itself: firedrill plan --target cluster:NAME --out plan.json PLAYBOOK`,
+    );
   const window = windowOf(options.text("from"), options.text("for") ?? USUAL_WINDOW, plan.longestMs ?? 0);
   if (!json) io.stdout.write(renderApprovable(plan, digest));
   const approved = { plan: digest, playbook: plan.playbook.name, cluster: plan.target.fingerprint, ...window, nonce: randomHex(16) };
@@ -82,16 +85,18 @@ function windowOf(from: string | undefined, forText: string, longestMs: number):
   const isTime = from === undefined || /^\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:\d\d)?(Z|[+-]\d\d:\d\d)?)?$/.test(from);
   const start = from === undefined ? wallNow() : new Date(from.length === 10 ? `${from}T00:00` : from);
   if (!isTime || Number.isNaN(start.getTime()))
-    throw new FiredrillError("USAGE", `--from "${from}" is not a time`, { hint: "for example: --from 2026-12-23T09:00" });
+    throw errorOf("USAGE", say`--from "${from ?? ""}" is not a time`, say`for example: --from 2026-12-23T09:00`);
   const lengthMs = parseDuration(forText);
   if (lengthMs === undefined || lengthMs === 0)
-    throw new FiredrillError("USAGE", `--for "${forText}" is not a duration`, { hint: "for example: --for 4h" });
+    throw errorOf("USAGE", say`--for "${forText}" is not a duration`, say`for example: --for 4h`);
   if (lengthMs < longestMs)
-    throw new FiredrillError("USAGE", `the plan may take ${formatDuration(longestMs)} with its undo, longer than --for ${forText}`, {
-      hint: "approve it for longer",
-    });
+    throw errorOf(
+      "USAGE",
+      say`the plan may take ${formatDuration(longestMs)} with its undo, longer than --for ${forText}`,
+      say`approve it for longer`,
+    );
   const end = new Date(start.getTime() + lengthMs);
-  if (Number.isNaN(end.getTime())) throw new FiredrillError("USAGE", `--for "${forText}" is too long`, { hint: "for example: --for 4h" });
-  if (end <= wallNow()) throw new FiredrillError("USAGE", `that time ended at ${end.toISOString()}`, { hint: "choose a later --from" });
+  if (Number.isNaN(end.getTime())) throw errorOf("USAGE", say`--for "${forText}" is too long`, say`for example: --for 4h`);
+  if (end <= wallNow()) throw errorOf("USAGE", say`that time ended at ${end.toISOString()}`, say`choose a later --from`);
   return { notBefore: start.toISOString(), notAfter: end.toISOString() };
 }

@@ -1,4 +1,4 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { isAtLeast, type ReadinessReport, SEVERITIES, type Severity } from "../../core/readiness.ts";
 import type { Target } from "../../core/target.ts";
@@ -118,9 +118,11 @@ async function look(asked: Omit<CollectOptions, "view">, signal: AbortSignal): P
   const kubernetes = "value" in seen.version ? seen.version.value : null;
   if (kubernetes === null && !view.members.some(({ answers }) => answers)) {
     const why = "missing" in seen.version && seen.version.missing.kind === "failed" ? `: ${seen.version.missing.detail}` : "";
-    throw new FiredrillError("TARGET_UNREACHABLE", `neither the API nor etcd of ${type}:${name} answers${why}`, {
-      hint: `see what is down: firedrill status ${type}:${name}`,
-    });
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`neither the API nor etcd of ${type}:${name} answers${why}`,
+      say`see what is down: firedrill status ${type}:${name}`,
+    );
   }
   return { look: seen, rules, target: { type, name, environment, fingerprint, kubernetes }, at: wallNow() };
 }
@@ -152,12 +154,12 @@ async function writeFiles(io: Io, options: ParsedOptions, { report, spoken, lang
 function sampleOf(text: string): number {
   const ms = parseDuration(text);
   if (ms !== undefined && ms <= LONGEST_SAMPLE_MS) return ms;
-  throw usage(help, `--sample "${text}" is not a duration of at most 10 minutes, such as 10s or 1m`);
+  throw usage(help, say`--sample "${text}" is not a duration of at most 10 minutes, such as 10s or 1m`);
 }
 
 function severityOf(text: string): Severity {
   const severity = SEVERITIES.find((each) => each === text);
-  if (severity === undefined) throw usage(help, `--fail-on "${text}" is not a severity: use high, medium or low`);
+  if (severity === undefined) throw usage(help, say`--fail-on "${text}" is not a severity: use high, medium or low`);
   return severity;
 }
 
@@ -170,7 +172,7 @@ async function openChecked(io: Io, options: ParsedOptions): Promise<Target> {
     text: (flag) => (flag === "context" ? context : flag === "target" && !isNamed ? "cluster" : options.text(flag)),
   });
   const named = namedTarget(request);
-  if (named === null) throw usage(help, `--target "${options.text("target") ?? ""}" names no cluster`);
+  if (named === null) throw usage(help, say`--target "${options.text("target") ?? ""}" names no cluster`);
   const { configFile } = request;
   const where = {
     ...(configFile === undefined ? {} : { configFile }),

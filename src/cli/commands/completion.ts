@@ -1,6 +1,7 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
+import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
 import { SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";
@@ -52,7 +53,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const scripts = { bash: bashScript, zsh: zshScript, fish: fishScript };
   const shell = options.positionals[0] ?? "";
   if (shell !== "bash" && shell !== "zsh" && shell !== "fish") {
-    throw new FiredrillError("USAGE", `no completion for the shell "${shell}"`, { hint: "use bash, zsh or fish" });
+    throw errorOf("USAGE", say`no completion for the shell "${shell}"`, say`use bash, zsh or fish`);
   }
   io.stdout.write(scripts[shell](rowsOf(helps, words)));
   return EXIT.passed;

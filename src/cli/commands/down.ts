@@ -1,9 +1,10 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { TargetName } from "../../core/target-type.ts";
 import { oneLine } from "../../report/escape.ts";
 import { closeActive, holderLives, listActive } from "../../runner/state.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
+import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
 import { destroyTarget, ownTargets } from "../open-target.ts";
@@ -38,16 +39,18 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const named = options.positionals.map((text) => meant(text, known));
   const targets = options.on("all") ? known : named.length > 0 ? named : only;
   if (targets.length === 0 && !options.on("all")) {
-    throw new FiredrillError("USAGE", known.length === 0 ? "no target is up" : "which target?", {
-      hint: known.length === 0 ? "see: firedrill up" : `one of: ${known.map(targetText).join(", ")}, or --all`,
-    });
+    throw errorOf(
+      "USAGE",
+      known.length === 0 ? say`no target is up` : say`which target?`,
+      known.length === 0 ? say`see: firedrill up` : say`one of: ${known.map(targetText).join(", ")}, or --all`,
+    );
   }
   for (const target of targets) {
     const where = targetText(target);
     const runs = listActive(io.home).filter((active) => targetText(active.target) === where);
     const running = runs.find(holderLives);
     if (running !== undefined && !options.on("force")) {
-      throw new FiredrillError("LOCKED", `run "${running.run}" is using ${where}`, { hint: `end it first: firedrill stop ${running.run}` });
+      throw errorOf("LOCKED", say`run "${running.run}" is using ${where}`, say`end it first: firedrill stop ${running.run}`);
     }
     const { stopped } = await destroyTarget(io, { ...target, force: options.on("force") }, io.interrupted);
     io.stdout.write(`${where} is gone (stopped ${stopped.join(", ") || "nothing: it was not running"})\n`);
@@ -70,9 +73,11 @@ function meant(text: string, known: readonly TargetName[]): TargetName {
   if (type !== null) return { type, name };
   const all = known.filter((target) => target.name === name);
   if (all.length > 1) {
-    throw new FiredrillError("USAGE", `"${name}" is the name of two targets: ${all.map(targetText).join(" and ")}`, {
-      hint: `say which one: ${all.map((target) => `firedrill down ${targetText(target)}`).join(", or ")}`,
-    });
+    throw errorOf(
+      "USAGE",
+      say`"${name}" is the name of two targets: ${all.map(targetText).join(" and ")}`,
+      say`say which one: ${all.map((target) => `firedrill down ${targetText(target)}`).join(", or ")}`,
+    );
   }
   return all[0] ?? { type: targetTypes[0].type, name };
 }

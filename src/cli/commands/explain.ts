@@ -1,7 +1,8 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { readShipped } from "../../playbook/shipped.ts";
+import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
 import { SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";
@@ -36,7 +37,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   ]);
   const found = explain(subject, registry);
   if (found.length === 0 && ((await explainRule(io, subject)) || (await explainPlaybook(io, subject, registry)))) return EXIT.passed;
-  if (found.length === 0) throw new FiredrillError("USAGE", `nothing is called "${subject}"`, { hint: explainHint(subject, registry) });
+  if (found.length === 0) throw errorOf("USAGE", say`nothing is called "${subject}"`, explainHint(subject, registry));
   const texts = found.map((one) => (options.on("markdown") ? `${explanationMarkdown(one, 2)}\n` : explanationText(one)));
   io.stdout.write(texts.join("\n"));
   return EXIT.passed;

@@ -1,5 +1,7 @@
 // THE registration point of commands. Names and summaries are here so that `firedrill --help` loads nothing else.
-import { FiredrillError } from "../../core/errors.ts";
+
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import type { Command } from "../command.ts";
 
@@ -123,21 +125,21 @@ export async function findCommand(name: string): Promise<Command> {
   const verbs = verbsOf(group).map((candidate) => candidate.name);
   if (verbs.length > 0) {
     const near = name === group ? undefined : didYouMean(name, verbs);
-    throw new FiredrillError(
+    throw errorOf(
       "USAGE",
       name === group
-        ? `firedrill ${group}: which of ${verbs.map((verb) => verb.slice(group.length + 1)).join(", ")}?`
-        : `there is no command "${name}"`,
-      {
-        hint: near === undefined ? `see: firedrill ${group} --help` : `did you mean "${near}"? see: firedrill ${group} --help`,
-      },
+        ? say`firedrill ${group}: which of ${verbs.map((verb) => verb.slice(group.length + 1)).join(", ")}?`
+        : say`there is no command "${name}"`,
+      near === undefined ? say`see: firedrill ${group} --help` : say`did you mean "${near}"? see: firedrill ${group} --help`,
     );
   }
   const near = didYouMean(
     name,
     commands.map((candidate) => candidate.name),
   );
-  throw new FiredrillError("USAGE", `there is no command "${name}"`, {
-    hint: near === undefined ? "see: firedrill --help" : `did you mean "${near}"? see: firedrill --help`,
-  });
+  throw errorOf(
+    "USAGE",
+    say`there is no command "${name}"`,
+    near === undefined ? say`see: firedrill --help` : say`did you mean "${near}"? see: firedrill --help`,
+  );
 }

@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { readShipped, shippedNames } from "../../playbook/shipped.ts";
+import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
 import type { Io } from "../io.ts";
@@ -104,7 +105,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const playbook = join(folder, "playbooks", `${name}.yaml`);
   const ignore = join(folder, "reports", ".gitignore");
   const there = (file: string): boolean => existsSync(resolve(io.cwd, file));
-  if (there(playbook)) throw usage(help, `"${playbook}" is there already; nothing was written`);
+  if (there(playbook)) throw usage(help, say`"${playbook}" is there already; nothing was written`);
   const source = options.text("source") ?? (EXAMPLE.test(text) ? await askForSource(io) : "");
   for (const [file, content] of [
     [playbook, withSource(text, source.trim())] as const,
@@ -141,9 +142,11 @@ async function copyOf(wanted: string): Promise<{ readonly name: string; readonly
   const names = (await shippedNames(SHIPPED_PLAYBOOKS)).filter((name) => !name.startsWith("suites/"));
   if (!names.includes(wanted)) {
     const near = names.find((name) => basename(name) === wanted) ?? didYouMean(wanted, names);
-    throw new FiredrillError("USAGE", `no playbook "${wanted}" comes with Firedrill`, {
-      hint: near === undefined ? "see: firedrill list" : `did you mean "${near}"?`,
-    });
+    throw errorOf(
+      "USAGE",
+      say`no playbook "${wanted}" comes with Firedrill`,
+      near === undefined ? say`see: firedrill list` : say`did you mean "${near}"?`,
+    );
   }
   const [found] = await readShipped(SHIPPED_PLAYBOOKS, await loadRegistry(), [wanted]);
   // Beside it there is no schema yet; `firedrill schema` writes it where STARTER says.

@@ -1,6 +1,6 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { messageText } from "../../text/say.ts";
+import { messageText, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { freshSeed } from "../../util/random.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -55,12 +55,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const playbooks = await loadPlaybooks(io, options.positionals, registry, setFlags(options), json);
   if (playbooks === null) return EXIT.usage;
   const [playbook] = playbooks;
-  if (playbook === undefined || playbooks.length !== 1)
-    throw new FiredrillError("USAGE", "firedrill plan takes one playbook", { hint: "name a file" });
-  const say = (line: string): void => io.stderr.write(`${line}\n`);
+  if (playbook === undefined || playbooks.length !== 1) throw errorOf("USAGE", say`firedrill plan takes one playbook`, say`name a file`);
+  const print = (line: string): void => io.stderr.write(`${line}\n`);
   const request = targetRequest(options);
   const spec = specFor(playbook, registry, targetWishes(options), request.type);
-  const used = await useTarget(io, request, spec, (what) => say(messageText(what)), io.interrupted);
+  const used = await useTarget(io, request, spec, (what) => print(messageText(what)), io.interrupted);
   try {
     const [
       { makePlan, planDigest },

@@ -1,4 +1,4 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Permission } from "../../core/permission.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
@@ -6,6 +6,7 @@ import { needsOf } from "../../core/playbook-needs.ts";
 import type { Capability } from "../../core/target.ts";
 import { CAPABILITIES } from "../../core/target.ts";
 import type { AskedPermission } from "../../runner/permissions.ts";
+import { messageText, say } from "../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, SET_OPTION, usage } from "../command.ts";
 import type { Io } from "../io.ts";
 import { loadPlaybooks } from "../load-playbooks.ts";
@@ -112,15 +113,17 @@ function subjectOf(options: ParsedOptions): Subject | null {
     return name === undefined ? [] : [{ flag, name }];
   });
   const [first, second] = given;
-  if (second !== undefined) throw usage(help, `"--${first?.flag ?? ""}" and "--${second.flag}" exclude each other`);
+  if (second !== undefined) throw usage(help, say`"--${first?.flag ?? ""}" and "--${second.flag}" exclude each other`);
   if (first === undefined) return null;
   if (first.flag !== "service-account") return { kind: first.flag === "user" ? "User" : "Group", name: first.name };
   const [namespace = "", name = "", ...more] = first.name.split("/");
   const isName = (text: string): boolean => /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(text);
   if (more.length === 0 && isName(namespace) && isName(name)) return { kind: "ServiceAccount", namespace, name };
-  throw new FiredrillError("USAGE", `"${first.name}" is not the name of a service account`, {
-    hint: "write its namespace and its name: --service-account firedrill/runner",
-  });
+  throw errorOf(
+    "USAGE",
+    say`"${first.name}" is not the name of a service account`,
+    say`write its namespace and its name: --service-account firedrill/runner`,
+  );
 }
 
 /** It runs on this machine, beside every cluster: all that it may ask one for is a backup. */
@@ -133,7 +136,7 @@ function isAlone(playbook: Playbook, registry: Registry): boolean {
 function reasonsForNodes(playbooks: readonly Playbook[], registry: Registry): readonly string[] {
   const parts = playbooks.flatMap((playbook) => needsOf(playbook, registry));
   const reasons = parts.flatMap(({ part, id, needs }) => {
-    const taken = needs.filter((capability) => !WITHOUT_NODES.has(capability)).map((capability) => CAPABILITIES[capability]);
+    const taken = needs.filter((capability) => !WITHOUT_NODES.has(capability)).map((capability) => messageText(CAPABILITIES[capability]));
     return taken.length === 0 ? [] : [`${part} "${id}": ${taken.join("; ")}`];
   });
   return [...new Set(reasons)];

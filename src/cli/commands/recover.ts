@@ -1,6 +1,6 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { errorOf, errorText, recordedText } from "../../core/recorded.ts";
+import { recordedText } from "../../core/recorded.ts";
 import type { TargetName } from "../../core/target-type.ts";
 import { type ActiveRun, holderLives, listActive } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/sweep.ts";
@@ -55,9 +55,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 0, 1);
   const request = options.text("target") === undefined ? null : parseTarget(options.text("target"));
   if (request !== null && request.name === null)
-    throw new FiredrillError("USAGE", "firedrill recover --target needs a name", { hint: "for example: --target local:lab" });
+    throw errorOf("USAGE", say`firedrill recover --target needs a name`, say`for example: --target local:lab`);
   if (options.on("sweep") && request === null)
-    throw new FiredrillError("USAGE", "--sweep needs --target", { hint: "for example: --target local:lab --sweep" });
+    throw errorOf("USAGE", say`--sweep needs --target`, say`for example: --target local:lab --sweep`);
   const named = request === null ? null : namedTarget(request);
   const wanted = options.positionals[0];
   const all = listActive(io.home).filter(
@@ -66,9 +66,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       (named === null || targetText(active.target) === targetText(named)),
   );
   if (wanted !== undefined && all.length === 0)
-    throw new FiredrillError("RUN_UNKNOWN", `no open run "${wanted}"`, {
-      hint: "nothing is recorded as left broken by it; see: firedrill status",
-    });
+    throw errorOf("RUN_UNKNOWN", say`no open run "${wanted}"`, say`nothing is recorded as left broken by it; see: firedrill status`);
   const dead = all.filter((active) => !holderLives(active));
   const language = await languageFor(io, help, options);
   const print = (line: Text): void => {
@@ -79,7 +77,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (options.on("dry-run")) return dryRun(io, dead, named, options.on("sweep"), options.on("json"), language);
   const signer = signerIfUsable(io, options.text("key"));
   if (options.on("forget")) {
-    if (wanted === undefined) throw new FiredrillError("USAGE", "--forget needs a run", { hint: "see: firedrill status" });
+    if (wanted === undefined) throw errorOf("USAGE", say`--forget needs a run`, say`see: firedrill status`);
     for (const active of dead) {
       await closeLost(io, active, say`forgotten by ${io.user}`, signer, language);
       print(say`${active.run} is closed; nothing was put back on ${targetText(active.target)}`);
@@ -182,7 +180,7 @@ async function dryRun(
       const unseen: Message = say`could not look at ${targetText(name)}: ${errorText(error)}`;
       throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
     });
-    using budget = deadline("looking for leftovers", 60_000, io.interrupted);
+    using budget = deadline(say`looking for leftovers`, 60_000, io.interrupted);
     for (const residue of await opened.residue([], budget.signal)) {
       found += 1;
       const fix = residue.fix.map(opened.describe);

@@ -1,10 +1,11 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Comparison } from "../../core/backup-evidence.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorAs, errorOf, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { volumePlace } from "../../core/volume-access.ts";
+import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { SHIPPED_PREFIX } from "../../util/package-files.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
@@ -119,32 +120,30 @@ async function backupNamed(io: Io, name: string): Promise<string> {
   const { bucketPlace, findBackup } = await import("../../targets/backups/find.ts");
   if (bucketPlace(name) !== null || volumePlace(name) !== null) return name;
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(name))
-    throw new FiredrillError("USAGE", `"${name}" is not a backup that can be read`, {
-      hint: "name a file, a folder, s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH",
-    });
+    throw errorOf(
+      "USAGE",
+      say`"${name}" is not a backup that can be read`,
+      say`name a file, a folder, s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH`,
+    );
   const backup = resolve(io.cwd, name);
   try {
     await findBackup(backup, io.env, io.interrupted);
     return backup;
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    throw new FiredrillError("USAGE", error.message, error.hint === undefined ? {} : { hint: error.hint });
+    throw errorAs("USAGE", error);
   }
 }
 
 function wantedOf(io: Io, options: ParsedOptions): Readonly<Record<string, unknown>> {
   const within = options.text("within");
   if (within !== undefined && parseDuration(within) === undefined)
-    throw new FiredrillError("USAGE", `--within "${within}" is not a time with a unit`, { hint: "for example: --within 15m" });
+    throw errorOf("USAGE", say`--within "${within}" is not a time with a unit`, say`for example: --within 15m`);
   const config = options.text("encryption-config");
   if (config !== undefined && options.on("etcd-only"))
-    throw new FiredrillError("USAGE", "--encryption-config is for the API server, and --etcd-only starts none", {
-      hint: "leave one of them out",
-    });
+    throw errorOf("USAGE", say`--encryption-config is for the API server, and --etcd-only starts none`, say`leave one of them out`);
   if (config !== undefined && !existsSync(resolve(io.cwd, config)))
-    throw new FiredrillError("USAGE", `there is no file "${config}"`, {
-      hint: "name the file that the API servers have as --encryption-provider-config",
-    });
+    throw errorOf("USAGE", say`there is no file "${config}"`, say`name the file that the API servers have as --encryption-provider-config`);
   return {
     apiServer: !options.on("etcd-only"),
     ...(within === undefined ? {} : { within }),
@@ -159,9 +158,7 @@ function volumeOf(options: ParsedOptions, backup: string): { readonly volume?: R
     return { volume: { ...(context === undefined ? {} : { context }), ...(image === undefined ? {} : { image }), asRoot } };
   const flag = image !== undefined ? "--image" : asRoot ? "--as-root" : null;
   if (flag === null) return {};
-  throw new FiredrillError("USAGE", `${flag} is for a backup in a volume claim`, {
-    hint: "leave it out, or name pvc://NAMESPACE/CLAIM/PATH",
-  });
+  throw errorOf("USAGE", say`${flag} is for a backup in a volume claim`, say`leave it out, or name pvc://NAMESPACE/CLAIM/PATH`);
 }
 
 async function comparison(io: Io, options: ParsedOptions, backup: string, reportsDir: string): Promise<Comparison | null> {

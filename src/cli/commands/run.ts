@@ -1,5 +1,5 @@
 import { relative } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { OUTCOME_TEXT } from "../../report/terms.ts";
 import { printLines } from "../../text/layout.ts";
@@ -80,9 +80,7 @@ export const help: CommandHelp = {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   if (options.positionals.length === 0) {
-    throw new FiredrillError("USAGE", "no playbook is named", {
-      hint: "for example: firedrill run leader-crash; see: firedrill list",
-    });
+    throw errorOf("USAGE", say`no playbook is named`, say`for example: firedrill run leader-crash; see: firedrill list`);
   }
   const registry = await loadRegistry();
   const json = options.on("json");

@@ -1,5 +1,6 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
 import { expectPositionals } from "../parse-flags.ts";
@@ -26,8 +27,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
   const what = options.positionals[0] ?? "playbook";
-  if (what !== "playbook" && what !== "config")
-    throw new FiredrillError("USAGE", `there is no schema "${what}"`, { hint: "use playbook or config" });
+  if (what !== "playbook" && what !== "config") throw errorOf("USAGE", say`there is no schema "${what}"`, say`use playbook or config`);
   const text = `${JSON.stringify(what === "config" ? await configSchema() : await playbookSchema(), null, 2)}\n`;
   const out = options.text("out");
   if (out === undefined) {

@@ -7,6 +7,7 @@ import type { ClusterView } from "../../core/view.ts";
 import { lookAtCluster, lookForResidue } from "../../runner/look-again.ts";
 import { holderLives, listActive, lockHolder } from "../../runner/state.ts";
 import { targetText, targetTypes, typeOf } from "../../targets/index.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -85,7 +86,7 @@ async function statusOf(io: Io, type: string, { name, about, throwAway, there, i
 }
 
 async function look(io: Io, name: TargetName): Promise<Looked> {
-  using budget = deadline(`looking at ${targetText(name)}`, 30_000, io.interrupted);
+  using budget = deadline(say`looking at ${targetText(name)}`, 30_000, io.interrupted);
   try {
     await using target = await openTarget(io, { ...name, inAnyState: true }, budget.signal);
     // One after the other: the search starts shells and reads a lot, and what it keeps waiting would seem not to answer.

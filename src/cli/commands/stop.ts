@@ -1,6 +1,7 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { holderLives, listActive, requestStop } from "../../runner/state.ts";
+import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
@@ -33,24 +34,27 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const running = listActive(io.home).filter(holderLives);
   const chosen = wanted === undefined ? running : running.filter(({ run: id }) => id === wanted || id.endsWith(wanted));
   if (chosen.length === 0) {
-    throw new FiredrillError("RUN_UNKNOWN", wanted === undefined ? "no drill is running" : `no running drill "${wanted}"`, {
-      hint:
-        running.length === 0
-          ? "see: firedrill status; for a killed run: firedrill recover"
-          : `running: ${running.map(({ run: id }) => id).join(", ")}`,
-    });
+    throw errorOf(
+      "RUN_UNKNOWN",
+      wanted === undefined ? say`no drill is running` : say`no running drill "${wanted}"`,
+      running.length === 0
+        ? say`see: firedrill status; for a killed run: firedrill recover`
+        : say`running: ${running.map(({ run: id }) => id).join(", ")}`,
+    );
   }
   if (chosen.length > 1 && !options.on("all")) {
-    throw new FiredrillError("USAGE", `${chosen.length} drills are running`, {
-      hint: `name one, or use --all: ${chosen.map(({ run: id }) => id).join(", ")}`,
-    });
+    throw errorOf(
+      "USAGE",
+      say`${chosen.length} drills are running`,
+      say`name one, or use --all: ${chosen.map(({ run: id }) => id).join(", ")}`,
+    );
   }
   for (const active of chosen) {
     requestStop(io.home, active.run, options.text("reason") ?? `asked by ${io.user}`);
     io.stdout.write(`asked ${active.run} to stop\n`);
   }
   if (!options.on("wait")) return EXIT.passed;
-  using budget = deadline("waiting for the drills to end", WAIT_BUDGET_MS, io.interrupted);
+  using budget = deadline(say`waiting for the drills to end`, WAIT_BUDGET_MS, io.interrupted);
   while (chosen.some(holderLives)) await sleep(100, budget.signal);
   io.stdout.write("ended\n");
   return EXIT.passed;

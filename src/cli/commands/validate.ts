@@ -1,7 +1,8 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { isExampleSource } from "../../core/example-source.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Problem } from "../../core/playbook.ts";
+import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions, SET_OPTION } from "../command.ts";
 import { type Io, paint } from "../io.ts";
 import { readNamedPlaybooks } from "../load-playbooks.ts";
@@ -43,9 +44,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     read.problems.every(({ file }) => file === "playbooks") &&
     !options.on("json")
   ) {
-    throw new FiredrillError("USAGE", "found no playbooks to validate", {
-      hint: "write a first one with `firedrill init`, or name a file, a folder, or a playbook from `firedrill list`",
-    });
+    throw errorOf(
+      "USAGE",
+      say`found no playbooks to validate`,
+      say`write a first one with \`firedrill init\`, or name a file, a folder, or a playbook from \`firedrill list\``,
+    );
   }
   const problems: Problem[] = [...read.problems];
   const files: { readonly file: string; readonly ok: boolean; readonly hints?: readonly string[] }[] = read.problems.map(({ file }) => ({

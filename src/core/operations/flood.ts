@@ -29,16 +29,16 @@ export const floodOperations = [
     },
     permissions: ({ exempt }) => [
       ...(["clusterroles", "clusterrolebindings"] as const).map(
-        (on): Permission => ({ verbs: ["create"], on, purpose: "let simulated clients list nodes and pods" }),
+        (on): Permission => ({ verbs: ["create"], on, purpose: say`let simulated clients list nodes and pods` }),
       ),
       // Nobody may give rights that he does not have.
       ...(["nodes", "pods"] as const).map(
-        (on): Permission => ({ verbs: FOLLOW, on, purpose: "let simulated clients list nodes and pods" }),
+        (on): Permission => ({ verbs: FOLLOW, on, purpose: say`let simulated clients list nodes and pods` }),
       ),
       ...(["users", "groups"] as const).map(
-        (on): Permission => ({ verbs: ["impersonate"], on, purpose: "ask the API as simulated clients" }),
+        (on): Permission => ({ verbs: ["impersonate"], on, purpose: say`ask the API as simulated clients` }),
       ),
-      ...(exempt === false ? [] : [{ verbs: ["create"], on: "flowschemas", purpose: "exempt simulated clients from limits" } as const]),
+      ...(exempt === false ? [] : [{ verbs: ["create"], on: "flowschemas", purpose: say`exempt simulated clients from limits` } as const]),
     ],
     part: null,
     fault: () => say`simulated clients overloaded the API`,
@@ -50,7 +50,7 @@ export const floodOperations = [
       (["flowschemas", "clusterrolebindings", "clusterroles"] as const).map((on) => ({
         verbs: ["delete"],
         on,
-        purpose: "remove what simulated clients had",
+        purpose: say`remove what simulated clients had`,
       })),
     undone: {
       place: "api",

@@ -24,8 +24,8 @@ export const namespaceOperations = [
     role: "change",
     data: { name: z.string().regex(/^firedrill-/) },
     permissions: ({ name }) => [
-      { verbs: ["get", "delete"], on: "namespaces", name, purpose: "remove the run's own namespace" },
-      { verbs: ["patch"], on: "namespaces", name, purpose: "note on a namespace why the cluster keeps it", optional: true },
+      { verbs: ["get", "delete"], on: "namespaces", name, purpose: say`remove the run's own namespace` },
+      { verbs: ["patch"], on: "namespaces", name, purpose: say`note on a namespace why the cluster keeps it`, optional: true },
     ],
     part: null,
   }),
@@ -33,7 +33,9 @@ export const namespaceOperations = [
   operation("kube.wipeNamespace", {
     role: "fault",
     data: { name: namespace, uid: z.string().min(1) },
-    permissions: ({ name }) => [{ verbs: ["get", "delete"], on: "namespaces", name, purpose: "delete a namespace with everything in it" }],
+    permissions: ({ name }) => [
+      { verbs: ["get", "delete"], on: "namespaces", name, purpose: say`delete a namespace with everything in it` },
+    ],
     part: null,
     fault: ({ name }) => say`namespace ${name} was deleted`,
   }),
@@ -46,7 +48,7 @@ export const namespaceOperations = [
         verbs: ["list", "delete"],
         on,
         namespace: op.namespace,
-        purpose: "remove the run's canaries",
+        purpose: say`remove the run's canaries`,
       })),
     part: null,
   }),

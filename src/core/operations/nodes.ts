@@ -10,14 +10,14 @@ export const nodeOperations = [
   operation("node.fence", {
     role: "change",
     data: { node, tag },
-    permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: "taint a node as out of service" }],
+    permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: say`taint a node as out of service` }],
     part: "nodes",
   }),
   /** Takes that taint off once the node is ready, and after a while also where it is not; nothing where it is not ours. */
   operation("node.unfence", {
     role: "undo",
     data: { node, tag },
-    permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: "take that taint off" }],
+    permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: say`take that taint off` }],
     undone: {
       place: "machine",
       problems: (op, observed) =>
@@ -28,7 +28,7 @@ export const nodeOperations = [
   operation("kube.cordon", {
     role: "change",
     data: { node, unschedulable: z.boolean(), tag },
-    permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: "cordon and uncordon a node" }],
+    permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: say`cordon and uncordon a node` }],
     part: "nodes",
     undone: {
       place: "api",
@@ -54,14 +54,14 @@ export const nodeOperations = [
       timeoutMs: z.number().positive(),
     },
     permissions: ({ node: name, disableEviction }) => [
-      { verbs: ["get"], on: "nodes", name, purpose: "drain a node" },
-      { verbs: FOLLOW, on: "nodes", purpose: "notice that a node is deleted while it is drained" },
-      { verbs: FOLLOW, on: "pods", purpose: "follow a node's pods until they are gone" },
-      { verbs: ["get"], on: "daemonsets", purpose: "leave the pods of DaemonSets where they are" },
-      { verbs: disableEviction === true ? ["list"] : FOLLOW, on: "poddisruptionbudgets", purpose: "see what budgets allow" },
+      { verbs: ["get"], on: "nodes", name, purpose: say`drain a node` },
+      { verbs: FOLLOW, on: "nodes", purpose: say`notice that a node is deleted while it is drained` },
+      { verbs: FOLLOW, on: "pods", purpose: say`follow a node's pods until they are gone` },
+      { verbs: ["get"], on: "daemonsets", purpose: say`leave the pods of DaemonSets where they are` },
+      { verbs: disableEviction === true ? ["list"] : FOLLOW, on: "poddisruptionbudgets", purpose: say`see what budgets allow` },
       disableEviction === true
-        ? { verbs: ["delete"], on: "pods", purpose: "delete a node's pods" }
-        : { verbs: ["create"], on: "pods/eviction", purpose: "evict a node's pods" },
+        ? { verbs: ["delete"], on: "pods", purpose: say`delete a node's pods` }
+        : { verbs: ["create"], on: "pods/eviction", purpose: say`evict a node's pods` },
     ],
     part: "nodes",
     fault: (op) => ({ harm: "drained", names: [op.node] }),
@@ -73,7 +73,9 @@ export const nodeOperations = [
   operation("kube.labelNode", {
     role: "fault",
     data: { node, key: z.string().min(1), value: z.string().nullable(), tag },
-    permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: "remove a label from nodes, and put it back" }],
+    permissions: (op) => [
+      { verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: say`remove a label from nodes, and put it back` },
+    ],
     part: null,
     fault: ({ key, value }) => (value === null ? say`the node label ${key} was removed` : null),
   }),

@@ -49,10 +49,10 @@ export const powerOperations = [
       timeoutMs: z.number().positive(),
     },
     permissions: () => [
-      { verbs: ["get"], on: "nodes", purpose: "wait for nodes" },
-      { verbs: ["get"], on: "leases", namespace: "kube-node-lease", purpose: "see that a node's kubelet renews its lease" },
-      { verbs: ["list"], on: "pods", purpose: "see which pods have started again" },
-      { verbs: ["list"], on: "events", purpose: "see why pods are not created", optional: true },
+      { verbs: ["get"], on: "nodes", purpose: say`wait for nodes` },
+      { verbs: ["get"], on: "leases", namespace: "kube-node-lease", purpose: say`see that a node's kubelet renews its lease` },
+      { verbs: ["list"], on: "pods", purpose: say`see which pods have started again` },
+      { verbs: ["list"], on: "events", purpose: say`see why pods are not created`, optional: true },
     ],
   }),
   /** Until the machine runs, its kubelet runs, and the API says that the node is ready. */
@@ -60,8 +60,8 @@ export const powerOperations = [
     role: "wait",
     data: { nodes: z.array(node).min(1) },
     permissions: () => [
-      { verbs: ["get"], on: "nodes", purpose: "wait for nodes" },
-      { verbs: ["get"], on: "leases", namespace: "kube-node-lease", purpose: "see that a node's kubelet renews its lease" },
+      { verbs: ["get"], on: "nodes", purpose: say`wait for nodes` },
+      { verbs: ["get"], on: "leases", namespace: "kube-node-lease", purpose: say`see that a node's kubelet renews its lease` },
     ],
   }),
 ] as const;

@@ -116,7 +116,7 @@ export const processOperations = [
   operation("wait.apiReady", {
     role: "wait",
     data: { components: z.array(component).min(1) },
-    permissions: () => [{ verbs: ["get"], on: "/readyz", purpose: "wait for API servers" }],
+    permissions: () => [{ verbs: ["get"], on: "/readyz", purpose: say`wait for API servers` }],
   }),
 ] as const;
 

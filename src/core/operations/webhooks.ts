@@ -11,14 +11,14 @@ export const webhookOperations = [
   operation("kube.addWebhook", {
     role: "fault",
     data: { tag },
-    permissions: () => [{ verbs: ["create"], on: "validatingwebhookconfigurations", purpose: "add a webhook that nobody answers" }],
+    permissions: () => [{ verbs: ["create"], on: "validatingwebhookconfigurations", purpose: say`add a webhook that nobody answers` }],
     part: null,
     fault: () => say`an admission webhook stopped answering`,
   }),
   operation("kube.removeWebhook", {
     role: "undo",
     data: { tag },
-    permissions: () => [{ verbs: ["delete"], on: "validatingwebhookconfigurations", purpose: "remove that webhook again" }],
+    permissions: () => [{ verbs: ["delete"], on: "validatingwebhookconfigurations", purpose: say`remove that webhook again` }],
     undone: {
       place: "api",
       problems: (op, observed) =>
@@ -38,7 +38,7 @@ export const webhookOperations = [
       tag,
     },
     permissions: ({ resource = "validatingwebhookconfigurations", name }) => [
-      { verbs: ["get", "patch"], on: resource, name, purpose: "let requests pass that a webhook cannot answer" },
+      { verbs: ["get", "patch"], on: resource, name, purpose: say`let requests pass that a webhook cannot answer` },
     ],
     part: null,
   }),
@@ -47,8 +47,8 @@ export const webhookOperations = [
     role: "undo",
     data: { resource: z.enum(WEBHOOK_CONFIGURATIONS), name: z.string().min(1) },
     permissions: ({ resource = "validatingwebhookconfigurations", name }) => [
-      { verbs: ["get", "patch"], on: resource, name, purpose: "have a webhook fail closed again" },
-      { verbs: ["list"], on: "endpointslices", purpose: "see that somebody answers for a webhook" },
+      { verbs: ["get", "patch"], on: resource, name, purpose: say`have a webhook fail closed again` },
+      { verbs: ["list"], on: "endpointslices", purpose: say`see that somebody answers for a webhook` },
     ],
     undone: {
       place: "api",
@@ -63,9 +63,9 @@ export const webhookOperations = [
       ...WEBHOOK_CONFIGURATIONS.map((on) => ({
         verbs: ["get", "list", "patch"] as const,
         on,
-        purpose: "let requests pass that a webhook cannot answer",
+        purpose: say`let requests pass that a webhook cannot answer`,
       })),
-      { verbs: ["list"], on: "endpointslices", purpose: "see that somebody answers for a webhook" },
+      { verbs: ["list"], on: "endpointslices", purpose: say`see that somebody answers for a webhook` },
     ],
     part: null,
   }),
@@ -77,9 +77,9 @@ export const webhookOperations = [
       ...WEBHOOK_CONFIGURATIONS.map((on) => ({
         verbs: ["get", "list", "patch"] as const,
         on,
-        purpose: "have a webhook fail closed again",
+        purpose: say`have a webhook fail closed again`,
       })),
-      { verbs: ["list"], on: "endpointslices", purpose: "see that somebody answers for a webhook" },
+      { verbs: ["list"], on: "endpointslices", purpose: say`see that somebody answers for a webhook` },
     ],
     undone: null,
   }),

@@ -12,7 +12,7 @@ export const workloadOperations = [
       pods: z.array(z.strictObject({ name: z.string().min(1), uid: z.string().min(1) })).min(1),
       gracePeriodSeconds: z.number().int().min(0).nullable(),
     },
-    permissions: ({ namespace }) => [{ verbs: ["delete"], on: "pods", namespace, purpose: "delete pods" }],
+    permissions: ({ namespace }) => [{ verbs: ["delete"], on: "pods", namespace, purpose: say`delete pods` }],
     part: "pods",
     fault: ({ pods, namespace }) => say`${counted(pods.length, "pod")} in ${namespace} ${oneOrMany(pods.length, "was", "were")} deleted`,
   }),
@@ -27,7 +27,7 @@ export const workloadOperations = [
       tag: tag.nullable(),
     },
     permissions: ({ resource = "deployments", namespace, name }) => [
-      { verbs: ["get", "patch"], on: resource, namespace, name, purpose: "scale a workload down, and back" },
+      { verbs: ["get", "patch"], on: resource, namespace, name, purpose: say`scale a workload down, and back` },
     ],
     part: "pods",
     fault: ({ name, replicas }) => (replicas === 0 ? { harm: "scaledDown", names: [name] } : null),

@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { type FloodEvidence, floodEvidenceOf } from "../../core/flood.ts";
 import { MOST_CLIENTS } from "../../core/operations/flood.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { kubeOf } from "../shared/kube.ts";
@@ -43,7 +44,7 @@ export const apiOverload = defineDrill({
   effect: "An ordinary client's list takes more than 1 s at the 99th percentile, and three times as long as before, or is rejected.",
   undoes: "Ends the clients, and removes the FlowSchema and the rights that they had. They also end within a second when Firedrill dies.",
   permissions: ({ exempt }) => [
-    ...(exempt ? [{ verbs: ["get"], on: "flowschemas", name: "exempt", purpose: "see that the API has flow schemas" } as const] : []),
+    ...(exempt ? [{ verbs: ["get"], on: "flowschemas", name: "exempt", purpose: say`see that the API has flow schemas` } as const] : []),
     ...opPermissions({ op: "kube.flood", exempt }),
     ...opPermissions({ op: "kube.endFlood" }),
   ],

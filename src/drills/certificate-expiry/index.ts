@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { chooseControlPlane, controlPlaneNode, type RenewalState } from "../shared/certified-node.ts";
 import { own } from "../shared/own.ts";

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { RUN_LABEL } from "../../core/kube.ts";
 import { isMirrorPod, isPodHealthy, type Pod, type Service, selectorFits } from "../../core/kube-objects.ts";
@@ -7,7 +8,7 @@ import { type Op, opPermissions } from "../../core/operations/index.ts";
 import type { ReturningWorkload } from "../../core/operations/power.ts";
 import type { Permission } from "../../core/permission.ts";
 import { ownerOf } from "../../core/pod-owner.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/webhooks.ts";
 import { joinTexts, some } from "../../text/lists.ts";
@@ -26,7 +27,7 @@ type Boots = { readonly [node: string]: string | null };
 const LOOKS: readonly Permission[] = (["pods", "services", ...WEBHOOK_CONFIGURATIONS] as const).map((on) => ({
   verbs: ["list"],
   on,
-  purpose: "see what has to come back, and what may keep it",
+  purpose: say`see what has to come back, and what may keep it`,
 }));
 
 /** Switches every machine off at once, and on again. */

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { objectName, type Pod } from "../../core/kube-objects.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import type { NodeContainer } from "../../core/target.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
@@ -46,8 +47,8 @@ export const containerKill = defineDrill({
   effect: "Another container with another id runs in the same pod, and the pod's count of restarts is higher.",
   undoes: "Nothing: the kubelet has started the container again.",
   permissions: ({ namespace, pod }) => [
-    { verbs: ["list"], on: "pods", namespace, purpose: "pick a pod" },
-    { verbs: ["get"], on: "pods", namespace, name: pod, purpose: "see a pod's count of restarts" },
+    { verbs: ["list"], on: "pods", namespace, purpose: say`pick a pod` },
+    { verbs: ["get"], on: "pods", namespace, name: pod, purpose: say`see a pod's count of restarts` },
   ],
   proveAfter: "break",
   effectWithinMs: RESTARTED_WITHIN_MS,

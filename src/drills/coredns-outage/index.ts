@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { STEP_LABEL } from "../../core/kube.ts";
 import { type EndpointSlice, isPodHealthy, objectName, type Pod, type Workload } from "../../core/kube-objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
@@ -27,9 +28,9 @@ export const corednsOutage = defineDrill({
   effect: "The DNS Service has no ready endpoint any more; where it had none to begin with, no DNS pod is ready any more.",
   undoes: "Scales the deployment back to the number of replicas it had.",
   permissions: ({ namespace }) => [
-    { verbs: ["list"], on: "deployments", namespace, purpose: "find the DNS deployment" },
-    { verbs: ["list"], on: "endpointslices", namespace, purpose: "see the endpoints of the DNS Service go" },
-    { verbs: ["list"], on: "pods", namespace, purpose: "see the DNS pods go" },
+    { verbs: ["list"], on: "deployments", namespace, purpose: say`find the DNS deployment` },
+    { verbs: ["list"], on: "endpointslices", namespace, purpose: say`see the endpoints of the DNS Service go` },
+    { verbs: ["list"], on: "pods", namespace, purpose: say`see the DNS pods go` },
     ...opPermissions({ op: "kube.scale", resource: "deployments", namespace }),
   ],
   proveAfter: "break",

@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { corruptedMember, markerKey } from "../../core/corrupted-member.ts";
 import { defineDrill } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { mendCorrupted } from "../../core/operations/data.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { memberOf, processIdentity } from "../../core/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";

@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { memberSelector } from "../../core/fields.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
 import { type Message, say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";

@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { size } from "../../core/fields.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import type { Capability } from "../../core/target.ts";
 import { say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";

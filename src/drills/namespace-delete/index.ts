@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { Namespace } from "../../core/kube-objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import type { PersistentVolume } from "../../core/persistent-volume.ts";
-import { errorOf, inOne, recorded } from "../../core/recorded.ts";
+import { inOne, recorded } from "../../core/recorded.ts";
 import { databaseBytes } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
@@ -39,8 +40,8 @@ export const namespaceDelete = defineDrill({
   undoes:
     "Puts back whatever is missing of what was there just before, from a copy that Firedrill made. Pods of controllers are made anew.",
   permissions: ({ namespace }) => [
-    { verbs: ["get"], on: "namespaces", name: namespace, purpose: "find the namespace" },
-    { verbs: ["list"], on: "persistentvolumes", purpose: "see that no data is deleted with the namespace" },
+    { verbs: ["get"], on: "namespaces", name: namespace, purpose: say`find the namespace` },
+    { verbs: ["list"], on: "persistentvolumes", purpose: say`see that no data is deleted with the namespace` },
     ...opPermissions({ op: "kube.wipeNamespace", name: namespace }),
   ],
   proveAfter: "recover",

@@ -1,6 +1,6 @@
 // Who is cut off from whom, and who of etcd is left without a quorum by it.
 import type { Pair } from "../../core/apart.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { type ClusterView, type MachineView, membersOn } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";

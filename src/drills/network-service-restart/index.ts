@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { counted, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { PODS_ON_NODE } from "../shared/kube.ts";

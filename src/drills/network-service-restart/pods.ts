@@ -1,7 +1,7 @@
 // Pods on a node, and pods elsewhere that reach them: what is tried before a drill and after it.
 import type { LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { isPodHealthy, type Pod } from "../../core/kube-objects.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { podsOn } from "../shared/kube.ts";
 import { machinesOf, readyNodes } from "../shared/nodes.ts";

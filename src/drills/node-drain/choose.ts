@@ -2,8 +2,8 @@
 
 import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/drain-filter.ts";
 import type { LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube-objects.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";

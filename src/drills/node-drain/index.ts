@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { type Node, objectName, type PodDisruptionBudget } from "../../core/kube-objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
@@ -47,10 +47,10 @@ export const nodeDrain = defineDrill({
   permissions: ({ node: wanted, disableEviction }) => {
     const node = wanted === "one" ? undefined : wanted;
     return [
-      { verbs: ["list"], on: "nodes", purpose: "pick a node" },
-      { verbs: ["list"], on: "pods", purpose: "see what is on a node" },
-      { verbs: ["list"], on: "daemonsets", purpose: "leave the pods of DaemonSets where they are" },
-      { verbs: ["list"], on: "poddisruptionbudgets", purpose: "foretell which budget stands in the way" },
+      { verbs: ["list"], on: "nodes", purpose: say`pick a node` },
+      { verbs: ["list"], on: "pods", purpose: say`see what is on a node` },
+      { verbs: ["list"], on: "daemonsets", purpose: say`leave the pods of DaemonSets where they are` },
+      { verbs: ["list"], on: "poddisruptionbudgets", purpose: say`foretell which budget stands in the way` },
       ...opPermissions({ op: "kube.cordon", node }),
       ...opPermissions({ op: "kube.drain", node, disableEviction }),
     ];

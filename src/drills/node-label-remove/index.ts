@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { type DaemonSet, type Node, objectName, type Workload } from "../../core/kube-objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { errorOf, inOne, recorded } from "../../core/recorded.ts";
+import { inOne, recorded } from "../../core/recorded.ts";
 import type { StandsThere } from "../../core/stands-there.ts";
 import { some } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
@@ -33,8 +34,8 @@ export const nodeLabelRemove = defineDrill({
   effect: "No node has the label any more.",
   undoes: "Puts the label back on the nodes that had it, with the value that each had.",
   permissions: () => [
-    { verbs: ["list"], on: "nodes", purpose: "find the nodes that have a label" },
-    ...KINDS.map((on) => ({ verbs: ["list"] as const, on, purpose: "see which workloads choose nodes by a label" })),
+    { verbs: ["list"], on: "nodes", purpose: say`find the nodes that have a label` },
+    ...KINDS.map((on) => ({ verbs: ["list"] as const, on, purpose: say`see which workloads choose nodes by a label` })),
     ...opPermissions({ op: "kube.labelNode" }),
   ],
   proveAfter: "break",

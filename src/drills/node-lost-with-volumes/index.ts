@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { canaryNamespace } from "../../core/canaries.ts";
 import { defineDrill, type LookContext, type StepPlan } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { type Node, OUT_OF_SERVICE, objectName, type Pod } from "../../core/kube-objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { CANARY_NAMESPACE } from "../../core/permission.ts";
-import { errorOf, inOne, recorded } from "../../core/recorded.ts";
+import { inOne, recorded } from "../../core/recorded.ts";
 import { LEDGER_POD } from "../../core/volume-ledger.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
@@ -51,7 +52,7 @@ export const nodeLostWithVolumes = defineDrill({
     PICK_NODE,
     SEE_NODE,
     PODS_ON_NODE,
-    { verbs: ["get"], on: "pods", namespace: CANARY_NAMESPACE, purpose: "see which node the ledger's pod is on" },
+    { verbs: ["get"], on: "pods", namespace: CANARY_NAMESPACE, purpose: say`see which node the ledger's pod is on` },
     ...opPermissions({ op: "node.fence" }),
     ...opPermissions({ op: "wait.nodesReady" }),
   ],

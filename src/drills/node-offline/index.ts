@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { defineDrill, type LookContext, type Proof, type StepPlan } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { type ComponentSeen, proveGone, proveStopped, seeComponents } from "../shared/components.ts";

@@ -20,7 +20,7 @@ const MOST_ROWS = 15;
 export const SEE_STANDS: readonly Permission[] = (["pods", "services", "persistentvolumes"] as const).map((on) => ({
   verbs: ["list"],
   on,
-  purpose: "see what the cluster has on these nodes alone",
+  purpose: say`see what the cluster has on these nodes alone`,
 }));
 
 interface Objects {

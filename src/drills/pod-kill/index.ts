@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { isMirrorPod, objectName, type Pod } from "../../core/kube-objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
@@ -36,7 +37,7 @@ export const podKill = defineDrill({
   effect: "The pods with the victims' uids are gone.",
   undoes: "Nothing: controllers have made new pods, and old ones do not come back.",
   permissions: ({ namespace }) => [
-    { verbs: ["list"], on: "pods", namespace, purpose: "pick pods, and see that they are gone" },
+    { verbs: ["list"], on: "pods", namespace, purpose: say`pick pods, and see that they are gone` },
     ...opPermissions({ op: "kube.deletePods", namespace }),
   ],
   proveAfter: "break",

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import type { LookContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { MachineReader } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";

@@ -1,8 +1,9 @@
 // What the drills on processes of the Kubernetes layer have in common.
 import type { LookContext, Proof } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { componentOf, type KubeComponentView } from "../../core/kube.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import { quorumOf } from "../../core/selector.ts";
 import { type ClusterView, processIdentity } from "../../core/view.ts";
 import { say } from "../../text/say.ts";

@@ -2,8 +2,9 @@
 
 import { z } from "zod";
 import { type Drill, defineDrill, type LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { LeaseView } from "../../core/kube.ts";
-import { errorOf, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { say } from "../../text/say.ts";
 import { componentsOf, runs } from "./component-view.ts";

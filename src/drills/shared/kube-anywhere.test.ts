@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
+import { say } from "../../text/say.ts";
 import { readsAnywhere } from "./kube-anywhere.ts";
 
 const never = new AbortController().signal;
 const silent = (): never => {
-  throw new FiredrillError("KUBE_UNREACHABLE", "no answer", { hint: "" });
+  throw errorOf("KUBE_UNREACHABLE", say`no answer`, say``);
 };
 
 /** `front`: what the usual way does; `servers`: what each does when it is asked by name. */
@@ -30,7 +31,7 @@ test("one that answers is asked alone, whatever it says", async () => {
   expect(well.asked).toEqual(["front"]);
   const refused = fake(
     () => {
-      throw new FiredrillError("KUBE_FORBIDDEN", "not you", { hint: "" });
+      throw errorOf("KUBE_FORBIDDEN", say`not you`, say``);
     },
     { a: () => "a", b: () => "b" },
   );

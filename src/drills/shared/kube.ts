@@ -1,8 +1,8 @@
 import type { LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import type { Pod } from "../../core/kube-objects.ts";
 import type { Permission } from "../../core/permission.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { readsAnywhere } from "./kube-anywhere.ts";
 
@@ -20,7 +20,7 @@ export function kubeOf({ target }: LookContext): KubeClient {
 }
 
 /** What `podsOn` takes. */
-export const PODS_ON_NODE: Permission = { verbs: ["list"], on: "pods", purpose: "see the pods of a node" };
+export const PODS_ON_NODE: Permission = { verbs: ["list"], on: "pods", purpose: say`see the pods of a node` };
 
 /** The pods that are bound to a node, as the API gives them. */
 export async function podsOn(context: LookContext, node: string): Promise<readonly Pod[]> {

@@ -1,7 +1,7 @@
 // Peer links between two groups of members, both ways, with their state before.
 
+import { errorOf } from "../../core/errors.ts";
 import type { LinkState } from "../../core/operations/network.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { ClusterView, LinkView } from "../../core/view.ts";
 import { say } from "../../text/say.ts";
 import { pickUp } from "./pick.ts";

@@ -1,11 +1,11 @@
 // Nodes and their machines: which one a drill takes, what stands on it, and when it is back.
 
 import type { LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { componentOf, isComponentUp, KUBE_ROLES, type KubeComponentView } from "../../core/kube.ts";
 import { isNodeReady, type Node } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { Permission } from "../../core/permission.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { MachineReader } from "../../core/target.ts";
 import { type ClusterView, type MachineView, membersOn } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
@@ -48,7 +48,7 @@ export function machinesOf({ target }: LookContext): MachineReader {
 }
 
 /** What picking a node takes. */
-export const PICK_NODE: Permission = { verbs: ["list"], on: "nodes", purpose: "pick nodes that are ready" };
+export const PICK_NODE: Permission = { verbs: ["list"], on: "nodes", purpose: say`pick nodes that are ready` };
 
 /** Names of the nodes that say they are ready. */
 export async function readyNodes(context: LookContext): Promise<ReadonlySet<string>> {

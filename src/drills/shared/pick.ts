@@ -1,6 +1,6 @@
 // Victims are picked among members that are up: one that is already down stays down, and counts against quorum.
 
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { isRole, pickMembers, quorumOf } from "../../core/selector.ts";
 import type { ClusterView, MemberView } from "../../core/view.ts";
 import { say } from "../../text/say.ts";

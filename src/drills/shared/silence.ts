@@ -11,7 +11,7 @@ import { unproved } from "./unproved.ts";
 export type NodeSaid = { readonly ready: string; readonly taints: readonly string[] };
 
 /** What seeing it takes. */
-export const SEE_NODE: Permission = { verbs: ["get"], on: "nodes", purpose: "see that a node is no longer ready" };
+export const SEE_NODE: Permission = { verbs: ["get"], on: "nodes", purpose: say`see that a node is no longer ready` };
 
 const TAINTS: ReadonlySet<string> = new Set(["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]);
 

@@ -1,9 +1,8 @@
 import { z } from "zod";
 import type { LookContext } from "../../core/drill.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { snapshotSources } from "../../core/fields.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { defineDrill, type StepPlan } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
+import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { seeVersions, type UpgradeSeen } from "./look.ts";
 import { preflight } from "./preflight.ts";
@@ -63,7 +64,7 @@ export const upgradeRehearsal = defineDrill({
   undoes:
     "Where the upgrade was begun: stops the control plane, puts programs, manifests, certificates and settings back from their copies, restores etcd from the snapshot on every control plane node, starts everything again, and lets pods back onto the nodes. Writes since the snapshot are lost.",
   permissions: () => [
-    { verbs: ["list"], on: "nodes", purpose: "see which version nodes are of" },
+    { verbs: ["list"], on: "nodes", purpose: say`see which version nodes are of` },
     ...opPermissions({ op: "kube.cordon" }),
     ...opPermissions({ op: "kube.drain" }),
     ...opPermissions({ op: "upgrade.node" }),

@@ -1,7 +1,7 @@
 // Whether the cluster may be upgraded now, and in which order.
 
 import type { LookContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { joinTexts, some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";

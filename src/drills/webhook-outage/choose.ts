@@ -1,9 +1,9 @@
 // Whose webhooks are left without anybody to answer.
 
 import type { LookContext } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
 import { STEP_LABEL } from "../../core/kube.ts";
 import type { Workload } from "../../core/kube-objects.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { type FailClosed, failClosedWithout } from "../../core/webhooks.ts";
 import { say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube.ts";

@@ -4,6 +4,7 @@ import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { throughWebhooks } from "../../core/operations/webhooks.ts";
 import type { Permission } from "../../core/permission.ts";
 import { DEAD_WEBHOOK, WEBHOOK_CONFIGURATIONS } from "../../core/webhooks.ts";
+import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { type Attempt, attemptPod, proveRefused } from "./attempt.ts";
 import { chooseWebhooks } from "./choose.ts";
@@ -31,7 +32,7 @@ export const webhookOutage = defineDrill({
   undoes:
     "Removes Firedrill's own webhook. With an engine: has its webhooks let everything pass, scales it back, waits until it answers, and has them fail closed again.",
   permissions: ({ engine, namespace }) => [
-    { verbs: ["create"], on: "pods", namespace, purpose: "see whether a new pod is refused, by a dry run" },
+    { verbs: ["create"], on: "pods", namespace, purpose: say`see whether a new pod is refused, by a dry run` },
     ...(engine === undefined
       ? [...opPermissions({ op: "kube.addWebhook" }), ...opPermissions({ op: "kube.removeWebhook" })]
       : enginePermissions(engine)),
@@ -70,9 +71,9 @@ export const webhookOutage = defineDrill({
 function enginePermissions(engine: string): readonly Permission[] {
   const [namespace, name] = engine.split("/");
   return [
-    { verbs: ["list"], on: "services", namespace, purpose: "find the webhooks that a policy engine answers" },
+    { verbs: ["list"], on: "services", namespace, purpose: say`find the webhooks that a policy engine answers` },
     ...WEBHOOK_CONFIGURATIONS.flatMap((resource): readonly Permission[] => [
-      { verbs: ["list"], on: resource, purpose: "find the webhooks that a policy engine answers" },
+      { verbs: ["list"], on: resource, purpose: say`find the webhooks that a policy engine answers` },
       ...opPermissions({ op: "kube.openWebhooks", resource }),
       ...opPermissions({ op: "kube.closeWebhooks", resource }),
     ]),

@@ -2,7 +2,8 @@
 import { readFileSync, statSync } from "node:fs";
 import { z } from "zod";
 import type { ApprovedPlan } from "../../core/approval.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { decodeText } from "../../util/decode-text.ts";
 import { parseJson, stableStringify } from "../../util/json.ts";
@@ -49,15 +50,15 @@ export function readApproval(path: string, shown: string): SignedPlan {
   const hint = "make one with: firedrill approve plan.json";
   let bytes: Buffer;
   try {
-    if (statSync(path).size > MAX_BYTES) throw new FiredrillError("USAGE", `"${shown}" is too large to be an approval`, { hint });
+    if (statSync(path).size > MAX_BYTES) throw errorOf("USAGE", say`"${shown}" is too large to be an approval`, hint);
     bytes = readFileSync(path);
   } catch (error) {
     if (error instanceof FiredrillError) throw error;
-    throw new FiredrillError("USAGE", `the approval "${shown}" cannot be read (${systemCode(error) ?? "unknown"})`, { hint, cause: error });
+    throw errorOf("USAGE", say`the approval "${shown}" cannot be read (${systemCode(error) ?? "unknown"})`, hint, error);
   }
   const decoded = decodeText(bytes);
   const parsed = fileSchema.safeParse("text" in decoded ? parseJson(decoded.text.replace(/^\ufeff/, "")) : undefined);
   if (parsed.success) return parsed.data;
   const at = parsed.error.issues[0]?.path.join(".") ?? "";
-  throw new FiredrillError("USAGE", `"${shown}" is not an approval${at === "" ? "" : `: "${at}" is wrong or missing`}`, { hint });
+  throw errorOf("USAGE", say`"${shown}" is not an approval${at === "" ? "" : say`: "${at}" is wrong or missing`}`, hint);
 }

@@ -1,7 +1,7 @@
 // Signatures with people's own SSH keys, by ssh-keygen: it also asks the agent, hardware keys and the terminal for a passphrase.
 import { existsSync } from "node:fs";
 import type { Approvers, KnownSigner, SignatureProblem } from "../../core/approval.ts";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import { inOne } from "../../core/recorded.ts";
 import { runTool, type ToolResult } from "../../targets/tools/exec.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -22,9 +22,11 @@ export async function signWithSsh(
   const options = { timeoutMs: SIGN_WITHIN_MS, input: text, allowFailure: true, onLine };
   const { exitCode, stdout, stderrTail } = await runTool("ssh-keygen", ["-Y", "sign", "-n", NAMESPACES[role], "-f", key], options, signal);
   if (exitCode === 0) return stdout.trim();
-  throw new FiredrillError("KEY_UNUSABLE", `ssh-keygen does not sign with "${key}": ${lastLine(stderrTail)}`, {
-    hint: "name your SSH key, or its public half when an agent has it",
-  });
+  throw errorOf(
+    "KEY_UNUSABLE",
+    say`ssh-keygen does not sign with "${key}": ${lastLine(stderrTail)}`,
+    say`name your SSH key, or its public half when an agent has it`,
+  );
 }
 
 /** Who signed a text, as the allowed signers file names them now. */

@@ -1,7 +1,7 @@
 // Ledgers of several runners as one file. A merged ledger is a chain of its own whose lines each carry one line of a source, byte for byte,
 // so that every source's own chain can still be followed. The same sources give the same bytes, in whatever order they come.
 
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { CHAIN_START } from "../../runner/journal.ts";
 import { type Chain, followChain, isMerged, type Linked, lineMark, type ReadLine, readChain } from "../../runner/ledger-chain.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -80,9 +80,11 @@ export function mergeLedgers(inputs: readonly LedgerText[]): Merged {
       const [short, long] = known.length < lines.length ? [known, lines] : [lines, known];
       const at = short.findIndex((line, index) => line !== long[index]);
       if (at >= 0) {
-        throw new FiredrillError("JOURNAL_DAMAGED", `"${input.name}": source ${source} differs from another copy of it in line ${at + 1}`, {
-          hint: "one of the two was changed: find out which, and merge without it",
-        });
+        throw errorOf(
+          "JOURNAL_DAMAGED",
+          say`"${input.name}": source ${source} differs from another copy of it in line ${at + 1}`,
+          say`one of the two was changed: find out which, and merge without it`,
+        );
       }
       sources.set(source, long);
     }
@@ -107,9 +109,11 @@ function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [
   if (end + 1 < input.text.length) problems.push(say`${input.name}: ${say`the last line is cut off and was left out`}`);
   const lines = end < 0 ? [] : input.text.slice(0, end).split("\n");
   if (readChain(input.text).lines.length === 0 && lines.length > 0) {
-    throw new FiredrillError("JOURNAL_DAMAGED", `"${input.name}" is no ledger: none of its lines is a ledger line`, {
-      hint: "name the ledger.jsonl of a reports folder",
-    });
+    throw errorOf(
+      "JOURNAL_DAMAGED",
+      say`"${input.name}" is no ledger: none of its lines is a ledger line`,
+      say`name the ledger.jsonl of a reports folder`,
+    );
   }
   return lines.length === 0 ? [] : [[sha256(lines[0] ?? "").slice(0, 12), lines]];
 }

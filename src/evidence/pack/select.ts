@@ -1,9 +1,10 @@
 // Which runs of a reports folder a pack holds.
 import { closeSync, existsSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { quarterOf } from "../../report/index-due.ts";
 import type { Period } from "../../report/quarter.ts";
+import { say } from "../../text/say.ts";
 import { isFolder } from "../../util/is-folder.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 
@@ -38,9 +39,11 @@ export function selectRuns(reportsDir: string, period: Period): Selection {
     .sort((a, b) => (a.startedAt < b.startedAt ? -1 : a.startedAt > b.startedAt ? 1 : a.folder < b.folder ? -1 : 1));
   if (runs.length === 0) {
     const others = [...new Set(known.map((run) => quarterOf(run.startedAt)))].sort();
-    throw new FiredrillError("RUN_UNKNOWN", `no run started in ${period.name} (UTC) in "${reportsDir}"`, {
-      hint: others.length === 0 ? "name the folder with --reports" : `there are runs in ${others.join(", ")}`,
-    });
+    throw errorOf(
+      "RUN_UNKNOWN",
+      say`no run started in ${period.name} (UTC) in "${reportsDir}"`,
+      others.length === 0 ? say`name the folder with --reports` : say`there are runs in ${others.join(", ")}`,
+    );
   }
   return { runs, unreadable: all.flatMap((run) => (run.startedAt === null ? [run.folder] : [])) };
 }

@@ -1,9 +1,9 @@
 // A pack takes its name only when it is whole: it is built beside, and what an error leaves is taken away.
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { Period } from "../../report/quarter.ts";
-import { messageText } from "../../text/say.ts";
+import { messageText, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import { wallNow } from "../../util/clock.ts";
 import { makeFolder } from "../../util/make-folder.ts";
@@ -36,14 +36,12 @@ const TARBALL = /\.(?:tar\.gz|tgz)$/;
 
 /** Writes a pack. Throws RUN_UNKNOWN for an empty period, USAGE when something has the name already, DATA_DIR_UNUSABLE when it cannot be written. */
 export function writePack({ reportsDir, period, out, keys, redact }: WriteRequest): WrittenPack {
-  if (existsSync(out)) throw new FiredrillError("USAGE", `"${out}" is there already`, { hint: "name another path with --out" });
+  if (existsSync(out)) throw errorOf("USAGE", say`"${out}" is there already`, say`name another path with --out`);
   const selection = selectRuns(reportsDir, period);
   const stem = out.replace(TARBALL, "");
   const salts = redact === null ? null : (redact.salts ?? `${stem}.salts.json`);
   if (salts?.startsWith(`${out}/`) === true)
-    throw new FiredrillError("USAGE", `"${salts}" would be in the pack`, {
-      hint: "the salts are for the owner alone: name a file elsewhere",
-    });
+    throw errorOf("USAGE", say`"${salts}" would be in the pack`, say`the salts are for the owner alone: name a file elsewhere`);
   const secret = salts === null ? "" : secretIn(salts);
   const tokens = makeTokens(secret);
   const staging = `${out}.part-${process.pid}`;
@@ -60,7 +58,7 @@ export function writePack({ reportsDir, period, out, keys, redact }: WriteReques
       asOf: asOf(period),
     });
     if (packed.runs.length === 0)
-      throw new FiredrillError("RUN_UNKNOWN", `no run of ${period.name} can be packed: ${messageText(packed.leftOut[0]?.why ?? "")}`);
+      throw errorOf("RUN_UNKNOWN", say`no run of ${period.name} can be packed: ${messageText(packed.leftOut[0]?.why ?? "")}`);
     // First the salts: a redacted pack without them could never be disclosed.
     if (salts !== null) writeSalts(salts, secret, tokens.disclosures());
     finish(staging, out, basename(stem), packed);
@@ -68,10 +66,12 @@ export function writePack({ reportsDir, period, out, keys, redact }: WriteReques
   } catch (error) {
     const code = systemCode(error);
     if (code === null || !(error instanceof Error)) throw error;
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `the pack "${out}" could not be written: ${error.message}`, {
-      hint: `${writeHint(code, "another path with --out")}; nothing is left of it`,
-      cause: error,
-    });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`the pack "${out}" could not be written: ${error.message}`,
+      say`${writeHint(code, say`another path with --out`)}; nothing is left of it`,
+      error,
+    );
   } finally {
     discard(staging);
     discard(`${staging}.gz`);

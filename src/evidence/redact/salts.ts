@@ -1,6 +1,7 @@
 // The owner's file: the secret that tokens are made with, and every value that was removed. It never goes into a pack.
 import { existsSync, readFileSync } from "node:fs";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { randomHex } from "../../util/random.ts";
@@ -16,7 +17,7 @@ export function secretIn(file: string): string {
   const value = parseJson(readFileSync(file, "utf8"));
   const secret = isObject(value) && value["schema"] === SCHEMA ? value["secret"] : undefined;
   if (typeof secret !== "string" || !/^[0-9a-f]{64}$/.test(secret))
-    throw new FiredrillError("USAGE", `"${file}" is there and holds no salts of ours`, { hint: "name another file with --salts" });
+    throw errorOf("USAGE", say`"${file}" is there and holds no salts of ours`, say`name another file with --salts`);
   return secret;
 }
 

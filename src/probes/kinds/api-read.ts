@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 import { through } from "./through.ts";
 
 /** Clients that read from the Kubernetes API. */
@@ -12,8 +13,8 @@ export const apiRead: ProbeKind = defineProbe({
   rows: "per-server",
   permissions: ({ as }) => [
     typeof as !== "string"
-      ? { verbs: ["get"], on: "namespaces", name: "default", purpose: "read the API" }
-      : { verbs: ["impersonate"], on: "users", name: as, purpose: "read the API as another user" },
+      ? { verbs: ["get"], on: "namespaces", name: "default", purpose: say`read the API` }
+      : { verbs: ["impersonate"], on: "users", name: as, purpose: say`read the API as another user` },
   ],
   params: z.strictObject({
     through,

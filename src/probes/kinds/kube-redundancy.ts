@@ -2,6 +2,7 @@ import { z } from "zod";
 import { FOLLOW } from "../../core/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { WORKLOAD_KINDS } from "../../core/workload-standing.ts";
+import { say } from "../../text/say.ts";
 
 /** Whether the Kubernetes layer could lose something again. */
 export const kubeRedundancy: ProbeKind = defineProbe({
@@ -12,10 +13,10 @@ export const kubeRedundancy: ProbeKind = defineProbe({
   needs: ["kube"],
   rows: "single",
   permissions: () => [
-    { verbs: ["get"], on: "/readyz", purpose: "see whether API servers are ready" },
-    { verbs: FOLLOW, on: "leases", namespace: "kube-system", purpose: "see whether controller manager and scheduler have a leader" },
-    { verbs: FOLLOW, on: "nodes", purpose: "see whether nodes are ready" },
-    ...WORKLOAD_KINDS.map((on) => ({ verbs: FOLLOW, on, purpose: "see whether workloads have their pods" })),
+    { verbs: ["get"], on: "/readyz", purpose: say`see whether API servers are ready` },
+    { verbs: FOLLOW, on: "leases", namespace: "kube-system", purpose: say`see whether controller manager and scheduler have a leader` },
+    { verbs: FOLLOW, on: "nodes", purpose: say`see whether nodes are ready` },
+    ...WORKLOAD_KINDS.map((on) => ({ verbs: FOLLOW, on, purpose: say`see whether workloads have their pods` })),
   ],
   params: z.strictObject({}),
 });

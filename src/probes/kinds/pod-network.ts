@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 import { through } from "./through.ts";
 
 /** A service's name with its port, as it stands in the path: `kube-dns:metrics`. */
@@ -25,7 +26,7 @@ export const podNetwork: ProbeKind = defineProbe({
   rows: "per-server",
   permissions: (params) => {
     const { namespace, name } = proxied(params);
-    return [{ verbs: ["get"], on: "services/proxy", namespace, name, purpose: "reach a pod through the API server" }];
+    return [{ verbs: ["get"], on: "services/proxy", namespace, name, purpose: say`reach a pod through the API server` }];
   },
   params: z.strictObject({
     through,

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { CANARY_NAMESPACE } from "../../core/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { READ_LEDGER } from "../../core/volume-ledger.ts";
+import { say } from "../../text/say.ts";
 
 const here = { namespace: CANARY_NAMESPACE } as const;
 
@@ -14,10 +15,10 @@ export const volumeLedger: ProbeKind = defineProbe({
   needs: ["kube", "container"],
   rows: "single",
   permissions: () => [
-    { verbs: ["create"], on: "configmaps", ...here, purpose: "own the ledger, so that it goes with the run" },
-    { verbs: ["create"], on: "statefulsets", ...here, purpose: "start a pod that writes to a volume" },
-    { verbs: ["get"], on: "serviceaccounts", ...here, name: "default", purpose: "wait until the namespace takes pods" },
-    { verbs: ["list"], on: "events", ...here, purpose: "say why the ledger's pod does not start", optional: true },
+    { verbs: ["create"], on: "configmaps", ...here, purpose: say`own the ledger, so that it goes with the run` },
+    { verbs: ["create"], on: "statefulsets", ...here, purpose: say`start a pod that writes to a volume` },
+    { verbs: ["get"], on: "serviceaccounts", ...here, name: "default", purpose: say`wait until the namespace takes pods` },
+    { verbs: ["list"], on: "events", ...here, purpose: say`say why the ledger's pod does not start`, optional: true },
     READ_LEDGER,
   ],
   params: z.strictObject({

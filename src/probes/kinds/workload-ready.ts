@@ -2,6 +2,7 @@ import { z } from "zod";
 import { FOLLOW } from "../../core/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { WORKLOAD_KINDS } from "../../core/workload-standing.ts";
+import { say } from "../../text/say.ts";
 
 /** Whether workloads have all the pods they should have. */
 export const workloadReady: ProbeKind = defineProbe({
@@ -16,7 +17,7 @@ export const workloadReady: ProbeKind = defineProbe({
       verbs: FOLLOW,
       on,
       ...(typeof namespace === "string" ? { namespace } : {}),
-      purpose: "see whether workloads have their pods",
+      purpose: say`see whether workloads have their pods`,
     })),
   params: z.strictObject({
     namespace: z.string().min(1).optional().describe("Only workloads of this namespace; without it, of all."),

@@ -1,6 +1,5 @@
 import { Resolver } from "node:dns/promises";
 import { SHOT, type ShotCode } from "../../core/probe.ts";
-import { waiting } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Shooter, ShotContext } from "./shooter.ts";
@@ -11,7 +10,7 @@ export function dnsShots(context: ShotContext): Shooter {
   const server = context.params["server"];
   return {
     fire: async () => {
-      using limit = deadline(waiting(say`looking up ${name}`), context.deadlineMs);
+      using limit = deadline(say`looking up ${name}`, context.deadlineMs);
       const resolver = new Resolver({ timeout: context.deadlineMs, tries: 1 });
       if (typeof server === "string") resolver.setServers([server]);
       const late = new Promise<ShotCode>((resolve) => {

@@ -1,5 +1,6 @@
 import { SHOT, type ShotCode } from "../../core/probe.ts";
 import { classifyEtcdError, connectEtcd } from "../../targets/etcd/client.ts";
+import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
 import type { Shooter, ShotContext } from "./shooter.ts";
@@ -37,7 +38,7 @@ export function etcdWatchShots(context: ShotContext): Shooter {
   return {
     fire: async (n): Promise<ShotCode> => {
       const value = String(n);
-      using limit = deadline("watch delivery", context.deadlineMs, ending.signal);
+      using limit = deadline(say`watch delivery`, context.deadlineMs, ending.signal);
       const delivered = new Promise<ShotCode>((resolve) => {
         waiting.set(value, () => resolve(SHOT.ok));
         limit.signal.addEventListener("abort", () => resolve(SHOT.deadline), { once: true });

@@ -1,4 +1,5 @@
 import { SHOT } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { networkCode } from "./network-code.ts";
 import type { Shooter, ShotContext } from "./shooter.ts";
@@ -9,7 +10,7 @@ export function httpShots(context: ShotContext): Shooter {
   const expected = Number(context.params["status"] ?? 200);
   return {
     fire: async () => {
-      using limit = deadline(`GET ${url}`, context.deadlineMs);
+      using limit = deadline(say`GET ${url}`, context.deadlineMs);
       try {
         const response = await fetch(url, { signal: limit.signal, redirect: "manual" });
         await response.body?.cancel();

@@ -1,17 +1,23 @@
 import { expect, it } from "vitest";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { KubeError } from "../../core/kube-status.ts";
 import { SHOT } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { classifyKubeError } from "./kube-code.ts";
 
 function answered(code: number, reason: string, message: string): KubeError {
-  return new KubeError("KUBE_CALL_FAILED", message, { code, reason, message, retryAfterS: null, causes: [] });
+  return new KubeError("KUBE_CALL_FAILED", say`${message}`, { code, reason, message, retryAfterS: null, causes: [] });
 }
 
 function unanswered(message: string, cause?: unknown): KubeError {
-  const options = cause === undefined ? {} : { cause };
-  return new KubeError("KUBE_UNREACHABLE", message, { code: 0, reason: "", message, retryAfterS: null, causes: [] }, options);
+  return new KubeError(
+    "KUBE_UNREACHABLE",
+    say`${message}`,
+    { code: 0, reason: "", message, retryAfterS: null, causes: [] },
+    undefined,
+    cause,
+  );
 }
 
 function socketError(code: string): Error {
@@ -22,10 +28,10 @@ it.each([
   ["nobody took the connection", unanswered("front does not answer", socketError("ECONNREFUSED")), SHOT.refused],
   ["the connection broke", unanswered("front does not answer", socketError("ECONNRESET")), SHOT.refused],
   ["said in words only", unanswered("front does not answer: connection refused"), SHOT.refused],
-  ["no answer in time", unanswered("apiserver-1 does not answer", new DeadlineError("GET", 100)), SHOT.deadline],
+  ["no answer in time", unanswered("apiserver-1 does not answer", new DeadlineError(say`GET`, 100)), SHOT.deadline],
   [
     "no answer in time, behind a reset of our own making",
-    unanswered("x", Object.assign(new DeadlineError("GET", 100), { code: "ECONNRESET" })),
+    unanswered("x", Object.assign(new DeadlineError(say`GET`, 100), { code: "ECONNRESET" })),
     SHOT.deadline,
   ],
   [
@@ -39,10 +45,10 @@ it.each([
   ["starting", answered(503, "ServiceUnavailable", "connection refused by a webhook"), SHOT.other],
   [
     "a credential plugin that is not done",
-    new FiredrillError("KUBE_UNAUTHORIZED", "no credentials yet", { cause: new DeadlineError("GET", 100) }),
+    errorOf("KUBE_UNAUTHORIZED", say`no credentials yet`, undefined, new DeadlineError(say`GET`, 100)),
     SHOT.notSampled,
   ],
-  ["no permission", new FiredrillError("KUBE_FORBIDDEN", "may not"), SHOT.other],
+  ["no permission", errorOf("KUBE_FORBIDDEN", say`may not`), SHOT.other],
   ["a bug", new TypeError("x is not a function"), SHOT.other],
 ])("%s", (_what, error, expected) => {
   expect(classifyKubeError(error)).toBe(expected);

@@ -1,8 +1,8 @@
 // What the shots of all Kubernetes probes share: a client for each row, and a deadline that holds whatever the client does.
 import { setMaxListeners } from "node:events";
+import { errorOf } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube.ts";
 import { SHOT, type ShotCode } from "../../core/probe.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { FRONT, NO_ENDPOINT } from "../rows.ts";

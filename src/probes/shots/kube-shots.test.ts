@@ -4,6 +4,7 @@ import { opens, opensWatched, RUN_NAMESPACE, shotContext } from "../../../test/s
 import type { Pod, Workload } from "../../core/kube-objects.ts";
 import { KubeError } from "../../core/kube-status.ts";
 import { SHOT } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
 import { apiReadShots } from "./api-read.ts";
 import { apiWriteShots } from "./api-write.ts";
 import { controllerReconcileShots } from "./controller-reconcile.ts";
@@ -202,7 +203,7 @@ describe("pod-schedulable", () => {
     const fake = fakeKube();
     const create = async (): Promise<never> => {
       const message = "no service account";
-      throw new KubeError("KUBE_FORBIDDEN", message, { code: 403, reason: "Forbidden", message, retryAfterS: null, causes: [] });
+      throw new KubeError("KUBE_FORBIDDEN", say`${message}`, { code: 403, reason: "Forbidden", message, retryAfterS: null, causes: [] });
     };
     using shots = podSchedulableShots(shotContext({ endpoint: "-" }), opens({ ...fake, create }));
     expect(await shots.fire(0)).toBe(SHOT.other);

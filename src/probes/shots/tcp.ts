@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { SHOT } from "../../core/probe.ts";
-import { waiting } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { networkCode } from "./network-code.ts";
@@ -13,7 +12,7 @@ export function tcpShots(context: ShotContext): Shooter {
   const port = Number(context.params["port"]);
   return {
     fire: async () => {
-      using limit = deadline(waiting(say`connecting to ${`${host}:${port}`}`), context.deadlineMs);
+      using limit = deadline(say`connecting to ${`${host}:${port}`}`, context.deadlineMs);
       const socket = connect({ host, port });
       socket.on("error", () => undefined);
       try {

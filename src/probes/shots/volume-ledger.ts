@@ -1,12 +1,13 @@
 // Whether a pod can write to its volume: a StatefulSet that writes all the time, and shots that wait for its next line.
 import { canaryMeta, canaryNamespace, restrictedPod } from "../../core/canaries.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import type { KubeEvent, KubeObject } from "../../core/kube-objects.ts";
 import { SHOT } from "../../core/probe.ts";
 import { namespaceForPods, refusedByRules } from "../../core/run-namespace.ts";
 import { followLedger, LEDGER, LEDGER_FILE, LEDGER_MOUNT, LEDGER_SYNCED } from "../../core/volume-ledger.ts";
 import { openKube } from "../../targets/kube/client.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
 import { kubeOf, type OpenKube, shotWithin } from "./kube-shot.ts";
@@ -65,7 +66,7 @@ export async function startLedger(
   { runId, params }: Pick<ShotContext, "runId" | "params">,
   signal: AbortSignal,
 ): Promise<void> {
-  using limit = deadline("starting the volume ledger", STARTS_WITHIN_MS, signal);
+  using limit = deadline(say`starting the volume ledger`, STARTS_WITHIN_MS, signal);
   const namespace = await namespaceForPods(kube, runId, limit.signal);
   const create = async <T extends KubeObject>(resource: "configmaps" | "statefulsets", object: T): Promise<T> =>
     kube.create(resource, object, { namespace }, limit.signal).catch((error: unknown) => {
@@ -86,9 +87,9 @@ export async function startLedger(
   } catch (error) {
     if (!limit.expired()) throw error;
     const why = await lastWarning(kube, namespace, signal);
-    throw new FiredrillError(
+    throw errorOf(
       "TIMED_OUT",
-      `no pod wrote to a volume within ${STARTS_WITHIN_MS / 1000} s: ${why}; set storageClass, size or image of the probe`,
+      say`no pod wrote to a volume within ${STARTS_WITHIN_MS / 1000} s: ${why}; set storageClass, size or image of the probe`,
     );
   }
 }

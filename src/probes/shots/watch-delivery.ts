@@ -1,6 +1,6 @@
 import { canaryNamespace } from "../../core/canaries.ts";
+import { errorOf } from "../../core/errors.ts";
 import { SHOT } from "../../core/probe.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { openKube } from "../../targets/kube/client.ts";
 import { say } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";

@@ -1,5 +1,4 @@
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 
 const DISK_FULL = /No space left on device|Disk quota exceeded/;

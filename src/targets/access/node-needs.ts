@@ -1,6 +1,6 @@
 // What operations take on a node, asked of the node without changing it.
 
-import { say, type Text } from "../../text/say.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { allOf, type Found, type NeedCheck, type Space } from "../tools/need-checks.ts";
 import type { NodeMachine } from "./node-access.ts";
 import { runScript } from "./run-script.ts";
@@ -8,7 +8,7 @@ import { runScript } from "./run-script.ts";
 const ASK_MS = 60_000;
 
 /** Programs on the node's PATH. */
-export function needsPrograms(machine: NodeMachine, names: readonly string[], purpose: string): NeedCheck {
+export function needsPrograms(machine: NodeMachine, names: readonly string[], purpose: Message): NeedCheck {
   return {
     on: machine.name,
     what: names.join(", "),
@@ -29,11 +29,11 @@ export function needsPrograms(machine: NodeMachine, names: readonly string[], pu
 export function needsPacketFilter(machine: NodeMachine): NeedCheck {
   return {
     on: machine.name,
-    what: "iptables or nft",
-    purpose: "cut its network",
+    what: say`iptables or nft`,
+    purpose: say`cut its network`,
     find: async (signal): Promise<Found> => {
       const { packetFilter } = await machine.access.tools(signal);
-      if (packetFilter === null) return { ok: false, found: "there is neither", cure: "install one of them on the node" };
+      if (packetFilter === null) return { ok: false, found: say`there is neither`, cure: say`install one of them on the node` };
       const missing = packetFilter === "nft" ? [] : await missingOf(machine, ["iptables-save", "iptables-restore"], signal);
       if (missing.length === 0) return { ok: true, found: packetFilter };
       const programs = allOf(missing);
@@ -47,11 +47,11 @@ export function needsByteSearch(machine: NodeMachine): NeedCheck {
   return {
     on: machine.name,
     what: "GNU grep",
-    purpose: "find what to damage in etcd's database",
+    purpose: say`find what to damage in etcd's database`,
     find: async (signal): Promise<Found> => {
       const told = await ask(machine, "printf xab | grep -aboF -e ab 2>/dev/null || true", [], signal);
       if (told === "1:ab") return { ok: true, found: "found" };
-      return { ok: false, found: "the one there does not know -a, -b and -o", cure: "install GNU grep on the node" };
+      return { ok: false, found: say`the one there does not know -a, -b and -o`, cure: say`install GNU grep on the node` };
     },
   };
 }
@@ -60,7 +60,7 @@ export function needsByteSearch(machine: NodeMachine): NeedCheck {
 export function needsNodeSpace(
   machine: NodeMachine,
   folder: string,
-  purpose: string,
+  purpose: Message,
   neededBytes: (measuredBytes: number, signal: AbortSignal) => Promise<number> | number,
   measured: readonly string[] = [],
 ): NeedCheck {

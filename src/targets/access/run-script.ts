@@ -1,4 +1,4 @@
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "./node-access.ts";
 

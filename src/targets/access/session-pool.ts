@@ -1,5 +1,7 @@
 // Open shells on one node. A second request while one is being answered gets a shell of its own, so that a look five times a second does not
 // wait for something that takes its time.
+
+import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { type Deferred, deferred, unlessAborted } from "../../util/deferred.ts";
 import type { ScriptResult, ShellSession } from "../tools/shell-session.ts";
@@ -36,7 +38,7 @@ export class SessionPool {
 
   /** Throws what ShellSession.run throws, or what kept a shell from being opened. */
   async run(script: string, args: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<ScriptResult> {
-    using budget = deadline("a script", timeoutMs, signal);
+    using budget = deadline(say`a script`, timeoutMs, signal);
     const startedAt = monoMs();
     const session = await this.#take(budget.signal);
     try {
@@ -131,7 +133,7 @@ export class SessionPool {
   /** What hangs in a shell of ours must not go on when nobody waits for it. On a machine that is paused the shell ends by itself, later. */
   #endOnNode(group: number): void {
     const end = async (): Promise<void> => {
-      using alone = deadline("ending a hanging script", 10_000);
+      using alone = deadline(say`ending a hanging script`, 10_000);
       await this.#source.end(group, alone.signal).catch(() => undefined);
     };
     const ending = end().finally(() => this.#endings.delete(ending));

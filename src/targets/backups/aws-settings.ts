@@ -2,7 +2,7 @@
 // Source: docs.aws.amazon.com/sdkref/latest/guide/settings-reference.html
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf, errorText } from "../../core/recorded.ts";
+import { errorOf, errorText } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { Credentials } from "./sign-v4.ts";
 

@@ -1,7 +1,6 @@
 // A backup that comes over a line, into a file: taken up where it broke, given up when nothing comes any more.
 import { open } from "node:fs/promises";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf, errorText } from "../../core/recorded.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 
@@ -50,7 +49,7 @@ export function isFinal(error: unknown): boolean {
 }
 
 export function reasonOf(error: unknown): Text {
-  if (error instanceof FiredrillError && error.code === "DOWNLOAD_FAILED") return error.said ?? error.message;
+  if (error instanceof FiredrillError && error.code === "DOWNLOAD_FAILED") return error.said;
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
   return errorText(cause) || say`no answer`;
 }

@@ -2,8 +2,7 @@
 import type { Dirent } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf, errorText } from "../../core/recorded.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { Env } from "./aws-settings.ts";
 import type { FoundBackup } from "./found.ts";

@@ -1,7 +1,6 @@
 // Backups in a bucket: found page by page, and fetched into a file.
 
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../util/clock.ts";
 import { type BucketAccess, bucketAccess, type Env } from "./aws-settings.ts";
@@ -63,7 +62,7 @@ export async function fetchObject(place: BucketPlace, sizeBytes: number, file: s
 
 async function patiently<T>(attempt: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
   for (let failures = 1; ; failures++) {
-    using limit = deadline("an answer of the bucket", ANSWER_MS, signal);
+    using limit = deadline(say`an answer of the bucket`, ANSWER_MS, signal);
     try {
       return await attempt(limit.signal);
     } catch (error) {

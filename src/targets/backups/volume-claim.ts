@@ -1,9 +1,8 @@
 // The claim that a backup is in, as its cluster has it: whether it can be mounted, where, and with which image.
 import { isAbsolute, resolve } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import type { KubeObject, Node, Pod } from "../../core/kube-objects.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { VolumeAccess, VolumePlace } from "../../core/volume-access.ts";
 import { type Message, say } from "../../text/say.ts";
 import { readKubeconfig } from "../kube/config.ts";

@@ -1,11 +1,10 @@
 // The pod that reads a volume claim: it mounts it read-only, does nothing by itself, and ends by itself when nobody is left to delete it.
 import { readFile, rm } from "node:fs/promises";
 import { canaryMeta, restrictedPod } from "../../core/canaries.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import type { KubeEvent, KubeObject, Pod } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { deadline } from "../../util/clock.ts";
@@ -70,7 +69,7 @@ export async function removeReader(note: string): Promise<boolean> {
     readonly namespace: string;
     readonly name: string;
   };
-  using limit = deadline(waiting(say`deleting the pod ${name} in namespace ${namespace}`), REMOVE_MS);
+  using limit = deadline(say`deleting the pod ${name} in namespace ${namespace}`, REMOVE_MS);
   using kube = openKube({ ...cluster, servers: [] });
   await kube.remove("pods", name, { namespace }, limit.signal);
   await rm(note, { force: true });
@@ -120,7 +119,7 @@ function refusedPod({ namespace, user }: ReaderOptions, error: unknown): Firedri
 
 async function untilRunning(kube: KubeClient, name: string, options: ReaderOptions, signal: AbortSignal): Promise<void> {
   const { namespace, claim, image } = options;
-  using limit = deadline(waiting(say`starting ${name}{@wait}`), STARTS_WITHIN_MS, signal);
+  using limit = deadline(say`starting ${name}{@wait}`, STARTS_WITHIN_MS, signal);
   const failed = (why: Text, cure: Message): FiredrillError =>
     errorOf("BACKUP_UNREACHABLE", say`the pod that reads the claim "${claim}" in namespace "${namespace}" does not start: ${why}`, cure);
   const seeEvents = say`see what there is: ${`kubectl get events -n ${namespace}`}`;

@@ -2,9 +2,8 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { join, posix } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { type VolumeAccess, type VolumePlace, volumePlace } from "../../core/volume-access.ts";
 import { say } from "../../text/say.ts";
 import { openKube } from "../kube/client.ts";

@@ -1,7 +1,6 @@
 // What can be done to a cluster with what was found on its machines, and for everything else the reason. A machine that cannot be asked now is taken to
 // be like the others.
 
-import { waiting } from "../../core/recorded.ts";
 import { CAPABILITIES, type Capability } from "../../core/target.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -34,9 +33,10 @@ export async function capabilitiesOf(
   const without = (lacks: (tools: NodeTools) => boolean): readonly NodeMachine[] =>
     tools.flatMap(({ machine, tools: found }) => (found !== null && lacks(found) ? [machine] : []));
   const nodes = machines.filter(({ isNode }) => isNode);
-  const noNodes = nodes.length === 0 ? "no node's machine can be reached" : null;
-  const noPlanes = nodes.some(({ controlPlane }) => controlPlane) ? null : "no control plane node's machine can be reached";
-  const noEtcd = etcdOn.length > 0 ? null : `no etcd member was found${hasEtcd ? " on a machine that can be reached" : ""}`;
+  const noNodes = nodes.length === 0 ? say`no node's machine can be reached` : null;
+  const noPlanes = nodes.some(({ controlPlane }) => controlPlane) ? null : say`no control plane node's machine can be reached`;
+  const noEtcd =
+    etcdOn.length > 0 ? null : hasEtcd ? say`no etcd member was found on a machine that can be reached` : say`no etcd member was found`;
   const unfiltered = without(({ packetFilter }) => packetFilter === null);
   const filterLacks: Text = say`neither iptables nor nft`;
   const noFilter = onSome(filterLacks, unfiltered);
@@ -62,7 +62,7 @@ export async function capabilitiesOf(
         unfiltered.filter(({ name }) => etcdOn.includes(name)),
       ),
     peerDelay: noEtcd ?? noHolding,
-    kube: hasKube ? null : "it is etcd alone, without Kubernetes",
+    kube: hasKube ? null : say`it is etcd alone, without Kubernetes`,
     kubeProcess: noPlanes,
     kubelet: noNodes ?? noSystemd,
     container: noNodes,
@@ -71,9 +71,9 @@ export async function capabilitiesOf(
     nodeNetwork: noNodes ?? noFilter,
     certificates: noPlanes,
     upgrade: noPlanes,
-    backup: "a backup is booted where no cluster is",
+    backup: say`a backup is booted where no cluster is`,
     command: null,
-    operator: canAsk ? null : "nobody is there to answer",
+    operator: canAsk ? null : say`nobody is there to answer`,
   };
   const all = Object.keys(CAPABILITIES) as Capability[];
   return {
@@ -92,7 +92,7 @@ function onSome(what: Text, machines: readonly NodeMachine[]): Text | null {
 }
 
 async function toolsOf({ access, name }: NodeMachine, signal: AbortSignal): Promise<NodeTools | null> {
-  using limit = deadline(waiting(say`tools of ${name}`), TOOLS_MS, signal);
+  using limit = deadline(say`tools of ${name}`, TOOLS_MS, signal);
   try {
     return await access.tools(limit.signal);
   } catch {

@@ -1,5 +1,5 @@
+import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
 import type { ClusterView, LinkView } from "../../core/view.ts";
 import { say } from "../../text/say.ts";

@@ -1,7 +1,7 @@
 // Who is where: machines and members by name, and the addresses of their servers.
 
 import { isIPv6 } from "node:net";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import type { EtcdSetting, FoundEtcd, Layout } from "../layouts/layout.ts";

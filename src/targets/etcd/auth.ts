@@ -2,8 +2,7 @@
 // A client certificate logs in as the user that its common name says. Source: etcd server/storage/schema/auth.go, api/authpb/auth.proto.
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Connection } from "../../core/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { openDatabase } from "./database.ts";

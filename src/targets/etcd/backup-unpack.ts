@@ -1,8 +1,8 @@
 // Compressed backups are restored from an unpacked copy, which is deleted with everything else that a step leaves.
 import { open, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { errorOf } from "../../core/errors.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { Backup } from "../../core/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";

@@ -1,9 +1,8 @@
 // A backup that somebody names: whether it can be restored is known before anything is broken for it.
 import { createReadStream } from "node:fs";
 import { open, stat } from "node:fs/promises";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
-import { errorOf, errorText } from "../../core/recorded.ts";
 import type { Backup } from "../../core/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { noop } from "cockatiel";
 import { Etcd3, type ICallable } from "etcd3";
-import { errorOf, errorText } from "../../core/recorded.ts";
+import { errorOf, errorText } from "../../core/errors.ts";
 import type { Connection } from "../../core/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";

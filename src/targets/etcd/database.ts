@@ -2,8 +2,7 @@
 // in the machine's byte order. Small buckets lie inside the leaf that names them.
 // Source: go.etcd.io/bbolt page.go, bucket.go and db.go; etcd server/mvcc/kvstore.go.
 import { type FileHandle, open } from "node:fs/promises";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 
 const MAGIC = 0xed0cdaed;

@@ -1,6 +1,5 @@
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { SHOT, type ShotCode, WRITE, type WriteCode } from "../../core/probe.ts";
-import { errorOptions } from "../../core/recorded.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 
 /** gRPC status codes that are told apart here: https://grpc.io/docs/guides/status-codes/ */
@@ -24,7 +23,7 @@ export class EtcdCallError extends FiredrillError {
   constructor(method: string, member: string, grpcCode: number, why: Text) {
     const what: Message = say`${method} at "${member}" failed: ${why}`;
     const details = messageText(why);
-    super("ETCD_CALL_FAILED", messageText(what), errorOptions(what, cureFor(grpcCode, details)));
+    super("ETCD_CALL_FAILED", what, cureFor(grpcCode, details));
     this.name = "EtcdCallError";
     this.grpcCode = grpcCode;
     this.details = details;

@@ -1,4 +1,3 @@
-import { waiting } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
@@ -16,7 +15,7 @@ export async function initialClusterFor(
   signal: AbortSignal,
 ): Promise<string> {
   const own = members.find(({ name }) => name === member)?.peerUrl ?? "";
-  using budget = deadline(waiting(say`"${member}" showing in the member list`), JOIN_LIST_BUDGET_MS, signal);
+  using budget = deadline(say`"${member}" showing in the member list`, JOIN_LIST_BUDGET_MS, signal);
   return await poll(
     async () => {
       const others = members.filter(({ name }) => name !== member);

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { errorText } from "../../core/recorded.ts";
+import { errorText } from "../../core/errors.ts";
 import type { Connection } from "../../core/target.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { getPage } from "../../util/http-page.ts";

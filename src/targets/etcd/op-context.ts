@@ -1,6 +1,7 @@
 // What etcd operations share: who answers, who leads, and how long to keep trying.
+
+import { errorOf, errorText } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf, errorText, waiting } from "../../core/recorded.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
@@ -78,7 +79,7 @@ export async function retrying<T>(
   signal: AbortSignal,
   attempt: (signal: AbortSignal) => Promise<T | undefined>,
 ): Promise<T> {
-  using limit = deadline(waiting(what), OP_BUDGET_MS, signal);
+  using limit = deadline(what, OP_BUDGET_MS, signal);
   let last: Text = say`it was not so yet`;
   try {
     for (;;) {

@@ -1,4 +1,4 @@
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { EtcdCallError } from "./errors.ts";

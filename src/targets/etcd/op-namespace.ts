@@ -1,6 +1,6 @@
 // Bringing back a namespace that was deleted, object by object.
 import { rm } from "node:fs/promises";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -139,7 +139,7 @@ async function putMissing(
 
 /** What is put into a namespace that is being deleted goes with it. */
 async function untilNotGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
-  using limit = deadline("the namespace being gone", GOING_MS, signal);
+  using limit = deadline(say`the namespace being gone`, GOING_MS, signal);
   while (await isGoing(namespace, context, limit.signal)) {
     await sleep(LOOK_EVERY_MS, limit.signal).catch((error: unknown) => {
       if (!limit.expired()) throw error;

@@ -1,4 +1,3 @@
-import { waiting } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -50,7 +49,7 @@ export async function reinstate(
 }
 
 async function startsWithOwnData(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<boolean> {
-  using limit = deadline(waiting(say`"${member}" coming up with its own data`), OWN_DATA_MS, signal);
+  using limit = deadline(say`"${member}" coming up with its own data`, OWN_DATA_MS, signal);
   try {
     // It may be paused, or be running with a folder that is gone.
     await context.perform({ op: "member.stop", member, how: "kill" }, limit.signal);

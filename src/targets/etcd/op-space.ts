@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { formatSize } from "../../util/size.ts";

@@ -1,4 +1,4 @@
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { EtcdReader, ReadKey } from "../../core/target.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
@@ -129,7 +129,7 @@ async function hashAt(client: MemberClient, revision: number): ReturnType<Member
 }
 
 async function refusesWatch(client: MemberClient, fromRevision: number, signal: AbortSignal): Promise<boolean> {
-  using limit = deadline("watching from an old revision", WATCH_MS, signal);
+  using limit = deadline(say`watching from an old revision`, WATCH_MS, signal);
   let watch: Disposable | undefined;
   try {
     const refused = await new Promise<boolean>((resolve, reject) => {

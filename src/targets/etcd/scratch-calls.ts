@@ -1,6 +1,6 @@
 // What a throw-away member is asked for, by etcdctl.
 
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import type { ScratchMember } from "./scratch-member.ts";

@@ -3,8 +3,7 @@
 import type { ChildProcess } from "node:child_process";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf, errorText } from "../../core/recorded.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -62,7 +61,7 @@ async function startOnce(tools: EtcdTools, folder: string, dataDir: string, sign
     await stop();
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError) && !(error instanceof DeadlineError)) throw error;
-    const what = error instanceof FiredrillError ? (error.said ?? error.message) : errorText(error);
+    const what = error instanceof FiredrillError ? error.said : errorText(error);
     const items = await lastLines(log);
     return { why: items === "" ? what : say`${what}: ${items}` };
   }
@@ -93,7 +92,7 @@ async function untilAnswers(child: ChildProcess, url: string, withinMs: number, 
   child.once("exit", (code, by) => {
     failure ??= say`etcd ended with ${by ?? say`exit code ${String(code)}`}`;
   });
-  using limit = deadline("starting etcd on the restored data", withinMs, signal);
+  using limit = deadline(say`starting etcd on the restored data`, withinMs, signal);
   await poll(
     async (inner) => {
       if (failure !== null) throw errorOf("TARGET_FAILED_TO_START", failure);

@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import { THIS_MACHINE } from "../../core/need.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { type ClusterView, databaseBytes } from "../../core/view.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { type EtcdTools, snapshotTool } from "../tools/assets.ts";
 import type { NeedCheck } from "../tools/need-checks.ts";
 import { findFile, needsSpace } from "../tools/runner-needs.ts";
@@ -16,7 +17,7 @@ export interface SnapshotNeeds {
 }
 
 /** etcdutl, or etcdctl up to 3.5. */
-export const RESTORE_TOOL = "etcd's restore tool";
+export const RESTORE_TOOL = say`etcd's restore tool`;
 
 /** Two segments of write-ahead log of a throw-away member, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
 export const SCRATCH_LOG_BYTES: number = 128 * 1024 * 1024;
@@ -27,18 +28,18 @@ export function snapshotNeeds(op: SnapshotOp, before: readonly Op[], { tools, lo
   switch (op.op) {
     case "snapshot.save":
       return [
-        needsTools("etcdctl", "save a snapshot", tools, ({ etcdctl }) => etcdctl),
-        needsSpace(dirname(op.file), "save a snapshot", size),
+        needsTools("etcdctl", say`save a snapshot`, tools, ({ etcdctl }) => etcdctl),
+        needsSpace(dirname(op.file), say`save a snapshot`, size),
       ];
     case "snapshot.verify":
       return [
         needsRestoreTool(tools),
-        needsSpace(scratchDir, "check a snapshot by restoring it", async (signal) => (await size(signal)) + SCRATCH_LOG_BYTES),
+        needsSpace(scratchDir, say`check a snapshot by restoring it`, async (signal) => (await size(signal)) + SCRATCH_LOG_BYTES),
       ];
     case "snapshot.raise":
-      return [needsSpace(dirname(op.file), "raise a snapshot's revision", size)];
+      return [needsSpace(dirname(op.file), say`raise a snapshot's revision`, size)];
     case "snapshot.unpack":
-      return [needsSpace(dirname(op.file), "unpack a backup", async () => op.sizeBytes ?? 0)];
+      return [needsSpace(dirname(op.file), say`unpack a backup`, async () => op.sizeBytes ?? 0)];
     case "snapshot.remove":
       return [];
   }
@@ -61,10 +62,10 @@ export async function snapshotBytes(
 
 /** What restores a snapshot on this machine. */
 export function needsRestoreTool(tools: SnapshotNeeds["tools"]): NeedCheck {
-  return needsTools(RESTORE_TOOL, "restore a snapshot", tools, snapshotTool);
+  return needsTools(RESTORE_TOOL, say`restore a snapshot`, tools, snapshotTool);
 }
 
-function needsTools(what: string, purpose: string, tools: SnapshotNeeds["tools"], programOf: (tools: EtcdTools) => string): NeedCheck {
+function needsTools(what: Text, purpose: Message, tools: SnapshotNeeds["tools"], programOf: (tools: EtcdTools) => string): NeedCheck {
   return {
     on: THIS_MACHINE,
     what,

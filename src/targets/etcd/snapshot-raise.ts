@@ -3,8 +3,8 @@
 import { constants } from "node:fs";
 import { copyFile, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { errorOf } from "../../core/errors.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import { monoMs } from "../../util/clock.ts";

@@ -2,8 +2,8 @@
 // checking it costs no second pass over a database of many gigabytes.
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
+import { errorOf } from "../../core/errors.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import { monoMs, sleep } from "../../util/clock.ts";

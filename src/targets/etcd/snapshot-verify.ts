@@ -2,8 +2,7 @@
 // can be restored, and only the fifth that what a client was told is in it.
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorText } from "../../core/recorded.ts";
+import { errorText, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";

@@ -1,7 +1,7 @@
 // Snapshot operations.
 import { lstat, rm } from "node:fs/promises";
+import { errorOf } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";

@@ -1,7 +1,6 @@
 // What docker knows of kind clusters: their containers, by the labels that kind puts on them.
 import { z } from "zod";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { parseJson } from "../../util/json.ts";

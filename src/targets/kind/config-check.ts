@@ -1,5 +1,6 @@
 // What of a kind configuration keeps a cluster from ever becoming ready, told before it is made: kind waits for minutes and then says nothing of it.
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 
 /** Docs of the two settings: https://kind.sigs.k8s.io/docs/user/configuration/#networking */
 const OWN_NETWORK: readonly { readonly setting: RegExp; readonly named: string }[] = [
@@ -15,19 +16,19 @@ const IPV6 = /\bipFamily["']?\s*:\s*["']?ipv6\b/i;
 export function networkToInstall(config: string, throwAway: boolean): string | null {
   const text = config.replaceAll(/(?:^|\s)#.*$/gm, "");
   if (IPV6.test(text)) {
-    throw new FiredrillError("USAGE", 'the kind configuration has "ipFamily: ipv6", and Firedrill reaches nodes by IPv4', {
-      hint: "use ipFamily: ipv4 or dual",
-    });
+    throw errorOf(
+      "USAGE",
+      say`the kind configuration has "ipFamily: ipv6", and Firedrill reaches nodes by IPv4`,
+      say`use ipFamily: ipv4 or dual`,
+    );
   }
   const found = OWN_NETWORK.filter(({ setting }) => setting.test(text)).map(({ named }) => named);
   if (found.length === 0) return null;
   const setting = found.join(", ");
   if (!throwAway) return setting;
-  throw new FiredrillError(
+  throw errorOf(
     "USAGE",
-    `the kind configuration has "${setting}", so the nodes of this disposable cluster would never be ready`,
-    {
-      hint: "remove the setting; or make a cluster that stays (firedrill up --target kind:NAME --config FILE) and install your network plugin (CNI) there",
-    },
+    say`the kind configuration has "${setting}", so the nodes of this disposable cluster would never be ready`,
+    say`remove the setting; or make a cluster that stays (firedrill up --target kind:NAME --config FILE) and install your network plugin (CNI) there`,
   );
 }

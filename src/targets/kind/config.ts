@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { packageFile } from "../../util/package-files.ts";
 
@@ -13,7 +14,9 @@ export function configFile(config: string, cwd: string): string {
   const file = resolve(cwd, config);
   if (existsSync(file)) return file;
   const meant = didYouMean(config, LAYOUTS);
-  throw new FiredrillError("USAGE", `"${config}" is neither a layout nor a file`, {
-    hint: `${meant === undefined ? "" : `did you mean "${meant}"? `}layouts: ${LAYOUTS.join(", ")}`,
-  });
+  throw errorOf(
+    "USAGE",
+    say`"${config}" is neither a layout nor a file`,
+    say`${meant === undefined ? "" : say`did you mean "${meant}"? `}layouts: ${LAYOUTS.join(", ")}`,
+  );
 }

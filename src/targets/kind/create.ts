@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { PAUSE_IMAGE } from "../../core/canaries.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube.ts";
 import { say, type Text } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
@@ -90,22 +90,26 @@ async function requireFree(home: string, name: string, signal: AbortSignal): Pro
   const containers = await kindContainers(name, signal);
   if (containers.length > 0) {
     const ours = isOurs(readRecord(home, name), containers);
-    throw new FiredrillError("TARGET_EXISTS", `there is a kind cluster "${name}" already${ours ? "" : ", and Firedrill did not make it"}`, {
-      hint: ours ? `use it: --target kind:${name}; or take it down: firedrill down kind:${name}` : "choose another name",
-    });
+    throw errorOf(
+      "TARGET_EXISTS",
+      say`there is a kind cluster "${name}" already${ours ? "" : say`, and Firedrill did not make it`}`,
+      ours ? say`use it: --target kind:${name}; or take it down: firedrill down kind:${name}` : say`choose another name`,
+    );
   }
   // Docker has one name space for all: a container of somebody else's can be in the way.
   const { exitCode } = await docker(["container", "inspect", `${name}-control-plane`], {}, signal);
   if (exitCode !== 0) return;
-  throw new FiredrillError("TARGET_EXISTS", `a container "${name}-control-plane" that is not kind's has the name that a node would get`, {
-    hint: "choose another name for the cluster",
-  });
+  throw errorOf(
+    "TARGET_EXISTS",
+    say`a container "${name}-control-plane" that is not kind's has the name that a node would get`,
+    say`choose another name for the cluster`,
+  );
 }
 
 function configText(file: string): string {
   const decoded = decodeText(readFileSync(file));
   if ("text" in decoded) return decoded.text.replace(/^\ufeff/, "");
-  throw new FiredrillError("USAGE", `"${file}" cannot be read: ${decoded.problem}`, { hint: decoded.hint });
+  throw errorOf("USAGE", say`"${file}" cannot be read: ${decoded.problem}`, decoded.hint);
 }
 
 function installCommand({ home, name }: CreateKindOptions): string {
@@ -163,7 +167,7 @@ async function furnish(
   }
   const connection: KubeConnection = { kubeconfig: kindKubeconfig(home, name), context: null, servers: [], front: frontOf(containers) };
   using kube = openKube(connection);
-  using budget = deadline(`kind cluster ${name} becoming ready`, READY_MS, signal);
+  using budget = deadline(say`kind cluster ${name} becoming ready`, READY_MS, signal);
   let stage = "";
   const onStage = (what: string): void => {
     if (what !== stage) onProgress(what);
@@ -179,17 +183,19 @@ async function furnish(
     await untilNodesReady(kube, machines.length, LOOK_EVERY_MS, budget.signal, onStage);
   } catch (error) {
     if (network === null || !budget.expired()) throw error;
-    throw new FiredrillError("TARGET_FAILED_TO_START", `no network plugin (CNI) made the nodes of kind cluster "${name}" ready`, {
-      hint: `install one while firedrill up waits, or remove "${network}" from the configuration`,
-      cause: error,
-    });
+    throw errorOf(
+      "TARGET_FAILED_TO_START",
+      say`no network plugin (CNI) made the nodes of kind cluster "${name}" ready`,
+      say`install one while firedrill up waits, or remove "${network}" from the configuration`,
+      error,
+    );
   }
   await untilAvailable(kube, workloads, budget.signal, onStage);
 }
 
 async function takeBack(home: string, name: string): Promise<void> {
   // Deaf to the interruption that may be why we are here.
-  using budget = deadline("taking the unfinished cluster down", UNDO_MS);
+  using budget = deadline(say`taking the unfinished cluster down`, UNDO_MS);
   const args = ["delete", "cluster", "--name", name, "--kubeconfig", kindKubeconfig(home, name)];
   try {
     await kind(args, { timeoutMs: UNDO_MS }, budget.signal);

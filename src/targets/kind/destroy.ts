@@ -1,5 +1,6 @@
 import { rmSync } from "node:fs";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { docker, dockerDone } from "../access/docker/command.ts";
 import { endGuardians } from "../cluster/dead-men/guardian.ts";
 import { kindContainers, unknownCluster } from "./cluster.ts";
@@ -29,9 +30,11 @@ export async function destroyKind(
   }
   if (containers.length === 0 && !force) await requireOwnDaemon(home, name, signal);
   if (!isOurs(record, containers) && !force && !(await carriesMarker(request, containers, signal))) {
-    throw new FiredrillError("GUARD_REFUSED", `Firedrill did not make kind cluster "${name}", and does not delete it`, {
-      hint: `delete it yourself: kind delete cluster --name ${name}; or: firedrill down --force kind:${name}`,
-    });
+    throw errorOf(
+      "GUARD_REFUSED",
+      say`Firedrill did not make kind cluster "${name}", and does not delete it`,
+      say`delete it yourself: kind delete cluster --name ${name}; or: firedrill down --force kind:${name}`,
+    );
   }
   // A container that is frozen cannot be killed.
   const frozen = containers.filter(({ state }) => state === "paused").map((container) => container.name);

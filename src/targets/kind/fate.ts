@@ -2,8 +2,7 @@
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorAndCure, errorText } from "../../core/recorded.ts";
+import { errorAndCure, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import type { Fate, TargetOfRun } from "../../core/target-type.ts";
 import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
@@ -51,9 +50,11 @@ export async function requireOwnDaemon(home: string, name: string, signal: Abort
   if (last === undefined) return;
   const { stdout } = await dockerDone(["info", "--format", "{{.ID}}"], {}, signal);
   if (stdout.trim() === last.daemon) return;
-  throw new FiredrillError("TARGET_UNREACHABLE", `the containers of kind cluster "${name}" are on another docker daemon`, {
-    hint: `${CHOOSE}; or forget the cluster: firedrill down --force kind:${name}`,
-  });
+  throw errorOf(
+    "TARGET_UNREACHABLE",
+    say`the containers of kind cluster "${name}" are on another docker daemon`,
+    say`${CHOOSE}; or forget the cluster: firedrill down --force kind:${name}`,
+  );
 }
 
 /** Gone: the daemon that had its containers answers, and knows none of them. */

@@ -1,5 +1,7 @@
 // kind's command line, and what its failures mean.
-import { FiredrillError } from "../../core/errors.ts";
+
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { runTool, type ToolResult } from "../tools/exec.ts";
 
 /** Runs kind; gives the result also when it failed. Throws TOOL_MISSING without kind. */
@@ -14,10 +16,12 @@ export async function kind(
     return await runTool("kind", args, { ...options, env, allowFailure: true, ownGroup: true }, signal);
   } catch (error) {
     if (!(error instanceof FiredrillError) || error.code !== "TOOL_MISSING") throw error;
-    throw new FiredrillError("TOOL_MISSING", "there is no kind on this machine", {
-      hint: "install kind (https://kind.sigs.k8s.io), or put it on PATH; without it use --target local",
-      cause: error,
-    });
+    throw errorOf(
+      "TOOL_MISSING",
+      say`there is no kind on this machine`,
+      say`install kind (https://kind.sigs.k8s.io), or put it on PATH; without it use --target local`,
+      error,
+    );
   }
 }
 
@@ -78,14 +82,12 @@ const MEANINGS: readonly Meaning[] = [
 export function createFailed(name: string, image: string | null, stderr: string): FiredrillError {
   for (const { said, code, message, hint } of MEANINGS) {
     const match = said.exec(stderr);
-    if (match !== null) return new FiredrillError(code, `kind cluster "${name}" did not come up: ${message(name, match, image)}`, { hint });
+    if (match !== null) return errorOf(code, say`kind cluster "${name}" did not come up: ${message(name, match, image)}`, hint);
   }
   const line = /^ERROR: (.*)$/m.exec(stderr)?.[1] ?? stderr.trim().split("\n").at(-1) ?? "";
-  return new FiredrillError(
+  return errorOf(
     "TARGET_FAILED_TO_START",
-    `kind cluster "${name}" did not come up: ${line === "" ? "kind said nothing" : line}`,
-    {
-      hint: `see all that it says: kind create cluster --name ${name} --retain`,
-    },
+    say`kind cluster "${name}" did not come up: ${line === "" ? "kind said nothing" : line}`,
+    say`see all that it says: kind create cluster --name ${name} --retain`,
   );
 }

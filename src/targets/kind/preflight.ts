@@ -1,7 +1,8 @@
 // What a machine must have before kind is started on it. Finding out afterwards takes minutes and ends in a page of logs.
 import { readFileSync } from "node:fs";
 import { freemem } from "node:os";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { dockerDone } from "../access/docker/command.ts";
 
@@ -26,10 +27,10 @@ export function thisMachine(): Machine {
 export function checkMachine(nodes: number, machine: Machine): readonly string[] {
   const { inotifyInstances, freeBytes } = machine;
   if (inotifyInstances !== null && inotifyInstances < nodes * INSTANCES_A_NODE) {
-    throw new FiredrillError(
+    throw errorOf(
       "TARGET_FAILED_TO_START",
-      `fs.inotify.max_user_instances is ${inotifyInstances}, and ${nodes} kind nodes need more than that`,
-      { hint: `sysctl fs.inotify.max_user_instances=${ADVISED_INSTANCES} fs.inotify.max_user_watches=524288` },
+      say`fs.inotify.max_user_instances is ${inotifyInstances}, and ${nodes} kind nodes need more than that`,
+      say`sysctl fs.inotify.max_user_instances=${ADVISED_INSTANCES} fs.inotify.max_user_watches=524288`,
     );
   }
   const notes: string[] = [];

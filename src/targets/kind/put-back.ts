@@ -1,6 +1,6 @@
 // Nodes that docker gave other addresses, as it does when it is restarted, back to those that the cluster knows them by.
 
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { startWithAddress } from "../access/docker/addresses.ts";

@@ -2,7 +2,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
 
@@ -31,9 +32,7 @@ export type KnownAddress = z.output<typeof addressesSchema>["nodes"][number];
 /** The folder of a cluster's things in Firedrill's home, absolute. Throws USAGE for what cannot be a name. */
 export function kindDir(home: string, name: string): string {
   if (!NAME.test(name)) {
-    throw new FiredrillError("USAGE", `"${name}" cannot be a kind cluster's name`, {
-      hint: "use up to 40 lower-case letters, digits and dashes",
-    });
+    throw errorOf("USAGE", say`"${name}" cannot be a kind cluster's name`, say`use up to 40 lower-case letters, digits and dashes`);
   }
   return join(resolve(home), "kind", name);
 }

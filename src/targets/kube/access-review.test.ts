@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { KubeError } from "../../core/kube-status.ts";
 import type { KubeAccess } from "../../core/permission.ts";
+import { say } from "../../text/say.ts";
 import { refusedAccesses, reviewOf } from "./access-review.ts";
 
 const { signal } = new AbortController();
@@ -13,7 +14,7 @@ test("a connection that breaks is no answer: it is asked again", async () => {
   let breaks = 1;
   const allows = async ({ on }: KubeAccess): Promise<boolean> => {
     if (on === "pods" && breaks-- > 0) {
-      throw new KubeError("KUBE_UNREACHABLE", "broke", { code: 0, reason: "", message: "", retryAfterS: null, causes: [] });
+      throw new KubeError("KUBE_UNREACHABLE", say`broke`, { code: 0, reason: "", message: "", retryAfterS: null, causes: [] });
     }
     return on === "pods";
   };

@@ -1,6 +1,6 @@
 // The only importer of @kubernetes/client-node, loaded for users with an `auth-provider`, which is how tokens of OpenID Connect came before plugins.
 import type { RequestOptions } from "node:https";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { textAt } from "./api-signs.ts";
 

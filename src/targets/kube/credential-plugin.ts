@@ -1,8 +1,7 @@
 // Credential plugins (`exec` of a kubeconfig's user) by the contract of client.authentication.k8s.io: what to get credentials for comes in
 // KUBERNETES_EXEC_INFO, the credentials come on standard output. They are renewed before they end, beside the calls, so that no shot waits for it.
 
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
 import { isObject, parseJson, stableStringify } from "../../util/json.ts";

@@ -42,7 +42,7 @@ export const DISTRIBUTION_PERMISSION: Permission = {
   on: "configmaps",
   namespace: "kube-system",
   name: "kubeadm-config",
-  purpose: "see whether kubeadm made the cluster",
+  purpose: say`see whether kubeadm made the cluster`,
   optional: true,
 };
 

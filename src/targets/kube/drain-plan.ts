@@ -1,9 +1,8 @@
 // What a drain is going to do: which pods go, which stay, and whether it may begin at all.
 import { controllerOf, type DrainConsent, drainFilter } from "../../core/drain-filter.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import { type Node, objectName, type Pod, type PodDisruptionBudget } from "../../core/kube-objects.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { retryingCall } from "./ops-retry.ts";

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
 import type { KubeMeta, OwnerReference, Pod, PodDisruptionBudget } from "../../core/kube-objects.ts";
 import { KubeError, type KubeStatus } from "../../core/kube-status.ts";
+import { say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import { type DrainOptions, drainNodes } from "./drain.ts";
 import { LANE_TUNING } from "./drain-lanes.ts";
@@ -61,7 +62,7 @@ function refusal(
   error: "KUBE_CALL_FAILED" | "KUBE_FORBIDDEN" | "KUBE_UNREACHABLE" = "KUBE_CALL_FAILED",
 ) {
   const status = { code, reason: "", message: `answer ${code}`, retryAfterS: null, causes: [], ...more };
-  return new KubeError(error, status.message, status);
+  return new KubeError(error, say`${status.message}`, status);
 }
 const overBudget = (retryAfterS: number | null = null): KubeError =>
   refusal(429, {

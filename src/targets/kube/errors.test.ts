@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import type { KubeIdentity } from "./credentials.ts";
 import { type KubeAnswer, refusedError, statusOf, unansweredError } from "./errors.ts";
@@ -122,7 +123,7 @@ describe("no answer", () => {
   const old = { ...withCertificate, certificate: { ...valid, subject: "CN=jane", notAfter: new Date("2021-01-01") } };
 
   it("silence is told by its deadline", async () => {
-    const cause = new DeadlineError("x", 1500);
+    const cause = new DeadlineError(say`x`, 1500);
     expect(await unansweredError(evict, { url, through: null }, cause, token, never)).toMatchObject({
       code: "KUBE_UNREACHABLE",
       message: 'cannot evict pods/eviction "web-1" in namespace demo: no answer within 1.5 s',

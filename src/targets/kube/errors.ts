@@ -2,7 +2,6 @@
 import { connect } from "node:tls";
 import type { ErrorCode } from "../../core/errors.ts";
 import { KubeError, type KubeStatus } from "../../core/kube-status.ts";
-import { errorOptions } from "../../core/recorded.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { DeadlineError, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -53,16 +52,12 @@ export function refusedError(ask: KubeAsk, answer: KubeAnswer, identity: KubeIde
   const byWebhook = status.message.includes("admission webhook ");
   if (status.code === 403 && !byWebhook && /\bUser "[^"]*" cannot\b/.test(status.message)) return forbidden(ask, status, identity);
   const said = [[status.code, status.reason].filter((part) => part !== "").join(" "), status.message];
-  return kubeError("KUBE_CALL_FAILED", failing(ask, said.filter((part) => part !== "").join(": ")), status, cureFor(status));
-}
-
-function kubeError(code: ErrorCode, what: Message, status: KubeStatus, cure: Message, cause?: unknown): KubeError {
-  return new KubeError(code, messageText(what), status, errorOptions(what, cure, cause));
+  return new KubeError("KUBE_CALL_FAILED", failing(ask, said.filter((part) => part !== "").join(": ")), status, cureFor(status));
 }
 
 function unauthorized(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | null): KubeError {
   const what: Message = say`${place(ask)} does not accept ${credentialsOf(identity)}`;
-  return kubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? say`see the kubeconfig` : renewal(identity));
+  return new KubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? say`see the kubeconfig` : renewal(identity));
 }
 
 /** RBAC's refusal. A 403 that is not one (a namespace going away, a quota, an admission plugin) has another way out and another code. */
@@ -75,7 +70,7 @@ function forbidden(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | nu
     ? say`the server did not see who you are: user "${identity?.user ?? ""}" of "${identity?.kubeconfig ?? ""}" sends no credentials it knows`
     : say`allow the verb "${verb}" on "${resource}" by a role; \`${`kubectl auth can-i ${verb} ${name}${flags}`}\` tells`;
   const what: Text = namespace === null ? resource : say`${resource} in namespace ${namespace}`;
-  return kubeError("KUBE_FORBIDDEN", failing({ ...ask, what }, status.message), status, cure);
+  return new KubeError("KUBE_FORBIDDEN", failing({ ...ask, what }, status.message), status, cure);
 }
 
 /** Where a call went, and the proxy it went through. */
@@ -98,7 +93,7 @@ export async function unansweredError(
   const code = isObject(cause) && typeof cause["code"] === "string" ? cause["code"] : "";
   const why = reasonOf(cause, code);
   const status: KubeStatus = { code: 0, reason: "", message: messageText(why), retryAfterS: null, causes: [] };
-  const fail = (kind: ErrorCode, what: Message, cure: Message): KubeError => kubeError(kind, what, status, cure, cause);
+  const fail = (kind: ErrorCode, what: Message, cure: Message): KubeError => new KubeError(kind, what, status, cure, cause);
   if (cause instanceof DeadlineError) {
     const late: Message = say`no answer within ${formatDuration(cause.budgetMs)}`;
     return fail(

@@ -3,8 +3,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { execPath } from "node:process";
 import { createInterface } from "node:readline";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { FloodEvidence, FloodWindow } from "../../core/flood.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { deferred, unlessAborted } from "../../util/deferred.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -45,9 +46,9 @@ export async function startFlood(settings: FloodSettings, withinMs: number, sign
   });
   process.once("close", () => {
     const why = said.trim().split("\n").at(-1) ?? "";
-    risen.reject(new FiredrillError("TARGET_FAILED_TO_START", `the flood ended by itself${why === "" ? "" : `: ${why}`}`));
+    risen.reject(errorOf("TARGET_FAILED_TO_START", say`the flood ended by itself${why === "" ? "" : `: ${why}`}`));
   });
-  using limit = deadline("the flood to rise", withinMs, signal);
+  using limit = deadline(say`the flood to rise`, withinMs, signal);
   try {
     return await unlessAborted(risen.promise, limit.signal);
   } catch (error) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { messageText, say } from "../../text/say.ts";
 import type { RawKube } from "./api-signs.ts";
 import { distributionOf } from "./distribution.ts";
@@ -175,6 +175,6 @@ it("limits of a target: the kind of cluster, and who replaces nodes; none when t
     expect.stringContaining("No drills on nodes") as string,
     expect.stringMatching(/^A node may be replaced after 10 min by GKE node auto-repair/) as string,
   ]);
-  const down: RawKube = { raw: async () => Promise.reject(new FiredrillError("KUBE_UNREACHABLE", "connection refused")) };
+  const down: RawKube = { raw: async () => Promise.reject(errorOf("KUBE_UNREACHABLE", say`connection refused`)) };
   expect(await kubeLimits(down, CONNECTION, never)).toEqual([]);
 });

@@ -12,12 +12,18 @@ const MINUTE_MS = 60_000;
 
 /** What `healersOf` takes. Kinds of add-ons that are not installed cost nothing. */
 export const HEALER_PERMISSIONS: readonly Permission[] = [
-  ...["/version", "/apis"].map((on): Permission => ({ verbs: ["get"], on: on as "/version", purpose: "see what kind of cluster it is" })),
-  { verbs: ["list"], on: "nodes", purpose: "see who looks after nodes" },
-  { verbs: ["list"], on: "daemonsets", purpose: "find kured, which reboots nodes" },
-  { verbs: ["list"], on: "deployments", purpose: "find a cluster autoscaler" },
+  ...["/version", "/apis"].map(
+    (on): Permission => ({ verbs: ["get"], on: on as "/version", purpose: say`see what kind of cluster it is` }),
+  ),
+  { verbs: ["list"], on: "nodes", purpose: say`see who looks after nodes` },
+  { verbs: ["list"], on: "daemonsets", purpose: say`find kured, which reboots nodes` },
+  { verbs: ["list"], on: "deployments", purpose: say`find a cluster autoscaler` },
   ...HEALER_RESOURCES.map(
-    ({ group, resource }): Permission => ({ verbs: ["list"], on: `${resource}.${group}`, purpose: "see who would step in during a drill" }),
+    ({ group, resource }): Permission => ({
+      verbs: ["list"],
+      on: `${resource}.${group}`,
+      purpose: say`see who would step in during a drill`,
+    }),
   ),
 ];
 

@@ -1,6 +1,8 @@
 // How many objects of each kind a cluster has, asked of its API a page at a time: nothing is held whole, and nothing is changed.
-import { FiredrillError } from "../../core/errors.ts";
+
+import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
+import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 
 export interface Inventory {
@@ -50,7 +52,7 @@ export async function* pagesOf(
     const next = from === "" ? "" : `&continue=${encodeURIComponent(from)}`;
     const { status, body } = await kube.raw(`${path}?limit=${pageSize}${next}`, { deadlineMs: CALL_MS }, signal);
     const answer = parseJson(body);
-    if (status !== 200) throw new FiredrillError("KUBE_CALL_FAILED", said(answer, status));
+    if (status !== 200) throw errorOf("KUBE_CALL_FAILED", say`${said(answer, status)}`);
     const items = field(answer, "items");
     yield Array.isArray(items) ? items : [];
     const more = field(field(answer, "metadata"), "continue");

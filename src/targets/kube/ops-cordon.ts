@@ -1,8 +1,8 @@
+import { errorOf } from "../../core/errors.ts";
 import { type KubeClient, STEP_LABEL } from "../../core/kube.ts";
 import type { Node } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";

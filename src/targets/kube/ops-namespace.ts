@@ -1,8 +1,7 @@
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import { KEPT_ANNOTATION, type KubeClient, RUN_LABEL } from "../../core/kube.ts";
 import type { Namespace } from "../../core/kube-objects.ts";
 import { kubeStatusOf } from "../../core/kube-status.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -20,7 +19,7 @@ const LOOK_EVERY_MS = 200;
 export async function deleteNamespace(name: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const startedMs = monoMs();
   const took = (): number => Math.round(monoMs() - startedMs);
-  using limit = deadline(waiting(say`deleting namespace ${name}{@wait}`), NAMESPACE_BUDGET_MS, signal);
+  using limit = deadline(say`deleting namespace ${name}{@wait}`, NAMESPACE_BUDGET_MS, signal);
   let asked: string | undefined;
   let last: Namespace | null = null;
   let heldSinceMs: number | null = null;

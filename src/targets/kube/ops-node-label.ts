@@ -1,7 +1,7 @@
+import { errorOf } from "../../core/errors.ts";
 import { type KubeClient, LABELS_ANNOTATION, UNLABELLED_LABEL } from "../../core/kube.ts";
 import type { Node } from "../../core/kube-objects.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 import { retryingCall } from "./ops-retry.ts";

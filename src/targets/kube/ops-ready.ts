@@ -1,6 +1,5 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
-import { errorOf, errorText } from "../../core/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
@@ -18,7 +17,7 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
     throw errorOf("USAGE", say`there is no API server "${unknown.join('", "')}"`, say`API servers are ${names}`);
   }
   const startedMs = monoMs();
-  using limit = deadline("waiting for the API servers", READY_BUDGET_MS, signal);
+  using limit = deadline(say`waiting for the API servers`, READY_BUDGET_MS, signal);
   const missing = new Map<string, Text>(components.map((name) => [name, say`did not answer yet`]));
   const readyMs: Record<string, number> = {};
   const ask = async (name: string): Promise<void> => {

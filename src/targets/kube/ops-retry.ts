@@ -1,9 +1,8 @@
 // How long operations through the Kubernetes API keep trying, and which refusals pass by themselves.
 
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { type KubeStatus, kubeStatusOf } from "../../core/kube-status.ts";
-import { errorOptions, errorText, waiting } from "../../core/recorded.ts";
-import { type Message, messageText, say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 
@@ -30,7 +29,7 @@ export async function retryingCall<T>(
   call: (signal: AbortSignal) => Promise<T>,
   budgetMs: number = TRYING_BUDGET_MS,
 ): Promise<T> {
-  using limit = deadline(waiting(what), budgetMs, signal);
+  using limit = deadline(what, budgetMs, signal);
   let last: unknown = null;
   for (;;) {
     try {
@@ -50,5 +49,5 @@ export async function retryingCall<T>(
 
 function gaveUp(what: Message, budgetMs: number, last: FiredrillError): FiredrillError {
   const said: Message = say`${what} was given up after ${formatDuration(budgetMs)}; last: ${errorText(last)}`;
-  return new FiredrillError(last.code, messageText(said), errorOptions(said, last.cure ?? last.hint, last));
+  return errorOf(last.code, said, last.cure, last);
 }

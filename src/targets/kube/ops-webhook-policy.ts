@@ -1,9 +1,9 @@
 // Webhooks of somebody else's that fail closed: let everything pass while nobody answers for them, and be as they were afterwards.
 
+import { errorOf } from "../../core/errors.ts";
 import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../core/kube.ts";
 import type { EndpointSlice } from "../../core/kube-objects.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
 import { type AdmissionWebhook, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/webhooks.ts";
 import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
@@ -122,7 +122,7 @@ async function waitAnswered(configuration: WebhookConfiguration, kube: KubeClien
   const services = (configuration.webhooks ?? [])
     .filter(isOpenedIn(configuration))
     .flatMap(({ clientConfig }) => clientConfig?.service ?? []);
-  using limit = deadline(waiting(say`somebody answering for ${configuration.metadata.name}`), ANSWERED_MS, signal);
+  using limit = deadline(say`somebody answering for ${configuration.metadata.name}`, ANSWERED_MS, signal);
   for (const { namespace, name } of services) {
     while (!(await isAnswered(namespace, name, kube, limit.signal).catch(() => false))) {
       signal.throwIfAborted();

@@ -1,6 +1,6 @@
+import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import type { Namespace } from "../../core/kube-objects.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -18,7 +18,7 @@ export async function wipeNamespace(
   signal: AbortSignal,
 ): Promise<Json> {
   const startedMs = monoMs();
-  using limit = deadline(waiting(say`deleting namespace ${name}{@wait}`), GONE_WITHIN_MS, signal);
+  using limit = deadline(say`deleting namespace ${name}{@wait}`, GONE_WITHIN_MS, signal);
   let last: Namespace | null = null;
   for (;;) {
     last = await retryingCall(say`deleting namespace ${name}`, limit.signal, async (inner) => {

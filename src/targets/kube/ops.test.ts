@@ -3,6 +3,7 @@ import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
 import { KEPT_ANNOTATION, REPLICAS_ANNOTATION, RUN_LABEL, STEP_LABEL } from "../../core/kube.ts";
 import type { KubeObject, Node, Workload } from "../../core/kube-objects.ts";
 import { KubeError } from "../../core/kube-status.ts";
+import { say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { describeKubeOp, type KubeOp, performKubeOp } from "./ops.ts";
 
@@ -38,7 +39,7 @@ function failing(kube: FakeKube, verb: "patch" | "remove" | "get", times: number
 }
 
 const refusal = (code: number, reason: string): KubeError =>
-  new KubeError("KUBE_CALL_FAILED", `${code} ${reason}`, { code, reason, message: reason, retryAfterS: null, causes: [] });
+  new KubeError("KUBE_CALL_FAILED", say`${code} ${reason}`, { code, reason, message: reason, retryAfterS: null, causes: [] });
 
 test("a cordon and its label are one write, and go together; other labels stay", async () => {
   const { kube, node } = withNode();
@@ -89,14 +90,14 @@ test("what passes by itself is tried again; what does not is not", async () => {
     kube,
     "patch",
     1,
-    () => new KubeError("KUBE_FORBIDDEN", "no", { code: 403, reason: "Forbidden", message: "no", retryAfterS: null, causes: [] }),
+    () => new KubeError("KUBE_FORBIDDEN", say`no`, { code: 403, reason: "Forbidden", message: "no", retryAfterS: null, causes: [] }),
   );
   await expect(perform(forbidden, cordon(false))).rejects.toMatchObject({ code: "KUBE_FORBIDDEN" });
   const silent = failing(
     kube,
     "get",
     2,
-    () => new KubeError("KUBE_UNREACHABLE", "refused", { code: 0, reason: "", message: "", retryAfterS: null, causes: [] }),
+    () => new KubeError("KUBE_UNREACHABLE", say`refused`, { code: 0, reason: "", message: "", retryAfterS: null, causes: [] }),
   );
   await perform(silent, cordon(false));
   expect(node()?.spec?.unschedulable).toBeUndefined();
@@ -194,7 +195,7 @@ test("a namespace that the cluster refuses to delete keeps the reason, and is to
   const refusing: FakeKube = {
     ...kube,
     remove: async () => {
-      throw new KubeError("KUBE_CALL_FAILED", "cannot delete it: namespaces are protected", said);
+      throw new KubeError("KUBE_CALL_FAILED", say`cannot delete it: namespaces are protected`, said);
     },
   };
   expect(await perform(refusing, remove)).toMatchObject({ left: "namespaces are protected" });

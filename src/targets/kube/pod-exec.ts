@@ -1,7 +1,7 @@
 // Programs in a pod: what they write comes as bytes, however much it is.
 import { Readable } from "node:stream";
+import { errorOf } from "../../core/errors.ts";
 import type { PodCommand } from "../../core/kube.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { every } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";

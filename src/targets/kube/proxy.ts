@@ -1,6 +1,6 @@
 // Which proxy a connection goes through: the kubeconfig's, else that of the environment, by the rules of Go (golang.org/x/net/http/httpproxy).
 import { BlockList, isIP, isIPv6 } from "node:net";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 import { proxyVariables } from "../tools/tool-env.ts";
 

@@ -1,6 +1,6 @@
-import { FiredrillError } from "../../core/errors.ts";
+import { errorText, FiredrillError } from "../../core/errors.ts";
 import { type KubeClient, RUN_LABEL } from "../../core/kube.ts";
-import { errorText, recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/recorded.ts";
 import type { Residue } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -50,7 +50,7 @@ async function refusedBy(kube: KubeClient, server: string, signal: AbortSignal):
 function refusalOf(error: unknown): Residue | null {
   if (!(error instanceof FiredrillError) || (error.code !== "KUBE_UNAUTHORIZED" && error.code !== "KUBE_FORBIDDEN")) return null;
   const what = errorText(error);
-  const aside = error.cure ?? error.hint;
+  const aside = error.cure;
   const why: Text = aside === undefined ? what : say`${what} (${aside})`;
   return { kind: "api-refused", ...recorded("what", say`the Kubernetes API could not be searched: ${why}`), fix: [] };
 }

@@ -26,15 +26,15 @@ import { findHeldWebhooks, pastWebhooks } from "./residue-webhooks.ts";
 /** What `findKubeResidue` takes. */
 export const RESIDUE_PERMISSIONS: readonly Permission[] = [
   ...(["nodes", "deployments", "statefulsets", "namespaces"] as const).map(
-    (on): Permission => ({ verbs: ["list"], on, purpose: "find what earlier drills left" }),
+    (on): Permission => ({ verbs: ["list"], on, purpose: say`find what earlier drills left` }),
   ),
   ...(["pods", "configmaps"] as const).map(
-    (on): Permission => ({ verbs: ["list"], on, purpose: "find canaries that earlier runs left", optional: true }),
+    (on): Permission => ({ verbs: ["list"], on, purpose: say`find canaries that earlier runs left`, optional: true }),
   ),
   ...WEBHOOK_CONFIGURATIONS.map(
-    (on): Permission => ({ verbs: ["list"], on, purpose: "find webhooks that earlier drills left", optional: true }),
+    (on): Permission => ({ verbs: ["list"], on, purpose: say`find webhooks that earlier drills left`, optional: true }),
   ),
-  ...FLOOD_RESOURCES.map((on): Permission => ({ verbs: ["list"], on, purpose: "find rights that earlier drills left", optional: true })),
+  ...FLOOD_RESOURCES.map((on): Permission => ({ verbs: ["list"], on, purpose: say`find rights that earlier drills left`, optional: true })),
 ];
 
 /** Nodes that are cordoned, workloads that are scaled and namespaces that are there because of a drill. Throws when the API does not answer. */

@@ -4,6 +4,7 @@
 import type { KubeClient, LeaseView } from "../../core/kube.ts";
 import type { Lease } from "../../core/kube-objects.ts";
 import type { Permission } from "../../core/permission.ts";
+import { say } from "../../text/say.ts";
 
 /** An API server that takes longer is not ready. */
 export const READY_DEADLINE_MS = 800;
@@ -15,14 +16,14 @@ const LEASES = [
 
 /** What a look takes. */
 export const STANDING_PERMISSIONS: readonly Permission[] = [
-  { verbs: ["get"], on: "/readyz", purpose: "see whether API servers are ready" },
+  { verbs: ["get"], on: "/readyz", purpose: say`see whether API servers are ready` },
   ...LEASES.map(
     ({ name, role }): Permission => ({
       verbs: ["get"],
       on: "leases",
       namespace: LEASE_NAMESPACE,
       name,
-      purpose: `see which ${role} leads`,
+      purpose: say`see which ${role} leads`,
     }),
   ),
 ];

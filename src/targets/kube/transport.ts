@@ -3,9 +3,8 @@
 import type { IncomingMessage } from "node:http";
 import { type Agent, request as httpsRequest } from "node:https";
 import type { WebSocket } from "ws";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
 import { deferred, unlessAborted } from "../../util/deferred.ts";
@@ -149,7 +148,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
   ): Promise<T> => {
     // Not part of the deadline: reading a file and running a credential plugin says nothing about the server.
     await unlessAborted(source.load(), signal);
-    using limit = deadline(waiting(say`${request.ask.verb} ${request.ask.what}{@wait}`), Math.max(1, deadlineMs), signal);
+    using limit = deadline(say`${request.ask.verb} ${request.ask.what}{@wait}`, Math.max(1, deadlineMs), signal);
     try {
       return await ask(limit.signal);
     } catch (error) {

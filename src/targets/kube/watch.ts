@@ -1,11 +1,10 @@
 // A watch that goes on: lists, follows from there, and starts again from the last version seen whenever the stream ends, breaks or is silent
 // beyond what was agreed. Only when the server no longer has that version does it list again.
 
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeQuery, KubeWatchHandlers } from "../../core/kube.ts";
 import type { KubeObject, KubeResource } from "../../core/kube-objects.ts";
 import { type KubeStatus, kubeStatusOf } from "../../core/kube-status.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { type Deadline, deadline, monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -168,7 +167,7 @@ export function openKubeWatch<T extends KubeObject>(
     }
   };
   void run();
-  return { [Symbol.dispose]: () => disposed.abort(new FiredrillError("INTERRUPTED", "the watch is closed")) };
+  return { [Symbol.dispose]: () => disposed.abort(errorOf("INTERRUPTED", say`the watch is closed`)) };
 }
 
 /** A deadline that aborts `ending`, as its parent does. */

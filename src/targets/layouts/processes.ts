@@ -1,6 +1,6 @@
 // The processes that drills act on, whatever keeps them up.
 
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { lastLine } from "../access/run-script.ts";

@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import { connect } from "node:net";
-import { ERROR_CODES, type ErrorCode, FiredrillError } from "../../core/errors.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
+import { ERROR_CODES, type ErrorCode, errorOf, FiredrillError } from "../../core/errors.ts";
 import type { DeadMan } from "../../core/target.ts";
 import { say, type Text } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
@@ -38,7 +37,7 @@ export function connectControl(socket: string): Control {
 }
 
 async function ask(socket: string, request: Request, budgetMs: number, signal: AbortSignal): Promise<Json> {
-  using budget = deadline(waiting(say`the supervisor's answer to "${request.method}"`), budgetMs, signal);
+  using budget = deadline(say`the supervisor's answer to "${request.method}"`, budgetMs, signal);
   if (!existsSync(socket)) throw unreachable(say`there is no control socket`);
   requirePrivateFolder(socket);
   const line = await exchange(socket, `${JSON.stringify(request)}\n`, budget.signal);

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { type Op, type OpOf, opSchema } from "../../core/operations/index.ts";
 import type { DeadManState } from "../../core/target.ts";
 import type { LinkView } from "../../core/view.ts";
-import type { Message } from "../../text/say.ts";
+import type { Message, Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { deadManSchema } from "./dead-men.ts";
 import type { ProcessState } from "./supervised-process.ts";
@@ -44,7 +44,7 @@ export type Reply =
       readonly hint: string | null;
       /** What message and hint were made from. */
       readonly said?: Message | undefined;
-      readonly cure?: Message | undefined;
+      readonly cure?: Text | undefined;
     };
 
 /** What a supervisor does for others: directly within its own process, over the socket from elsewhere. */

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import type { LocalTargetSpec } from "../../core/playbook.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
@@ -53,14 +53,14 @@ export async function createLocal(options: CreateOptions, signal: AbortSignal): 
   const { home, name, spec } = options;
   const dir = targetDir(home, name);
   if (![1, 3, 5].includes(spec.members)) {
-    throw new FiredrillError("USAGE", `a local target cannot have ${spec.members} members`, { hint: "use 1, 3 or 5" });
+    throw errorOf("USAGE", say`a local target cannot have ${spec.members} members`, say`use 1, 3 or 5`);
   }
   requireKubeTools(options);
   claimFolder(dir, name);
   try {
     await build(options, dir, signal);
   } catch (error) {
-    using budget = deadline("cleaning up after a failed start", UNDO_BUDGET_MS);
+    using budget = deadline(say`cleaning up after a failed start`, UNDO_BUDGET_MS);
     await destroyLocal(home, name, budget.signal).catch((left: unknown) => options.onProgress(say`could not clean up: ${errorLine(left)}`));
     throw error;
   }
@@ -70,9 +70,11 @@ function requireKubeTools({ spec, kubernetes = null }: CreateOptions): void {
   if (spec.kubernetes === null) return;
   const missing = kubernetes === null ? "the Kubernetes programs" : spec.kubernetes.nodes > 0 && kubernetes.kwok === null ? "kwok" : null;
   if (missing === null) return;
-  throw new FiredrillError("TOOL_MISSING", `a local target with Kubernetes needs ${missing}`, {
-    hint: missing === "kwok" ? "install kwok, or ask for no nodes" : "install kube-apiserver, kube-controller-manager and kube-scheduler",
-  });
+  throw errorOf(
+    "TOOL_MISSING",
+    say`a local target with Kubernetes needs ${missing}`,
+    missing === "kwok" ? say`install kwok, or ask for no nodes` : say`install kube-apiserver, kube-controller-manager and kube-scheduler`,
+  );
 }
 
 /** Making the folder is what decides between two that want the same name. */
@@ -83,7 +85,7 @@ function claimFolder(dir: string, name: string): void {
     mkdirSync(dir, { mode: 0o700 });
   } catch (error) {
     if (error instanceof Error && (error as NodeJS.ErrnoException).code === "EEXIST") throw targetExists(name);
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `"${dir}" cannot be made: ${errorLine(error)}`, { cause: error });
+    throw errorOf("DATA_DIR_UNUSABLE", say`"${dir}" cannot be made: ${errorText(error)}`, undefined, error);
   }
 }
 
@@ -92,9 +94,11 @@ function targetDirParent(dir: string): string {
 }
 
 function targetExists(name: string): FiredrillError {
-  return new FiredrillError("TARGET_EXISTS", `there is a target "${name}" already`, {
-    hint: `use another name, or take it down first: firedrill down ${name}`,
-  });
+  return errorOf(
+    "TARGET_EXISTS",
+    say`there is a target "${name}" already`,
+    say`use another name, or take it down first: firedrill down ${name}`,
+  );
 }
 
 async function build(options: CreateOptions, dir: string, signal: AbortSignal): Promise<void> {
@@ -174,7 +178,7 @@ async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: Abor
   const { connectEtcd } = await import("../etcd/client.ts");
   const control = connectControl(target.socket);
   using clients = connectEtcd(connectionOf(target, paths));
-  using budget = deadline(`members of "${target.name}" agreeing on a leader`, HEALTHY_BUDGET_MS, signal);
+  using budget = deadline(say`members of "${target.name}" agreeing on a leader`, HEALTHY_BUDGET_MS, signal);
   let missing: readonly string[] = [];
   try {
     await poll(
@@ -201,12 +205,10 @@ async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: Abor
 
 function failedToStart(what: string, paths: TargetPaths, member: string): FiredrillError {
   const tail = logTail(paths.logFile(member), 0, 5);
-  return new FiredrillError(
+  return errorOf(
     "TARGET_FAILED_TO_START",
-    `${what}; the log of ${member} ${tail.length === 0 ? "is empty" : `ends: ${tail.join(" | ")}`}`,
-    {
-      hint: "the log's last lines name what etcd did not like; an overloaded machine shows as slow fdatasync or overdue heartbeats there",
-    },
+    say`${what}; the log of ${member} ${tail.length === 0 ? say`is empty` : `ends: ${tail.join(" | ")}`}`,
+    say`the log's last lines name what etcd did not like; an overloaded machine shows as slow fdatasync or overdue heartbeats there`,
   );
 }
 
@@ -216,7 +218,7 @@ function isPortTaken(error: unknown): boolean {
 }
 
 async function backToEmpty(target: TargetFile, paths: TargetPaths, names: readonly string[]): Promise<void> {
-  using budget = deadline("ending a failed start", UNDO_BUDGET_MS);
+  using budget = deadline(say`ending a failed start`, UNDO_BUDGET_MS);
   await connectControl(target.socket)
     .down(false, budget.signal)
     .catch(() => undefined);

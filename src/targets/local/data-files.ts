@@ -2,7 +2,7 @@
 import { constants, createReadStream } from "node:fs";
 import { chown, copyFile, lstat, mkdir, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 

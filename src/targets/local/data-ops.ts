@@ -3,9 +3,8 @@
 // `data` is the member's folder, `data.<tag>` what was set aside of it, `data.<tag>.part` and `data.<tag>.discarded` are unfinished work.
 import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import type { Json } from "../../util/json.ts";

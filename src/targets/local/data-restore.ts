@@ -1,7 +1,7 @@
 // Restoring a snapshot into a member's data folder with etcd's own tool.
 import { rename, rm, rmdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
 import type { Json } from "../../util/json.ts";

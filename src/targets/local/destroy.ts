@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 import { bootId, isAlive, processArguments, processStartTime, signalExactly } from "../../util/process-identity.ts";
@@ -35,7 +36,7 @@ async function askSupervisor(dir: string, signal: AbortSignal): Promise<readonly
   let socket = socketPath(dir);
   try {
     socket = readTargetFile(file).socket;
-    using budget = deadline("the supervisor taking the target down", ASK_BUDGET_MS, signal);
+    using budget = deadline(say`the supervisor taking the target down`, ASK_BUDGET_MS, signal);
     return await connectControl(socket).down(true, budget.signal);
   } catch {
     // It is gone or does not answer: what it owned is found without it.
@@ -64,16 +65,18 @@ export function processesOf(dir: string): readonly Found[] {
 
 async function killAll(processes: readonly Found[], signal: AbortSignal): Promise<readonly string[]> {
   const hit = processes.filter(({ pid, startTime }) => signalExactly(pid, startTime, "SIGKILL"));
-  using budget = deadline("killed processes being gone", GONE_BUDGET_MS, signal);
+  using budget = deadline(say`killed processes being gone`, GONE_BUDGET_MS, signal);
   for (const { name, pid, startTime } of hit) {
     try {
       await poll(async () => (isAlive(pid, startTime) ? undefined : true), { everyMs: 20, signal: budget.signal });
     } catch (cause) {
       if (!budget.expired()) throw cause;
-      throw new FiredrillError("TIMED_OUT", `${name} (pid ${pid}) was sent SIGKILL and is still there`, {
-        hint: "it may be waiting for a disk; try again when it is gone",
+      throw errorOf(
+        "TIMED_OUT",
+        say`${name} (pid ${pid}) was sent SIGKILL and is still there`,
+        say`it may be waiting for a disk; try again when it is gone`,
         cause,
-      });
+      );
     }
   }
   return hit.map(({ name }) => name);

@@ -1,6 +1,6 @@
 // Several supervised processes by name, and what is told of each after an operation on it.
 
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";

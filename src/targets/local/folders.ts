@@ -1,7 +1,8 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { userInfo } from "node:os";
 import { dirname } from "node:path";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorText } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 
 /** Throws DATA_DIR_UNUSABLE unless the folder, or the nearest one above it that exists, is ours and can be written. */
 export function requireOwnFolder(folder: string): void {
@@ -9,9 +10,11 @@ export function requireOwnFolder(folder: string): void {
   while (!existsSync(there) && dirname(there) !== there) there = dirname(there);
   const { uid } = statSync(there);
   if (uid !== userInfo().uid) {
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `"${there}" belongs to ${userName(uid)}, not to you (${userInfo().username})`, {
-      hint: `use a folder of your own, or give it to you: chown -R ${userInfo().username} ${there}`,
-    });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`"${there}" belongs to ${userName(uid)}, not to you (${userInfo().username})`,
+      say`use a folder of your own, or give it to you: chown -R ${userInfo().username} ${there}`,
+    );
   }
   requireWritable(there);
 }
@@ -24,27 +27,33 @@ export function makeFolder(folder: string): void {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
   } catch (error) {
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `"${folder}" cannot be made: ${errorLine(error)}`, {
-      hint: "choose another home folder with FIREDRILL_HOME",
-      cause: error,
-    });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`"${folder}" cannot be made: ${errorText(error)}`,
+      say`choose another home folder with FIREDRILL_HOME`,
+      error,
+    );
   }
 }
 
 function requireWritable(folder: string): void {
   if (!statSync(folder).isDirectory()) {
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `"${folder}" is a file, and a folder is needed there`, {
-      hint: "move the file away, or choose another folder",
-    });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`"${folder}" is a file, and a folder is needed there`,
+      say`move the file away, or choose another folder`,
+    );
   }
   try {
     accessSync(folder, constants.W_OK | constants.X_OK);
   } catch (error) {
     const owner = userName(statSync(folder).uid);
-    throw new FiredrillError("DATA_DIR_UNUSABLE", `"${folder}" cannot be written by you (${userInfo().username}); it belongs to ${owner}`, {
-      hint: `choose another home folder with FIREDRILL_HOME, or have ${owner} give you access`,
-      cause: error,
-    });
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`"${folder}" cannot be written by you (${userInfo().username}); it belongs to ${owner}`,
+      say`choose another home folder with FIREDRILL_HOME, or have ${owner} give you access`,
+      error,
+    );
   }
 }
 

@@ -1,6 +1,7 @@
 // Whether an API server is fit to get connections, as a load balancer before API servers finds out: by asking /readyz over a connection
 // of its own each time. A paused server still completes TCP handshakes, so only an answer counts.
 import { request } from "node:https";
+import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 
 /** How often a server is asked, how long it may take to answer, and how many answers in a row change what is thought of it. */
@@ -55,7 +56,7 @@ export function watchHealth(options: HealthOptions): AsyncDisposable {
 
 /** One check: null when the server says that it is ready, else why it does not count as healthy. */
 async function failureOf({ port, ca, check }: HealthOptions, signal: AbortSignal): Promise<string | null> {
-  using limit = deadline("the health check", check.timeoutMs, signal);
+  using limit = deadline(say`the health check`, check.timeoutMs, signal);
   return await new Promise((resolve) => {
     const asked = request({
       host: "127.0.0.1",

@@ -2,7 +2,8 @@
 // TLS stays between client and server.
 import { readFile } from "node:fs/promises";
 import { connect, createServer, type Server, type Socket } from "node:net";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { type HealthCheck, watchHealth } from "./front-health.ts";
 
@@ -78,10 +79,12 @@ async function listen(server: Server, options: FrontOptions): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) =>
       reject(
-        new FiredrillError("PORT_TAKEN", `the front of the API servers cannot listen on port ${options.port}: ${error.message}`, {
-          hint: "end what listens there, or choose other ports",
-          cause: error,
-        }),
+        errorOf(
+          "PORT_TAKEN",
+          say`the front of the API servers cannot listen on port ${options.port}: ${error.message}`,
+          say`end what listens there, or choose other ports`,
+          error,
+        ),
       ),
     );
     server.listen({ host: LOOPBACK, port: options.port, exclusive: true }, resolve);
@@ -133,7 +136,7 @@ async function accept(client: Socket, candidates: readonly Backend[], keep: (soc
 
 /** Connects to a server; null when it refuses or does not take the connection in time. */
 async function dial(port: number, keep: (socket: Socket) => void): Promise<Socket | null> {
-  using limit = deadline("dialling a server", DIAL_MS);
+  using limit = deadline(say`dialling a server`, DIAL_MS);
   const upstream = connect({ host: LOOPBACK, port, allowHalfOpen: true });
   keep(upstream);
   limit.signal.addEventListener("abort", () => upstream.destroy(), { once: true });

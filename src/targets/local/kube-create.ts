@@ -1,7 +1,7 @@
 // Bringing up the Kubernetes layer of a new target: API servers with etcd, the rest as soon as there is a server to talk to.
 
-import { FiredrillError } from "../../core/errors.ts";
-import { counted, say } from "../../text/say.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { counted, type Message, say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
 import { poll } from "../../util/poll.ts";
@@ -44,7 +44,7 @@ export async function bringUpKubernetes(
   if (connection === null) return;
   using kube = openKube(connection);
   const budgetMs = UP_BUDGET_MS + kubernetes.nodes * UP_BUDGET_MS_A_NODE;
-  using budget = deadline("bringing up Kubernetes", budgetMs, signal);
+  using budget = deadline(say`bringing up Kubernetes`, budgetMs, signal);
   const bringing: Bringing = { ...options, kubernetes, kube };
   const ending = new AbortController();
   const signalForAll = AbortSignal.any([budget.signal, ending.signal]);
@@ -57,10 +57,12 @@ export async function bringUpKubernetes(
     await Promise.race([stages, looping]);
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw new FiredrillError("TARGET_FAILED_TO_START", `${waitingFor} took longer than ${budgetMs / 1000} s; ${tails(bringing)}`, {
-      hint: "the last lines of the logs say what they wait for; an overloaded machine shows as time-outs there",
-      cause: error,
-    });
+    throw errorOf(
+      "TARGET_FAILED_TO_START",
+      say`${waitingFor} took longer than ${budgetMs / 1000} s; ${tails(bringing)}`,
+      say`the last lines of the logs say what they wait for; an overloaded machine shows as time-outs there`,
+      error,
+    );
   } finally {
     // Neither goes on behind our back.
     ending.abort(new Error("the start is over"));
@@ -122,13 +124,15 @@ async function start({ control }: Bringing, component: string, signal: AbortSign
   const result = await control.act({ op: "component.start", component }, null, signal);
   // An API server has all it needs; what the others need may come a moment later.
   const ended = isObject(result) && typeof result["ended"] === "string" ? result["ended"] : null;
-  if (ended !== null && component.startsWith("apiserver")) throw failedToStart(ended);
+  if (ended !== null && component.startsWith("apiserver")) throw failedToStart(say`${ended}`);
 }
 
-function failedToStart(message: string): FiredrillError {
-  return new FiredrillError("TARGET_FAILED_TO_START", message, {
-    hint: "read the last line of its log: it names the setting or file that it does not accept",
-  });
+function failedToStart(message: Message): FiredrillError {
+  return errorOf(
+    "TARGET_FAILED_TO_START",
+    message,
+    say`read the last line of its log: it names the setting or file that it does not accept`,
+  );
 }
 
 /** Never comes to an end by itself; throws when one of the processes ends again and again. */
@@ -139,7 +143,7 @@ async function untilLooping({ control, paths }: Bringing, signal: AbortSignal): 
       const loops = components.find(({ restarts, running, exit }) => restarts >= TOO_MANY_RESTARTS && !running && exit !== null);
       if (loops === undefined) return undefined;
       const tail = logTail(paths.logFile(loops.name), 0, 3).join(" | ");
-      throw failedToStart(`${loops.name} ended by itself ${loops.restarts + 1} times; its log ends: ${tail}`);
+      throw failedToStart(say`${loops.name} ended by itself ${loops.restarts + 1} times; its log ends: ${tail}`);
     },
     { everyMs: LOOPING_LOOK_MS, signal },
   );

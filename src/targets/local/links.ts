@@ -1,7 +1,7 @@
 // The peer network as a table of directed links. The link a→b carries the connections that a dialled to b, in both directions.
 
+import { errorOf } from "../../core/errors.ts";
 import type { LinkState } from "../../core/operations/network.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { LinkView } from "../../core/view.ts";
 import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";

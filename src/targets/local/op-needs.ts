@@ -1,6 +1,7 @@
 // What the operations on a local target take: its programs, which may have gone since it was made, and room on the disk.
 import type { Op, OpOf } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import { needsRestoreTool, snapshotBytes } from "../etcd/snapshot-needs.ts";
 import type { NeedCheck } from "../tools/need-checks.ts";
 import { needsProgram, needsSpace } from "../tools/runner-needs.ts";
@@ -22,21 +23,21 @@ export function dataNeeds(op: DataOp, before: readonly Op[], { target, paths, lo
   const folder = paths.dir;
   if (op.op === "data.copyAside") {
     const data = paths.dataDir(op.member);
-    return [needsSpace(folder, "copy etcd's data", async (signal) => (await treeSize(data, signal)) + HEADROOM_BYTES)];
+    return [needsSpace(folder, say`copy etcd's data`, async (signal) => (await treeSize(data, signal)) + HEADROOM_BYTES)];
   }
   if (op.op !== "data.restore") return [];
   return [
     needsRestoreTool(async () => target.tools),
-    needsSpace(folder, "restore a snapshot", async (signal) => restoreBytes(await snapshotBytes(op.snapshot, before, look, signal))),
+    needsSpace(folder, say`restore a snapshot`, async (signal) => restoreBytes(await snapshotBytes(op.snapshot, before, look, signal))),
   ];
 }
 
 export function memberNeeds({ target }: LocalNeeds): readonly NeedCheck[] {
-  return [needsProgram(target.tools.etcd, "start etcd again")];
+  return [needsProgram(target.tools.etcd, say`start etcd again`)];
 }
 
 export function componentNeeds({ component }: OpOf<"component.start">, { target }: LocalNeeds): readonly NeedCheck[] {
   const { kubernetes } = target;
   const spec = kubernetes === null ? undefined : componentSpecs(kubernetes).find(({ name }) => name === component);
-  return kubernetes === null || spec === undefined ? [] : [needsProgram(programOf(spec.role, kubernetes), `start ${component} again`)];
+  return kubernetes === null || spec === undefined ? [] : [needsProgram(programOf(spec.role, kubernetes), say`start ${component} again`)];
 }

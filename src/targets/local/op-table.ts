@@ -1,12 +1,11 @@
 // Which part of the local target carries out which operation. The runner and the supervisor's dead-men go through here, so that both do the same thing.
 
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import { backupOperations } from "../../core/operations/backups.ts";
 import { dataOperations } from "../../core/operations/data.ts";
 import { OPERATIONS, type Op, type OpOf } from "../../core/operations/index.ts";
 import { snapshotOperations } from "../../core/operations/snapshots.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import type { EtcdClients } from "../etcd/client.ts";
 import type { EtcdOpContext } from "../etcd/op-context.ts";

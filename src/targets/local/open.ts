@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { Capability, Target } from "../../core/target.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";

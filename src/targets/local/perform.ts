@@ -1,9 +1,8 @@
 // Carries out operations on a local target, and looks at it.
 
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Need } from "../../core/need.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import type { Connection } from "../../core/target.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { say } from "../../text/say.ts";
@@ -74,7 +73,7 @@ export function localPerformer(context: LocalContext): LocalPerformer {
     peerUrl: peerOf,
     tools: target.tools,
     isRunning: async (member) => {
-      using limit = deadline("the supervisor's status", LOOK_DEADLINE_MS * 5);
+      using limit = deadline(say`the supervisor's status`, LOOK_DEADLINE_MS * 5);
       return (await supervision.status(limit.signal)).members.some(({ name, running }) => name === member && running);
     },
   };

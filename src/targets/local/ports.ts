@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { listenerOn } from "./proc-net.ts";
 
 /** Below: services that people run. */
@@ -30,9 +31,11 @@ export async function pickFreePorts(count: number, random: () => number): Promis
     if (!picked.has(port) && (await isFree(port))) picked.add(port);
   }
   if (picked.size < count) {
-    throw new FiredrillError("PORT_TAKEN", `no ${count} free ports on 127.0.0.1 between ${LOWEST} and ${below - 1}`, {
-      hint: "take down targets that are not needed: firedrill down",
-    });
+    throw errorOf(
+      "PORT_TAKEN",
+      say`no ${count} free ports on 127.0.0.1 between ${LOWEST} and ${below - 1}`,
+      say`take down targets that are not needed: firedrill down`,
+    );
   }
   return [...picked];
 }
@@ -42,15 +45,15 @@ export async function fixedPorts(basePort: number, count: number): Promise<reado
   const ports = Array.from({ length: count }, (_, index) => basePort + index);
   for (const port of ports) {
     if (port > 65_535) {
-      throw new FiredrillError("USAGE", `a base port of ${basePort} leaves no room for ${count} ports`, {
-        hint: `use at most ${65_536 - count}`,
-      });
+      throw errorOf("USAGE", say`a base port of ${basePort} leaves no room for ${count} ports`, say`use at most ${65_536 - count}`);
     }
     if (await isFree(port)) continue;
     const who = await listenerOn(port);
-    throw new FiredrillError("PORT_TAKEN", `port ${port} on 127.0.0.1 is in use${who === null ? "" : ` by ${who}`}`, {
-      hint: "choose another base port, or leave it out and free ports are found",
-    });
+    throw errorOf(
+      "PORT_TAKEN",
+      say`port ${port} on 127.0.0.1 is in use${who === null ? "" : say` by ${who}`}`,
+      say`choose another base port, or leave it out and free ports are found`,
+    );
   }
   return ports;
 }

@@ -1,14 +1,13 @@
 // Waiting for a process to end, and the sentence about one that never was up.
 
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf, waiting } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { ProcessExit } from "./supervised-process.ts";
 
 /** `work`, but no longer than its budget. Throws TIMED_OUT when it took longer, the signal's reason when aborted. */
 export async function within<T>(what: Message, budgetMs: number, signal: AbortSignal, work: Promise<T>): Promise<T> {
-  using budget = deadline(waiting(what), budgetMs, signal);
+  using budget = deadline(what, budgetMs, signal);
   const late = new Promise<never>((_resolve, reject) => {
     const onAbort = (): void =>
       reject(budget.signal.reason instanceof Error ? budget.signal.reason : new Error(String(budget.signal.reason)));

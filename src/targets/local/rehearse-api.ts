@@ -2,9 +2,8 @@
 // are real addresses of the cluster that it came from.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorWhat, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
-import { errorOf, errorWhat } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
@@ -74,7 +73,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
     await stopTied(child);
   };
   try {
-    using limit = deadline("starting an API server on the backup", READY_MS, signal);
+    using limit = deadline(say`starting an API server on the backup`, READY_MS, signal);
     await poll(
       async (inner) => {
         if (child.exitCode !== null || child.signalCode !== null) throw errorOf("TARGET_FAILED_TO_START", say`it ended by itself`);

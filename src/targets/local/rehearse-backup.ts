@@ -2,9 +2,8 @@
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { BackupContents, BackupEvidence } from "../../core/backup-evidence.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorWhat, FiredrillError } from "../../core/errors.ts";
 import type { Op, OpOf } from "../../core/operations/index.ts";
-import { errorWhat } from "../../core/recorded.ts";
 import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
@@ -69,7 +68,7 @@ export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, 
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError) || error.code !== "SNAPSHOT_INVALID") throw error;
-    const problem = problemFrom(errorWhat(error), error.cure ?? error.hint ?? null);
+    const problem = problemFrom(errorWhat(error), error.cure ?? null);
     const nothing = { sha256: null, revision: null, keys: null, steps: [], servedInMs: null, kubernetes: null };
     return { ...about(found, op.from), ...nothing, problem };
   } finally {

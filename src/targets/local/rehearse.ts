@@ -2,9 +2,10 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { THIS_MACHINE } from "../../core/need.ts";
 import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
+import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { Env } from "../backups/aws-settings.ts";
 import { bucketPlace, findBackup } from "../backups/find.ts";
@@ -55,16 +56,16 @@ function claimNeeds({ from, volume = volumeAccess.parse({}) }: RehearseOp, env: 
   const place = volumePlace(from);
   if (place === null) return [];
   const find = async (signal: AbortSignal): Promise<Found> => ({ ok: true, found: await findClaim(place, volume, env, signal) });
-  return [{ on: THIS_MACHINE, what: `pvc://${place.namespace}/${place.claim}`, purpose: "read the backup", find }];
+  return [{ on: THIS_MACHINE, what: `pvc://${place.namespace}/${place.claim}`, purpose: say`read the backup`, find }];
 }
 
 async function noPrograms(): Promise<never> {
-  throw new FiredrillError("TOOL_MISSING", "nobody looked for kube-apiserver", { hint: "run: firedrill rehearse-backup" });
+  throw errorOf("TOOL_MISSING", say`nobody looked for kube-apiserver`, say`run: firedrill rehearse-backup`);
 }
 
 function rehearsalNeeds(op: RehearseOp, { scratchDir, tools, kubeTools, env }: RehearsalContext): readonly NeedCheck[] {
   const { from, apiServer } = op;
-  const purpose = "restore the backup";
+  const purpose = say`restore the backup`;
   return [
     ...claimNeeds(op, env),
     { on: THIS_MACHINE, what: RESTORE_TOOL, purpose, find: () => findFile(snapshotTool(tools), tools.version) },
@@ -73,7 +74,7 @@ function rehearsalNeeds(op: RehearseOp, { scratchDir, tools, kubeTools, env }: R
           {
             on: THIS_MACHINE,
             what: "kube-apiserver",
-            purpose: "read a backup of Kubernetes",
+            purpose: say`read a backup of Kubernetes`,
             find: async (signal: AbortSignal) => {
               const { apiServer: program, version } = await kubeTools(signal);
               return findFile(program, version);

@@ -1,6 +1,7 @@
 // One member's peer port as its peers see it. Bytes pass through untouched: TLS stays between the members.
 import { connect, createServer, type Server, type Socket } from "node:net";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import type { Link, Links } from "./links.ts";
 import { openPipe } from "./pipe.ts";
 import type { Dialler } from "./proc-net.ts";
@@ -54,10 +55,12 @@ async function listen(server: Server, options: RelayOptions): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) =>
       reject(
-        new FiredrillError("PORT_TAKEN", `the relay of ${options.member} cannot listen on port ${options.port}: ${error.message}`, {
-          hint: "end what listens there, or choose other ports",
-          cause: error,
-        }),
+        errorOf(
+          "PORT_TAKEN",
+          say`the relay of ${options.member} cannot listen on port ${options.port}: ${error.message}`,
+          say`end what listens there, or choose other ports`,
+          error,
+        ),
       ),
     );
     server.listen({ host: LOOPBACK, port: options.port, exclusive: true }, resolve);

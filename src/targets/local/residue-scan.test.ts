@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import { STEP_LABEL } from "../../core/kube.ts";
 import type { ClusterView } from "../../core/view.ts";
+import { say } from "../../text/say.ts";
 import type { SupervisorStatus } from "./control-protocol.ts";
 import { findResidue } from "./residue-scan.ts";
 import type { TargetFile } from "./target-file.ts";
@@ -73,7 +74,7 @@ const refusing = (code: "KUBE_UNAUTHORIZED" | "KUBE_FORBIDDEN", by: readonly str
   const list: typeof kube.list = async (resource, query, signal) => {
     const { server = "front" } = query;
     if (!by.includes(server)) return kube.list(resource, query, signal);
-    throw new FiredrillError(code, `API server "${server}" says no`, { hint: "renew it" });
+    throw errorOf(code, say`API server "${server}" says no`, say`renew it`);
   };
   return { ...kube, list };
 };

@@ -1,7 +1,8 @@
 import { lstatSync, mkdirSync, rmdirSync, rmSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { dirname, join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 
 /** A socket's path must fit sun_path of 108 bytes with its final zero (unix(7)). */
@@ -25,9 +26,11 @@ export function requirePrivateFolder(socket: string): void {
   const folder = dirname(socket);
   const found = lstatSync(folder);
   if (found.isDirectory() && found.uid === userInfo().uid && (found.mode & 0o077) === 0) return;
-  throw new FiredrillError("DATA_DIR_UNUSABLE", `"${folder}" is not a private folder of yours, so its control sockets are not used`, {
-    hint: "remove it, or set TMPDIR to a folder of your own",
-  });
+  throw errorOf(
+    "DATA_DIR_UNUSABLE",
+    say`"${folder}" is not a private folder of yours, so its control sockets are not used`,
+    say`remove it, or set TMPDIR to a folder of your own`,
+  );
 }
 
 /** Takes a socket away, and its folder when it was the last in it. */

@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import { execPath } from "node:process";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { programFile } from "../../util/package-files.ts";
 import { poll } from "../../util/poll.ts";
@@ -30,7 +31,7 @@ export async function spawnSupervisor(target: TargetFile, paths: TargetPaths, si
     closeSync(log);
   }
   const control = connectControl(target.socket);
-  using budget = deadline("the supervisor's start", READY_BUDGET_MS, signal);
+  using budget = deadline(say`the supervisor's start`, READY_BUDGET_MS, signal);
   await poll(
     async () => {
       if (ended !== null) throw failed(ended, logTail(paths.supervisorLog, logFrom, 5));
@@ -46,9 +47,9 @@ export async function spawnSupervisor(target: TargetFile, paths: TargetPaths, si
 
 function failed(how: string, tail: readonly string[]): FiredrillError {
   const said = tail.join(" | ");
-  return new FiredrillError(
+  return errorOf(
     said.includes("PORT_TAKEN") ? "PORT_TAKEN" : "TARGET_FAILED_TO_START",
-    `the supervisor ended (${how})${said === "" ? "" : `; its log ends: ${said}`}`,
-    { hint: "the last line of its log says why" },
+    say`the supervisor ended (${how})${said === "" ? "" : say`; its log ends: ${said}`}`,
+    say`the last line of its log says why`,
   );
 }

@@ -2,8 +2,9 @@
 // after the drill's process is gone. Who is started again after a crash and who is not: members.ts and components.ts.
 
 import { rmSync } from "node:fs";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
+import { say } from "../../text/say.ts";
 import { every, monoMs } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
 import type { Json } from "../../util/json.ts";
@@ -126,7 +127,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
       case "status":
         return status() as unknown as Json;
       case "act":
-        if (!isProcessOp(request.op)) throw new FiredrillError("USAGE", `the supervisor does not carry out "${request.op.op}" by request`);
+        if (!isProcessOp(request.op)) throw errorOf("USAGE", say`the supervisor does not carry out "${request.op.op}" by request`);
         return act(request.op, request.initialCluster);
       case "deadman.arm":
         await deadMen.arm(request.deadMan);

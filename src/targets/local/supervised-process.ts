@@ -4,8 +4,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { setPriority } from "node:os";
 import { dirname } from "node:path";
-import { errorLine } from "../../core/errors.ts";
-import { errorOf, waiting as waitingFor } from "../../core/recorded.ts";
+import { errorLine, errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
@@ -165,7 +164,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     ends = 0;
     const running = await run();
     const { port } = options;
-    using budget = deadline(waitingFor(say`starting ${name}{@wait}`), kind.listenBudgetMs, signal);
+    using budget = deadline(say`starting ${name}{@wait}`, kind.listenBudgetMs, signal);
     const ended = (): boolean => current !== running;
     if (port !== null) {
       const isUp = async (): Promise<true | undefined> => (ended() || (await isListening(port)) ? true : undefined);
@@ -206,7 +205,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
   };
   const signalled = async (what: "SIGSTOP" | "SIGCONT", running: Running, signal: AbortSignal): Promise<void> => {
     running.child.kill(what);
-    using budget = deadline(waitingFor(say`${what} of ${name}{@signal}`), SIGNAL_BUDGET_MS, signal);
+    using budget = deadline(say`${what} of ${name}{@signal}`, SIGNAL_BUDGET_MS, signal);
     const wanted = what === "SIGSTOP";
     await poll(async () => (current !== running || isPaused() === wanted ? true : undefined), {
       everyMs: SIGNAL_LOOK_MS,

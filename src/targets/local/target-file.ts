@@ -2,7 +2,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { parseJson } from "../../util/json.ts";
@@ -87,9 +88,11 @@ export function targetPaths(dir: string): TargetPaths {
 /** The folder of the target `name`, always absolute. Throws USAGE for a name that is no name, before it becomes part of a path. */
 export function targetDir(home: string, name: string): string {
   if (!NAME.test(name)) {
-    throw new FiredrillError("USAGE", `"${name}" cannot be a target's name`, {
-      hint: "use up to 40 lower-case letters, digits and dashes, beginning with a letter or digit",
-    });
+    throw errorOf(
+      "USAGE",
+      say`"${name}" cannot be a target's name`,
+      say`use up to 40 lower-case letters, digits and dashes, beginning with a letter or digit`,
+    );
   }
   return join(resolve(home), "targets", name);
 }
@@ -114,9 +117,11 @@ export function readTarget(home: string, name: string): TargetFile {
 export function readTargetFile(file: string): TargetFile {
   const parsed = targetSchema.safeParse(parseJson(readFileSync(file, "utf8")));
   if (parsed.success) return parsed.data;
-  throw new FiredrillError("DATA_DIR_UNUSABLE", `"${file}" is not a target description of this version: ${z.prettifyError(parsed.error)}`, {
-    hint: "remove the target with firedrill down, or use the firedrill version that made it",
-  });
+  throw errorOf(
+    "DATA_DIR_UNUSABLE",
+    say`"${file}" is not a target description of this version: ${z.prettifyError(parsed.error)}`,
+    say`remove the target with firedrill down, or use the firedrill version that made it`,
+  );
 }
 
 /** Writes target.json, readable by its owner only. */
@@ -131,9 +136,11 @@ export function unknownTarget(home: string, name: string): FiredrillError {
   const meant = didYouMean(name, names);
   const exist =
     names.length === 0 ? "there are no local targets yet; make one with: firedrill up" : `targets that exist: ${names.join(", ")}`;
-  return new FiredrillError("TARGET_UNKNOWN", `there is no local target "${name}"`, {
-    hint: meant === undefined ? exist : `did you mean "${meant}"? ${exist}`,
-  });
+  return errorOf(
+    "TARGET_UNKNOWN",
+    say`there is no local target "${name}"`,
+    meant === undefined ? exist : say`did you mean "${meant}"? ${exist}`,
+  );
 }
 
 /** The URL that a member's clients use. */

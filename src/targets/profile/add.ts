@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Environment } from "../../core/environment.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { TargetHost } from "../../core/target-type.ts";
-import { messageText } from "../../text/say.ts";
+import { messageText, say } from "../../text/say.ts";
 import { opened } from "../../util/opened.ts";
 import { findHosts } from "./find-hosts.ts";
 import { lookAtProfile } from "./look.ts";
@@ -48,9 +48,11 @@ export async function addTarget(host: TargetHost, request: AddRequest, signal: A
   const file = fileToWrite(around);
   const there = existsSync(file) ? readConfig({ ...around, configFile: file })?.targets[name] : undefined;
   if (there !== undefined && !request.replace) {
-    throw new FiredrillError("TARGET_EXISTS", `"${file}" has a target "${name}" already`, {
-      hint: `to look again and write it anew: firedrill target add --replace ${name}`,
-    });
+    throw errorOf(
+      "TARGET_EXISTS",
+      say`"${file}" has a target "${name}" already`,
+      say`to look again and write it anew: firedrill target add --replace ${name}`,
+    );
   }
   const { cluster: _before, ...wanted } = shapeOf(request, there, file, host.cwd);
   const profile = profileOf(wanted, file, host.env);
@@ -112,9 +114,11 @@ function shapeOf(request: AddRequest, there: TargetShape | undefined, file: stri
   const parsed = configShape.shape.targets.safeParse({ [request.name]: shape });
   const target = parsed.data?.[request.name];
   if (target !== undefined) return target;
-  throw new FiredrillError("USAGE", `target "${request.name}" cannot be written: ${parsed.error?.issues[0]?.message ?? "?"}`, {
-    hint: "see: firedrill target add --help",
-  });
+  throw errorOf(
+    "USAGE",
+    say`target "${request.name}" cannot be written: ${parsed.error?.issues[0]?.message ?? "?"}`,
+    say`see: firedrill target add --help`,
+  );
 }
 
 /** What the file need not say; the environment it always does. */

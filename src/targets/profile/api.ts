@@ -3,6 +3,7 @@
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeObject } from "../../core/kube-objects.ts";
 import type { Permission } from "../../core/permission.ts";
+import { say } from "../../text/say.ts";
 import { objectsAt, textAt, valueAt } from "../kube/api-signs.ts";
 import { openKube } from "../kube/client.ts";
 import { readKubeconfig } from "../kube/config.ts";
@@ -28,8 +29,8 @@ const LOOK_MS = 15_000;
 
 /** What `lookAtApi` takes. */
 export const API_PERMISSIONS: readonly Permission[] = [
-  { verbs: ["list"], on: "nodes", purpose: "know the cluster's nodes" },
-  { verbs: ["get"], on: "namespaces", name: "kube-system", purpose: "tell this cluster from others" },
+  { verbs: ["list"], on: "nodes", purpose: say`know the cluster's nodes` },
+  { verbs: ["get"], on: "namespaces", name: "kube-system", purpose: say`tell this cluster from others` },
 ];
 
 /** URL of what clients use, as the kubeconfig has it. */

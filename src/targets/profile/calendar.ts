@@ -1,8 +1,7 @@
 // The events of an iCalendar text (RFC 5545) that touch a span of time. Sole importer of ical.js.
 import ICAL from "ical.js";
 import type { FreezeWindow } from "../../core/approval.ts";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 
 /** Daily for 27 years; what repeats more often is no freeze. */

@@ -1,6 +1,8 @@
 // Which cluster is meant by a name: the one that a file describes, or one that this home remembers.
-import { FiredrillError } from "../../core/errors.ts";
+
+import { errorOf } from "../../core/errors.ts";
 import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
+import { say } from "../../text/say.ts";
 import { allMemories, keyOf, type Memory, readMemory } from "./memory.ts";
 import { type Profile, profileOf, profileOfContext, readConfig, unknownProfile } from "./profile.ts";
 
@@ -37,9 +39,11 @@ export function chooseProfile(host: Pick<TargetHost, "home" | "cwd" | "env">, re
   const last = memories.find((each) => each.name === name);
   if (last !== undefined && inAnyState) return remembered(last);
   if (last?.file != null && config === null) {
-    throw new FiredrillError("TARGET_UNKNOWN", `no file here or above describes cluster:${name}`, {
-      hint: `use the one that did: --config-file ${last.file}`,
-    });
+    throw errorOf(
+      "TARGET_UNKNOWN",
+      say`no file here or above describes cluster:${name}`,
+      say`use the one that did: --config-file ${last.file}`,
+    );
   }
   throw unknownProfile(
     name,

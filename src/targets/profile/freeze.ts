@@ -1,7 +1,7 @@
 // When nothing may be broken: the windows of a profile, and the events of a calendar with their repetitions and time zones.
 import { readFileSync, statSync } from "node:fs";
 import type { FreezeWindow, FreezeWindows } from "../../core/approval.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { decodeText } from "../../util/decode-text.ts";
 import { formatSize } from "../../util/size.ts";

@@ -139,7 +139,7 @@ export function capabilitiesOf({ capabilities, lacks }: Pick<Target, "capabiliti
   return (Object.keys(CAPABILITIES) as readonly Capability[]).map((capability) => {
     const has = capabilities.has(capability);
     const reason = has ? { why: whyThere(capability, way), todo: null } : whyNot(capability, lacks?.get(capability), way);
-    return { capability, can: CAPABILITIES[capability], has, ...reason };
+    return { capability, can: messageText(CAPABILITIES[capability]), has, ...reason };
   });
 }
 

@@ -1,5 +1,7 @@
 // The first look at a cluster that a profile describes: its API, and each machine with the proof that it is the one it should be.
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { type ApiLook, frontOfProfile, lookAtApi } from "./api.ts";
 import type { Chosen } from "./choose.ts";
 import { compareIdentity } from "./identity.ts";
@@ -29,11 +31,11 @@ export async function lookAtProfile({ name, profile, memory }: Chosen, signal: A
       if (identity?.ok === false && profile.cluster?.uid != null && api.uid !== null) {
         // Its nodes are none of ours: nobody logs in to them, and what is to be put back is where it was.
         [front, api] = [memory?.front ?? null, null];
-        apiProblem = new FiredrillError("GUARD_REFUSED", identity.detail, identity.message === undefined ? {} : { said: identity.message });
+        apiProblem = errorOf("GUARD_REFUSED", identity.message ?? say`${identity.detail}`);
       }
     } catch (error) {
       signal.throwIfAborted();
-      apiProblem = error instanceof FiredrillError ? error : new FiredrillError("KUBE_UNREACHABLE", errorLine(error), { cause: error });
+      apiProblem = error instanceof FiredrillError ? error : errorOf("KUBE_UNREACHABLE", say`${errorText(error)}`, undefined, error);
     }
   }
   const before = memory?.nodes ?? [];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Capability } from "../../core/target.ts";
 import { say } from "../../text/say.ts";
 import { compareIdentity } from "./identity.ts";
@@ -59,8 +59,8 @@ test("a drill does not begin with a host that is another machine, nor with half 
   expect(refusal(null, proved("a"), proved("b"), proved("c", other))).toBe(
     'ssh host "c.lan", which stands for c, is the machine of b; say in ssh.hosts of f.yaml what ssh is to be given for c',
   );
-  expect(refusal(new FiredrillError("KUBE_FORBIDDEN", "cannot list nodes"))).toMatch(/^cannot list nodes; .*firedrill rbac --ssh PLAYBOOK/);
-  expect(refusal(new FiredrillError("KUBE_UNREACHABLE", "no answer", { hint: "start it" }))).toBe("no answer; start it");
+  expect(refusal(errorOf("KUBE_FORBIDDEN", say`cannot list nodes`))).toMatch(/^cannot list nodes; .*firedrill rbac --ssh PLAYBOOK/);
+  expect(refusal(errorOf("KUBE_UNREACHABLE", say`no answer`, say`start it`))).toBe("no answer; start it");
 });
 
 test("a cluster is the one that was added by its UID and its machines, and a clone has only the first", () => {

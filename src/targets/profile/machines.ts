@@ -3,8 +3,7 @@ import { lstatSync, mkdirSync } from "node:fs";
 import { isIPv4 } from "node:net";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf, errorText } from "../../core/recorded.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { readIdentity, sshNode } from "../access/ssh/node.ts";
@@ -87,8 +86,8 @@ function wrongMachine(host: string, node: string, other: string | null): Message
 
 function sentence(error: unknown): Text {
   if (!(error instanceof FiredrillError)) return errorText(error);
-  const what = error.said ?? error.message;
-  const aside = error.cure ?? error.hint;
+  const what = error.said;
+  const aside = error.cure;
   return aside === undefined ? what : say`${what} (${aside})`;
 }
 

@@ -1,6 +1,6 @@
 // A cluster that somebody else made, as a target: by its profile, or by what this home remembers of it.
 
-import { errorAs, errorOf } from "../../core/recorded.ts";
+import { errorAs, errorOf } from "../../core/errors.ts";
 import type { Target } from "../../core/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
 import { some } from "../../text/lists.ts";

@@ -3,9 +3,10 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { z } from "zod";
 import { ENVIRONMENTS } from "../../core/environment.ts";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { WEBHOOK_FORMATS, type WebhookSource } from "../../core/notice.ts";
 import { renderProblems } from "../../playbook/render-problem.ts";
+import { oneOrMany, say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { parseConfig } from "./parse.ts";
 import type { ConfigShape, TargetShape } from "./schema.ts";
@@ -68,17 +69,17 @@ export interface Config {
 export function readConfig(around: Surroundings): Config | null {
   const file = around.configFile === undefined ? findUpwards(around.cwd) : resolve(around.cwd, around.configFile);
   if (file === null) return null;
-  if (!existsSync(file)) throw new FiredrillError("USAGE", `there is no file "${file}"`, { hint: "name another with --config-file" });
+  if (!existsSync(file)) throw errorOf("USAGE", say`there is no file "${file}"`, say`name another with --config-file`);
   const text = readFileSync(file, "utf8");
   const shown = relative(around.cwd, file);
   const name = shown.startsWith("../../..") ? file : shown;
   const parsed = parseConfig(text, name);
   if ("config" in parsed) return { file, targets: parsed.config.targets };
   const count = parsed.problems.length;
-  throw new FiredrillError(
+  throw errorOf(
     "USAGE",
-    `"${name}" has ${count === 1 ? "a problem" : `${count} problems`}\n${renderProblems(parsed.problems, new Map([[name, text]]), false)}`.trimEnd(),
-    { hint: "mend the file; firedrill schema config prints what it may hold" },
+    say`"${name}" has ${oneOrMany(count, "a problem", "# problems")}\n${renderProblems(parsed.problems, new Map([[name, text]]), false).trimEnd()}`,
+    say`mend the file; firedrill schema config prints what it may hold`,
   );
 }
 
@@ -95,12 +96,14 @@ export function unknownProfile(name: string, config: Config | null, remembered: 
   const names = [...new Set([...Object.keys(config?.targets ?? {}), ...remembered])].toSorted();
   const where =
     config === null
-      ? `there is no ${CONFIG_FILE} here or above, and no cluster "${name}" is remembered`
-      : `"${config.file}" has no target "${name}"`;
+      ? say`there is no ${CONFIG_FILE} here or above, and no cluster "${name}" is remembered`
+      : say`"${config.file}" has no target "${name}"`;
   const meant = didYouMean(name, names);
   const known =
-    names.length === 0 ? `add it: firedrill target add ${name}` : `known: ${names.join(", ")}; to add it: firedrill target add ${name}`;
-  return new FiredrillError("TARGET_UNKNOWN", where, { hint: meant === undefined ? known : `did you mean "${meant}"? ${known}` });
+    names.length === 0
+      ? say`add it: firedrill target add ${name}`
+      : say`known: ${names.join(", ")}; to add it: firedrill target add ${name}`;
+  return errorOf("TARGET_UNKNOWN", where, meant === undefined ? known : say`did you mean "${meant}"? ${known}`);
 }
 
 /** What a file says of a target, as a profile. */

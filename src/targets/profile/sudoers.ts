@@ -1,13 +1,17 @@
 // What the SSH user needs on the nodes, as a file for /etc/sudoers.d.
-import { FiredrillError } from "../../core/errors.ts";
+
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { sudoersLine } from "../access/ssh/command.ts";
 
 /** `needs`: what takes a way into the nodes, one phrase each. Throws USAGE for a name that the line could not hold. */
 export function sudoersFile(user: string, needs: readonly string[]): string {
   if (!/^%?[A-Za-z0-9_][A-Za-z0-9_.-]*$/.test(user)) {
-    throw new FiredrillError("USAGE", `"${user}" is not the name of a user`, {
-      hint: "give the name that ssh logs in with, or %GROUP: letters, digits, dots, dashes and underscores",
-    });
+    throw errorOf(
+      "USAGE",
+      say`"${user}" is not the name of a user`,
+      say`give the name that ssh logs in with, or %GROUP: letters, digits, dots, dashes and underscores`,
+    );
   }
   if (needs.length === 0) {
     return "# These playbooks go through the Kubernetes API alone: the SSH user needs nothing on the nodes.\n";

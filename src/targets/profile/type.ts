@@ -1,6 +1,6 @@
 // The type "cluster": clusters that somebody else made, reached by a kubeconfig and by SSH.
 
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { TargetType } from "../../core/target-type.ts";
 import { say } from "../../text/say.ts";
 
@@ -27,9 +27,11 @@ export const clusterType: TargetType = {
     return openProfile(host, request, signal);
   },
   destroy: async (_host, { name }) => {
-    throw new FiredrillError("GUARD_REFUSED", `Firedrill did not make cluster:${name}, and does not take it away`, {
-      hint: `to remove its profile: firedrill target remove ${name}`,
-    });
+    throw errorOf(
+      "GUARD_REFUSED",
+      say`Firedrill did not make cluster:${name}, and does not take it away`,
+      say`to remove its profile: firedrill target remove ${name}`,
+    );
   },
   names: async () => [],
   list: async () => [],

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { Readable, Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError, deadline, every, monoMs } from "../../util/clock.ts";
 import { randomHex } from "../../util/random.ts";
@@ -58,16 +58,18 @@ export async function fetchPinned(pinned: PinnedFile, unpack: Unpack, signal: Ab
   await mkdir(cache, { recursive: true });
   const work = join(cache, `.part-${randomHex(6)}`);
   await mkdir(work, { mode: 0o700 });
-  using overall = deadline(`fetching ${url}`, pinned.overallMs, signal);
+  using overall = deadline(say`fetching ${url}`, pinned.overallMs, signal);
   try {
     onProgress(say`downloading ${`${what} ${version}`} from ${pinned.base}`);
     const file = join(work, "release");
     const got = await download(url, file, pinned, overall.signal);
     if (got.digest !== pinned.digest) {
       const name = SHOWN[pinned.algorithm];
-      throw new FiredrillError("DOWNLOAD_FAILED", `"${url}" has ${name} "${got.digest}" and not the pinned "${pinned.digest}"`, {
-        hint: `something between here and the release changed the file: check the mirror or proxy, or install ${what} yourself`,
-      });
+      throw errorOf(
+        "DOWNLOAD_FAILED",
+        say`"${url}" has ${name} "${got.digest}" and not the pinned "${pinned.digest}"`,
+        say`something between here and the release changed the file: check the mirror or proxy, or install ${what} yourself`,
+      );
     }
     onProgress(say`unpacking ${`${what} ${version}`} (${formatSize(got.sizeBytes)})`);
     const made = await unpack(file, work, overall.signal);
@@ -102,14 +104,14 @@ async function download(
       },
     });
     using _look = every(Math.min(STALL_LOOK_MS, pinned.stallMs), () => {
-      if (monoMs() - lastMs >= pinned.stallMs) stalled.abort(new DeadlineError(`waiting for more of ${url}`, pinned.stallMs));
+      if (monoMs() - lastMs >= pinned.stallMs) stalled.abort(new DeadlineError(say`waiting for more of ${url}`, pinned.stallMs));
     });
     await pipeline(Readable.fromWeb(body), counted, createWriteStream(file, { mode: 0o600 }), { signal: any });
     return { digest: hash.digest("hex"), sizeBytes };
   } catch (error) {
     any.throwIfAborted();
     if (error instanceof FiredrillError || error instanceof DeadlineError) throw error;
-    throw new FiredrillError("TOOL_FAILED", `"${url}" could not be fetched: ${reasonOf(error)}`, { cause: error });
+    throw errorOf("TOOL_FAILED", say`"${url}" could not be fetched: ${reasonOf(error)}`, undefined, error);
   }
 }
 
@@ -135,7 +137,7 @@ async function open(first: string, signal: AbortSignal): Promise<ReadableStream<
 }
 
 async function headers(url: URL, signal: AbortSignal): Promise<Response> {
-  using connect = deadline(`connecting to ${url.host}`, CONNECT_MS);
+  using connect = deadline(say`connecting to ${url.host}`, CONNECT_MS);
   return await fetch(url, { redirect: "manual", signal: AbortSignal.any([signal, connect.signal]) });
 }
 

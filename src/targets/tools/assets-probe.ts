@@ -3,7 +3,7 @@
 import { constants } from "node:fs";
 import { access, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import { limitsOf } from "../../core/limits.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { EtcdTools } from "./assets.ts";
@@ -87,7 +87,7 @@ async function findUtility(
 export async function versionOf(file: string, args: readonly string[], pattern: RegExp, signal: AbortSignal): Promise<string> {
   const result = await runTool(file, args, { timeoutMs: PROBE_TIMEOUT_MS, env: etcdToolEnv() }, signal);
   const version = pattern.exec(result.stdout)?.[1];
-  if (version === undefined) throw new FiredrillError("TOOL_FAILED", `"${file} ${args.join(" ")}" names no version`);
+  if (version === undefined) throw errorOf("TOOL_FAILED", say`"${file} ${args.join(" ")}" names no version`);
   return version.replace(/^v/, "");
 }
 

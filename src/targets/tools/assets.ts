@@ -3,9 +3,8 @@
 
 import { arch, platform } from "node:os";
 import { delimiter, join, resolve } from "node:path";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Limits } from "../../core/limits.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { fetchFromApt } from "./assets-apt.ts";
@@ -48,9 +47,11 @@ export async function findEtcd(options: FindOptions, signal: AbortSignal): Promi
     // Somebody meant this place: going on with another version must not be silent.
     if (place.meant) options.onProgress(say`${`${place.name} ${probed.why}`}; looking elsewhere`);
   }
-  throw new FiredrillError("TOOL_MISSING", "etcd is not on this machine and could not be fetched", {
-    hint: `install etcd 3.5 or newer (with etcdctl and etcdutl), or point FIREDRILL_ASSETS at a folder that has them; tried: ${tried.join("; ")}`,
-  });
+  throw errorOf(
+    "TOOL_MISSING",
+    say`etcd is not on this machine and could not be fetched`,
+    say`install etcd 3.5 or newer (with etcdctl and etcdutl), or point FIREDRILL_ASSETS at a folder that has them; tried: ${tried.join("; ")}`,
+  );
 }
 
 /** The program that checks and restores snapshots: etcdutl where there is one, else etcdctl (up to 3.5). */

@@ -3,7 +3,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import type { Surroundings } from "../../core/surroundings.ts";
 import type { Connection } from "../../core/target.ts";
 import { say } from "../../text/say.ts";

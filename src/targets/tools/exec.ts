@@ -3,8 +3,7 @@ import { existsSync } from "node:fs";
 import { access, constants, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { redact } from "../../util/redact.ts";
 

@@ -1,5 +1,5 @@
 import { statfs } from "node:fs/promises";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 

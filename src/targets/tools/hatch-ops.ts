@@ -1,8 +1,8 @@
 // The escape hatches: a program on the runner's machine, and a person. The same on every target.
 import { basename } from "node:path";
+import { errorOf } from "../../core/errors.ts";
 import { hatchOperations } from "../../core/operations/hatches.ts";
 import type { Op, OpOf } from "../../core/operations/index.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
@@ -40,7 +40,7 @@ export async function performHatchOp(op: HatchOp, context: HatchContext, signal:
   if (prompt === null) {
     throw errorOf("TARGET_LACKS_CAPABILITY", say`there is nobody to ask: "${op.text}"`, say`run this playbook from a terminal`);
   }
-  using budget = deadline("the operator's answer", op.timeoutMs, signal);
+  using budget = deadline(say`the operator's answer`, op.timeoutMs, signal);
   return { text: op.text, answer: await prompt(op.text, budget.signal) };
 }
 

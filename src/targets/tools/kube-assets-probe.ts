@@ -1,9 +1,8 @@
 // Kubernetes programs that are there are not yet programs that work together: each is run and says its version.
 
 import { dirname } from "node:path";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorText, FiredrillError } from "../../core/errors.ts";
 import { type Limits, limitsOf } from "../../core/limits.ts";
-import { errorText } from "../../core/recorded.ts";
 import { say, type Text } from "../../text/say.ts";
 import { findProgram, minorOf, versionOf } from "./assets-probe.ts";
 import { runTool } from "./exec.ts";

@@ -2,9 +2,9 @@
 // digest we know. Where they came from and what they cannot do is part of every report.
 import { arch, platform } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
-import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import { joinLimits, type Limits } from "../../core/limits.ts";
-import { say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import type { FindOptions } from "./assets.ts";
 import { fetchKubeRelease, KUBE_UPSTREAM, type KubeRelease, kubernetesReleaseFor, kwokReleaseFor } from "./kube-assets-download.ts";
@@ -33,8 +33,8 @@ export interface KubeTools extends Limits {
 export async function findKubernetes(options: FindOptions, needs: { readonly kwok: boolean }, signal: AbortSignal): Promise<KubeTools> {
   const kubernetes = await search(
     {
-      missing: "kube-apiserver, kube-controller-manager and kube-scheduler are not on this machine and could not be fetched",
-      install: "install the three of one Kubernetes release, 1.29 or newer",
+      missing: say`kube-apiserver, kube-controller-manager and kube-scheduler are not on this machine and could not be fetched`,
+      install: say`install the three of one Kubernetes release, 1.29 or newer`,
       release: kubernetesReleaseFor(platform(), arch()),
       mirror: "FIREDRILL_KUBERNETES_MIRROR",
       probe: probeControlPlane,
@@ -62,8 +62,8 @@ export async function findKubernetes(options: FindOptions, needs: { readonly kwo
 async function findKwok(home: string, options: FindOptions, signal: AbortSignal): Promise<Search<{ file: string; version: string }>> {
   return search(
     {
-      missing: "kwok, which keeps the nodes of the local target, is not on this machine and could not be fetched",
-      install: "install kwok 0.7 (https://kwok.sigs.k8s.io)",
+      missing: say`kwok, which keeps the nodes of the local target, is not on this machine and could not be fetched`,
+      install: say`install kwok 0.7 (https://kwok.sigs.k8s.io)`,
       release: kwokReleaseFor(platform(), arch()),
       mirror: "FIREDRILL_KWOK_MIRROR",
       probe: probeKwok,
@@ -76,8 +76,8 @@ async function findKwok(home: string, options: FindOptions, signal: AbortSignal)
 
 interface Wanted<T extends object> {
   /** What is wrong when it is nowhere, as a sentence without its full stop. */
-  readonly missing: string;
-  readonly install: string;
+  readonly missing: Message;
+  readonly install: Message;
   readonly release: KubeRelease | null;
   readonly mirror: string;
   readonly probe: (searchDirs: readonly string[], signal: AbortSignal) => Promise<T | Why>;
@@ -108,9 +108,11 @@ async function search<T extends object>(wanted: Wanted<T>, options: FindOptions,
     // Somebody meant this place: going on with another version must not be silent.
     if (place.meant) options.onProgress(say`${`${place.name} ${found.why}`}; looking elsewhere`);
   }
-  throw new FiredrillError("TOOL_MISSING", wanted.missing, {
-    hint: `${wanted.install}, or point FIREDRILL_ASSETS at a folder that has it; tried: ${tried.join("; ")}`,
-  });
+  throw errorOf(
+    "TOOL_MISSING",
+    wanted.missing,
+    say`${wanted.install}, or point FIREDRILL_ASSETS at a folder that has it; tried: ${tried.join("; ")}`,
+  );
 }
 
 /** A place that cannot be reached is one reason among others; a file that is not what it should be ends the search. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
 import { findNeeds, type NeedCheck } from "./need-checks.ts";
 
 const signal = new AbortController().signal;
@@ -17,7 +18,7 @@ test("what several operations take is asked once on each node, and all that is m
   let asked = 0;
   const missing = async () => {
     asked++;
-    throw new FiredrillError("TOOL_MISSING", "none is there", { hint: "install it" });
+    throw errorOf("TOOL_MISSING", say`none is there`, say`install it`);
   };
   const needs = await findNeeds([tool("cp-1", missing), tool("cp-1", missing), tool("cp-2", missing)], signal);
   expect(asked).toBe(2);
@@ -43,7 +44,7 @@ test("space on one file system is added up", async () => {
 });
 
 test("a node that does not answer keeps nobody from a drill that may bring it back; a bug is no answer", async () => {
-  const away = async () => Promise.reject(new FiredrillError("TARGET_UNREACHABLE", "it is off"));
+  const away = async () => Promise.reject(errorOf("TARGET_UNREACHABLE", say`it is off`));
   expect(await findNeeds([tool("cp-1", away)], signal)).toMatchObject([
     { ok: true, found: expect.stringContaining("not checked") as string },
   ]);

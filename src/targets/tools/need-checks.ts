@@ -1,8 +1,7 @@
 // What operations take, asked for before the first of them: whoever carries an operation out also says what it needs (OpEntry.needs).
 
-import { FiredrillError } from "../../core/errors.ts";
+import { errorWhat, FiredrillError } from "../../core/errors.ts";
 import { type Need, type NeedTexts, needOf } from "../../core/need.ts";
-import { errorWhat } from "../../core/recorded.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 
@@ -55,7 +54,7 @@ async function answerOf(find: () => Promise<Found>, signal: AbortSignal): Promis
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
     if (error.code === "TARGET_UNREACHABLE") return { ok: true, found: "not checked: the node does not answer" };
-    const cure = error.cure ?? error.hint;
+    const cure = error.cure;
     return { ok: false, found: errorWhat(error), ...(cure === undefined ? {} : { cure }) };
   }
 }

@@ -4,13 +4,13 @@ import { access, stat, statfs } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { THIS_MACHINE } from "../../core/need.ts";
 import type { Surroundings } from "../../core/surroundings.ts";
-import { say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
 import { findProgram } from "./assets-probe.ts";
 import { programFolders } from "./exec.ts";
 import type { Found, NeedCheck } from "./need-checks.ts";
 
 /** A program by its whole path, as it was found when the target was made. */
-export function needsProgram(file: string, purpose: string): NeedCheck {
+export function needsProgram(file: string, purpose: Message): NeedCheck {
   return {
     on: THIS_MACHINE,
     what: basename(file),
@@ -22,7 +22,7 @@ export function needsProgram(file: string, purpose: string): NeedCheck {
 /** Whether a program that was there when it was looked for still is. */
 export async function findFile(file: string, version = ""): Promise<Found> {
   if (await isProgram(file)) return { ok: true, found: `${file} ${version}`.trim() };
-  return { ok: false, found: say`${file} is gone{@file}`, cure: "put it back" };
+  return { ok: false, found: say`${file} is gone{@file}`, cure: say`put it back` };
 }
 
 /** The program of a command of the user's, where that command will look for it. */
@@ -30,16 +30,16 @@ export function needsCommand([file = ""]: readonly string[], surroundings: Surro
   return {
     on: THIS_MACHINE,
     what: `"${file}"`,
-    purpose: "run a command of the playbook",
+    purpose: say`run a command of the playbook`,
     find: async (): Promise<Found> => {
       if (file.includes("/")) {
         const path = resolve(surroundings?.folder ?? "", file);
         if (await isProgram(path)) return { ok: true, found: path };
-        return { ok: false, found: say`there is no program ${path}`, cure: "correct the path, or make the file executable" };
+        return { ok: false, found: say`there is no program ${path}`, cure: say`correct the path, or make the file executable` };
       }
       const found = await findProgram(programFolders(surroundings?.path), file);
       if (found !== null) return { ok: true, found };
-      return { ok: false, found: "not found", cure: "install it, or put it on PATH" };
+      return { ok: false, found: say`not found`, cure: say`install it, or put it on PATH` };
     },
   };
 }
@@ -52,7 +52,7 @@ async function isProgram(file: string): Promise<boolean> {
 }
 
 /** Free space where `folder` is, or will be. */
-export function needsSpace(folder: string, purpose: string, neededBytes: (signal: AbortSignal) => Promise<number>): NeedCheck {
+export function needsSpace(folder: string, purpose: Message, neededBytes: (signal: AbortSignal) => Promise<number>): NeedCheck {
   return {
     on: THIS_MACHINE,
     purpose,

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { SessionLost, ShellSession } from "./shell-session.ts";
 
@@ -60,7 +61,7 @@ test("a script that takes too long ends the session, and leaves its pid to end w
 
 test("aborting gives the signal's reason and is no hang", async () => {
   const session = await ShellSession.open("sh", [], MS, never);
-  using soon = deadline("the test", 50);
+  using soon = deadline(say`the test`, 50);
   await expect(session.run("sleep 1", [], MS, soon.signal)).rejects.toThrow("the test took longer than 50 ms");
   expect(session.alive).toBe(false);
 });

@@ -1,8 +1,7 @@
 // A POSIX shell on another machine that stays open, so that asking costs milliseconds and not the start of a program. What it runs is our own
 // script text; what varies reaches it as quoted words, which it can only read as values.
 
-import { FiredrillError } from "../../core/errors.ts";
-import { errorOf } from "../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../../util/clock.ts";
 import { type Deferred, deferred } from "../../util/deferred.ts";
@@ -102,7 +101,7 @@ export class ShellSession {
     const mark = `fd-${randomHex(8)}`;
     const request = new Request(mark);
     this.#current = request;
-    using budget = deadline("a script", timeoutMs, signal);
+    using budget = deadline(say`a script`, timeoutMs, signal);
     const stop = (): void => request.settled.reject(asError(budget.signal.reason));
     budget.signal.addEventListener("abort", stop, { once: true });
     const startedAt = monoMs();

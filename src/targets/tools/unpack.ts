@@ -4,9 +4,8 @@ import { open } from "node:fs/promises";
 import type { Transform } from "node:stream";
 import { pipeline } from "node:stream";
 import * as zlib from "node:zlib";
-import { FiredrillError } from "../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
-import { errorOf } from "../../core/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 
 /** How a file that begins with these bytes is packed; null when it is not, or in a way that is not read here. */

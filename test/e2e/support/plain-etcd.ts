@@ -6,6 +6,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Connection } from "../../../src/core/target.ts";
+import { say } from "../../../src/text/say.ts";
 import { deadline } from "../../../src/util/clock.ts";
 import { poll } from "../../../src/util/poll.ts";
 
@@ -85,7 +86,7 @@ export async function startPlainEtcd(count: number, extraArgs: readonly string[]
     await rm(dir, { recursive: true, force: true });
   };
   for (const member of members) start(member.name);
-  using limit = deadline("starting etcd", 30_000);
+  using limit = deadline(say`starting etcd`, 30_000);
   try {
     for (const member of members) {
       await poll(

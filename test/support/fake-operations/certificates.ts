@@ -1,5 +1,6 @@
-import { FiredrillError } from "../../../src/core/errors.ts";
+import { errorOf } from "../../../src/core/errors.ts";
 import type { certificateOperations } from "../../../src/core/operations/certificates.ts";
+import { say } from "../../../src/text/say.ts";
 import { machineCertificates, machineUp } from "../fake-machines.ts";
 import { CERTIFICATES, notAfterOf } from "../fake-pki.ts";
 import type { Fakes } from "./world.ts";
@@ -23,7 +24,7 @@ export const certificateFakes: Fakes<typeof certificateOperations> = {
   },
   "pki.expire": (op, { site }) => {
     const machine = machineUp(site, op.node);
-    if (!machine.pkiAsides.has(op.tag)) throw new FiredrillError("TOOL_FAILED", `no copy ${op.tag}`);
+    if (!machine.pkiAsides.has(op.tag)) throw errorOf("TOOL_FAILED", say`no copy ${op.tag}`);
     machine.pki = new Map(machine.pki).set("apiserver", { serial: op.serial, notAfter: notAfterOf(2020) });
     return { expired: op.serial };
   },
@@ -39,7 +40,7 @@ export const certificateFakes: Fakes<typeof certificateOperations> = {
   "wait.served": (op, { site }) => {
     const now = machineCertificates(site, op.node);
     const others = op.certificates.filter(({ name, serial }) => now.find((each) => each.name === name)?.servedSerial !== serial);
-    if (others.length > 0) throw new FiredrillError("TIMED_OUT", `not served: ${others.map(({ name }) => name).join(", ")}`);
+    if (others.length > 0) throw errorOf("TIMED_OUT", say`not served: ${others.map(({ name }) => name).join(", ")}`);
     return { served: op.certificates.length };
   },
 };

@@ -1,6 +1,7 @@
-import { FiredrillError } from "../../../src/core/errors.ts";
+import { errorOf } from "../../../src/core/errors.ts";
 import type { dataOperations } from "../../../src/core/operations/data.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
+import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { cloneData, type FakeCluster, type FakeMember, member } from "../fake-cluster.ts";
 import { type Fakes, type FakeWorld, stored } from "./world.ts";
@@ -28,7 +29,7 @@ export const dataFakes: Fakes<typeof dataOperations> = {
   "data.restore": (op, { cluster }) => {
     const one = stoppedMember(cluster, op);
     const saved = cluster.files.get(op.snapshot);
-    if (saved === undefined) throw new FiredrillError("SNAPSHOT_INVALID", `no file "${op.snapshot}"`);
+    if (saved === undefined) throw errorOf("SNAPSHOT_INVALID", say`no file "${op.snapshot}"`);
     if (one.data !== null) throw new Error("the data folder is not empty");
     const id = (name: string): string => `${name}-${op.token}`;
     one.data = {

@@ -1,6 +1,7 @@
-import { FiredrillError } from "../../../src/core/errors.ts";
+import { errorOf } from "../../../src/core/errors.ts";
 import type { etcdOperations } from "../../../src/core/operations/etcd.ts";
 import type { Op, OpOf } from "../../../src/core/operations/index.ts";
+import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { type FakeCluster, type FakeData, followers, leaderData, member } from "../fake-cluster.ts";
 import type { Fakes, FakeWorld } from "./world.ts";
@@ -8,9 +9,9 @@ import type { Fakes, FakeWorld } from "./world.ts";
 export const etcdFakes: Fakes<typeof etcdOperations> = {
   "wait.answers": (op, { cluster }) => {
     const silent = op.members.filter((name) => !member(cluster, name).running || member(cluster, name).paused);
-    if (silent.length > 0) throw new FiredrillError("TIMED_OUT", `${silent.join(", ")} do not answer`);
+    if (silent.length > 0) throw errorOf("TIMED_OUT", say`${silent.join(", ")} do not answer`);
     const astray = op.members.filter((name) => !followers(cluster).some((follower) => follower.name === name));
-    if (op.withLeader && astray.length > 0) throw new FiredrillError("TIMED_OUT", `${astray.join(", ")} have no leader`);
+    if (op.withLeader && astray.length > 0) throw errorOf("TIMED_OUT", say`${astray.join(", ")} have no leader`);
     return { members: op.members };
   },
   "etcd.moveLeader": (op, { cluster }) => {

@@ -1,5 +1,6 @@
-import { FiredrillError } from "../../../src/core/errors.ts";
+import { errorOf } from "../../../src/core/errors.ts";
 import type { hatchOperations } from "../../../src/core/operations/hatches.ts";
+import { say } from "../../../src/text/say.ts";
 import type { Fakes } from "./world.ts";
 
 export const hatchFakes: Fakes<typeof hatchOperations> = {
@@ -7,7 +8,7 @@ export const hatchFakes: Fakes<typeof hatchOperations> = {
     const [verb = "", name = ""] = op.argv;
     if (verb === "set") cluster.switches.add(name);
     if (verb === "unset") cluster.switches.delete(name);
-    if (verb === "has" && !cluster.switches.has(name)) throw new FiredrillError("TOOL_FAILED", `"has ${name}" ended with exit code 1`);
+    if (verb === "has" && !cluster.switches.has(name)) throw errorOf("TOOL_FAILED", say`"has ${name}" ended with exit code 1`);
     return { argv: op.argv, exitCode: 0 };
   },
   "manual.prompt": () => ({ answer: "done" }),

@@ -1,9 +1,10 @@
 import { drainFilter } from "../../../src/core/drain-filter.ts";
-import { FiredrillError } from "../../../src/core/errors.ts";
+import { errorOf } from "../../../src/core/errors.ts";
 import { FENCE_LABEL } from "../../../src/core/kube.ts";
 import { type Node, OUT_OF_SERVICE, objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../src/core/kube-objects.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { nodeOperations } from "../../../src/core/operations/nodes.ts";
+import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";
 import type { FakeCluster } from "../fake-cluster.ts";
 import { type FakeControlPlane, settlePlane } from "../fake-components.ts";
@@ -41,7 +42,7 @@ export const nodeFakes: Fakes<typeof nodeOperations> = {
 function setFence(op: OpOf<"node.fence" | "node.unfence">, { site }: FakeWorld): Json {
   const fenced = op.op === "node.fence";
   if (fenced && machineNamed(site, op.node).power !== "stopped")
-    throw new FiredrillError("TARGET_LACKS_CAPABILITY", `nothing proves that the machine of ${op.node} is off`);
+    throw errorOf("TARGET_LACKS_CAPABILITY", say`nothing proves that the machine of ${op.node} is off`);
   const node = site.plane.kube.all<Node>("nodes").find(({ metadata }) => metadata.name === op.node);
   if (node === undefined) return { gone: true };
   const { [FENCE_LABEL]: _, ...labels } = node.metadata.labels ?? {};
@@ -58,7 +59,7 @@ function drain(plane: FakeControlPlane, cluster: FakeCluster, op: OpOf<"kube.dra
   const daemonSetExists = (): boolean => true;
   const verdicts = on.map((pod) => ({ pod, verdict: drainFilter(pod, { ...op, daemonSetExists }) }));
   const refused = verdicts.find(({ verdict }) => verdict.action === "refuse");
-  if (refused !== undefined) throw new FiredrillError("DRAIN_REFUSED", `${objectName(refused.pod)} may not go`);
+  if (refused !== undefined) throw errorOf("DRAIN_REFUSED", say`${objectName(refused.pod)} may not go`);
   const blocked: { pod: string; why: string }[] = [];
   for (const { pod, verdict } of verdicts) {
     if (verdict.action !== "evict") continue;

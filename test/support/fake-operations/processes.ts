@@ -1,6 +1,7 @@
-import { FiredrillError } from "../../../src/core/errors.ts";
+import { errorOf } from "../../../src/core/errors.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { processOperations } from "../../../src/core/operations/processes.ts";
+import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { cloneData, type FakeCluster, leaderData, member } from "../fake-cluster.ts";
 import { type FakeComponent, type FakeControlPlane, settlePlane } from "../fake-components.ts";
@@ -31,7 +32,7 @@ export const processFakes: Fakes<typeof processOperations> = {
   "wait.apiReady": (op, { cluster, plane }) => {
     settlePlane(plane, cluster);
     const missing = op.components.filter((name) => plane.kube.down.has(name));
-    if (missing.length > 0) throw new FiredrillError("TIMED_OUT", `${missing.join(", ")} are not ready`);
+    if (missing.length > 0) throw errorOf("TIMED_OUT", say`${missing.join(", ")} are not ready`);
     return { ready: op.components };
   },
   "container.kill": (op, { site }) => {

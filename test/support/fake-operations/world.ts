@@ -1,9 +1,10 @@
 // What fake operations act on.
 
-import { FiredrillError } from "../../../src/core/errors.ts";
+import { errorOf } from "../../../src/core/errors.ts";
 import { STEP_LABEL } from "../../../src/core/kube.ts";
 import type { KubeObject } from "../../../src/core/kube-objects.ts";
 import type { Op, OpOf } from "../../../src/core/operations/index.ts";
+import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { type FakeCluster, type FakeData, member } from "../fake-cluster.ts";
 import type { FakeControlPlane } from "../fake-components.ts";
@@ -24,7 +25,7 @@ export type Fakes<Family extends readonly { readonly name: Op["op"] }[]> = {
 };
 
 export function reachApi({ kube }: FakeControlPlane): FakeControlPlane["kube"] {
-  if (kube.servers.every((name) => kube.down.has(name))) throw new FiredrillError("KUBE_UNREACHABLE", "no API server answers");
+  if (kube.servers.every((name) => kube.down.has(name))) throw errorOf("KUBE_UNREACHABLE", say`no API server answers`);
   return kube;
 }
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { counted, messageText, say } from "../../../text/say.ts";
@@ -41,12 +41,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { oneLine } = await import("../../../report/escape.ts");
   const file = resolve(io.cwd, out);
   if (existsSync(file) && statSync(file).isDirectory())
-    throw new FiredrillError("USAGE", `"${out}" is a folder`, { hint: "name the file to write first, then the ledgers to read" });
+    throw errorOf("USAGE", say`"${out}" is a folder`, say`name the file to write first, then the ledgers to read`);
   const before = existsSync(file) ? [{ name: out, text: readFileSync(file, "utf8") }] : [];
   if (before.some(({ text }) => text !== "" && !isMerged(text))) {
-    throw new FiredrillError("USAGE", `"${out}" is there and is no merged ledger`, {
-      hint: "name the file to write first, then the ledgers to read",
-    });
+    throw errorOf("USAGE", say`"${out}" is there and is no merged ledger`, say`name the file to write first, then the ledgers to read`);
   }
   const inputs = names.map((name) => ({ name, text: textOf(io, name) }));
   const merged = mergeLedgers([...before, ...inputs]);
@@ -62,9 +60,6 @@ function textOf(io: Io, name: string): string {
   try {
     return readFileSync(file, "utf8");
   } catch (error) {
-    throw new FiredrillError("RUN_UNKNOWN", `there is no ledger at "${name}"`, {
-      hint: "name the ledger.jsonl of a reports folder",
-      cause: error,
-    });
+    throw errorOf("RUN_UNKNOWN", say`there is no ledger at "${name}"`, say`name the ledger.jsonl of a reports folder`, error);
   }
 }

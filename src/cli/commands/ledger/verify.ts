@@ -1,8 +1,8 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import { messageJson } from "../../../text/say.ts";
+import { messageJson, say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
@@ -53,9 +53,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { ledgerToRead } = await import("../../../evidence/ledger/read.ts");
   const file = existsSync(place) && statSync(place).isDirectory() ? ledgerToRead(place) : place;
   if (!existsSync(file)) {
-    throw new FiredrillError("RUN_UNKNOWN", `there is no ledger at "${relative(io.cwd, file)}"`, {
-      hint: "name a reports folder or a ledger's file; the first run makes one",
-    });
+    throw errorOf(
+      "RUN_UNKNOWN",
+      say`there is no ledger at "${relative(io.cwd, file)}"`,
+      say`name a reports folder or a ledger's file; the first run makes one`,
+    );
   }
   const language = await languageFor(io, help, options);
   const { checkLedger } = await import("../../../evidence/ledger/check.ts");

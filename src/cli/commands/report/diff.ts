@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/record.ts";
 import { type Language, say } from "../../../text/say.ts";
@@ -47,13 +47,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const [a, b, ...more] = options.positionals;
   if (a === undefined || b === undefined || more.length > 0) {
-    throw new FiredrillError("USAGE", "name two runs, or two quarters with --quarter", {
-      hint: "for example: firedrill report diff --quarter 2026Q3 2026Q4",
-    });
+    throw errorOf(
+      "USAGE",
+      say`name two runs, or two quarters with --quarter`,
+      say`for example: firedrill report diff --quarter 2026Q3 2026Q4`,
+    );
   }
   const failOn = options.text("fail-on");
   if (failOn !== undefined && failOn !== "slower") {
-    throw new FiredrillError("USAGE", `--fail-on "${failOn}" is not known`, { hint: "use --fail-on slower" });
+    throw errorOf("USAGE", say`--fail-on "${failOn}" is not known`, say`use --fail-on slower`);
   }
   const reportsDir = reportsDirOf(io, options.text("reports"));
   const language = options.on("json") ? null : await languageFor(io, help, options);
@@ -92,11 +94,11 @@ async function runs(io: Io, reportsDir: string, a: string, b: string, language: 
 async function quarters(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
   for (const quarter of [a, b]) {
     if (!/^\d{4}Q[1-4]$/.test(quarter)) {
-      throw new FiredrillError("USAGE", `"${quarter}" is no quarter`, { hint: "write it as 2026Q4" });
+      throw errorOf("USAGE", say`"${quarter}" is no quarter`, say`write it as 2026Q4`);
     }
   }
   if (!existsSync(reportsDir)) {
-    throw new FiredrillError("RUN_UNKNOWN", `there is no folder "${relative(io.cwd, reportsDir)}"`, { hint: "the first run makes it" });
+    throw errorOf("RUN_UNKNOWN", say`there is no folder "${relative(io.cwd, reportsDir)}"`, say`the first run makes it`);
   }
   const [{ buildIndex }, { diffQuarters }, { renderQuarterDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/reports-index.ts"),

@@ -3,7 +3,7 @@ import { EXIT } from "../../../core/outcome.ts";
 import type { RedactField } from "../../../evidence/redact/rules.ts";
 import type { Period } from "../../../report/quarter.ts";
 import { printLines } from "../../../text/layout.ts";
-import { counted, say, type Text } from "../../../text/say.ts";
+import { counted, isMessage, say, type Text } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
@@ -60,7 +60,7 @@ export const help: CommandHelp = {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const period = await periodOf(options);
-  if (options.positionals.length > 0) throw usage(help, `"${options.positionals[0] ?? ""}" is not expected`);
+  if (options.positionals.length > 0) throw usage(help, say`"${options.positionals[0] ?? ""}" is not expected`);
   const { keysOf } = await import("../../verify-keys.ts");
   const { writePack } = await import("../../../evidence/pack/write.ts");
   const fields = await fieldsOf(options);
@@ -88,17 +88,17 @@ async function periodOf(options: ParsedOptions): Promise<Period> {
   const { parseDays, parseQuarter } = await import("../../../report/quarter.ts");
   const [quarter, from, to] = [options.text("quarter"), options.text("from"), options.text("to")];
   if (quarter !== undefined && (from ?? to) !== undefined)
-    throw usage(help, "--quarter and --from with --to name two periods; use one of them");
+    throw usage(help, say`--quarter and --from with --to name two periods; use one of them`);
   if (from !== undefined && to !== undefined) {
     const days = parseDays(from, to);
-    if (typeof days === "string") throw usage(help, days);
+    if (isMessage(days)) throw usage(help, days);
     return days;
   }
   if ((from ?? to) !== undefined)
-    throw usage(help, `--${from === undefined ? "from" : "to"} is missing: a period has a first and a last day`);
-  if (quarter === undefined) throw usage(help, "which quarter, or from which day to which?");
+    throw usage(help, say`--${from === undefined ? "from" : "to"} is missing: a period has a first and a last day`);
+  if (quarter === undefined) throw usage(help, say`which quarter, or from which day to which?`);
   const period = parseQuarter(quarter);
-  if (period === undefined) throw usage(help, `"${quarter}" is no quarter such as 2026Q4`);
+  if (period === undefined) throw usage(help, say`"${quarter}" is no quarter such as 2026Q4`);
   return period;
 }
 
@@ -113,12 +113,12 @@ async function fieldsOf(options: ParsedOptions): Promise<ReadonlySet<RedactField
   const named = options.list("redact-field");
   if (!options.on("redact")) {
     const given = ["redact-field", "redact-word", "salts"].find((flag) => options.on(flag));
-    if (given !== undefined) throw usage(help, `--${given} goes with --redact`);
+    if (given !== undefined) throw usage(help, say`--${given} goes with --redact`);
     return null;
   }
   const fields = named.map((name) => {
     const field = all.find((each) => each === name);
-    if (field === undefined) throw usage(help, `"${name}" is no field; there are ${all.join(", ")}`);
+    if (field === undefined) throw usage(help, say`"${name}" is no field; there are ${all.join(", ")}`);
     return field;
   });
   return new Set(fields.length === 0 ? all : fields);

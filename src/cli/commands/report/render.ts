@@ -1,5 +1,5 @@
 import { relative } from "node:path";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
@@ -41,11 +41,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const runs = options.positionals;
   const reportsDir = reportsDirOf(io, options.text("reports"));
   const format = options.text("format");
-  if (runs.length === 0) throw new FiredrillError("USAGE", "which run?", { hint: "name its folder" });
+  if (runs.length === 0) throw errorOf("USAGE", say`which run?`, say`name its folder`);
   const language = await languageFor(io, help, options);
   const { renderRun, reportPage, samplesCsv, writeReports, writeTranslated } = await import("../../../evidence/reports.ts");
   if (format !== undefined) {
-    if (runs.length !== 1) throw new FiredrillError("USAGE", "--format prints one run", { hint: "name one folder" });
+    if (runs.length !== 1) throw errorOf("USAGE", say`--format prints one run`, say`name one folder`);
     const dir = runFolder(io, runs[0] ?? "", reportsDir);
     if (format === "csv") printAll(io, samplesCsv(dir));
     else io.stdout.write(renderRun(dir, format, language));

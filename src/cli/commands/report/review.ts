@@ -65,7 +65,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { asksForChange } = await import("../../review-flags.ts");
   if (asksForChange(options)) return await change(io, options, dir, language);
   for (const flag of ["key", "unsigned", "same-key"])
-    if (options.on(flag)) throw usage(help, `--${flag} belongs to a change, and there is none`);
+    if (options.on(flag)) throw usage(help, say`--${flag} belongs to a change, and there is none`);
   const [{ reviewedRun }, { readReview }] = await Promise.all([
     import("../../../evidence/review-run.ts"),
     import("../../../evidence/review-file.ts"),
@@ -98,11 +98,11 @@ async function change(io: Io, options: ParsedOptions, dir: string, language: Lan
     return other.run.run;
   };
   const wanted = changeOf(options, file, runId);
-  if (options.on("unsigned") && options.on("key")) throw usage(help, "--key signs and --unsigned does not");
+  if (options.on("unsigned") && options.on("key")) throw usage(help, say`--key signs and --unsigned does not`);
   const found = options.on("unsigned")
     ? null
     : findSigner({ flag: options.text("key"), cwd: io.cwd, env: io.env, variable: "FIREDRILL_REVIEW_KEY" });
-  if (found === null && !options.on("unsigned")) throw usage(help, "there is no key to sign the review with: --key FILE, or --unsigned");
+  if (found === null && !options.on("unsigned")) throw usage(help, say`there is no key to sign the review with: --key FILE, or --unsigned`);
   if (found !== null && found.warning !== null) io.stderr.write(`${found.warning}\n`);
   const review = recordReview(dir, reviewed, wanted, {
     signer: found?.signer ?? null,
@@ -122,7 +122,7 @@ async function readFile(io: Io, options: ParsedOptions): Promise<ReviewFile | "p
   ]);
   const { files, problems } = await readPlaybooks([name], { cwd: io.cwd, stdin: io.stdin }, io.interrupted);
   const [read] = files;
-  if (problems.length === 0 && (read === undefined || files.length > 1)) throw usage(help, "--file takes one file");
+  if (problems.length === 0 && (read === undefined || files.length > 1)) throw usage(help, say`--file takes one file`);
   const parsed = read === undefined ? { problems } : parseReviewFile(read.text, read.file);
   if ("review" in parsed) return parsed.review;
   io.stderr.write(renderProblems(parsed.problems, new Map(read === undefined ? [] : [[read.file, read.text]]), io.color));

@@ -1,5 +1,5 @@
 import { relative, resolve } from "node:path";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { counted, messageJson, say } from "../../../text/say.ts";
@@ -49,9 +49,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const reportsDir = reportsDirOf(io, options.text("reports"));
   const metricsFile = options.text("openmetrics");
   if (metricsFile !== undefined && (playbook !== undefined || options.on("json"))) {
-    throw new FiredrillError("USAGE", "--openmetrics is about all playbooks, and prints nothing", {
-      hint: "leave out PLAYBOOK and --json",
-    });
+    throw errorOf("USAGE", say`--openmetrics is about all playbooks, and prints nothing`, say`leave out PLAYBOOK and --json`);
   }
   expectFolder(io, reportsDir);
   const language = await languageFor(io, help, options);
@@ -70,9 +68,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   if (playbook !== undefined && !model.histories.some((history) => history.playbook === playbook)) {
-    throw new FiredrillError("RUN_UNKNOWN", `no attempt at a playbook "${playbook}"`, {
-      hint: `there are ${model.histories.map((history) => history.playbook).join(", ") || "none"}`,
-    });
+    throw errorOf(
+      "RUN_UNKNOWN",
+      say`no attempt at a playbook "${playbook}"`,
+      say`there are ${model.histories.map((history) => history.playbook).join(", ") || "none"}`,
+    );
   }
   const { trendOf } = await import("../../../report/trend.ts");
   const trend = trendOf(model.histories, { asOf: model.asOf, problems: model.problems, playbook });

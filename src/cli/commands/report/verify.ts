@@ -75,11 +75,11 @@ export const help: CommandHelp = {
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
-  if (options.positionals.length === 0) throw usage(help, "which run?");
+  if (options.positionals.length === 0) throw usage(help, say`which run?`);
   const ledger = options.text("ledger");
-  if (ledger !== undefined && !existsSync(resolve(io.cwd, ledger))) throw usage(help, `there is no ledger "${ledger}"`);
+  if (ledger !== undefined && !existsSync(resolve(io.cwd, ledger))) throw usage(help, say`there is no ledger "${ledger}"`);
   const allowedSigners = options.text("allowed-signers") ?? null;
-  if (allowedSigners !== null && !existsSync(resolve(io.cwd, allowedSigners))) throw usage(help, `there is no file "${allowedSigners}"`);
+  if (allowedSigners !== null && !existsSync(resolve(io.cwd, allowedSigners))) throw usage(help, say`there is no file "${allowedSigners}"`);
   const { keysOf } = await import("../../verify-keys.ts");
   const keys = await keysOf(io, options);
   const dirs = options.positionals.map((name) => folderOf(io, name, reportsDirOf(io, options.text("reports"))));

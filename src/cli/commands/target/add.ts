@@ -1,7 +1,8 @@
 import { relative } from "node:path";
 import { ENVIRONMENTS } from "../../../core/environment.ts";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import { say } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { hostOf } from "../../open-target.ts";
@@ -110,11 +111,11 @@ function environmentFlag(options: ParsedOptions): (typeof ENVIRONMENTS)[number] 
   const text = options.text("environment");
   const found = ENVIRONMENTS.find((each) => each === text);
   if (text === undefined || found !== undefined) return found;
-  throw new FiredrillError("USAGE", `--environment "${text}" is not an environment`, { hint: `use ${ENVIRONMENTS.join(", ")}` });
+  throw errorOf("USAGE", say`--environment "${text}" is not an environment`, say`use ${ENVIRONMENTS.join(", ")}`);
 }
 
 function etcdHost(text: string): readonly [string, string] {
   const [, name, host] = /^([^=]+)=(.+)$/.exec(text) ?? [];
   if (name !== undefined && host !== undefined) return [name, host];
-  throw new FiredrillError("USAGE", `--etcd-host "${text}" is not NAME=HOST`, { hint: "for example: --etcd-host store-1=10.0.0.5" });
+  throw errorOf("USAGE", say`--etcd-host "${text}" is not NAME=HOST`, say`for example: --etcd-host store-1=10.0.0.5`);
 }

@@ -1,9 +1,10 @@
 import { relative } from "node:path";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { listActive } from "../../../runner/state.ts";
 import { targetText } from "../../../targets/index.ts";
 import { readConfig, unknownProfile } from "../../../targets/profile/profile.ts";
+import { say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { expectPositionals } from "../../parse-flags.ts";
@@ -34,9 +35,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const target = targetText({ type: "cluster", name });
   const open = listActive(io.home).find((active) => targetText(active.target) === target);
   if (open !== undefined) {
-    throw new FiredrillError("LOCKED", `run "${open.run}" on ${target} has not been closed`, {
-      hint: "put the cluster back first: firedrill recover",
-    });
+    throw errorOf("LOCKED", say`run "${open.run}" on ${target} has not been closed`, say`put the cluster back first: firedrill recover`);
   }
   const { writeTarget } = await import("../../../targets/profile/write.ts");
   writeTarget(config.file, name, null);

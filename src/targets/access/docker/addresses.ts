@@ -1,7 +1,7 @@
 // Docker gives a container that starts the lowest free IPv4 address of its network, and takes it away when it stops. It refuses to be told which,
 // on networks whose subnet it chose itself, as it did for kind's. So what is free below the wanted address is occupied while the node starts.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
 import { randomHex } from "../../../util/random.ts";

@@ -1,7 +1,6 @@
 // The docker command line: every call this target makes to docker goes through here, and what docker says is turned into sentences.
 
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { runTool, type ToolOptions, type ToolResult } from "../../tools/exec.ts";
 

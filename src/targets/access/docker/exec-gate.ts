@@ -1,5 +1,7 @@
 // Who may start a program on a node just now. A program that docker starts on a machine while it is being frozen freezes half-way, and holds the lock
 // that thawing the machine needs: docker then hangs on that container for good (seen with Docker 20.10 and cgroup v1). So nothing is started meanwhile.
+
+import { say } from "../../../text/say.ts";
 import { DeadlineError, deadline } from "../../../util/clock.ts";
 import { type Deferred, deferred, unlessAborted } from "../../../util/deferred.ts";
 
@@ -46,7 +48,7 @@ export class ExecGate {
   async #whenEmpty(signal: AbortSignal): Promise<void> {
     if (this.#inside === 0) return;
     this.#empty = deferred<void>();
-    using budget = deadline("starting programs on the node", STARTS_MS, signal);
+    using budget = deadline(say`starting programs on the node`, STARTS_MS, signal);
     try {
       await unlessAborted(this.#empty.promise, budget.signal);
     } catch (error) {

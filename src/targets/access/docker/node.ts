@@ -1,7 +1,6 @@
 // A kind node: a docker container that is a machine. Everything a drill does on it goes through `docker`.
 import { rename, rm } from "node:fs/promises";
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";

@@ -1,7 +1,7 @@
 // Power of a kind node, with the address it had. Docker gives a container that starts the lowest free address of its network, and the cluster
 // knows its nodes by address: a node that came back with another one would be a different cluster.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import type { NodePower } from "../node-access.ts";
 import { startWithAddress } from "./addresses.ts";

@@ -4,8 +4,7 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf, waiting } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { deferred, unlessAborted } from "../../../util/deferred.ts";
@@ -72,7 +71,7 @@ export async function sendFile(way: CopyWay, localPath: string, path: string, si
     if (moved.exitCode === DIFFERS) throw changed(what);
     if (moved.exitCode !== 0) throw copyFailed(what, moved.stderr);
   } catch (error) {
-    const alone = deadline("removing what was copied", 10_000);
+    const alone = deadline(say`removing what was copied`, 10_000);
     await way.script('rm -f "$1"', [part], {}, alone.signal).catch(() => undefined);
     alone[Symbol.dispose]();
     throw error;
@@ -86,7 +85,7 @@ type Speak = (shell: RunningTool, body: Transform, signal: AbortSignal) => Promi
 
 /** Has a shell run one line with `path` as $2, and hands over when it has said the mark that is $1; gives what `copy` does once the shell ended well. */
 async function speak(way: CopyWay, line: string, path: string, what: Message, signal: AbortSignal, copy: Speak): Promise<string> {
-  using budget = deadline(waiting(what), COPY_MS, signal);
+  using budget = deadline(what, COPY_MS, signal);
   const shell = await way.shell(budget.signal);
   let said = "";
   shell.stderr.on("data", (chunk: Buffer) => {

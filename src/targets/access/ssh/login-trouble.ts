@@ -1,7 +1,6 @@
 // What ssh, a jump host and sudo say when there is no root shell to be had, as one sentence each with its cause and its cure.
 
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { printArgv } from "../../tools/exec.ts";
 import { sudoersLine, viaSsh } from "./command.ts";

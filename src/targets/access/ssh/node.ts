@@ -1,7 +1,6 @@
 // A machine that is reached by the user's own `ssh`, with whatever keys, jump hosts and names the user's configuration has for it.
 
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";

@@ -1,6 +1,6 @@
 // Power of a machine by command lines that its owner wrote down: SSH alone can switch nothing on.
 
-import { errorOf, waiting } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
@@ -23,7 +23,7 @@ export function powerByCommands({ node, power }: SshNodeOptions, ask: NodeAccess
     await runTool(program, args, { timeoutMs: COMMAND_MS, ownGroup: true }, signal);
   };
   const until = async (wanted: NodePower, ms: number, signal: AbortSignal): Promise<void> => {
-    using budget = deadline(waiting(say`node "${node}" to be ${wanted}`), ms, signal);
+    using budget = deadline(say`node "${node}" to be ${wanted}`, ms, signal);
     await poll(async (within) => ((await ask(within).catch(() => null)) === wanted ? true : undefined), {
       everyMs: 500,
       signal: budget.signal,

@@ -3,8 +3,8 @@
 
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { errorOf } from "../../../core/errors.ts";
 import type { KubeConnection } from "../../../core/kube.ts";
-import { errorOf } from "../../../core/recorded.ts";
 import type { Connection } from "../../../core/target.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";

@@ -5,7 +5,7 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { errorOf, errorText } from "../../../core/recorded.ts";
+import { errorOf, errorText } from "../../../core/errors.ts";
 import type { Connection } from "../../../core/target.ts";
 import { isMessage, type Message, say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";

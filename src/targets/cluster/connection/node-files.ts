@@ -2,8 +2,7 @@
 // anybody from switching it on again: then they are fetched from a machine that does not run, where that is possible.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf, waiting } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";
@@ -30,7 +29,7 @@ export function openNodeFiles(machines: readonly NodeMachine[], answers: (machin
   let lastError: unknown = null;
 
   const read = async (machine: NodeMachine, path: string, outer: AbortSignal): Promise<Buffer | null> => {
-    using limit = deadline(waiting(say`reading ${path} on ${machine.name}`), READ_MS, outer);
+    using limit = deadline(say`reading ${path} on ${machine.name}`, READ_MS, outer);
     try {
       return answering.length > 0 ? await machine.access.readFile(path, limit.signal) : await fetched(machine, path, folder, limit.signal);
     } catch (error) {
@@ -79,6 +78,6 @@ function unreachable(machines: readonly NodeMachine[], cause: unknown): Firedril
   const names = machines.map(({ name }) => `"${name}"`).join(", ");
   const nobody: Message = say`no control plane node answers (${names})`;
   if (!(cause instanceof FiredrillError)) return errorOf("TARGET_UNREACHABLE", nobody, say`start one of them`, cause);
-  const what: Message = say`${nobody}: ${cause.said ?? cause.message}`;
+  const what: Message = say`${nobody}: ${cause.said}`;
   return errorOf("TARGET_UNREACHABLE", what, cause.cure ?? say`start one of them`, cause);
 }

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces, operationsOn } from "../../../../test/support/cluster-places.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import type { Op } from "../../../core/operations/index.ts";
+import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
@@ -97,7 +98,7 @@ test("a guardian that is taken back ends, and did nothing", async () => {
 test("a guardian that fires does all of it in order, also after a failure, and says so until it is taken back", async () => {
   const men = deadMen();
   await men.arm({ id: "run/1", afterMs: 1, ops: POWER }, never);
-  using limit = deadline("the guardian's end", 20_000);
+  using limit = deadline(say`the guardian's end`, 20_000);
   await poll(async () => (readGuardian(fileOf("run/1"))?.state === "failed" ? true : undefined), { everyMs: 20, signal: limit.signal });
   expect((await men.list(never))[0]?.detail).toMatch(/node.power cp-1: no power; component.start scheduler-cp-1: done$/);
   expect(await men.disarm("run/1", never)).toBe(false);
@@ -111,7 +112,7 @@ test("a guardian that was killed is told as failed: nobody will do what it holds
   await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   const { pid, startTime } = holderOf("run/1");
   signalExactly(pid, startTime, "SIGKILL");
-  using limit = deadline("its end", 10_000);
+  using limit = deadline(say`its end`, 10_000);
   await poll(async () => (isAlive(pid, startTime) ? undefined : true), { everyMs: 10, signal: limit.signal });
   expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "failed", ops: POWER }]);
 });

@@ -1,7 +1,6 @@
 // Who puts things back when nobody else does: the nodes themselves where they can, a guardian where it takes more than one of them.
 
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";

@@ -3,6 +3,7 @@
 import { errorLine } from "../../../core/errors.ts";
 import { type Op, subjectOf } from "../../../core/operations/index.ts";
 import type { Target } from "../../../core/target.ts";
+import { say } from "../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
 import { type GuardianRecord, readGuardian, writeGuardian } from "./guardian.ts";
@@ -73,7 +74,7 @@ async function fire(
 }
 
 async function opened(open: (signal: AbortSignal) => Promise<Target>): Promise<Target> {
-  using budget = deadline("opening the target", OPEN_BUDGET_MS);
+  using budget = deadline(say`opening the target`, OPEN_BUDGET_MS);
   for (;;) {
     try {
       return await open(budget.signal);

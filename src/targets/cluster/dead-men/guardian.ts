@@ -5,8 +5,8 @@ import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, 
 import { dirname, join } from "node:path";
 import { execPath } from "node:process";
 import { z } from "zod";
+import { errorOf } from "../../../core/errors.ts";
 import { opsSchema } from "../../../core/operations/index.ts";
-import { errorOf, waiting } from "../../../core/recorded.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";
@@ -90,7 +90,7 @@ export async function armGuardian(dir: string, launch: GuardianLaunch, deadMan: 
   } finally {
     closeSync(log);
   }
-  using budget = deadline("the guardian's start", READY_BUDGET_MS, signal);
+  using budget = deadline(say`the guardian's start`, READY_BUDGET_MS, signal);
   await poll(
     async () => {
       if ((readGuardian(file)?.holder ?? null) !== null) return true;
@@ -114,7 +114,7 @@ export async function disarmGuardian(dir: string, id: string, signal: AbortSigna
   const holder = readGuardian(file)?.holder ?? null;
   if (!existsSync(file)) return null;
   if (holder !== null && signalExactly(holder.pid, holder.startTime, "SIGTERM")) {
-    using budget = deadline(waiting(say`the end of the guardian of ${id}`), END_BUDGET_MS, signal);
+    using budget = deadline(say`the end of the guardian of ${id}`, END_BUDGET_MS, signal);
     await poll(async () => (isAlive(holder.pid, holder.startTime) ? undefined : true), { everyMs: 20, signal: budget.signal });
   }
   const hadFired = (readGuardian(file)?.firedAt ?? null) !== null;

@@ -2,8 +2,8 @@
 // not forget it: the time then counts again from the boot.
 
 import { z } from "zod";
+import { errorOf } from "../../../core/errors.ts";
 import { opsSchema } from "../../../core/operations/index.ts";
-import { errorOf } from "../../../core/recorded.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";

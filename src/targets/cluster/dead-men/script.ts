@@ -1,7 +1,7 @@
 // A dead-man's operations as a shell script for each node they concern: it runs there without us, without the network and without the API.
 
+import { errorOf } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
-import { errorOf } from "../../../core/recorded.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeSetup } from "../look/scan.ts";
 import type { NodeCall } from "../operations/family.ts";

@@ -1,7 +1,7 @@
 // What certificates a node has, read without any key leaving it: the script prints certificates only.
 
 import { X509Certificate } from "node:crypto";
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import type { NodeCertificate } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";

@@ -1,9 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../../../test/support/fake-kube.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { componentOf } from "../../../core/kube.ts";
 import { memberOf } from "../../../core/view.ts";
+import { say } from "../../../text/say.ts";
 import { deferred } from "../../../util/deferred.ts";
 import type { EtcdClients, MemberStatus } from "../../etcd/client.ts";
 import { kubeadm } from "../../layouts/kubeadm/index.ts";
@@ -165,7 +166,7 @@ describe("a machine that is not there", () => {
     await look();
     nodeOf("cp-2").power = "stopped";
     nodeOf("cp-2").onPower = async () => {
-      throw new FiredrillError("TARGET_UNREACHABLE", "the docker daemon does not answer");
+      throw errorOf("TARGET_UNREACHABLE", say`the docker daemon does not answer`);
     };
     await expect
       .poll(async () => (await look()).machines?.[1], { timeout: 5000 })

@@ -1,6 +1,6 @@
 // What is read on nodes beyond what every look tells: the containers of its pods, and whom it reaches.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import type { MachineReader, NodeContainer } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";

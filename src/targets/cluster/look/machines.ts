@@ -2,7 +2,6 @@
 // one whose processes are gone, and nothing seen before a look began may pass for what it saw.
 
 import { FiredrillError } from "../../../core/errors.ts";
-import { waiting } from "../../../core/recorded.ts";
 import type { MachineView } from "../../../core/view.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
@@ -81,7 +80,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
   };
   /** Null when that cannot be told, or it does not hold any more. What is found holds for the looks that come soon, too. */
   const powerOf = async ({ access, name }: NodeMachine, signal: AbortSignal, asked: number): Promise<NodePower | null> => {
-    using limit = deadline(waiting(say`power of ${name}`), GIVE_UP_MS, signal);
+    using limit = deadline(say`power of ${name}`, GIVE_UP_MS, signal);
     const power = await access.power(limit.signal).catch((error: unknown) => {
       unasked = error instanceof FiredrillError ? error.message : null;
       return null;
@@ -109,8 +108,8 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
   };
   const look = async (signal: AbortSignal): Promise<SeenMachine> => {
     if (off !== null && isOff()) return seen(off.power, null);
-    using limit = deadline(waiting(say`a look at ${machine.name}`), ANSWER_MS, signal);
-    using whole = deadline(waiting(say`power of ${machine.name}`), ANSWER_MS + POWER_MS, signal);
+    using limit = deadline(say`a look at ${machine.name}`, ANSWER_MS, signal);
+    using whole = deadline(say`power of ${machine.name}`, ANSWER_MS + POWER_MS, signal);
     const asked = Promise.race([scan(), aborted(limit.signal)]);
     // The one that did not answer before is asked after at once.
     const early = answered ? null : askPower();

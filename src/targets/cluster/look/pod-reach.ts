@@ -1,6 +1,6 @@
 // Whether pods are reached from where other pods are: a node's own traffic takes other routes than that of its pods.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import type { PodAddress } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";

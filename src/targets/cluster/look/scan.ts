@@ -1,6 +1,6 @@
 // One look into a node's machine, in one short script.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { Layout } from "../../layouts/layout.ts";

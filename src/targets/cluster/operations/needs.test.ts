@@ -7,9 +7,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces } from "../../../../test/support/cluster-places.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf } from "../../../core/errors.ts";
 import type { Need } from "../../../core/need.ts";
 import type { Op } from "../../../core/operations/index.ts";
+import { say } from "../../../text/say.ts";
 import type { ClusterContext } from "../context.ts";
 import { clusterOperations } from "./index.ts";
 
@@ -50,7 +51,7 @@ async function needsOf(...ops: readonly Op[]): Promise<readonly Need[]> {
     clients: {},
     connection: () => ({ members: [], tls: null, kube: null }),
     look: async () => ({ members: [{ dbSizeBytes: GIB }] }),
-    tools: async () => Promise.reject(new FiredrillError("TOOL_MISSING", "the runner has no etcd")),
+    tools: async () => Promise.reject(errorOf("TOOL_MISSING", say`the runner has no etcd`)),
   } as unknown as ClusterContext;
   return clusterOperations(context).needs(ops, signal);
 }

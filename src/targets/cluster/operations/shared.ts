@@ -1,8 +1,8 @@
 // Operations that touch no node: they go through etcd's API or Kubernetes', or run beside the runner, as on any target.
 
+import { errorOf } from "../../../core/errors.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
 import { factsOf, type Op } from "../../../core/operations/index.ts";
-import { errorOf } from "../../../core/recorded.ts";
 import { say } from "../../../text/say.ts";
 import { etcdOps } from "../../etcd/ops.ts";
 import { kubeOps } from "../../kube/ops.ts";

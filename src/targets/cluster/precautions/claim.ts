@@ -2,12 +2,12 @@
 // quorum, and a Lease in kube-system for people and for clusters without machines. Both are renewed while the run lasts. How old a mark is, its own
 // machine says by its own clock.
 
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube.ts";
 import type { Lease } from "../../../core/kube-objects.ts";
 import type { Permission } from "../../../core/permission.ts";
 import type { Claim, Claimant } from "../../../core/precautions.ts";
-import { errorOf, errorText, inOne, recorded } from "../../../core/recorded.ts";
+import { inOne, recorded } from "../../../core/recorded.ts";
 import type { Residue } from "../../../core/target.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
@@ -27,8 +27,8 @@ const RELEASE_MS = 20_000;
 
 /** What the Lease takes. */
 export const CLAIM_PERMISSIONS: readonly Permission[] = [
-  { verbs: ["create"], on: "leases", ...NAMESPACE, purpose: "keep other runs away from the cluster" },
-  { verbs: ["get", "patch", "delete"], on: "leases", ...NAMESPACE, name: LEASE, purpose: "keep other runs away from the cluster" },
+  { verbs: ["create"], on: "leases", ...NAMESPACE, purpose: say`keep other runs away from the cluster` },
+  { verbs: ["get", "patch", "delete"], on: "leases", ...NAMESPACE, name: LEASE, purpose: say`keep other runs away from the cluster` },
 ];
 
 interface Timing {
@@ -101,7 +101,7 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
     [Symbol.asyncDispose]: async () => {
       ending.abort();
       await renewing;
-      using budget = deadline("giving the cluster back", RELEASE_MS);
+      using budget = deadline(say`giving the cluster back`, RELEASE_MS);
       await Promise.allSettled([
         ...taken.map((machine) => onNode(machine, REMOVE, text, budget.signal)),
         own?.kube.remove("leases", LEASE, { ...NAMESPACE, uid: own.uid }, budget.signal),
@@ -168,7 +168,7 @@ async function takeMarks(
     const done = await Promise.allSettled(rest.map(take));
     for (const each of done) if (each.status === "rejected") throw each.reason;
   } catch (error) {
-    using budget = deadline("giving the cluster back", RELEASE_MS);
+    using budget = deadline(say`giving the cluster back`, RELEASE_MS);
     await Promise.allSettled(taken.map((machine) => onNode(machine, REMOVE, text, budget.signal)));
     throw error;
   }

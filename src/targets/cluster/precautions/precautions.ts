@@ -1,11 +1,11 @@
 // What is asked of a cluster that others use, before its first fault: do its clocks agree, is anything being rolled out, and who would step in.
 
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorText, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube.ts";
 import { conditionOf, type DaemonSet, type KubeObject, type Node, objectName, type Workload } from "../../../core/kube-objects.ts";
 import type { Permission } from "../../../core/permission.ts";
 import type { Circumstances, Precautions } from "../../../core/precautions.ts";
-import { errorText, inOne } from "../../../core/recorded.ts";
+import { inOne } from "../../../core/recorded.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { healersOf } from "../../kube/healers.ts";
 import type { ClusterContext } from "../context.ts";
@@ -18,7 +18,7 @@ const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 export const ROLLOUT_PERMISSIONS: readonly Permission[] = (["deployments", "daemonsets", "statefulsets", "nodes"] as const).map((on) => ({
   verbs: ["list"],
   on,
-  purpose: "see whether anything is being rolled out",
+  purpose: say`see whether anything is being rolled out`,
 }));
 
 export function clusterPrecautions(context: Pick<ClusterContext, "machines" | "kube">): Precautions {

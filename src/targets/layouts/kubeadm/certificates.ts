@@ -1,6 +1,6 @@
 // Reading, copying and renewing kubeadm's certificates.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import type { Json } from "../../../util/json.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
@@ -29,7 +29,7 @@ export const kubeadmCertificates: CertificateProcedures = {
   renew: {
     perform: (_op, machine, signal) => renew(machine, signal),
     describe: (_op, machine) => commandOn(machine, RENEW.join(" ")),
-    needs: (_op, machine) => [needsPrograms(machine, ["kubeadm"], "renew certificates")],
+    needs: (_op, machine) => [needsPrograms(machine, ["kubeadm"], say`renew certificates`)],
   },
   bringBack: {
     perform: ({ tag }, machine, signal) => run(machine, PKI_BRING_BACK, pkiAside(tag), signal),
@@ -37,7 +37,7 @@ export const kubeadmCertificates: CertificateProcedures = {
       const aside = printArgv([pkiAside(tag)]);
       return commandOn(machine, `cp -a ${aside}/. ${KUBERNETES} (only what differs), then rm -rf ${aside}`);
     },
-    needs: (_op, machine) => [needsPrograms(machine, ["cmp", "find"], "put old certificates back")],
+    needs: (_op, machine) => [needsPrograms(machine, ["cmp", "find"], say`put old certificates back`)],
   },
   discardAside: {
     perform: ({ tag }, machine, signal) => run(machine, PKI_DISCARD, pkiAside(tag), signal),

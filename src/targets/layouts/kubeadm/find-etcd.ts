@@ -1,6 +1,6 @@
 // Which etcd a machine runs, and how: read off its process, and where none runs off the manifest or the unit that would start one.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { ETCD_SETTINGS, type EtcdSetting, type FoundEtcd } from "../layout.ts";

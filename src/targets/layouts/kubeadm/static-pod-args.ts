@@ -1,5 +1,5 @@
 // Arguments of a static pod for one start: its manifest with some changed, line by line, so that everything else in it stays as it is.
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 
 const PLAIN = /^[\w./:,=@%+-]+$/;

@@ -1,8 +1,7 @@
 // Static pods: stopped by taking their manifest away, so that the kubelet does not start them again, and started by putting the same file back.
 // Whether that worked is read off the processes on the node, never off the API, whose mirror pods say what was and not what is.
 
-import { FiredrillError } from "../../../core/errors.ts";
-import { errorOf, waiting } from "../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
@@ -68,7 +67,7 @@ async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner,
   const from = monoMs();
   let goneAt: number | null = null;
   const told = new Set<string>();
-  using budget = deadline(waiting(say`the end of ${say`${pod.role} on ${pod.machine.name}`}`), STOP_BUDGET_MS, signal);
+  using budget = deadline(say`the end of ${say`${pod.role} on ${pod.machine.name}`}`, STOP_BUDGET_MS, signal);
   try {
     return await poll(
       async (within) => {
@@ -166,7 +165,7 @@ async function untilThere(
   let kubeletUp = from;
   const nudgeAfter = [...nudgesAfterMs(pod, anew)];
   let since: { readonly identity: string; readonly at: number } | null = null;
-  using budget = deadline(waiting(say`starting ${say`${pod.role} on ${pod.machine.name}`}{@wait}`), START_BUDGET_MS, signal);
+  using budget = deadline(say`starting ${say`${pod.role} on ${pod.machine.name}`}{@wait}`, START_BUDGET_MS, signal);
   try {
     return await poll(
       async (within) => {

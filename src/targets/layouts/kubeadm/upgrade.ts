@@ -1,8 +1,7 @@
 // Upgrading nodes with kubeadm, and what a roll back needs to have before.
 
-import { FiredrillError } from "../../../core/errors.ts";
+import { errorAs, errorOf, FiredrillError } from "../../../core/errors.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
-import { errorAs, errorOf } from "../../../core/recorded.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import type { Json } from "../../../util/json.ts";
 import type { NodeMachine, NodeResult } from "../../access/node-access.ts";
@@ -64,9 +63,9 @@ export const kubeadmUpgrade: UpgradeProcedures = {
     describe: ({ tag }, machine) =>
       commandOn(machine, `tar manifests, pki, kubeconfigs, the kubelet's settings and the programs into ${upgradeAside(tag)}`),
     needs: (_op, machine) => [
-      needsPrograms(machine, ["tar", "cmp", "find"], "keep what an upgrade changes, and put it back"),
+      needsPrograms(machine, ["tar", "cmp", "find"], say`keep what an upgrade changes, and put it back`),
       // Packed and unpacked once, side by side for a moment.
-      needsNodeSpace(machine, OWN, "keep what an upgrade changes", (bytes) => 2 * bytes, [PKI, ...PROGRAMS]),
+      needsNodeSpace(machine, OWN, say`keep what an upgrade changes`, (bytes) => 2 * bytes, [PKI, ...PROGRAMS]),
     ],
   },
   node: {
@@ -75,9 +74,9 @@ export const kubeadmUpgrade: UpgradeProcedures = {
       [printArgv(kubeadmArgv(op)), `cp ${op.binaries}/{kubeadm,kubelet,kubectl} over the node's`, "systemctl restart kubelet"]
         .map((command) => commandOn(machine, command))
         .join(" && "),
-    needs: (op, machine) => [needsNewPrograms(machine, op), needsPrograms(machine, ["systemctl"], "restart the kubelet")],
+    needs: (op, machine) => [needsNewPrograms(machine, op), needsPrograms(machine, ["systemctl"], say`restart the kubelet`)],
   },
-  etcdNeeds: (machine, dataDir) => [needsNodeSpace(machine, KUBEADM_COPIES, "upgrade etcd", (bytes) => bytes, [dataDir])],
+  etcdNeeds: (machine, dataDir) => [needsNodeSpace(machine, KUBEADM_COPIES, say`upgrade etcd`, (bytes) => bytes, [dataDir])],
   rollBackNeeds: (machine) => [needsImages(machine)],
   stateOf,
   abort: (machine, signal) =>
@@ -163,7 +162,7 @@ function needsNewPrograms(machine: NodeMachine, op: UpgradePlanOp | UpgradeNodeO
   return {
     on: machine.name,
     what: `${PROGRAMS.join(", ")} ${op.version}`,
-    purpose: "be upgraded",
+    purpose: say`be upgraded`,
     find: async (signal): Promise<Found> => {
       const why = await lacksPrograms(machine, op, signal);
       return why === null ? { ok: true, found: op.binaries } : { ok: false, found: why, cure: programsCure(op) };
@@ -184,8 +183,8 @@ done`;
 function needsImages(machine: NodeMachine): NeedCheck {
   return {
     on: machine.name,
-    what: "the images of its control plane",
-    purpose: "go back",
+    what: say`the images of its control plane`,
+    purpose: say`go back`,
     find: async (signal): Promise<Found> => {
       const names = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
       const manifests = names.flatMap((name) => [`${MANIFESTS}/${name}.yaml`, `${HELD}/${name}.yaml`]);

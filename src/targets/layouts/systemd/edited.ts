@@ -1,6 +1,6 @@
 // Other settings for one start of an etcd whose settings are in its environment, its command line, or both.
 
-import { errorOf } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { additionsOf, EDITED_ENVIRONMENT } from "./unit-scripts.ts";
 

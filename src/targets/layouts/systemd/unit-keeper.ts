@@ -21,7 +21,7 @@ done`;
 export function kubeletKeeper(machine: NodeMachine): Keeper {
   return {
     ...unitKeeper({ machine, role: "kubelet", unit: "kubelet" }),
-    needs: [needsPrograms(machine, ["systemctl"], "stop and start the kubelet")],
+    needs: [needsPrograms(machine, ["systemctl"], say`stop and start the kubelet`)],
     deadMan: { stop: () => null, start: ["dm_start_kubelet"], wait: null },
   };
 }
@@ -32,7 +32,7 @@ export function etcdUnitKeeper(machine: NodeMachine, unit: string, program: stri
   const keeper = unitKeeper(etcd);
   return {
     ...keeper,
-    needs: [needsPrograms(machine, ["systemctl"], "stop and start etcd")],
+    needs: [needsPrograms(machine, ["systemctl"], say`stop and start etcd`)],
     describeStop: (how) => `${keeper.describeStop(how)} (and keep it from being started)`,
     deadMan: { stop: (how) => ["stop_unit", unit, how], start: ["release_unit", unit], wait: ["dm_await", "etcd"] },
     startWith: (args, _scan, scanner, signal) => startEditedUnit(etcd, args, scanner, signal),

@@ -1,7 +1,7 @@
 // Processes that systemd keeps up: a node's kubelet, and an etcd that is a service. systemd starts them again when they end by themselves, so that
 // stopping them is systemd's to do. Pods' containers go on without their kubelet. An etcd is held back besides, until it is started again.
 
-import { errorOf, waiting } from "../../../core/recorded.ts";
+import { errorOf } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
@@ -92,7 +92,7 @@ async function service(
 /** Waits until its process is there, or gone. */
 async function until(on: Unit, running: boolean, context: Scanner, signal: AbortSignal): Promise<void> {
   const { machine, role } = on;
-  using budget = deadline(waiting(say`${role} on ${machine.name}`), BUDGET_MS, signal);
+  using budget = deadline(say`${role} on ${machine.name}`, BUDGET_MS, signal);
   try {
     await poll(async (within) => ((await processesOf(on, context, within)).length > 0 === running ? true : undefined), {
       everyMs: LOOK_EVERY_MS,

@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
+import { errorOf } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";

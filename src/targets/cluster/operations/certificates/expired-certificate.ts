@@ -1,7 +1,7 @@
 // A certificate once more, with a past in place of its future. On the node no program could write it: openssl takes other dates than "from now on" only from
 // 3.4. The authority's key stays there, and signs what is put together here.
 import { X509Certificate } from "node:crypto";
-import { errorOf } from "../../../../core/recorded.ts";
+import { errorOf } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
 
 const SEQUENCE = 0x30;

@@ -1,8 +1,9 @@
 // What drills do with a node's certificates. Everything happens on the node: no key leaves it, not even into a copy of ours elsewhere.
 
+import { errorOf } from "../../../../core/errors.ts";
 import type { certificateOperations } from "../../../../core/operations/certificates.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
-import { errorOf, recorded } from "../../../../core/recorded.ts";
+import { recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
@@ -53,7 +54,7 @@ export function certificateFamily({ layout, machineOf }: Places): Family<NamesOf
             machineOf(node),
             `openssl dgst -sign ${authority}.key; write ${apiServer}.crt with the same names and key, serial ${serial}, valid until yesterday`,
           ),
-        needs: ({ node }) => [needsPrograms(machineOf(node), ["openssl", "base64"], "sign an expired certificate")],
+        needs: ({ node }) => [needsPrograms(machineOf(node), ["openssl", "base64"], say`sign an expired certificate`)],
         deadMan: byGuardian,
       },
       "pki.bringBack": {
@@ -101,7 +102,7 @@ async function waitServed(
   certificates: OpOf<"wait.served">["certificates"],
   signal: AbortSignal,
 ): Promise<Json> {
-  using budget = deadline("certificates being served", SERVED_MS, signal);
+  using budget = deadline(say`certificates being served`, SERVED_MS, signal);
   for (;;) {
     const seen = await Promise.all(
       certificates.map(async ({ name, serial }) => ({

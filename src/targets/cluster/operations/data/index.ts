@@ -1,9 +1,8 @@
 // What drills do to the data of an etcd member while it is down.
 
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { dataOperations } from "../../../../core/operations/data.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { errorOf } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { membersOn } from "../../../../core/view.ts";
 import { type Message, say } from "../../../../text/say.ts";
@@ -54,7 +53,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
         describe: (op) => commands(op, (data, aside) => [["cp", "-a", data, `${aside}/member`]]),
         needs: ({ member }) => {
           const { machine, dataDir } = memberOf(member);
-          return [needsNodeSpace(machine, dataDir, "copy etcd's data", (size) => size + HEADROOM_KIB * 1024, [`${dataDir}/member`])];
+          return [needsNodeSpace(machine, dataDir, say`copy etcd's data`, (size) => size + HEADROOM_KIB * 1024, [`${dataDir}/member`])];
         },
         deadMan: byGuardian,
       },

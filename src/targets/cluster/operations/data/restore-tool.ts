@@ -2,8 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { machine as processor } from "node:os";
 import { basename } from "node:path";
-import { FiredrillError } from "../../../../core/errors.ts";
-import { errorOf } from "../../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";

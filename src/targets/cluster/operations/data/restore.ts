@@ -3,9 +3,8 @@
 
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
-import { errorOf } from "../../../../core/recorded.ts";
 import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import { formatSize, timeForSize } from "../../../../util/size.ts";
@@ -141,7 +140,7 @@ export function restoreNeeds(
 ): readonly NeedCheck[] {
   const needed = async (_measured: number, signal: AbortSignal): Promise<number> =>
     restoreBytes(await snapshotBytes(snapshot, before, context.look, signal));
-  return [needsRestoreTool(member, context), needsNodeSpace(member.machine, member.dataDir, "restore a snapshot", needed)];
+  return [needsRestoreTool(member, context), needsNodeSpace(member.machine, member.dataDir, say`restore a snapshot`, needed)];
 }
 
 /** The tool that restores a snapshot there, whichever that is. */
@@ -149,7 +148,7 @@ function needsRestoreTool(member: ClusterMember, context: ClusterContext): NeedC
   return {
     on: member.machine.name,
     what: RESTORE_TOOL,
-    purpose: "restore a snapshot",
+    purpose: say`restore a snapshot`,
     find: async (signal): Promise<Found> => {
       const tool = await findRestoreTool(member, context, signal);
       return "lacks" in tool ? { ok: false, found: tool.lacks, cure: tool.cure } : { ok: true, found: tool.source };

@@ -3,6 +3,7 @@
 
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
+import { say } from "../../../../text/say.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -95,7 +96,7 @@ async function ownWay(
   ports: Cut["ports"],
   signal: AbortSignal,
 ): Promise<ReturnType<typeof ownWayRules>> {
-  using limit = deadline("asking peers for our way in", PEERS_MS, signal);
+  using limit = deadline(say`asking peers for our way in`, PEERS_MS, signal);
   const [here, ...there] = await Promise.all([
     machine.access.ownConnections(signal),
     ...peers.map(async ({ access }) => access.ownConnections(limit.signal).catch(() => [])),

@@ -2,8 +2,8 @@
 // the connections that were dialled over it, also of those that were there before. While nobody serves the queue, the packet filter lets everything
 // pass: when the process dies, the link is fast again.
 
+import { errorOf } from "../../../../core/errors.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
-import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";

@@ -2,7 +2,7 @@
 // of the filter table, or of the mangle table for queues; with nft in a table of our own, whose chains come before everybody else's. Either way they come
 // before any rule that lets established connections pass, and queues before anything that drops: what comes out of one is asked no rule of its table any more.
 import { isIP, isIPv6 } from "node:net";
-import { errorOf } from "../../../../core/recorded.ts";
+import { errorOf } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";

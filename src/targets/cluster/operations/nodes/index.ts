@@ -1,11 +1,11 @@
 // The taint that lets a lost node's volumes go. On a node that runs it would have two machines write to one volume, so it is put on only where the machine is
 // proved to be off.
 
+import { errorOf } from "../../../../core/errors.ts";
 import { FENCE_LABEL, type KubeClient } from "../../../../core/kube.ts";
 import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube-objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { nodeOperations } from "../../../../core/operations/nodes.ts";
-import { errorOf, waiting } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -70,7 +70,7 @@ async function untilOff(node: string, machineOf: MachineOf, signal: AbortSignal)
     say`switch it off first, and name a command that tells: power.isOff in the profile`,
   );
   if (isOff === null) throw refusal;
-  using budget = deadline(waiting(say`node "${node}" to be ${"off"}`), OFF_MS, signal);
+  using budget = deadline(say`node "${node}" to be ${"off"}`, OFF_MS, signal);
   try {
     await poll(async (within) => ((await isOff(within)) ? true : undefined), { everyMs: LOOK_EVERY_MS, signal: budget.signal });
   } catch (error) {

@@ -1,9 +1,9 @@
 // Power of nodes: done and answered by whoever powers the machine, so that it also works for one that is off.
 
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { powerOperations } from "../../../../core/operations/power.ts";
-import { errorOf, recorded, waiting } from "../../../../core/recorded.ts";
+import { recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import type { MachineView } from "../../../../core/view.ts";
 import { say } from "../../../../text/say.ts";
@@ -120,7 +120,7 @@ async function seen(
   const power = await machine.access.power(signal).catch(() => null);
   signal.throwIfAborted();
   if (power !== "running") return { power, boot: null };
-  using budget = deadline(waiting(say`a look at ${machine.name}`), SCAN_MS, signal);
+  using budget = deadline(say`a look at ${machine.name}`, SCAN_MS, signal);
   const boot = await context.scan(machine, budget.signal).then(
     (scan) => scan.boot,
     () => null,
@@ -131,7 +131,7 @@ async function seen(
 
 /** Waits until the machine can be asked; gives its boot identity. */
 async function bootOf(machine: NodeMachine, context: Pick<ClusterContext, "scan">, signal: AbortSignal): Promise<string> {
-  using budget = deadline(waiting(say`an answer of ${machine.name}`), BOOT_BUDGET_MS, signal);
+  using budget = deadline(say`an answer of ${machine.name}`, BOOT_BUDGET_MS, signal);
   return await poll(
     async (within) => {
       try {

@@ -1,10 +1,9 @@
 // Waiting for nodes. The API's word is not enough: what it says of a node that was off stays "ready" until somebody notices, so the node's lease must
 // have been renewed by the kubelet that runs now.
 
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
 import type { KubeObject, Node } from "../../../../core/kube-objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { errorOf, errorText } from "../../../../core/recorded.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
@@ -43,7 +42,7 @@ export async function waitNodesReady(
 ): Promise<Json> {
   const from = monoMs();
   const waiting = new Map<string, Text>(op.nodes.map((name) => [name, say`not looked at yet`]));
-  using budget = deadline("the nodes being ready", BUDGET_MS, signal);
+  using budget = deadline(say`the nodes being ready`, BUDGET_MS, signal);
   try {
     await poll(
       async (within) => {

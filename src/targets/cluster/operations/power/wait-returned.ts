@@ -1,12 +1,11 @@
 // After all machines were off: what is back when, and what is kept from it.
 
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import { isComponentUp, type KubeView } from "../../../../core/kube.ts";
 import { isPodHealthy, type Pod } from "../../../../core/kube-objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { ReturningWorkload } from "../../../../core/operations/power.ts";
 import { ownerOf } from "../../../../core/pod-owner.ts";
-import { errorOf } from "../../../../core/recorded.ts";
 import type { ClusterView } from "../../../../core/view.ts";
 import { joinTexts, some } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
@@ -26,7 +25,7 @@ const FIRST_PROCESS = 1;
 
 /** Gives each part in the order in which it came back, with its time since the first machine ran. */
 export async function waitReturned(op: ReturnedOp, context: ClusterContext, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  using limit = deadline("everything being back", op.timeoutMs, signal);
+  using limit = deadline(say`everything being back`, op.timeoutMs, signal);
   const boots = await bootTimes(op.nodes, machineOf, limit.signal);
   const startedMs = monoMs() - boots.ageMs;
   const order: Back[] = [];

@@ -1,8 +1,8 @@
 // Stopping, starting and freezing etcd members and Kubernetes components, through whatever keeps them up; and killing a container.
 
+import { errorOf } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { processOperations } from "../../../../core/operations/processes.ts";
-import { errorOf } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { EtcdKeeper, Keeper } from "../../../layouts/keeper.ts";

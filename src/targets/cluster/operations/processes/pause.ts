@@ -1,6 +1,6 @@
 // Freezing a process and letting it go on: signals, which work the same whatever keeps it up.
 
-import { errorOf, waiting } from "../../../../core/recorded.ts";
+import { errorOf } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -52,7 +52,7 @@ async function untilStopped(
   signal: AbortSignal,
 ): Promise<void> {
   using budget = deadline(
-    waiting(say`${wanted ? "SIGSTOP" : "SIGCONT"} of ${say`${component.role} on ${component.machine.name}`}{@signal}`),
+    say`${wanted ? "SIGSTOP" : "SIGCONT"} of ${say`${component.role} on ${component.machine.name}`}{@signal}`,
     SIGNAL_BUDGET_MS,
     signal,
   );

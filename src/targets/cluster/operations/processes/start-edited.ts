@@ -1,7 +1,7 @@
 // Starting an etcd member with settings that are not its own. Its own are kept, and are what the next plain start goes by.
 
+import { errorOf } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { errorOf, waiting } from "../../../../core/recorded.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -52,7 +52,7 @@ export async function startEdited(
  * connections that the leader's snapshot replaces, and then it serves nobody until its request time-out is over, 7 s with a kubeadm cluster's settings.
  */
 async function untilJoined(member: ClusterMember, context: ClusterContext, signal: AbortSignal): Promise<void> {
-  using budget = deadline(waiting(say`"${member.name}" joining`), JOINED_BUDGET_MS, signal);
+  using budget = deadline(say`"${member.name}" joining`, JOINED_BUDGET_MS, signal);
   let savedAt: number | null = null;
   try {
     await poll(

@@ -1,9 +1,9 @@
 // The host's own network: its service, its routes, and whether pods are still reached.
 
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { routeOperations } from "../../../../core/operations/routes.ts";
-import { errorOf, recorded, waiting } from "../../../../core/recorded.ts";
+import { recorded } from "../../../../core/recorded.ts";
 import type { Residue } from "../../../../core/target.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
@@ -31,7 +31,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
   const run = (node: string, call: string, args: readonly string[], options: ScriptOptions, signal: AbortSignal): Promise<string> =>
     runScript(machineOf(node), `${ROUTE_FUNCTIONS}\n${call} "$@"`, args, options, signal);
   const needsIp = ({ node }: { readonly node: string }): readonly NeedCheck[] => [
-    needsPrograms(machineOf(node), ["ip", "grep", "sed", "tr"], "write routes down and put them back"),
+    needsPrograms(machineOf(node), ["ip", "grep", "sed", "tr"], say`write routes down and put them back`),
   ];
   return {
     operations: {
@@ -69,7 +69,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
       "network.restart": {
         perform: ({ node, service }, signal) => restartNetwork(machineOf(node), service, signal),
         describe: ({ node, service }) => `${via(node)} systemctl restart ${service}`,
-        needs: ({ node }) => [needsPrograms(machineOf(node), ["systemctl"], "restart the network service")],
+        needs: ({ node }) => [needsPrograms(machineOf(node), ["systemctl"], say`restart the network service`)],
         deadMan: byGuardian,
       },
       "wait.podsReached": {
@@ -78,7 +78,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
         describe: ({ node, timeoutMs }) =>
           `wait until pods on ${machineOf(node).name} are reached from pods on other nodes, ${timeoutMs / 1000} s at most`,
         needs: ({ observers }) =>
-          observers.map(({ node }) => needsPrograms(machineOf(node), ["nsenter", "bash", "timeout"], "reach pods from a pod")),
+          observers.map(({ node }) => needsPrograms(machineOf(node), ["nsenter", "bash", "timeout"], say`reach pods from a pod`)),
         deadMan: skipped,
       },
     },
@@ -109,7 +109,7 @@ async function restartNetwork(machine: NodeMachine, service: string, signal: Abo
     { timeoutMs: ROUTES_MS, what: say`restarting ${service}` },
     signal,
   );
-  using budget = deadline(waiting(say`${service} running again`), SERVICE_MS, signal);
+  using budget = deadline(say`${service} running again`, SERVICE_MS, signal);
   try {
     await poll(
       async (within) => {
@@ -139,7 +139,7 @@ async function waitPodsReached(
   const startedMs = monoMs();
   const reached = new Map<string, number>();
   let waiting = [...pods];
-  using budget = deadline("pods being reached", timeoutMs, signal);
+  using budget = deadline(say`pods being reached`, timeoutMs, signal);
   try {
     await poll(
       async (within) => {

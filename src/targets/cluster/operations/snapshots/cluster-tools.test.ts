@@ -4,7 +4,8 @@ import { basename, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { say } from "../../../../text/say.ts";
 import type { NodeResult } from "../../../access/node-access.ts";
 import type { ClusterContext } from "../../context.ts";
 import { clusterTools } from "./cluster-tools.ts";
@@ -32,7 +33,7 @@ function context(own: string | null, image: string, inside: string | null): Clus
     writeFileSync(to, `#!/bin/sh\necho "${lines}"\n`);
   };
   const tools = async () => {
-    if (own === null) throw new FiredrillError("TOOL_MISSING", "no etcd here");
+    if (own === null) throw errorOf("TOOL_MISSING", say`no etcd here`);
     return { version: own, source: "PATH" };
   };
   // Only what finding programs uses.

@@ -2,8 +2,7 @@
 
 import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { FiredrillError } from "../../../../core/errors.ts";
-import { errorOf } from "../../../../core/recorded.ts";
+import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
 import { runScript } from "../../../access/run-script.ts";
 import type { EtcdProgram } from "../../../layouts/keeper.ts";

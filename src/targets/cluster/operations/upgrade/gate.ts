@@ -1,11 +1,10 @@
 // The gates of an upgrade: is a node drained before it is touched, and whole before the next one is?
 
 import { drainFilter } from "../../../../core/drain-filter.ts";
-import { FiredrillError } from "../../../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
 import { componentOf } from "../../../../core/kube.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../../../core/kube-objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { errorOf, errorText, waiting } from "../../../../core/recorded.ts";
 import { joinTexts, some } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
@@ -47,7 +46,7 @@ export async function requireDrained(node: string, context: Pick<ClusterContext,
 /** Waits until nothing is missing, for a moment; throws NOT_ACCOMPLISHED, naming what is, when the time is up. */
 export async function passGate(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
-  using budget = deadline(waiting(say`the gate after ${op.node}`), op.timeoutMs, signal);
+  using budget = deadline(say`the gate after ${op.node}`, op.timeoutMs, signal);
   let goodSince: number | null = null;
   for (;;) {
     const missing = await missingAt(op, machine, context, signal).catch((error: unknown): readonly Text[] => {

@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
+import { errorOf } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
-import { errorOf } from "../core/recorded.ts";
 import { say } from "../text/say.ts";
 import type { CommandHelp } from "./command.ts";
-import { LANG_OPTION } from "./lang.ts";
+import { errorLanguage, LANG_OPTION } from "./lang.ts";
 import { renderError } from "./render-error.ts";
-import { spokenError } from "./spoken-error.ts";
 
 const HELP: CommandHelp = { name: "run", summary: "", usage: "", options: [LANG_OPTION], examples: [], exitCodes: [] };
 const inUse = errorOf(
@@ -17,8 +16,7 @@ const inUse = errorOf(
 async function printed(help: CommandHelp, args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<string> {
   let out = "";
   const io = { stderr: { write: (text: string) => void (out += text), columns: 80 }, color: false, env };
-  const { error, next } = await spokenError(inUse, help, args, io);
-  expect(renderError(error, io, next)).toBe(EXIT.refused);
+  expect(renderError(inUse, io, await errorLanguage(io, help, args))).toBe(EXIT.refused);
   return out;
 }
 
