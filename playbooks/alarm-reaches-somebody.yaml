@@ -33,7 +33,7 @@ spec:
       detection: 10m
       of: acknowledged
       alert: ${{ parameters.alert }}
-      source: "Replace by your own: the time in which somebody on call has to answer"
+      source: "Replace with your own: the time in which somebody on call has to answer"
   alerting:
     prometheus: ${{ parameters.prometheus }}
     receiver: ${{ parameters.receiver }}

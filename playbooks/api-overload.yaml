@@ -29,12 +29,12 @@ spec:
     - id: clients-served
       availability: 90%
       probes: [ordinary-client]
-      source: "Replace by your own: how many reads may fail while the API is overloaded"
+      source: "Replace with your own: how many reads may fail while the API is overloaded"
     - id: api-back
       rto: 2m
       of: serviceRestored
       probes: [api-read, scheduling]
-      source: "Replace by your own: the flood itself is part of this time"
+      source: "Replace with your own: the flood itself is part of this time"
   probes:
     # Not as an administrator, whom the API never lets wait.
     ordinary-client: { type: api-read, as: ordinary-client, every: 200ms, deadline: 5s }

@@ -30,7 +30,7 @@ spec:
       rto: 90s
       of: serviceRestored
       probes: [watch]
-      source: "Replace by your own: controllers live on watches"
+      source: "Replace with your own: controllers live on watches"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"

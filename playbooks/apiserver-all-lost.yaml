@@ -20,12 +20,12 @@ spec:
       rto: 60s
       of: serviceRestored
       probes: [api-read, api-write]
-      source: "Replace by your own: how long nobody may be able to deploy or heal"
+      source: "Replace with your own: how long nobody may be able to deploy or heal"
     - id: scheduling-back
       rto: 90s
       of: serviceRestored
       probes: [scheduling]
-      source: "Replace by your own: the scheduler may have to win its lease anew after the API is back"
+      source: "Replace with your own: the scheduler may have to win its lease again after the API is back"
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored

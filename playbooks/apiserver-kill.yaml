@@ -30,7 +30,7 @@ spec:
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored
-      source: "Replace by your own: the time you may run one failure from an outage"
+      source: "Replace with your own: the time you may run one failure from an outage"
   probes:
     api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
     api-write: { type: api-write, through: front, every: 50ms, deadline: 1s }

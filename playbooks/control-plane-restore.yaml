@@ -23,7 +23,7 @@ spec:
       of: serviceRestored
       probes: [api-read, api-write]
       step: Lose all data and restore it
-      source: "Replace by your own: how long the control plane may be gone"
+      source: "Replace with your own: how long the control plane may be gone"
     - id: caches-agree
       rto: 5m
       of: dataVerified
@@ -37,7 +37,7 @@ spec:
     - id: lost-since-the-snapshot
       rpo: 60s
       step: Lose all data and restore it
-      source: "Replace by your own: what is written after the last snapshot is lost, so this is the interval of your backups"
+      source: "Replace with your own: what is written after the last snapshot is lost, so this is the interval of your backups"
   probes:
     api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
     api-write: { type: api-write, through: front, every: 100ms, deadline: 1s }

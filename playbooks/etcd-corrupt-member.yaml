@@ -18,7 +18,7 @@ spec:
     - id: members-agree-again
       rto: 2m
       of: dataVerified
-      source: "Replace by your own: how long wrong reads may be served"
+      source: "Replace with your own: how long wrong reads may be served"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"

@@ -17,7 +17,7 @@ spec:
       rto: 2s
       of: serviceRestored
       probes: [etcd-write]
-      source: "Replace by your own: how long a write may wait during maintenance"
+      source: "Replace with your own: how long a write may wait during maintenance"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"

@@ -24,7 +24,7 @@ spec:
     - id: redundancy-back
       rto: 10m
       of: redundancyRestored
-      source: "Replace by your own: the time you may run one failure from an outage"
+      source: "Replace with your own: the time you may run one failure from an outage"
     - id: little-lost
       rpo: 1s
       source: "The leader knows best what was acknowledged. With survivor: follower, the last writes may be missing, as on a bad day"

@@ -27,7 +27,7 @@ spec:
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored
-      source: "Replace by your own: the time you may run one failure from an outage"
+      source: "Replace with your own: the time you may run one failure from an outage"
   probes:
     etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
     etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }

@@ -6,7 +6,7 @@ metadata:
   title: A node goes silent
   description: >-
     The machine is gone: no heartbeat, no goodbye. The controller manager waits for its grace period, taints the
-    node, and evicts its pods when their tolerations run out; only then are they placed anew. Challenges the
+    node, and evicts its pods when their tolerations run out; only then are they rescheduled. Challenges the
     assumption that Kubernetes moves pods at once.
   owner: platform-sre
   cadence: quarterly

@@ -21,16 +21,16 @@ spec:
       of: serviceRestored
       probes: [etcd-write]
       step: Lose all data and restore it
-      source: "Replace by your own: how long the control plane may be gone"
+      source: "Replace with your own: how long the control plane may be gone"
     - id: redundancy-back
       rto: 10m
       of: redundancyRestored
       step: Lose all data and restore it
-      source: "Replace by your own: the time you may run one failure from an outage"
+      source: "Replace with your own: the time you may run one failure from an outage"
     - id: lost-since-the-snapshot
       rpo: 60s
       step: Lose all data and restore it
-      source: "Replace by your own: what is written after the last snapshot is lost, so this is the interval of your backups"
+      source: "Replace with your own: what is written after the last snapshot is lost, so this is the interval of your backups"
   probes:
     etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
     etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }

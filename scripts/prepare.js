@@ -105,7 +105,7 @@ function run(file, args, env) {
 
 mendGlobalClone();
 if (!existsSync(at("node_modules/rolldown"))) {
-  process.stderr.write("firedrill: what builds it is not installed\n  next: run `npm ci`, with development dependencies\n");
+  process.stderr.write("firedrill: the build tools are not installed\n  next: run `npm ci`, with development dependencies\n");
   process.exit(1);
 }
 await build();

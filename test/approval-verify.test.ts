@@ -163,6 +163,6 @@ test("a plan that had a secret in it is not taken for another one", async () => 
 test("a run without an approval verifies as before, unless signers are given and it broke something in production", async () => {
   expect(await verified({ operator: null })).toEqual({ checks: [], notChecked: [] });
   expect((await verified({ operator: null }, [])).checks).toEqual([
-    "FAIL approval: nobody approved this run, although it broke something in production",
+    "FAIL approval: this run was not approved, although it broke something in production",
   ]);
 });

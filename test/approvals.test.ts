@@ -168,7 +168,7 @@ test("one key under two names is one person", async () => {
 });
 
 test("production with allowed signers wants an approval; without, and elsewhere, nobody is asked", async () => {
-  expect((await prepared(null)).refused).toContain("nobody has approved this run");
+  expect((await prepared(null)).refused).toContain("this run is not approved");
   const { approvers: _approvers, ...asBefore } = target;
   expect((await prepared(null, asBefore)).refused).toBeNull();
 });

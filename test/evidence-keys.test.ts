@@ -56,11 +56,11 @@ describe("keys", () => {
     const before = readFileSync(join(cwd, "a.key"), "utf8");
     expect(await cli(init, ["--out", "a.key", "--public", "b.pub"])).toMatchObject({
       code: 2,
-      err: expect.stringContaining('"a.key" is there already'),
+      err: expect.stringContaining('"a.key" already exists'),
     });
     expect(await cli(init, ["--out", "b.key", "--public", "a.pub"])).toMatchObject({
       code: 2,
-      err: expect.stringContaining('"a.pub" is there already'),
+      err: expect.stringContaining('"a.pub" already exists'),
     });
     expect(readFileSync(join(cwd, "a.key"), "utf8")).toBe(before);
     expect(await cli(init, ["--out", "b.key", "--public", "a.key/b.pub"])).toMatchObject({ code: 2 });

@@ -465,7 +465,7 @@ describe("sealing", () => {
     using run = whole.copy();
     const { known, pem } = stranger();
     expect(sealRun(run.dir, parseSigner(pem, "x", undefined)).warnings).toEqual([
-      `signed anew by key ${known.keyId}; before it was signed by key ${run.signer.keyId}`,
+      `signed again by key ${known.keyId}; before it was signed by key ${run.signer.keyId}`,
     ]);
     expect([run.verify().ok, run.verify([known]).ok]).toEqual([false, true]);
   });
@@ -491,13 +491,11 @@ describe("sealing", () => {
     const cut = lines.slice(0, 400);
     run.writeLines([...cut, chainedAfter(cut, { type: "run.sealed", data: { events: 400 } })]);
     const before = run.read("SHA256SUMS");
-    expect(sealRun(run.dir, run.signer).warnings).toEqual([
-      "events.jsonl is not the journal that SHA256SUMS lists; nothing was sealed anew",
-    ]);
+    expect(sealRun(run.dir, run.signer).warnings).toEqual(["events.jsonl is not the journal that SHA256SUMS lists; nothing was resealed"]);
     expect(run.read("SHA256SUMS").equals(before)).toBe(true);
   });
 
-  test("a journal that a recovery continued after its seal is sealed anew", () => {
+  test("a journal that a recovery continued after its seal is resealed", () => {
     using run = whole.copy();
     const lines = run.lines();
     for (const body of [

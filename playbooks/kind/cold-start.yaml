@@ -21,11 +21,11 @@ spec:
       rto: 5m
       of: serviceRestored
       probes: [api-read]
-      source: "Replace by your own: how long your services live without a control plane, machines switched on included"
+      source: "Replace with your own: how long your services live without a control plane, machines switched on included"
     - id: redundancy-back
       rto: 10m
       of: redundancyRestored
-      source: "Replace by your own: how long a site may take to be whole again after a power cut"
+      source: "Replace with your own: how long a site may take to be whole again after a power cut"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"

@@ -21,7 +21,7 @@ spec:
       rto: 2m
       of: serviceRestored
       probes: [etcd-write]
-      source: "Replace by your own: how long the control plane may be gone. It lasts as long as the majority is away"
+      source: "Replace with your own: how long the control plane may be gone. It lasts as long as the majority is away"
     - id: api-back
       rto: 3m
       of: serviceRestored
@@ -33,7 +33,7 @@ spec:
     - id: redundancy-back
       rto: 5m
       of: redundancyRestored
-      source: "Replace by your own: the time you may run one failure from an outage"
+      source: "Replace with your own: the time you may run one failure from an outage"
   probes:
     etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
     api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }

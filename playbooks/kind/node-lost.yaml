@@ -7,7 +7,7 @@ metadata:
   description: >-
     A hypervisor hangs or a machine loses its network: no heartbeat, no goodbye, and every connection to it
     stays open. The controller manager waits for its grace period, taints the node, and evicts its pods when
-    their tolerations run out; only then are they placed anew. Challenges the assumption that Kubernetes
+    their tolerations run out; only then are they rescheduled. Challenges the assumption that Kubernetes
     moves pods at once.
   owner: platform-sre
   cadence: quarterly

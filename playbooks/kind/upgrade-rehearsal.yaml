@@ -7,7 +7,7 @@ metadata:
   description: >-
     Control planes, then workers, one at a time: drained, upgraded with kubeadm, let back in and looked at
     before the next. A snapshot is the way back, and a node that does not pass its gate starts it. Shows how
-    long an upgrade takes and what it costs, on a cluster that is thrown away. The new programs lie on the
+    long an upgrade takes and what it costs, on a disposable cluster. The new programs lie on the
     nodes; see the notes of the drill.
   owner: platform-sre
   cadence: half-yearly
@@ -24,7 +24,7 @@ spec:
     - id: api-availability
       availability: 99%
       probes: [api-read]
-      source: "Replace by your own: what your API may cost while it is upgraded, one of three at a time"
+      source: "Replace with your own: what your API may cost while it is upgraded, one of three at a time"
     - id: workloads-back
       rto: 5m
       of: serviceRestored

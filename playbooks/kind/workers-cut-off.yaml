@@ -31,7 +31,7 @@ spec:
     - id: redundancy-back
       rto: 5m
       of: redundancyRestored
-      source: "Replace by your own: the time you may run one failure from an outage"
+      source: "Replace with your own: the time you may run one failure from an outage"
   probes:
     api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
     workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }

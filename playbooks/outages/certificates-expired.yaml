@@ -23,11 +23,11 @@ spec:
       rto: 5m
       of: serviceRestored
       probes: [each-server]
-      source: "Replace by your own: from the first refused client until the renewed certificate is served"
+      source: "Replace with your own: from the first refused client until the renewed certificate is served"
     - id: redundancy-back
       rto: 10m
       of: redundancyRestored
-      source: "Replace by your own: the time you may run one failure from an outage"
+      source: "Replace with your own: the time you may run one failure from an outage"
   probes:
     each-server: { type: api-read, through: servers, every: 200ms, deadline: 1s }
     api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }

@@ -28,7 +28,7 @@ spec:
       rto: 2m
       of: serviceRestored
       probes: [api-read, watch]
-      source: "Replace by your own: how long a client may wait on a connection that is dead. Grafana's waited for 12 minutes"
+      source: "Replace with your own: how long a client may wait on a connection that is dead. Grafana's waited for 12 minutes"
   probes:
     etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
     api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }

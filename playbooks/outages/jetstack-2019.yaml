@@ -22,7 +22,7 @@ spec:
       rto: 2m
       of: serviceRestored
       probes: [scheduling]
-      source: "Replace by your own: how long you can do without new pods, when nodes fail and load rises meanwhile"
+      source: "Replace with your own: how long you can do without new pods, when nodes fail and load rises meanwhile"
   probes:
     scheduling: { type: pod-schedulable, every: 1s, deadline: 3s }
     api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }

@@ -24,12 +24,12 @@ spec:
       rto: 2m
       of: serviceRestored
       probes: [api-read, api-write]
-      source: "Replace by your own: how long your services live without a control plane. OpenAI's had 20 minutes, until cached DNS records expired"
+      source: "Replace with your own: how long your services live without a control plane. OpenAI's had 20 minutes, until cached DNS records expired"
     - id: scheduling-back
       rto: 3m
       of: serviceRestored
       probes: [scheduling]
-      source: "Replace by your own: the scheduler may have to win its lease anew after the API is back"
+      source: "Replace with your own: the scheduler may have to win its lease again after the API is back"
   probes:
     api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
     api-write: { type: api-write, through: front, every: 50ms, deadline: 1s }

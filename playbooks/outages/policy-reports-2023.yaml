@@ -27,7 +27,7 @@ spec:
       rto: 10m
       of: serviceRestored
       probes: [api-write]
-      source: "Replace by your own: how long nothing can be created, and no lease renewed"
+      source: "Replace with your own: how long nothing can be created, and no lease renewed"
     - id: reads-never-gone
       rto: 2s
       of: serviceRestored

@@ -25,7 +25,7 @@ spec:
       rto: 5s
       of: serviceRestored
       probes: [pod-network]
-      source: "Replace by your own: a label should interrupt nobody. Reddit was down for 314 minutes"
+      source: "Replace with your own: a label should interrupt nobody. Reddit was down for 314 minutes"
   probes:
     pod-network: { type: pod-network, every: 500ms, deadline: 2s }
     api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }

@@ -22,12 +22,12 @@ spec:
       rto: 10m
       of: serviceRestored
       probes: [workloads]
-      source: "Replace by your own: how long this service may be down. Skyscanner's was for four and a half hours"
+      source: "Replace with your own: how long this service may be down. Skyscanner's was for four and a half hours"
     - id: others-served
       rto: 10s
       of: serviceRestored
       probes: [api-read]
-      source: "Replace by your own: restoring one namespace should interrupt nobody else"
+      source: "Replace with your own: restoring one namespace should interrupt nobody else"
   probes:
     workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 500ms, deadline: 3s }
     api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }

@@ -29,7 +29,7 @@ spec:
       of: serviceRestored
       probes: [dns-pods]
       step: Keep DNS down
-      source: "Replace by your own: how long your services live without DNS. Zalando's shop returned errors for over an hour"
+      source: "Replace with your own: how long your services live without DNS. Zalando's shop returned errors for over an hour"
   probes:
     dns-pods: { type: workload-ready, namespace: kube-system, name: coredns, every: 100ms, deadline: 1s }
     api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }

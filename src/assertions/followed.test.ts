@@ -157,11 +157,11 @@ test("watch-fresh: what watches saw since the start decides, whatever the caches
     return check(fakeKube(), "watch-fresh", { seen: () => followed, [Symbol.asyncDispose]: async () => undefined });
   };
   const told = (text: string) => expect.stringMatching(new RegExp(`; ${text}$`)) as string;
-  expect(await of({})).toMatchObject({ ok: true, observed: told("watches open since the run began were told the last of 3 writes") });
+  expect(await of({})).toMatchObject({ ok: true, observed: told("watches open since the run began received the last of 3 writes") });
   expect(await of({ behindMs: { "apiserver-1": 0, "apiserver-2": 3500, "apiserver-3": null } })).toMatchObject({
     ok: false,
     observed: told(
-      "a watch open since the run began is told nothing: apiserver-2 for 3.5 s; no watch could be opened since the run began: apiserver-3",
+      "a watch open since the run began receives no events: apiserver-2 for 3.5 s; no watch could be opened since the run began: apiserver-3",
     ),
   });
   expect(await of({ lastWrittenMs: 4000 })).toMatchObject({ ok: false, observed: told("no ConfigMap could be written for 4 s") });

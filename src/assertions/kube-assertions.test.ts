@@ -314,9 +314,9 @@ test("lease-held: held, renewed while we look, and by whom", { timeout: 20_000 }
     observed: expect.stringMatching(/^scheduler-2 holds kube-scheduler and renewed it within/) as string,
   });
   kube.put("leases", lease("kube-scheduler", "3", ""));
-  expect(await look(kube, "lease-held", scheduler)).toMatchObject({ ok: false, observed: "nobody holds the lease kube-scheduler" });
+  expect(await look(kube, "lease-held", scheduler)).toMatchObject({ ok: false, observed: "the lease kube-scheduler has no holder" });
   expect((await look(kube, "lease-held")).observed).toBe(
-    "there is no lease kube-system/kube-controller-manager; nobody holds the lease kube-scheduler",
+    "there is no lease kube-system/kube-controller-manager; the lease kube-scheduler has no holder",
   );
 });
 

@@ -87,7 +87,7 @@ async function lookAt(kube: KubeClient, id: string, { target, signal }: CheckCon
   const startedMs = monoMs();
   const first = await kube.get<Lease>("leases", name, { namespace }, signal);
   if (first === null) return { ok: false, ...recorded("observed", say`there is no lease ${`${namespace}/${name}`}`) };
-  if (isFree(first)) return { ok: false, ...recorded("observed", say`nobody holds the lease ${name}`) };
+  if (isFree(first)) return { ok: false, ...recorded("observed", say`the lease ${name} has no holder`) };
   const waitMs = Math.min((first.spec?.leaseDurationSeconds ?? DEFAULT_DURATION_S) * 1000, LONGEST_MS);
   for (;;) {
     await sleep(LOOK_EVERY_MS, signal);

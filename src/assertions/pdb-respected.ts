@@ -27,7 +27,7 @@ export const pdbRespected = defineAssertion({
   id: "pdb-respected",
   title: "Disruption budgets were kept",
   summary:
-    "Watches pods and PodDisruptionBudgets through the whole run and reckons anew at every event: never fewer healthy pods (Ready and not terminating) than a budget asks for, whoever took them. When it could not be watched for more than 2 s in all, it does not hold: it is not shown. Outside a run it looks once.",
+    "Watches pods and PodDisruptionBudgets through the whole run and recomputes at every event: never fewer healthy pods (Ready and not terminating) than a budget asks for, whoever took them. When it could not be watched for more than 2 s in all, it does not hold: it is not shown. Outside a run it looks once.",
   needs: ["kube"],
   params: z.strictObject({
     namespace: z.string().min(1).optional().describe("Only budgets in this namespace."),

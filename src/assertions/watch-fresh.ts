@@ -60,9 +60,9 @@ function openSinceStart({ followed }: CheckContext): Finding {
   const never = servers.filter(([, ms]) => ms === null).map(([name]) => name);
   const behind = servers.flatMap(([name, ms]) => (ms !== null && ms > BEHIND_MS ? [say`${name} for ${formatDuration(ms)}`] : []));
   const problems: readonly Message[] = [
-    ...(behind.length === 0 ? [] : [say`a watch open since the run began is told nothing: ${joinTexts(behind)}`]),
+    ...(behind.length === 0 ? [] : [say`a watch open since the run began receives no events: ${joinTexts(behind)}`]),
     ...(never.length === 0 ? [] : [say`no watch could be opened since the run began: ${never.join(", ")}`]),
   ];
   if (problems.length > 0) return { ok: false, ...recorded("observed", joinTexts(problems, ";")) };
-  return { ok: true, ...recorded("observed", say`watches open since the run began were told the last of ${written} writes`) };
+  return { ok: true, ...recorded("observed", say`watches open since the run began received the last of ${written} writes`) };
 }

@@ -183,7 +183,7 @@ describe("report diff", () => {
     [["aaaaaa"], /name two runs/],
     [["aaaaaa", "bbbbbb", "c"], /name two runs/],
     [["aaaaaa", "zzzzzz"], /no run "zzzzzz"/],
-    [["--quarter", "2026Q3", "2026Q5"], /"2026Q5" is no quarter/],
+    [["--quarter", "2026Q3", "2026Q5"], /"2026Q5" is not a quarter/],
     [["aaaaaa", "bbbbbb", "--fail-on", "faster"], /--fail-on "faster" is not known/],
   ])("%o: a sentence", async (args, message) => {
     expect((await run(diff, ...args)).err).toMatch(message);
@@ -258,9 +258,9 @@ describe("ledger verify", () => {
 describe("ledger merge", () => {
   test("a runner's own ledger is never written over; what is no ledger is refused", async () => {
     copySamples();
-    expect((await run(merge, "reports/ledger.jsonl", "reports/ledger.jsonl")).err).toContain("is there and is no merged ledger");
+    expect((await run(merge, "reports/ledger.jsonl", "reports/ledger.jsonl")).err).toContain("exists and is not a merged ledger");
     writeFileSync(join(cwd, "x"), "nonsense\n");
-    expect((await run(merge, "out.jsonl", "x")).err).toContain('"x" is no ledger');
+    expect((await run(merge, "out.jsonl", "x")).err).toContain('"x" is not a ledger');
     expect((await run(merge, "out.jsonl", "nowhere")).code).toBe("RUN_UNKNOWN");
     expect(readdirSync(cwd)).not.toContain("out.jsonl");
   });

@@ -148,7 +148,7 @@ function processIo(): Io {
       if (process.stdin.isTTY !== true)
         throw errorOf(
           "USAGE",
-          say`a manual step needs a person at a terminal, and standard input is none`,
+          say`a manual step needs a person at a terminal, and standard input is not a terminal`,
           say`run it in a terminal, or leave the step out`,
         );
       const reader = createInterface({ input: process.stdin, output: process.stderr });

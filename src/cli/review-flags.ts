@@ -22,7 +22,7 @@ export function changeOf(
   runId: (run: string, mustHavePassed: boolean) => string,
 ): ReviewChange {
   const reviewer = one("reviewer", options.text("reviewer"), file?.reviewer);
-  if (reviewer === null) throw errorOf("USAGE", say`who reviewed is missing`, say`add --reviewer NAME, or reviewer: to the file`);
+  if (reviewer === null) throw errorOf("USAGE", say`the reviewer is missing`, say`add --reviewer NAME, or reviewer: to the file`);
   const retestedBy = options.text("retested-by");
   const retestOf = options.text("retest-of");
   return {
@@ -60,7 +60,7 @@ function movesOf(options: ParsedOptions, retestedBy: string | null): readonly Fi
     throw errorOf("USAGE", say`a finding is accepted or reopened for a reason`, say`add --note TEXT`);
   if (close.length === 0 && retestedBy !== null) throw errorOf("USAGE", say`--retested-by belongs to --close`);
   for (const id of [...close, ...accept, ...reopen])
-    if (!findingId.safeParse(id).success) throw errorOf("USAGE", say`"${id}" is no finding's id`);
+    if (!findingId.safeParse(id).success) throw errorOf("USAGE", say`"${id}" is not a finding's id`);
   return [
     ...close.map((id) => ({ id, to: "fixed", note, retestedBy }) as const),
     ...accept.map((id) => ({ id, to: "accepted", note, retestedBy: null }) as const),

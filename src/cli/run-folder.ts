@@ -9,7 +9,7 @@ import type { Io } from "./io.ts";
 export function expectFolder(io: Pick<Io, "cwd">, dir: string): void {
   if (isFolder(dir)) return;
   const shown = relative(io.cwd, dir) || ".";
-  if (existsSync(dir)) throw errorOf("RUN_UNKNOWN", say`"${shown}" is no folder`, say`name the folder that runs are in`);
+  if (existsSync(dir)) throw errorOf("RUN_UNKNOWN", say`"${shown}" is not a folder`, say`name the folder that runs are in`);
   throw errorOf("RUN_UNKNOWN", say`there is no folder "${shown}"`, say`the first run makes it`);
 }
 

@@ -19,7 +19,7 @@ export async function writeText(
     io.interrupted.throwIfAborted();
     const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
     if (code === "EEXIST" && existing === "keep") {
-      throw errorOf("USAGE", say`"${file}" is there already`, say`nothing was changed; remove it first, or name another folder`, error);
+      throw errorOf("USAGE", say`"${file}" already exists`, say`nothing was changed; remove it first, or name another folder`, error);
     }
     throw errorOf("USAGE", say`"${file}" cannot be written (${code})`, say`check the path and its permissions`, error);
   }

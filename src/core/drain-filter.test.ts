@@ -20,7 +20,7 @@ function pod(
   };
 }
 
-test("a pod that a controller makes anew goes without consent", () => {
+test("a pod that a controller recreates goes without consent", () => {
   for (const owner of ["ReplicaSet", "StatefulSet", "Job"]) expect(drainFilter(pod(owner), none)).toEqual({ action: "evict" });
 });
 

@@ -178,7 +178,7 @@ describe.each(["controller-manager", "scheduler"] as const)("failover of the %s"
   test("needs somebody to take over, and to know who works", async () => {
     const target = kubernetes();
     await perform(target, [kill(`${role}-2`)]);
-    const error = { code: "NOTHING_PICKED", message: `only one ${role.replace("-", " ")} runs, so nobody could take over` };
+    const error = { code: "NOTHING_PICKED", message: `only one ${role.replace("-", " ")} runs, so no standby could take over` };
     await expect(planOf(target, id)).rejects.toMatchObject(error);
     await perform(target, [start(`${role}-2`), ...["apiserver-1", "apiserver-2", "apiserver-3"].map(kill)]);
     await expect(planOf(target, id)).rejects.toThrow("is known to hold the lease");
@@ -205,7 +205,7 @@ describe.each(["controller-manager", "scheduler"] as const)("failover of the %s"
     expect(why(prove(seen("7@70", "h_2", 5)))).toContain("still runs");
     expect(why(prove(seen("9@90", "h_2", 5)))).toContain("runs again");
     expect(why(prove(seen("down", "h_1", 4)))).toContain("still in its name");
-    expect(why(prove(seen("down", "", 4)))).toContain("nobody holds the lease yet");
+    expect(why(prove(seen("down", "", 4)))).toContain("the lease has no holder yet");
     expect(why(prove(seen("down", "h_2", 4)))).toContain("still 4 transitions");
     expect(prove(seen("down", "h_2", 5)).proved).toBe(true);
   });

@@ -143,13 +143,13 @@ describe("a reboot", () => {
   });
 
   test("is not proved without another boot, nor by pods whose containers are from before it", async () => {
-    expect(why(await proofOf(machines(), "node-reboot", { node: "w-1" }, () => [kill("kubelet-w-1")]))).toBe("w-1 has not booted anew");
+    expect(why(await proofOf(machines(), "node-reboot", { node: "w-1" }, () => [kill("kubelet-w-1")]))).toBe("w-1 has not rebooted");
     const seen = (boot: string | null, ready: boolean, containers: readonly string[]): Json => ({
       boot,
       pods: { "demo/a": { ready, containers } },
     });
     const prove = (after: Json): Proof => bound("node-reboot").prove(seen("1", true, ["x"]), after, { node: "w-1" }, []);
-    expect(why(prove(seen(null, true, ["y"])))).toBe("w-1 has not booted anew");
+    expect(why(prove(seen(null, true, ["y"])))).toBe("w-1 has not rebooted");
     expect(why(prove(seen("2", true, ["x"])))).toBe("not ready again on w-1: demo/a");
     expect(why(prove(seen("2", true, [])))).toBe("not ready again on w-1: demo/a");
     expect(why(prove(seen("2", false, ["y"])))).toBe("not ready again on w-1: demo/a");

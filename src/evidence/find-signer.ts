@@ -43,7 +43,7 @@ function fromFile(file: string, named: string, cwd: string, passphrase: string |
     throw errorOf(
       "KEY_UNUSABLE",
       say`${named} takes the name of a file, and was given a key`,
-      say`take that key out of use: what was on a command line or in a log is no secret any more`,
+      say`take that key out of use: what was on a command line or in a log is no longer secret`,
     );
   const path = resolve(cwd, file);
   const pem = readKeyFile(path, file);

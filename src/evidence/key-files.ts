@@ -70,7 +70,7 @@ function create(path: string, shown: string, text: string, mode: number): void {
 function isThere(shown: string): FiredrillError {
   return errorOf(
     "USAGE",
-    say`"${shown}" is there already`,
+    say`"${shown}" already exists`,
     say`nothing was changed; name another file, or move that key away: what it signed needs it`,
   );
 }

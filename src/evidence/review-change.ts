@@ -61,7 +61,7 @@ export function nextRevision(
 ): Review {
   const last = before?.review ?? null;
   const decision = change.decision ?? last?.decision;
-  if (decision === undefined) throw errorOf("USAGE", say`what was decided is missing`, say`add --decision, or decision: to the file`);
+  if (decision === undefined) throw errorOf("USAGE", say`the decision is missing`, say`add --decision, or decision: to the file`);
   const findings = move(merge(last?.findings ?? [], change.findings, at), change, at);
   refuseContradiction(decision, findings);
   const history = last === null || before === null ? [] : [...last.history, { ...revisionOf(last), signature: before.signature }];

@@ -15,7 +15,7 @@ import { BUNDLE_FILE, SUMS_FILE, SUMS_SIGNATURE_FILE } from "./sums.ts";
 export function verifyReview(dir: string, keys: readonly KnownKey[]): Checked {
   const read = readReview(dir);
   if (read.review === null && read.problem === null)
-    return { checks: [], notChecked: [say`whether anybody reviewed the run (there is no review.json)`] };
+    return { checks: [], notChecked: [say`whether the run was reviewed (there is no review.json)`] };
   if (read.review === null || read.problem !== null)
     return { checks: [{ name: "review", ok: false, detail: read.problem ?? "" }], notChecked: [] };
   const { review } = read;

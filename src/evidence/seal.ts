@@ -42,7 +42,7 @@ export function sealRun(dir: string, signer: Signer | null): Sealed {
     return {
       summed: false,
       signedBy: null,
-      warnings: [`events.jsonl is not the journal that ${SUMS_FILE} lists; nothing was sealed anew`],
+      warnings: [`events.jsonl is not the journal that ${SUMS_FILE} lists; nothing was resealed`],
     };
   const signed = existsSync(join(dir, SUMS_SIGNATURE_FILE)) || existsSync(join(dir, BUNDLE_FILE));
   if (before === sums && signed && (signer === null || holds(dir, sums, signer)))
@@ -52,7 +52,7 @@ export function sealRun(dir: string, signer: Signer | null): Sealed {
       summed: false,
       signedBy: null,
       warnings: [
-        `${changed(before, sums)} changed after it was signed; ${SUMS_FILE} and its signature are left as they were and no longer fit: sign anew with --key`,
+        `${changed(before, sums)} changed after it was signed; ${SUMS_FILE} and its signature are left as they were and no longer fit: sign again with --key`,
       ],
     };
   }
@@ -64,7 +64,7 @@ export function sealRun(dir: string, signer: Signer | null): Sealed {
   writeFileAtomic(join(dir, SUMS_SIGNATURE_FILE), signer.sign(Buffer.from(sums)), MODE);
   writeFileAtomic(join(dir, BUNDLE_FILE), signBundle(payloadOf(dir, sums, signer.keyId), signer), MODE);
   const warnings =
-    previous === null || previous === signer.keyId ? [] : [`signed anew by key ${signer.keyId}; before it was signed by key ${previous}`];
+    previous === null || previous === signer.keyId ? [] : [`signed again by key ${signer.keyId}; before it was signed by key ${previous}`];
   return { summed: true, signedBy: signer.keyId, warnings };
 }
 

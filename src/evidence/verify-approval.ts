@@ -23,7 +23,7 @@ export function checkApproval(record: RunRecord, { signatures, allowedSigners } 
     const wanted = allowedSigners !== null && run.target.environment === "production" && firstFaultAt(record) !== null;
     return {
       checks: wanted
-        ? [{ name: "approval", ok: false, detail: say`nobody approved this run, although it broke something in production` }]
+        ? [{ name: "approval", ok: false, detail: say`this run was not approved, although it broke something in production` }]
         : [],
       notChecked: [],
     };

@@ -13,8 +13,14 @@ export interface FilesChecked {
   readonly listed: ReadonlyMap<string, string>;
 }
 
+/** The version that made a run, and this one. */
+interface Versions {
+  readonly ran: string | null;
+  readonly now: string;
+}
+
 /** SHA256SUMS against the folder. `rebuilt` are the files that the journal gives; a file beside SHA256SUMS may be there when it is one of them. */
-export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | null, sealed: boolean): FilesChecked {
+export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | null, sealed: boolean, versions: Versions): FilesChecked {
   if (!existsSync(join(dir, SUMS_FILE))) {
     const detail: Message = sealed
       ? say`SHA256SUMS is missing`
@@ -29,11 +35,10 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
   const files = filesOf(dir);
   const missing = [...digests.keys()].filter((name) => !files.listed.includes(name));
   const differing = [...digests].filter(([name, digest]) => files.listed.includes(name) && digestFile(join(dir, name)) !== digest);
-  const added = [
-    ...files.listed.filter((name) => !digests.has(name)),
-    ...files.odd,
-    ...files.later.filter((name) => isForeign(dir, name, rebuilt)),
-  ];
+  const foreign = files.later.filter((name) => isForeign(dir, name, rebuilt));
+  // Another version words a translated report differently, and no digest covers it.
+  const reworded = versions.ran === versions.now ? [] : foreign.filter((name) => rebuilt?.has(name));
+  const added = [...files.listed.filter((name) => !digests.has(name)), ...files.odd, ...foreign.filter((name) => !reworded.includes(name))];
   return {
     checks: [
       { name: "complete", ok: problem === null, detail: problem ?? say`SHA256SUMS lists ${counted(digests.size, "file")}` },
@@ -56,7 +61,10 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
         detail: added.length === 0 ? say`no other files` : say`files that SHA256SUMS does not list: ${some(added)}`,
       },
     ],
-    notChecked: files.ignored.map((name) => say`${name} (SHA256SUMS leaves out hidden, lock and partial files)`),
+    notChecked: [
+      ...reworded.map((name) => say`${name} (another version made the run; regenerate it before you rely on it)`),
+      ...files.ignored.map((name) => say`${name} (SHA256SUMS leaves out hidden, lock and partial files)`),
+    ],
     listed: digests,
   };
 }
@@ -70,11 +78,7 @@ function isForeign(dir: string, name: string, rebuilt: ReadonlyMap<string, strin
 }
 
 /** Each file that the journal gives, byte for byte. Where another version made the run, a difference is told, and is no fault. */
-export function checkRebuilt(
-  dir: string,
-  rebuilt: ReadonlyMap<string, string>,
-  versions: { readonly ran: string | null; readonly now: string },
-): Checked {
+export function checkRebuilt(dir: string, rebuilt: ReadonlyMap<string, string>, versions: Versions): Checked {
   const differences = [...rebuilt].flatMap(([name, text]) => {
     const there = existsSync(join(dir, name));
     const place: Message | null = there ? firstDifference(readFileSync(join(dir, name)), Buffer.from(text)) : say`missing`;
@@ -97,7 +101,7 @@ export function checkRebuilt(
       .filter(({ ok }) => !ok && !same)
       .map(
         ({ detail }) =>
-          say`whether anybody edited it: ${detail}, but version ${versions.ran ?? say`unknown`} made the run and this is version ${versions.now}`,
+          say`whether it was edited: ${detail}, but version ${versions.ran ?? say`unknown`} made the run and this is version ${versions.now}`,
       ),
   };
 }

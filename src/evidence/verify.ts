@@ -51,8 +51,8 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
     : { ...checkJournal(Buffer.alloc(0)), problem: say`missing` };
   const made = journal.problem === null ? rebuiltOf(dir, options) : null;
   const rebuilt = made !== null && typeof made !== "string" ? made : null;
-  const files = checkFiles(dir, rebuilt, journal.sealed || !existsSync(journalFile));
   const versions = { ran: journal.toolVersion, now: options.version };
+  const files = checkFiles(dir, rebuilt, journal.sealed || !existsSync(journalFile), versions);
   const same = versions.ran === versions.now;
   const compared = rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
   const record = rebuilt === null ? null : recordIn(rebuilt);

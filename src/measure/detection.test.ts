@@ -74,7 +74,7 @@ test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; ve
     objective: told(20_000, "acknowledged"),
     sights: [QUIET, [18, "received"], [40, "received"]],
     verdict: "missed",
-    says: 'Nobody acknowledged alarm "EtcdDown" within 20 s after etcd member m2 was killed; it was delivered after 8 s.',
+    says: 'Alarm "EtcdDown" was not acknowledged within 20 s after etcd member m2 was killed; it was delivered after 8 s.',
   },
   {
     name: "a rule that is not there",
@@ -84,7 +84,7 @@ test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; ve
       [40, "noRule"],
     ],
     verdict: "missed",
-    says: 'Nobody was told: Prometheus has no alerting rule "EtcdDown".',
+    says: 'No alarm was raised: Prometheus has no alerting rule "EtcdDown".',
   },
   {
     name: "fired, and went nowhere",
@@ -147,7 +147,7 @@ test("an alarm that reached nobody fails a drill that recovered in time", () => 
   ]);
   expect(record.objectives.map(({ verdict }) => verdict)).toEqual(["met", "missed"]);
   expect(record).toMatchObject({ outcome: "failed", exitCode: 1 });
-  expect(record.verdict).toBe('Failed: nobody was told: Prometheus has no alerting rule "EtcdDown".');
+  expect(record.verdict).toBe('Failed: no alarm was raised: Prometheus has no alerting rule "EtcdDown".');
 });
 
 test("without a proved fault nothing is said of its alarm", () => {

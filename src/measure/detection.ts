@@ -27,7 +27,7 @@ const MISSING_TEXT = {
   pending: (alarm: Text) => say`alarm ${alarm} stayed quiet`,
   firing: (alarm: Text) => say`alarm ${alarm} did not fire`,
   received: (alarm: Text) => say`alarm ${alarm} was not delivered`,
-  acknowledged: (alarm: Text) => say`nobody acknowledged alarm ${alarm}`,
+  acknowledged: (alarm: Text) => say`alarm ${alarm} was not acknowledged`,
 };
 
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
@@ -80,7 +80,7 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
       verdict: "missed",
       measured: say`never`,
       measuredValue: null,
-      because: sentence(say`nobody was told: Prometheus has no alerting rule ${alarm}`),
+      because: sentence(say`no alarm was raised: Prometheus has no alerting rule ${alarm}`),
     };
   }
   const furthest = furthestOf(after);

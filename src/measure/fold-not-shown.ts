@@ -27,7 +27,7 @@ export function notShown(
     ...dataLimits(collected),
     ...surroundings(collected),
     say`All durations come from one monotonic clock on the runner; dates and times are those of its wall clock, which was not checked against another.`,
-    say`The operator's name is what the runner's system says; nobody's identity was checked.`,
+    say`The operator's name comes from the runner's system and was not verified.`,
   ];
 }
 

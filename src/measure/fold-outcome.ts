@@ -239,7 +239,7 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
     reasons.push(
       sentence(
         step.effect === null
-          ? say`nobody checked whether "${name}" took effect`
+          ? say`the effect of "${name}" was not checked`
           : say`"${name}" had no confirmed effect: ${recordedText(step.effect.because, step.effect.message)}`,
       ),
     );

@@ -135,7 +135,7 @@ function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
   const { lostAtMs, everyMs } = longest;
   const atMs = longest.toMs ?? endMs;
   if (worst.ending !== "held") {
-    const why = say`${names} succeeded again ${after(atMs, faultAtMs)}, but ${lost} were not sampled since the fault, so nobody knows whether that held for ${formatDuration(holdMs)}`;
+    const why = say`${names} succeeded again ${after(atMs, faultAtMs)}, but ${lost} were not sampled since the fault, so it is unknown whether that held for ${formatDuration(holdMs)}`;
     return { kind: "notRestored", atLeastMs: leastMs, backAtEnd: true, lostMs, why };
   }
   const valueMs = tidy(atMs - lostAtMs);

@@ -15,7 +15,7 @@ function fold(registry: Behaviour, text?: typeof CHINESE): RunRecord {
   return printedRun(crashRun({ rows }), { head: "", problem: null, ...(text === undefined ? {} : { language: text }) });
 }
 
-const DOWN = 'Lifeline "registry" was down while the fault was in: nobody could have used it for the repair.';
+const DOWN = 'Lifeline "registry" was down while the fault was in: it was unavailable for the repair.';
 
 test("a lifeline that was down stands beside the headline, and judges nothing", () => {
   const record = fold(down(10_000, 25_000));

@@ -17,7 +17,7 @@ export function lifelineReasons({ timelines, windows, endMs }: Pick<Evidence, "t
     .map(({ name, ok, failed }) =>
       sentence(
         ok === 0
-          ? say`lifeline "${name}" was down while the fault was in: nobody could have used it for the repair`
+          ? say`lifeline "${name}" was down while the fault was in: it was unavailable for the repair`
           : say`lifeline "${name}" failed ${failed} of ${counted(ok + failed, "request")} while the fault was in`,
       ),
     );

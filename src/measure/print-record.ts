@@ -69,7 +69,7 @@ function printFacts({ limitTexts, ...facts }: TargetFacts, language: Language): 
 
 function printObjective(objective: ObjectiveResult<Text>, name: StepName, language: Language): ObjectiveResult {
   const { spec, promise, measured, because } = objective;
-  const source = isExampleSource(spec.source) ? say`example value, not agreed with anybody` : spec.source && known(spec.source);
+  const source = isExampleSource(spec.source) ? say`example value, not an agreed limit` : spec.source && known(spec.source);
   return {
     ...objective,
     spec: { ...spec, step: spec.step && name(spec.step), source: source && messageText(source, language) },

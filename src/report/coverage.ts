@@ -14,7 +14,7 @@ const PROMISE_TEXT = {
   "detection:pending": say`time until an alerting rule noticed`,
   "detection:firing": say`time until the alarm fired`,
   "detection:received": say`time until the alarm was delivered`,
-  "detection:acknowledged": say`time until somebody acknowledged the alarm`,
+  "detection:acknowledged": say`time until the alarm was acknowledged`,
   availability: say`share of requests answered`,
 };
 

@@ -42,7 +42,7 @@ export function evidencePart(record: RunRecord): Part {
       markup`<dl class="commands">${COMMANDS.map(([command, what]) => markup`<div><dt><code>${command}</code></dt><dd>${what}</dd></div>`)}</dl>
 `,
       paragraph(
-        say`Each line of the journal holds the SHA-256 of the line before it, so the last digest covers everything. It shows that nothing was changed since somebody noted that digest, not who wrote it: keep a copy with somebody else.`,
+        say`Each line of the journal holds the SHA-256 of the line before it, so the last digest covers everything. It shows that nothing was changed since that digest was noted, not who wrote it: give a copy to a second person.`,
       ),
       unfold(say`Check the chain with Python alone`, markup`<p><code>${CHAIN_CHECK}</code></p>`),
     ],

@@ -21,7 +21,7 @@ export function renderIndex(model: IndexModel, language: Language = ENGLISH): st
 <h1>${say`Drills`}</h1>
 <p class="lead">${summary(histories)}</p>
 <p class="source soft">${sayMarkup`Read from each run's ${markup`<code>run.json</code>`} and compared with its SHA256SUMS. To check signatures, run ${markup`<code>firedrill report verify</code>`}.`}</p>
-${leftBroken.length > 0 && markup`<div class="alarm" role="note"><strong>${say`✗ Still broken`}</strong><p>${sayMarkup`The undo of these runs is incomplete: ${some(leftBroken)}. Run ${markup`<code>firedrill recover</code>`} to repair the cluster, unless somebody already has.`}</p></div>\n`}${problems.length > 0 && markup`<div class="alarm" role="note"><strong>${say`✗ Some records are damaged or unreadable`}</strong>${list(cut(problems))}</div>\n`}</header>
+${leftBroken.length > 0 && markup`<div class="alarm" role="note"><strong>${say`✗ Still broken`}</strong><p>${sayMarkup`The undo of these runs is incomplete: ${some(leftBroken)}. Run ${markup`<code>firedrill recover</code>`} to repair the cluster, unless it is already repaired.`}</p></div>\n`}${problems.length > 0 && markup`<div class="alarm" role="note"><strong>${say`✗ Some records are damaged or unreadable`}</strong>${list(cut(problems))}</div>\n`}</header>
 <main id="main">
 ${histories.length > 0 && dueSection(histories)}${findingsSection(model.findings)}${histories.flatMap((history, index) => (history.rows.length > 1 ? playbookSection(history, sectionId(index)) : []))}${model.coverage !== null && histories.length > 0 && foldedPart(coveragePart(model.coverage))}</main>
 `;

@@ -163,7 +163,7 @@ function alarmLine({ alert, stage, by, why, isLast }: AlarmSeen): ProgressLine<T
     case "quiet":
       return null;
     case "noRule":
-      return { kind: "bad", text: say`nobody was told: Prometheus has no alerting rule ${alarm}` };
+      return { kind: "bad", text: say`no alarm was raised: Prometheus has no alerting rule ${alarm}` };
     case "unread":
       return { kind: "warn", text: say`Prometheus did not say how alarm ${alarm} was doing: ${why ?? say`no reason given`}` };
     case "acknowledged":

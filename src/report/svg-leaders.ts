@@ -29,7 +29,7 @@ export function leaderLabel({ of }: Pick<LeaderLine, "of">): Text {
 /** The line in a sentence, for people who do not see it. */
 export function leaderInWords(line: LeaderLine): Text {
   const spans = line.spans.map(({ holder, fromMs, toMs }) => say`${holder} seen from ${formatMoment(fromMs)} to ${formatMoment(toMs)}`);
-  return say`${leaderLabel(line)}: ${listNames(spans)}; in between nobody led, or nobody could look.`;
+  return say`${leaderLabel(line)}: ${listNames(spans)}; in between, no leader or no data.`;
 }
 
 function changesText({ spans }: LeaderLine): Text {

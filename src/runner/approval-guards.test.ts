@@ -29,14 +29,14 @@ const facts: ApprovalFacts = { approval, digest: "p1", now: new Date("2026-01-01
 test.each<[Partial<ApprovalFacts>, string, string]>([
   [
     { approval: null },
-    "nobody has approved this run, and cluster:prod asks for a second person; let somebody else run: firedrill approve plan.json",
+    "this run is not approved, and cluster:prod asks for a second person; ask a colleague to run: firedrill approve plan.json",
     "该运行尚未获批",
   ],
   [{ approval: { ...approval, approver: { problem: "no key" } } }, "the approval does not count: no key", "批准无效：no key"],
   [{ approval: { ...approval, operator: { problem: "no key" } } }, "the operator has to sign as well: no key", "执行人也必须签名"],
   [
     { approval: { ...approval, operator: signer("ada") } },
-    "ada approved this plan and runs it; ask somebody else to approve or to run it",
+    "ada approved this plan and runs it; ask a second person to approve or to run it",
     "ada 既批准又执行该计划",
   ],
   [

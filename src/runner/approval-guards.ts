@@ -55,13 +55,13 @@ const AGAIN: Message = say`ask for a new one: firedrill approve plan.json`;
 function refusalOf({ type, name, fingerprint }: Cluster, approval: Approval | null, facts: ApprovalFacts): Message | null {
   const where = `${type}:${name}`;
   if (approval === null)
-    return say`nobody has approved this run, and ${where} asks for a second person; let somebody else run: firedrill approve plan.json`;
+    return say`this run is not approved, and ${where} asks for a second person; ask a colleague to run: firedrill approve plan.json`;
   const { approved, approver, operator } = approval;
   const { digest, longestMs, now, usedBy } = facts;
   if (!isKnown(approver)) return say`the approval does not count: ${approver.problem}`;
   if (!isKnown(operator)) return say`the operator has to sign as well: ${operator.problem}`;
   if (isOnePerson(approver, operator))
-    return say`${approver.name} approved this plan and runs it; ask somebody else to approve or to run it`;
+    return say`${approver.name} approved this plan and runs it; ask a second person to approve or to run it`;
   if (approved.cluster !== fingerprint) return inOne(say`the approval is for another cluster than ${where}`, AGAIN);
   if (approved.plan !== digest)
     return inOne(say`the approval is for another plan: this one, its playbook or the cluster has changed since`, AGAIN);

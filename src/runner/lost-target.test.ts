@@ -22,7 +22,7 @@ test("a target is lost when none of its machines can be asked, and gone when non
   expect(by()).toBeNull();
   expect(by(machine("a", "gone"), machine("b", "gone"))).toEqual({
     gone: true,
-    why: say`${"kind:lab"} is gone: somebody deleted all of its machines; firedrill recover closes the run`,
+    why: say`${"kind:lab"} is gone: all of its machines were deleted; firedrill recover closes the run`,
   });
   expect(by(machine("a", "silent", AWAY), machine("b", "silent", AWAY))).toEqual({
     gone: false,

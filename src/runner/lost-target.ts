@@ -38,7 +38,7 @@ export function lostBy({ machines = [] }: Pick<ClusterView, "machines">, where: 
   if (machines.some(({ power }) => power === "running" || power === "paused" || power === "stopped")) return null;
   if (machines.length === 0) return null;
   if (machines.every(({ power }) => power === "gone"))
-    return { gone: true, why: say`${where} is gone: somebody deleted all of its machines; firedrill recover closes the run` };
+    return { gone: true, why: say`${where} is gone: all of its machines were deleted; firedrill recover closes the run` };
   const whys = new Set(machines.flatMap(({ why }) => (why === undefined ? [] : [why])));
   const said = machines.every(({ power, why }) => power === "gone" || why !== undefined);
   return said ? { gone: false, why: say`${[...whys].join("; ")}; when it can be reached again: firedrill recover` } : undefined;

@@ -87,7 +87,7 @@ async function runPlainStep(
       const why = undone.message ?? undone.because;
       journal.append({ type: "step.finished", data: { step: id, ok: false, ...recorded("problem", why) } });
       const said = say`"${step.of}" could not be undone: ${why}`;
-      throw errorOf("LEFT_BROKEN", said, say`mend it by hand, or try: firedrill recover`);
+      throw errorOf("LEFT_BROKEN", said, say`repair it by hand, or try: firedrill recover`);
     }
   } else {
     for (const expectation of step.expect) {

@@ -227,5 +227,6 @@ const ROLE_WORDS: Readonly<Record<KubeRole, string>> = {
 export function planDigest(plan: Plan): string {
   const { commands: _commands, needs: _needs, longestMs: _longestMs, ...planned } = plan;
   const steps = plan.steps.map(({ notes: _notes, nodesDown: _nodesDown, membersApart: _membersApart, stands: _stands, ...step }) => step);
-  return sha256(stableStringify({ ...planned, steps }));
+  // Up to 0.2 this verb was plural for one member too, and plans that were approved then keep their digest.
+  return sha256(stableStringify({ ...planned, steps }).replace(/(?<=[" ]wait until \S+ )answers(?= Maintenance\.Status\(\))/g, "answer"));
 }

@@ -33,7 +33,7 @@ test.each([
   [{ alarms: ["NOSPACE"] }, "m2 has the alarm NOSPACE"],
   [{ raftIndex: 80_000 }, "m2 is 10000 entries behind"],
 ])("etcd that is not whole is not drilled: %j", (over, told) => {
-  expect(refusals({}, view(member("m1"), member("m2", over as Partial<MemberView>)))).toEqual([`${told}; mend etcd before you drill it`]);
+  expect(refusals({}, view(member("m1"), member("m2", over as Partial<MemberView>)))).toEqual([`${told}; repair etcd before you drill it`]);
 });
 
 test("clocks ten minutes apart are refused with the machine that is wrong, and the cure", () => {

@@ -51,7 +51,7 @@ function checkMembers({ members }: ClusterView): readonly GuardFinding[] {
   const ok = troubles.length === 0;
   const seen: Message = ok
     ? say`${members.length} etcd members are healthy and level, without an alarm`
-    : say`${some(troubles)}; mend etcd before you drill it`;
+    : say`${some(troubles)}; repair etcd before you drill it`;
   return [{ guard: "etcd members", ok, ...recorded("detail", seen) }];
 }
 
@@ -102,7 +102,7 @@ function checkHealers(plan: Plan, healers: readonly Healer[]): GuardFinding {
   const named = healers.map(
     (healer): Message => (healer.deletes ? say`${healer.name} (deletes ${when(healer)})` : say`${healer.name} (acts ${when(healer)})`),
   );
-  const seen: Message = named.length === 0 ? say`nobody was found who would step in` : say`may step in: ${joinTexts(named, ";")}`;
+  const seen: Message = named.length === 0 ? say`no auto-repair was found` : say`may step in: ${joinTexts(named, ";")}`;
   return { guard: "healers", ok: true, ...recorded("detail", seen) };
 }
 

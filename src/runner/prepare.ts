@@ -125,7 +125,7 @@ export async function prepareRun(
     journal.append({ type: "assertion.checked", data: checked });
     if (!checked.ok) {
       const said = say`the cluster is not in its steady state before the drill: ${checked.assertion}: ${checked.message ?? checked.observed}`;
-      throw errorOf("NOT_STEADY", said, say`nothing was touched; mend the cluster first`);
+      throw errorOf("NOT_STEADY", said, say`nothing was touched; repair the cluster first`);
     }
   }
   const used = wantsApproval(target) ? usedApproval(approval) : null;

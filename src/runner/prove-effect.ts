@@ -4,6 +4,7 @@ import { errorWhat } from "../core/errors.ts";
 import { recorded } from "../core/recorded.ts";
 import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
+import { formatDuration } from "../util/duration.ts";
 import type { Json } from "../util/json.ts";
 
 const EVERY_MS = 200;
@@ -27,7 +28,14 @@ export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<
     } catch (error) {
       signal.throwIfAborted();
       // A look that the end of the time cut short has seen nothing: what the one before it said is the reason.
-      if (proof === null || !budget.signal.aborted) proof = { proved: false, ...recorded("because", errorWhat(error)) };
+      if (proof === null || !budget.signal.aborted)
+        proof = {
+          proved: false,
+          ...recorded(
+            "because",
+            error === budget.signal.reason ? say`no change was seen within ${formatDuration(effect.withinMs)}` : errorWhat(error),
+          ),
+        };
     }
     if (proof.proved || proof.failed === true || budget.signal.aborted) return { proof, after };
     await sleep(EVERY_MS, budget.signal).catch(() => undefined);

@@ -58,7 +58,10 @@ test("refuses a drill whose alarm has been raised already, and none whose rule i
   await expect(followRunAlarms({ playbook: playbookFor("firing"), journal }, never)).rejects.toThrow(/has been raised already/);
   state = null;
   await using _alarms = await followRunAlarms({ playbook: playbookFor("firing"), journal }, never);
-  expect(eventsOf("guard.checked")).toMatchObject([{ ok: false }, { ok: true, detail: expect.stringContaining("nobody will be told") }]);
+  expect(eventsOf("guard.checked")).toMatchObject([
+    { ok: false },
+    { ok: true, detail: expect.stringContaining("no alarm will be raised") },
+  ]);
 });
 
 test("waits for the alarm of an earlier drill to be resolved", async () => {
@@ -94,7 +97,7 @@ test("waits for the answer to an alarm that was delivered, and for nothing else"
   await post("", JSON.stringify({ version: "4", alerts: [{ status: "firing", labels: { alertname: "EtcdDown" } }] }));
   const answering = alarms.answered(never);
   expect(eventsOf("note")).toMatchObject([
-    { text: expect.stringMatching(/^waiting up to .* for somebody to acknowledge alarm "EtcdDown" at http:/) },
+    { text: expect.stringMatching(/^waiting up to .* for an acknowledgement of alarm "EtcdDown" at http:/) },
   ]);
   await post("acknowledge", "alert=EtcdDown&by=ann");
   await answering;

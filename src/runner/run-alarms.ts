@@ -101,7 +101,7 @@ async function arrival(
   const where = alarms.url === null ? "" : say` at ${alarms.url}`;
   const waiting: Message =
     of === "acknowledged"
-      ? say`waiting up to ${time} for somebody to acknowledge alarm "${alert}"${where}`
+      ? say`waiting up to ${time} for an acknowledgement of alarm "${alert}"${where}`
       : say`waiting up to ${time} for alarm "${alert}" to be delivered`;
   appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
   while (leftMs() > 0 && isOnItsWay()) await sleep(Math.min(WAIT_MS, leftMs()), signal);
@@ -118,7 +118,7 @@ function findingOf(alarms: Alarms, alert: string): GuardFinding {
     stage === "unread"
       ? say`Prometheus does not say how its alarms are: ${why}`
       : stage === "noRule"
-        ? say`Prometheus has no alerting rule "${alert}": nobody will be told`
+        ? say`Prometheus has no alerting rule "${alert}": no alarm will be raised`
         : stage === "quiet"
           ? say`alarm "${alert}" is quiet`
           : say`alarm "${alert}" has been raised already, so a drill shows nothing about it; resolve it first`;

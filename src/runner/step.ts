@@ -155,7 +155,7 @@ function outputOf(planned: Json | undefined, evidence: readonly Json[]): Json {
 }
 
 function namesOf(victims: readonly string[]): Text {
-  return victims.length === 0 ? say`nobody` : victims.join(", ");
+  return victims.length === 0 ? say`none` : victims.join(", ");
 }
 
 function noteOtherVictims(context: StepContext, index: number, name: string, victims: readonly string[]): void {

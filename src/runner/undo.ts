@@ -89,7 +89,7 @@ async function noteIfFired(context: ActContext, name: string, id: string, signal
       kind: "deviation",
       ...recorded(
         "text",
-        say`the auto-undo timer of "${name}" fired on the target before anybody undid it (${TIMER_STATE[fired.state]}): ${fired.detail}`,
+        say`the auto-undo timer of "${name}" fired on the target before the runner's undo (${TIMER_STATE[fired.state]}): ${fired.detail}`,
       ),
     },
   });

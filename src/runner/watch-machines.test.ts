@@ -24,7 +24,7 @@ test("one note for all machines of one reason, when the last of them answers aga
   expect(notes).toEqual([]);
   see(5100, { name: "a" }, { name: "b" });
   end();
-  expect(notes).toEqual([`${AWAY}: from 2.0 s to 5.1 s nobody could look at a, b`]);
+  expect(notes).toEqual([`${AWAY}: from 2.0 s to 5.1 s there is no data on a, b`]);
 });
 
 test("a machine that is merely slow is none, and one that lasts to the end is written down then", () => {
@@ -33,5 +33,5 @@ test("a machine that is merely slow is none, and one that lasts to the end is wr
   see(1500, { name: "a", power: "paused" });
   see(2000, { name: "a", power: "silent", why: AWAY });
   end();
-  expect(notes).toEqual([`${AWAY}: from 2.0 s to the end nobody could look at a`]);
+  expect(notes).toEqual([`${AWAY}: from 2.0 s to the end there is no data on a`]);
 });

@@ -23,7 +23,7 @@ interface Outage {
 export function machineOutages(journal: Journal): MachineOutages {
   const outages = new Map<string, Outage>();
   const note = (why: string, { fromMs, names }: Outage, until: Message): void => {
-    const unseen = recorded("text", say`${why}: from ${seconds(fromMs)} ${until} nobody could look at ${[...names].join(", ")}`);
+    const unseen = recorded("text", say`${why}: from ${seconds(fromMs)} ${until} there is no data on ${[...names].join(", ")}`);
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...unseen } });
   };
   return {

@@ -101,7 +101,7 @@ function kubeProblem(view: ClusterView, expected: readonly string[]): Message | 
   }
   for (const { name, role, holder, holderIdentity } of view.kube?.leases ?? []) {
     if (!expected.some((each) => componentOf(view.kube, each)?.role === role)) continue;
-    if (holderIdentity === "") return say`nobody holds the ${role}'s lease`;
+    if (holderIdentity === "") return say`the ${role}'s lease has no holder`;
     const component = holder === null ? undefined : componentOf(view.kube, holder);
     if (holder !== null && (component === undefined || !isComponentUp(component)))
       return say`the lease ${name} is held by ${holder}, which is down`;

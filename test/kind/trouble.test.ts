@@ -174,7 +174,7 @@ describe("trouble on kind", needs(missing), () => {
       const record = lab.cli.record();
       expect(record.steps[0]?.undo).toMatchObject({ verified: true });
       expect(record.residue).toEqual([]);
-      expect(notes()).toMatch(/the docker daemon does not answer: from .* nobody could look at /);
+      expect(notes()).toMatch(/the docker daemon does not answer: from .* there is no data on /);
       await lab.whole();
     });
 
@@ -202,7 +202,7 @@ describe("trouble on kind", needs(missing), () => {
     expectNoStack(ended);
     const record = lab.cli.record();
     expect(record.outcome).toBe("error");
-    expect(reasons()).toContain(`${lab.target} is gone: somebody deleted all of its machines`);
+    expect(reasons()).toContain(`${lab.target} is gone: all of its machines were deleted`);
     expect(eventsOf(lab.cli.newestRun()).at(-1)?.type).toBe("run.sealed");
     const closed = readFileSync(join(lab.cli.reports, "ledger.jsonl"), "utf8").trim().split("\n").at(-1) ?? "";
     expect(JSON.parse(closed)).toMatchObject({ event: "closed", run: record.run.run, outcome: "error", exitCode: 4 });

@@ -33,14 +33,14 @@ export const commands: readonly CommandEntry[] = [
   { name: "validate", summary: "check playbooks and list every problem with its place", load: () => import("./validate.ts") },
   {
     name: "rehearse-backup",
-    summary: "restore a backup of yours on this machine, and report whether it serves",
+    summary: "restore a backup of yours on this machine, and report what is in it",
     load: () => import("./rehearse-backup.ts"),
   },
   { name: "recover", summary: "put back what a killed run left broken", load: () => import("./recover.ts") },
   { name: "stop", summary: "end a running drill and have it undo", load: () => import("./stop.ts") },
-  { name: "up", summary: "start a local target that stays", load: () => import("./up.ts") },
+  { name: "up", summary: "start a target that stays", load: () => import("./up.ts") },
   { name: "status", summary: "show targets, open runs and anything left behind", load: () => import("./status.ts") },
-  { name: "down", summary: "take a local target away", load: () => import("./down.ts") },
+  { name: "down", summary: "delete a target that Firedrill created", load: () => import("./down.ts") },
   {
     name: "target add",
     summary: "look at a cluster of your own and write down how it is reached",
@@ -55,13 +55,17 @@ export const commands: readonly CommandEntry[] = [
   { name: "target remove", summary: "take a cluster out of firedrill.config.yaml", load: () => import("./target/remove.ts") },
   {
     name: "rbac",
-    summary: "print the least that playbooks must be allowed on a cluster of your own",
+    summary: "print the least that playbooks, or a check, must be allowed on a cluster of your own",
     load: () => import("./rbac.ts"),
   },
   { name: "list", summary: "list playbooks, drills, assertions, probes, targets or rules of check", load: () => import("./list.ts") },
-  { name: "explain", summary: "explain a drill, assertion, probe or playbook field", load: () => import("./explain.ts") },
+  {
+    name: "explain",
+    summary: "explain a drill, an assertion, a probe, a field of the playbook or a playbook",
+    load: () => import("./explain.ts"),
+  },
   { name: "init", summary: "write a first playbook to start from", load: () => import("./init.ts") },
-  { name: "report render", summary: "write the files of runs anew from their journals", load: () => import("./report/render.ts") },
+  { name: "report render", summary: "regenerate reports from their journals", load: () => import("./report/render.ts") },
   {
     name: "report review",
     summary: "record what a review of a run found and decided, or show it",

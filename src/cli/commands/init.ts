@@ -105,7 +105,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const playbook = join(folder, "playbooks", `${name}.yaml`);
   const ignore = join(folder, "reports", ".gitignore");
   const there = (file: string): boolean => existsSync(resolve(io.cwd, file));
-  if (there(playbook)) throw usage(help, say`"${playbook}" is there already; nothing was written`);
+  if (there(playbook)) throw usage(help, say`"${playbook}" already exists; nothing was written`);
   const source = options.text("source") ?? (EXAMPLE.test(text) ? await askForSource(io) : "");
   for (const [file, content] of [
     [playbook, withSource(text, source.trim())] as const,

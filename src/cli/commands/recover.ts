@@ -32,7 +32,7 @@ export const help: CommandHelp = {
     { flag: "sweep", description: "with --target: look at the target instead of reading a journal" },
     {
       flag: "forget",
-      description: "close RUN without putting anything back: its machines are gone for good, or you have mended them by hand",
+      description: "close RUN without putting anything back: its machines are gone for good, or you have repaired them by hand",
     },
     { flag: "dry-run", description: "only say what would be done; exits 4 when there is something" },
     KEY_OPTION,

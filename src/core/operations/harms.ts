@@ -9,7 +9,7 @@ export const HARMS = {
   cutOff: (who, many) => (many ? say`${who} were cut off` : say`${who} was cut off`),
   unrouted: (who, many) => (many ? say`${who} lost their routes to pods` : say`${who} lost its routes to pods`),
   networkRestarted: (who, many) =>
-    many ? say`the network service of ${who} were restarted` : say`the network service of ${who} was restarted`,
+    many ? say`the network services of ${who} were restarted` : say`the network service of ${who} was restarted`,
   killed: (who, many) => (many ? say`${who} were killed` : say`${who} was killed`),
   stopped: (who, many) => (many ? say`${who} were stopped` : say`${who} was stopped`),
   frozen: (who, many) => (many ? say`${who} were frozen` : say`${who} was frozen`),

@@ -110,7 +110,7 @@ export const processOperations = [
     permissions: null,
     part: "container",
     downs: ({ pod }) => pod.replace(/^etcd-/, ""),
-    fault: (op) => ({ harm: "killed", names: [`${op.pod}/${op.container}`] }),
+    fault: (op) => ({ harm: "killed", names: [op.pod === `${op.container}-${op.node}` ? op.pod : `${op.pod}/${op.container}`] }),
   }),
   /** Until each of these API servers says on /readyz that it is ready. */
   operation("wait.apiReady", {

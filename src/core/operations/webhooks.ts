@@ -11,7 +11,7 @@ export const webhookOperations = [
   operation("kube.addWebhook", {
     role: "fault",
     data: { tag },
-    permissions: () => [{ verbs: ["create"], on: "validatingwebhookconfigurations", purpose: say`add a webhook that nobody answers` }],
+    permissions: () => [{ verbs: ["create"], on: "validatingwebhookconfigurations", purpose: say`add a webhook without a backend` }],
     part: null,
     fault: () => say`an admission webhook stopped answering`,
   }),
@@ -48,7 +48,7 @@ export const webhookOperations = [
     data: { resource: z.enum(WEBHOOK_CONFIGURATIONS), name: z.string().min(1) },
     permissions: ({ resource = "validatingwebhookconfigurations", name }) => [
       { verbs: ["get", "patch"], on: resource, name, purpose: say`have a webhook fail closed again` },
-      { verbs: ["list"], on: "endpointslices", purpose: say`see that somebody answers for a webhook` },
+      { verbs: ["list"], on: "endpointslices", purpose: say`see that a webhook has a ready endpoint` },
     ],
     undone: {
       place: "api",
@@ -65,7 +65,7 @@ export const webhookOperations = [
         on,
         purpose: say`let requests pass that a webhook cannot answer`,
       })),
-      { verbs: ["list"], on: "endpointslices", purpose: say`see that somebody answers for a webhook` },
+      { verbs: ["list"], on: "endpointslices", purpose: say`see that a webhook has a ready endpoint` },
     ],
     part: null,
   }),
@@ -79,7 +79,7 @@ export const webhookOperations = [
         on,
         purpose: say`have a webhook fail closed again`,
       })),
-      { verbs: ["list"], on: "endpointslices", purpose: say`see that somebody answers for a webhook` },
+      { verbs: ["list"], on: "endpointslices", purpose: say`see that a webhook has a ready endpoint` },
     ],
     undone: null,
   }),

@@ -79,7 +79,7 @@ export const apiOverload = defineDrill({
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence) => {
     const flood = floodEvidenceOf(evidence);
-    if (flood === undefined) return unproved(say`nobody sent any requests`);
+    if (flood === undefined) return unproved(say`no requests were sent`);
     const figures = figuresOf(flood);
     return flood.felt
       ? { proved: true, ...recorded("because", figures) }

@@ -37,7 +37,7 @@ export const certificateExpiry = defineDrill({
     if (server === undefined) {
       throw errorOf(
         "NOTHING_PICKED",
-        say`no API server runs on "${state.node}": nobody would present the certificate`,
+        say`no API server runs on "${state.node}": the certificate would not be served`,
         say`name a node whose API server is up`,
       );
     }

@@ -45,7 +45,7 @@ export const coldStart = defineDrill({
         "How long everything may take to come back, from when the machines are switched on. Whatever is missing then fails the run.",
       ),
   }),
-  effect: "Each machine has started anew.",
+  effect: "Each machine has restarted.",
   undoes:
     "Switches every machine on. Webhooks that fail closed and have nobody to answer them let everything pass until the pods are back, and then fail closed again.",
   permissions: () => [
@@ -104,7 +104,7 @@ export const coldStart = defineDrill({
   prove: (before, after, { machines }, evidence) => {
     const [was, is] = [own<Boots>(before), own<Boots>(after)];
     const same = machines.filter((name) => is[name] == null || is[name] === was[name]);
-    if (same.length > 0) return unproved(say`not started anew: ${some(same)}`);
+    if (same.length > 0) return unproved(say`not restarted: ${some(same)}`);
     return {
       proved: true,
       ...recorded("because", say`${counted(machines.length, "machine")} off together, and back in this order: ${orderIn(evidence)}`),
@@ -119,7 +119,7 @@ const UNDO_MS = 900_000;
 function refuseBroken({ members, kube }: ClusterView): void {
   const broken = [...members, ...(kube?.components ?? [])].filter(({ running, paused }) => !running || paused).map(({ name }) => name);
   if (broken.length > 0)
-    throw errorOf("NOT_STEADY", say`not everything runs before the drill: ${some(broken)}`, say`mend them first, or choose others`);
+    throw errorOf("NOT_STEADY", say`not everything runs before the drill: ${some(broken)}`, say`repair them first, or choose others`);
 }
 
 type Returning = {

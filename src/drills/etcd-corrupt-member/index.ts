@@ -32,7 +32,7 @@ export const etcdCorruptMember = defineDrill({
   effect:
     "At one revision the member's HashKV differs from all others', which agree. Or: it was started with the changed database, ended by itself and does not answer, while the others agree.",
   undoes:
-    "Deletes the marker and compacts it out of every member's history, which leaves nothing that differs; then starts the member anew and disarms CORRUPT if etcd noticed.",
+    "Deletes the marker and compacts it out of every member's history, which leaves nothing that differs; then restarts the member and disarms CORRUPT if etcd noticed.",
   proveAfter: "break",
   effectWithinMs: 60_000,
   prepare: async (context, { member }) => {

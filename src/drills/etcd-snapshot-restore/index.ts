@@ -53,7 +53,7 @@ export const etcdSnapshotRestore = defineDrill({
       ),
   }),
   effect:
-    "The members form a cluster with another cluster id, and have a leader; a client that watched the old cluster is told that its history is gone, unless bumpRevision is 0.",
+    "The members form a cluster with another cluster id, and have a leader; a client that watched the old cluster learns that its history is gone, unless bumpRevision is 0.",
   undoes:
     "Stops every member, puts the old data back, and starts those that ran before. The control plane is stopped meanwhile and started again, whatever controlPlane says: its caches are of data that is gone then.",
   proveAfter: "recover",
@@ -142,7 +142,7 @@ export const etcdSnapshotRestore = defineDrill({
       proved: true,
       ...recorded(
         "because",
-        inOne(seen, say`a client that watched the old cluster at revision ${lastSeen?.revision ?? 0} is told that its history is gone`),
+        inOne(seen, say`a client that watched the old cluster at revision ${lastSeen?.revision ?? 0} learns that its history is gone`),
       ),
     };
   },

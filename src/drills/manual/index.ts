@@ -37,7 +37,7 @@ export const manual = defineDrill({
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence) => {
     const answer = answerIn(evidence[0]);
-    if (answer === undefined || answer === "") return unproved(say`nobody answered`);
+    if (answer === undefined || answer === "") return unproved(say`no reply`);
     const refused = /^(no?|skip(ped)?|fail(ed)?|abort(ed)?)$/i.test(answer);
     return {
       proved: !refused,

@@ -38,7 +38,7 @@ export const namespaceDelete = defineDrill({
   }),
   effect: "The namespace was gone with its objects, and is there again with the uid that it had.",
   undoes:
-    "Puts back whatever is missing of what was there just before, from a copy that Firedrill made. Pods of controllers are made anew.",
+    "Puts back whatever is missing of what was there just before, from a copy that Firedrill made. Pods of controllers are recreated.",
   permissions: ({ namespace }) => [
     { verbs: ["get"], on: "namespaces", name: namespace, purpose: say`find the namespace` },
     { verbs: ["list"], on: "persistentvolumes", purpose: say`see that no data is deleted with the namespace` },

@@ -43,7 +43,7 @@ export const networkServiceRestart = defineDrill({
     within: duration().prefault("2m").describe("How long the pods may be out of reach before the routes are put back and the drill fails."),
   }),
   effect:
-    "The service has been started anew, or routes were deleted, and pods on the node answer pods on other nodes again. Tried from the network of those pods.",
+    "The service has been restarted, or routes were deleted, and pods on the node answer pods on other nodes again. Tried from the network of those pods.",
   undoes:
     "Starts the service if it is down, adds the routes and rules that are missing, and waits until the node and its pods are reached.",
   permissions: () => [PICK_NODE, PODS_ON_NODE, ...opPermissions({ op: "wait.nodesReady" })],

@@ -33,7 +33,7 @@ export const nodeDrain = defineDrill({
       .boolean()
       .default(false)
       .describe("Evict pods with emptyDir volumes, whose data goes with them; without it they are refused."),
-    force: z.boolean().default(false).describe("Evict pods that no controller makes anew; without it they are refused."),
+    force: z.boolean().default(false).describe("Evict pods that no controller recreates; without it they are refused."),
     disableEviction: z.boolean().default(false).describe("Delete the pods instead of evicting them, which goes past every budget."),
     gracePeriodSeconds: z
       .int()

@@ -73,14 +73,14 @@ export const nodeLostWithVolumes = defineDrill({
     if (standing.lastApi)
       throw errorOf(
         "GUARD_REFUSED",
-        say`${node} has the only API server that is ready, so nobody could replace its pods`,
+        say`${node} has the only API server that is ready, so its pods could not be replaced`,
         say`name a worker`,
       );
     if ((await seeFence(context, node)) !== null)
       throw errorOf(
         "NOTHING_PICKED",
         say`${node} is already tainted as out of service`,
-        say`see who did that; if nobody needs it any more: kubectl taint node ${node} ${OUT_OF_SERVICE}-`,
+        say`see who did that; if it is no longer needed: kubectl taint node ${node} ${OUT_OF_SERVICE}-`,
       );
     const pods = (await podsOn(context, node)).filter(usesVolume).map(objectName).toSorted();
     // The ledger is not there yet while a plan is made.
@@ -122,7 +122,7 @@ export const nodeLostWithVolumes = defineDrill({
     const volumes =
       fence === "taint"
         ? say`tainted as out of service, so that volumes can move; using some: ${some(pods, 5)}`
-        : say`nobody told Kubernetes that it is off; using volumes there: ${some(pods, 5)}`;
+        : say`it is not marked as out of service; using volumes there: ${some(pods, 5)}`;
     return {
       proved: true,
       ...recorded("because", inOne(say`the machine of ${node} is stopped`, unheard.message ?? unheard.because, volumes)),

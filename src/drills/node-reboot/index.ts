@@ -25,14 +25,14 @@ export const nodeReboot = defineDrill({
   id: "node-reboot",
   title: "Reboot a node",
   summary:
-    "Shuts a node's machine down and starts it again, without draining it first. Nobody mends anything: shows whether kubelet, container runtime and static pods come back by themselves, and how long the node's pods are gone.",
+    "Shuts a node's machine down and starts it again, without draining it first. No manual repair: shows whether kubelet, container runtime and static pods come back by themselves, and how long the node's pods are gone.",
   needs: ["kube", "kubelet", "container", "nodePower"],
   blastRadius: "minority",
   params: z.strictObject({
     node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_WORDS}.`),
   }),
   effect:
-    "The machine has booted anew, and every pod that was ready on it and is still bound to it is ready again, in containers that did not exist before.",
+    "The machine has rebooted, and every pod that was ready on it and is still bound to it is ready again, in containers that did not exist before.",
   undoes: "Switches the machine on if it is off, and waits until what stood on it is ready.",
   permissions: () => [PICK_NODE, PODS_ON_NODE, ...opPermissions({ op: "wait.nodesReady" })],
   proveAfter: "recover",
@@ -70,7 +70,7 @@ export const nodeReboot = defineDrill({
   prove: (before, after, { node }) => {
     const was = own<Seen>(before);
     const is = own<Seen>(after);
-    if (is.boot === null || is.boot === was.boot) return unproved(say`${node} has not booted anew`);
+    if (is.boot === null || is.boot === was.boot) return unproved(say`${node} has not rebooted`);
     const expected = Object.entries(was.pods).filter(([name, { ready }]) => ready && Object.hasOwn(is.pods, name));
     // A kubelet that has just started has not corrected the statuses from before yet: only new containers count.
     const old = new Set(Object.values(was.pods).flatMap(({ containers }) => containers));
@@ -89,7 +89,7 @@ export const nodeReboot = defineDrill({
       proved: true,
       ...recorded(
         "because",
-        say`${node} has booted anew (${was.boot ?? "?"} to ${is.boot}), and ${expected.length} of its pods are ready again`,
+        say`${node} has rebooted (${was.boot ?? "?"} to ${is.boot}), and ${expected.length} of its pods are ready again`,
       ),
     };
   },

@@ -73,7 +73,7 @@ export function failover(of: {
       const is = own<Seen>(after);
       const gone = proveGone(was.components, is.components, [victim]);
       if (!gone.proved) return gone;
-      if (is.holder === "") return unproved(say`${victim} is gone, and nobody holds the lease yet`);
+      if (is.holder === "") return unproved(say`${victim} is gone, and the lease has no holder yet`);
       if (is.holder === was.holder) return unproved(say`${victim} is gone, and the lease is still in its name`);
       if (is.transitions <= was.transitions) return unproved(say`the lease has another holder, and still ${is.transitions} transitions`);
       return {
@@ -97,7 +97,7 @@ function holderOf(view: ClusterView, role: Role, what: string): string {
   if (up.length < 2) {
     throw errorOf(
       "NOTHING_PICKED",
-      up.length === 0 ? say`no ${what} runs, so nobody could take over` : say`only one ${what} runs, so nobody could take over`,
+      up.length === 0 ? say`no ${what} runs, so no standby could take over` : say`only one ${what} runs, so no standby could take over`,
       say`start a second ${what}, or undo the step that took it down`,
     );
   }

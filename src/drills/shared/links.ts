@@ -22,7 +22,7 @@ export function sidesOf(view: ClusterView, picked: readonly string[]): Sides {
   if (rest.length > 0) return { picked, rest };
   throw errorOf(
     "NOTHING_PICKED",
-    say`every member is picked, so there is nobody to separate them from`,
+    say`every member is picked, so none is left on the other side`,
     say`pick fewer members, for example follower or minority`,
   );
 }

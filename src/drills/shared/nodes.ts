@@ -92,7 +92,7 @@ export async function pickNodes(
     throw errorOf(
       "NOTHING_PICKED",
       say`"${selector}" fits nodes that are not ready or have no kubelet of their own: ${some(unfit, 5)}`,
-      say`mend them first, or choose others`,
+      say`repair them first, or choose others`,
     );
   const lost = usable.filter(({ node }) => fitting.includes(node));
   return { lost: lost.map(({ node, component }) => ({ node, kubelet: component.name })), view };

@@ -57,7 +57,7 @@ export const upgradeRehearsal = defineDrill({
       .boolean()
       .default(false)
       .describe("Evict pods with emptyDir volumes, whose data goes with them; without it they are refused."),
-    force: z.boolean().default(false).describe("Evict pods that no controller makes anew; without it they are refused."),
+    force: z.boolean().default(false).describe("Evict pods that no controller recreates; without it they are refused."),
   }),
   effect:
     "Every node that was to be upgraded is ready with a kubelet of the new version, and so are the API servers of the control plane nodes among them. With afterwards: rollBack all passed their gate, and are of the old version again.",

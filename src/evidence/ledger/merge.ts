@@ -111,7 +111,7 @@ function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [
   if (readChain(input.text).lines.length === 0 && lines.length > 0) {
     throw errorOf(
       "JOURNAL_DAMAGED",
-      say`"${input.name}" is no ledger: none of its lines is a ledger line`,
+      say`"${input.name}" is not a ledger: none of its lines is a ledger line`,
       say`name the ledger.jsonl of a reports folder`,
     );
   }

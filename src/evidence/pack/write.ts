@@ -36,7 +36,7 @@ const TARBALL = /\.(?:tar\.gz|tgz)$/;
 
 /** Writes a pack. Throws RUN_UNKNOWN for an empty period, USAGE when something has the name already, DATA_DIR_UNUSABLE when it cannot be written. */
 export function writePack({ reportsDir, period, out, keys, redact }: WriteRequest): WrittenPack {
-  if (existsSync(out)) throw errorOf("USAGE", say`"${out}" is there already`, say`name another path with --out`);
+  if (existsSync(out)) throw errorOf("USAGE", say`"${out}" already exists`, say`name another path with --out`);
   const selection = selectRuns(reportsDir, period);
   const stem = out.replace(TARBALL, "");
   const salts = redact === null ? null : (redact.salts ?? `${stem}.salts.json`);

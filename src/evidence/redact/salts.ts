@@ -17,7 +17,7 @@ export function secretIn(file: string): string {
   const value = parseJson(readFileSync(file, "utf8"));
   const secret = isObject(value) && value["schema"] === SCHEMA ? value["secret"] : undefined;
   if (typeof secret !== "string" || !/^[0-9a-f]{64}$/.test(secret))
-    throw errorOf("USAGE", say`"${file}" is there and holds no salts of ours`, say`name another file with --salts`);
+    throw errorOf("USAGE", say`"${file}" exists and is not a Firedrill salts file`, say`name another file with --salts`);
   return secret;
 }
 

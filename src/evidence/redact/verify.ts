@@ -27,11 +27,9 @@ export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): 
   const started = journal.events.find((event) => event.type === "run.started");
   const finished = journal.events.findLast((event) => event.type === "run.finished");
   const rebuilt = journal.problem === null && started !== undefined ? derivedFiles(dir) : null;
-  const files = checkFiles(dir, rebuilt, true);
-  const compared: Checked =
-    rebuilt === null
-      ? { checks: [], notChecked: [] }
-      : checkRebuilt(dir, rebuilt, { ran: madeBy(dir) ?? started?.data.tool.version ?? null, now: version() });
+  const versions = { ran: madeBy(dir) ?? started?.data.tool.version ?? null, now: version() };
+  const files = checkFiles(dir, rebuilt, true, versions);
+  const compared: Checked = rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
   const attempts = checkLedger(ledger, {
     run: started?.data.run ?? null,
     ledgerHead: started?.data.ledgerHead ?? null,

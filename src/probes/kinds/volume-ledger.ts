@@ -11,7 +11,7 @@ export const volumeLedger: ProbeKind = defineProbe({
   id: "volume-ledger",
   title: "Writes to a volume",
   summary:
-    "Starts a StatefulSet of one pod in the run's own namespace, which writes numbered lines to a volume claim, five a second, and syncs each. A success means that a new line was synced while the shot waited. Shows for how long a lost node keeps your data out of reach. What became of the lines is told by the assertion volume-intact. One a run.",
+    "Starts a StatefulSet of one pod in the run's own namespace, which writes numbered lines to a volume claim, five a second, and syncs each. A success means that a new line was synced while the shot waited. Shows for how long a lost node keeps your data out of reach. The assertion volume-intact checks the lines. One a run.",
   needs: ["kube", "container"],
   rows: "single",
   permissions: () => [

@@ -142,5 +142,5 @@ function ledgerSet({ storageClass, size, image }: ShotContext["params"]): Readon
 /** What the cluster says of a pod that it cannot start: no such class, no node fits, no such image. */
 async function lastWarning(kube: KubeClient, namespace: string, signal: AbortSignal): Promise<string> {
   const { items } = await kube.list<KubeEvent>("events", { namespace }, signal).catch(() => ({ items: [] }));
-  return items.findLast(({ type }) => type === "Warning")?.message ?? "nobody says why";
+  return items.findLast(({ type }) => type === "Warning")?.message ?? "no reason given";
 }

@@ -20,7 +20,7 @@ export const leaderElection = defineRule({
       if (withoutElection.has(name)) return [];
       const spec = leases.find(({ metadata }) => metadata.name === name)?.spec;
       const { holderIdentity = "", renewTime = "" } = spec ?? {};
-      if (holderIdentity === "") return [{ subject: name, what: say`Nobody holds the lease ${name}.` }];
+      if (holderIdentity === "") return [{ subject: name, what: say`The lease ${name} has no holder.` }];
       const ageMs = nowMs - Date.parse(renewTime);
       return ageMs > STALE_MS
         ? [

@@ -12,7 +12,7 @@ export const pendingPods = defineRule({
   id: "pending-pods",
   title: say`Pods find a node`,
   why: say`A cluster without room for its pods today has none for those of a node that fails.`,
-  fix: say`See kubectl describe pod: add nodes, lower requests, or mend the affinity or taint that it names.`,
+  fix: say`See kubectl describe pod: add nodes, lower requests, or fix the affinity or taint that it names.`,
   severity: "medium",
   needs: ["pods"],
   source: "https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/#my-pod-stays-pending",

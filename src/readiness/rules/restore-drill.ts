@@ -7,7 +7,7 @@ const QUARTER_DAYS = 90;
 export const restoreDrill = defineRule({
   id: "restore-drill",
   title: say`A backup was restored in the last 90 days`,
-  why: say`Until it has been restored, nobody knows whether a backup can be, or how long that takes.`,
+  why: say`Only a restore shows that a backup works, and how long it takes.`,
   fix: say`Rehearse the newest one on this machine: firedrill rehearse-backup PATH, then check with --backups PATH.`,
   severity: "medium",
   needs: ["restores"],

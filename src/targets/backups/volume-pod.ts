@@ -149,5 +149,5 @@ async function untilRunning(kube: KubeClient, name: string, options: ReaderOptio
 async function lastWarning(kube: KubeClient, namespace: string, name: string, signal: AbortSignal): Promise<Text> {
   const query = { namespace, fieldSelector: `involvedObject.name=${name}` };
   const events = await kube.list<KubeEvent>("events", query, signal).catch(() => ({ items: [] }));
-  return events.items.findLast(({ type }) => type === "Warning")?.message ?? say`nobody says why`;
+  return events.items.findLast(({ type }) => type === "Warning")?.message ?? say`no reason given`;
 }

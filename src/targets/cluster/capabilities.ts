@@ -73,7 +73,7 @@ export async function capabilitiesOf(
     upgrade: noPlanes,
     backup: say`a backup is booted where no cluster is`,
     command: null,
-    operator: canAsk ? null : say`nobody is there to answer`,
+    operator: canAsk ? null : say`there is no terminal to ask at`,
   };
   const all = Object.keys(CAPABILITIES) as Capability[];
   return {

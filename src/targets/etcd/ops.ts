@@ -69,7 +69,7 @@ const CALLS: ApiCalls<EtcdOp["op"], EtcdOpContext> = {
   "wait.answers": {
     perform: (op, context, signal) => waitAnswers(op.members, op.withLeader, context, signal),
     describe: (op) =>
-      `wait until ${op.members.join(", ")} answer Maintenance.Status()${op.withLeader ? ", agree on a leader and serve a linearizable read" : ""}`,
+      `wait until ${op.members.join(", ")} ${op.members.length === 1 ? "answers" : "answer"} Maintenance.Status()${op.withLeader ? ", agree on a leader and serve a linearizable read" : ""}`,
   },
   // namespaces
   "etcd.keepNamespace": {

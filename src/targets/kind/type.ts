@@ -6,7 +6,7 @@ import { kindMaker } from "./maker.ts";
 export const kindType: TargetType = {
   type: "kind",
   forms: [
-    { id: "kind", title: "a kind cluster on this machine's Docker, thrown away after the run" },
+    { id: "kind", title: "a kind cluster on this machine's Docker, disposable: deleted after the run" },
     { id: "kind:NAME", title: "one started with `firedrill up --target kind --name NAME`, or any other kind cluster by its name" },
   ],
   maker: kindMaker,
@@ -34,7 +34,7 @@ export const kindType: TargetType = {
   list: async ({ home }, signal) => {
     const { listKind } = await import("./list.ts");
     return (await listKind(home, signal)).map((info): ListedTarget => {
-      const gone = info.there ? "" : `, somebody deleted it; forget it with: firedrill down kind:${info.name}`;
+      const gone = info.there ? "" : `, it was deleted; forget it with: firedrill down kind:${info.name}`;
       const about = `kind cluster of layout ${info.config}${gone}`;
       return { name: info.name, about, throwAway: info.throwAway, there: info.there, info: { ...info } };
     });

@@ -29,9 +29,9 @@ const WHY_NOT: Readonly<Partial<Record<Distribution["name"], Message>>> = {
   k3s: say`in k3s the API server, etcd and the kubelet are one process, so no part of it can fail alone`,
   OpenShift: say`OpenShift's operators put back what a drill changes on a control plane node`,
   Talos: say`Talos has neither SSH nor a shell`,
-  EKS: say`${"AWS"} runs the control plane of ${"EKS"}, and nobody else reaches it`,
-  GKE: say`${"Google"} runs the control plane of ${"GKE"}, and nobody else reaches it`,
-  AKS: say`${"Azure"} runs the control plane of ${"AKS"}, and nobody else reaches it`,
+  EKS: say`${"AWS"} runs the control plane of ${"EKS"}, and gives no access to it`,
+  GKE: say`${"Google"} runs the control plane of ${"GKE"}, and gives no access to it`,
+  AKS: say`${"Azure"} runs the control plane of ${"AKS"}, and gives no access to it`,
   MicroK8s: say`MicroK8s runs the API server and the kubelet as one process, over dqlite in place of etcd`,
   unknown: say`this cluster was not made by kubeadm, and Firedrill does not know how it is laid out`,
 };

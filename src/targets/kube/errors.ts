@@ -224,7 +224,7 @@ function renewal(identity: KubeIdentity | null): Message {
 function cureFor(status: KubeStatus): Message {
   const { code, retryAfterS } = status;
   if (code === 404) return say`see that the object, and this version of its API, exist`;
-  if (code === 409) return say`somebody changed or created it in between: read it again`;
+  if (code === 409) return say`another client changed or created it in between: read it again`;
   if (code === 410) return say`the version asked for is no longer kept: list again`;
   if (code === 422 || code === 400) return say`the API server finds the request wrong; its sentence says what`;
   if (code === 429) {

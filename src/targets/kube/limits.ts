@@ -35,7 +35,7 @@ async function wayLimits(connection: KubeConnection): Promise<readonly Text[]> {
   const { insecure, proxy } = await readKubeconfig(connection);
   const through = proxyFor(new URL(connection.front), proxy);
   return [
-    ...(insecure ? [say`The kubeconfig says insecure-skip-tls-verify: nobody checks that it is this cluster's API that answers.`] : []),
+    ...(insecure ? [say`The kubeconfig says insecure-skip-tls-verify: the API server's identity is not verified.`] : []),
     ...(through === null
       ? []
       : [say`The API is reached through the proxy ${proxyName(through)}: its delays and outages are measured, too.`]),

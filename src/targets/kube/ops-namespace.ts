@@ -71,6 +71,6 @@ function notOurs(name: string): FiredrillError {
   return errorOf(
     "KUBE_CALL_FAILED",
     say`namespace "${name}" is not deleted: it has no label ${RUN_LABEL}`,
-    say`it was not made by Firedrill, or somebody took the label off; delete it yourself if it is of no use`,
+    say`it was not made by Firedrill, or its label was removed; delete it yourself if it is of no use`,
   );
 }

@@ -122,7 +122,7 @@ async function waitAnswered(configuration: WebhookConfiguration, kube: KubeClien
   const services = (configuration.webhooks ?? [])
     .filter(isOpenedIn(configuration))
     .flatMap(({ clientConfig }) => clientConfig?.service ?? []);
-  using limit = deadline(say`somebody answering for ${configuration.metadata.name}`, ANSWERED_MS, signal);
+  using limit = deadline(say`waiting for a ready endpoint of ${configuration.metadata.name}`, ANSWERED_MS, signal);
   for (const { namespace, name } of services) {
     while (!(await isAnswered(namespace, name, kube, limit.signal).catch(() => false))) {
       signal.throwIfAborted();
@@ -130,7 +130,7 @@ async function waitAnswered(configuration: WebhookConfiguration, kube: KubeClien
         const of = { name: configuration.metadata.name, time: `${ANSWERED_MS / 1000} s`, service: `${namespace}/${name}` };
         throw errorOf(
           "TIMED_OUT",
-          say`nobody answers for the webhooks of "${of.name}" after ${of.time}: service "${of.service}" has no ready endpoint`,
+          say`the webhooks of "${of.name}" are still down after ${of.time}: service "${of.service}" has no ready endpoint`,
           say`see why its pods are not ready, then run: firedrill recover. Until then these webhooks check nothing`,
         );
       }

@@ -60,7 +60,7 @@ function claimNeeds({ from, volume = volumeAccess.parse({}) }: RehearseOp, env: 
 }
 
 async function noPrograms(): Promise<never> {
-  throw errorOf("TOOL_MISSING", say`nobody looked for kube-apiserver`, say`run: firedrill rehearse-backup`);
+  throw errorOf("TOOL_MISSING", say`kube-apiserver was not looked up`, say`run: firedrill rehearse-backup`);
 }
 
 function rehearsalNeeds(op: RehearseOp, { scratchDir, tools, kubeTools, env }: RehearsalContext): readonly NeedCheck[] {

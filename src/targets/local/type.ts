@@ -8,7 +8,7 @@ import { localMaker } from "./maker.ts";
 export const localType: TargetType = {
   type: "local",
   forms: [
-    { id: "local", title: "etcd members as processes on this machine, thrown away after the run" },
+    { id: "local", title: "etcd members as processes on this machine, disposable: deleted after the run" },
     { id: "local:NAME", title: "one started with `firedrill up --name NAME`; `firedrill status` shows those that are up" },
   ],
   maker: localMaker,

@@ -51,7 +51,7 @@ export async function addTarget(host: TargetHost, request: AddRequest, signal: A
     throw errorOf(
       "TARGET_EXISTS",
       say`"${file}" has a target "${name}" already`,
-      say`to look again and write it anew: firedrill target add --replace ${name}`,
+      say`to look again and overwrite it: firedrill target add --replace ${name}`,
     );
   }
   const { cluster: _before, ...wanted } = shapeOf(request, there, file, host.cwd);

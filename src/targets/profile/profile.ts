@@ -79,7 +79,7 @@ export function readConfig(around: Surroundings): Config | null {
   throw errorOf(
     "USAGE",
     say`"${name}" has ${oneOrMany(count, "a problem", "# problems")}\n${renderProblems(parsed.problems, new Map([[name, text]]), false).trimEnd()}`,
-    say`mend the file; firedrill schema config prints what it may hold`,
+    say`correct the file; firedrill schema config prints what it may hold`,
   );
 }
 

@@ -132,7 +132,7 @@ const target = z.strictObject({
     })
     .optional()
     .meta({ description: "When no drill may run. A run has to fit in with its undo." }),
-  notify: z.array(webhook).default([]).meta({ description: "Webhooks that are told when a run begins, at each step and when it is over." }),
+  notify: z.array(webhook).default([]).meta({ description: "Webhooks to notify when a run begins, at each step and when it is over." }),
   cluster: z
     .strictObject({
       uid: text().optional().meta({ description: "UID of the namespace kube-system." }),

@@ -38,7 +38,7 @@ export async function performHatchOp(op: HatchOp, context: HatchContext, signal:
   }
   const { prompt } = context;
   if (prompt === null) {
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`there is nobody to ask: "${op.text}"`, say`run this playbook from a terminal`);
+    throw errorOf("TARGET_LACKS_CAPABILITY", say`there is no member to ask: "${op.text}"`, say`run this playbook from a terminal`);
   }
   using budget = deadline(say`the operator's answer`, op.timeoutMs, signal);
   return { text: op.text, answer: await prompt(op.text, budget.signal) };

@@ -14,7 +14,7 @@ export const help: CommandHelp = {
   summary: "make one ledger of those of several runners",
   usage: "[options] OUT IN…",
   details:
-    "Writes OUT anew: a chain of its own, ordered by time, whose lines carry the lines of each source byte for byte, so that the chain of every\n" +
+    "Rewrites OUT: a chain of its own, ordered by time, whose lines carry the lines of each source byte for byte, so that the chain of every\n" +
     "source can still be followed in it. IN is a ledger or an earlier merged one; of copies of one source the longest counts. The same sources\n" +
     "give the same bytes in whatever order they are named. An OUT that is there already counts as a source, so that nothing is forgotten.\n" +
     "No run writes to a merged ledger; `report index --ledger OUT` and `ledger verify OUT` read it.",
@@ -44,7 +44,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw errorOf("USAGE", say`"${out}" is a folder`, say`name the file to write first, then the ledgers to read`);
   const before = existsSync(file) ? [{ name: out, text: readFileSync(file, "utf8") }] : [];
   if (before.some(({ text }) => text !== "" && !isMerged(text))) {
-    throw errorOf("USAGE", say`"${out}" is there and is no merged ledger`, say`name the file to write first, then the ledgers to read`);
+    throw errorOf("USAGE", say`"${out}" exists and is not a merged ledger`, say`name the file to write first, then the ledgers to read`);
   }
   const inputs = names.map((name) => ({ name, text: textOf(io, name) }));
   const merged = mergeLedgers([...before, ...inputs]);

@@ -94,7 +94,7 @@ async function runs(io: Io, reportsDir: string, a: string, b: string, language: 
 async function quarters(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
   for (const quarter of [a, b]) {
     if (!/^\d{4}Q[1-4]$/.test(quarter)) {
-      throw errorOf("USAGE", say`"${quarter}" is no quarter`, say`write it as 2026Q4`);
+      throw errorOf("USAGE", say`"${quarter}" is not a quarter`, say`write it as 2026Q4`);
     }
   }
   if (!existsSync(reportsDir)) {

@@ -98,7 +98,7 @@ async function periodOf(options: ParsedOptions): Promise<Period> {
     throw usage(help, say`--${from === undefined ? "from" : "to"} is missing: a period has a first and a last day`);
   if (quarter === undefined) throw usage(help, say`which quarter, or from which day to which?`);
   const period = parseQuarter(quarter);
-  if (period === undefined) throw usage(help, say`"${quarter}" is no quarter such as 2026Q4`);
+  if (period === undefined) throw usage(help, say`"${quarter}" is not a quarter such as 2026Q4`);
   return period;
 }
 
@@ -118,7 +118,7 @@ async function fieldsOf(options: ParsedOptions): Promise<ReadonlySet<RedactField
   }
   const fields = named.map((name) => {
     const field = all.find((each) => each === name);
-    if (field === undefined) throw usage(help, say`"${name}" is no field; there are ${all.join(", ")}`);
+    if (field === undefined) throw usage(help, say`"${name}" is not a field; there are ${all.join(", ")}`);
     return field;
   });
   return new Set(fields.length === 0 ? all : fields);

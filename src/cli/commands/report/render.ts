@@ -12,10 +12,10 @@ import { KEY_OPTION, sealFolder, signerOf } from "../../signing.ts";
 
 export const help: CommandHelp = {
   name: "report render",
-  summary: "write the files of runs anew from their journals",
+  summary: "regenerate reports from their journals",
   usage: "[options] RUN…",
   details:
-    "Writes run.json, report.html, report.md, junit.xml, ctrf.json and events.digests of a run's folder anew from its events.jsonl; the same journal\n" +
+    "Writes run.json, report.html, report.md, junit.xml, ctrf.json and events.digests of a run's folder again from its events.jsonl; the same journal\n" +
     "gives the same bytes. FORMAT is html, md, github (a job's summary), junit, ctrf, oscal, json, or csv (every sample, a line each).\n" +
     "In another language than English, report.LANG.html and report.LANG.md are written as well.\n" +
     "Works for a run that was killed too: its report is marked incomplete. RUN is a folder, a run's id, or the end of one.",
@@ -26,7 +26,7 @@ export const help: CommandHelp = {
     { flag: "format", value: "FORMAT", description: "of one run: print it in this format instead of writing files" },
   ],
   examples: [
-    { line: "firedrill report render reports/20261121T090000Z-leader-crash-7f3a9c", what: "write the files of one run anew" },
+    { line: "firedrill report render reports/20261121T090000Z-leader-crash-7f3a9c", what: "regenerate one run's reports" },
     { line: "firedrill report render --format csv 7f3a9c > samples.csv", what: "every sample of a run" },
   ],
   exitCodes: [

@@ -174,8 +174,8 @@ test("problems of the file come with their place, and nothing is written", async
 });
 
 test.each([
-  [["--decision", "accepted"], "who reviewed is missing"],
-  [["--reviewer", "Bo"], "what was decided is missing"],
+  [["--decision", "accepted"], "the reviewer is missing"],
+  [["--reviewer", "Bo"], "the decision is missing"],
   [["--reviewer", "Bo", "--decision", "fine"], 'there is no decision "fine"'],
   [["--reviewer", "Bo", "--decision", "accepted-with-findings"], '"accepted-with-findings" without a finding'],
   [["--reviewer", "Bo", "--decision", "accepted", "--close", "F9", "--note", "x"], 'there is no finding "F9"'],
@@ -194,7 +194,7 @@ test.each([
 test("contradictions with what is there are refused", async () => {
   await reviewed();
   const by = ["--reviewer", "Bo", "--key", "review.pem"];
-  expect((await review(["--decision", "accepted", ...by])).err).toContain('"accepted" while F1, F2 are open');
+  expect((await review(["--decision", "accepted", ...by])).err).toContain("findings are open: F1, F2");
   expect((await review(["--reopen", "F1", "--note", "x", ...by])).err).toContain('finding "F1" is open already');
   expect((await review(["--close", "F1", "--accept", "F1", "--note", "x", ...by])).err).toContain("a finding is named twice");
   expect((await review(["--decision", "rejected", "--reviewer", "Bo", "--unsigned"])).code).toBe("REVIEW_REFUSED");

@@ -76,7 +76,7 @@ export function nodeUnreachable(node: string, stderr: string): FiredrillError {
     return errorOf(
       "TARGET_UNREACHABLE",
       say`node "${node}" has no container any more`,
-      say`somebody deleted it; make the cluster again: firedrill down, then firedrill up --target kind`,
+      say`it was deleted; make the cluster again: firedrill down, then firedrill up --target kind`,
     );
   }
   if (NOT_RUNNING.test(stderr)) {

@@ -24,7 +24,7 @@ export async function setContainerPower({ node, address, how, now }: PowerReques
     throw errorOf(
       "TARGET_UNREACHABLE",
       say`node "${node}" has no container any more`,
-      say`somebody deleted it; make the cluster again: firedrill down, then firedrill up --target kind`,
+      say`it was deleted; make the cluster again: firedrill down, then firedrill up --target kind`,
     );
   const run = async (...args: readonly string[]): Promise<void> => void (await dockerDone(args, { timeoutMs: POWER_MS }, signal));
   if (how === "pause" && now === "stopped") {

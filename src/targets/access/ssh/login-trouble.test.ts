@@ -69,7 +69,7 @@ ${THROUGH}`,
   [
     "a machine that is starting",
     `"System is booting up. Unprivileged users are not permitted to log in yet. For technical details, see pam_nologin(8)."\n${THROUGH}`,
-    '"h1" is starting or shutting down and lets nobody in',
+    '"h1" is starting or shutting down and refuses logins',
     "wait until it has started",
   ],
   [

@@ -124,7 +124,7 @@ const KNOWN: readonly Known[] = [
   },
   {
     says: /booting up|going down|pam_nologin/i,
-    tell: ({ host }) => [say`"${host}" is starting or shutting down and lets nobody in`, say`wait until it has started`],
+    tell: ({ host }) => [say`"${host}" is starting or shutting down and refuses logins`, say`wait until it has started`],
     kind: "passing",
   },
   {

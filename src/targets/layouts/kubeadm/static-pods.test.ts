@@ -92,7 +92,7 @@ test("started: done when a process is there; started again: nothing, and the sam
   expect(await pod.start(context, never)).toMatchObject({ did: "nothing: it runs", process: "12@120" });
 });
 
-test("a kubelet that starts nothing is started anew, but not while the container runtime is at work", { timeout: 20_000 }, async () => {
+test("a kubelet that starts nothing is restarted, but not while the container runtime is at work", { timeout: 20_000 }, async () => {
   const { node, state, context, pod, launch } = cluster();
   await pod.stop("kill", context, never);
   const left: number[] = [];

@@ -99,7 +99,7 @@ export async function switchPower(
     throw errorOf(
       "TARGET_UNREACHABLE",
       say`the machine of node "${op.node}" is gone`,
-      say`somebody removed it: take this target down and make a new one`,
+      say`it was removed: take this target down and make a new one`,
     );
   }
   for (const how of op.how === "reboot" ? (["stop", "start"] as const) : [op.how]) await setPower(how, signal);

@@ -118,7 +118,7 @@ async function notBack(
   const names = missing.map((name): Text => {
     if (name === "apiservers") return say`API servers`;
     const webhook = refused.get(name);
-    return webhook === undefined ? name : say`${name}, whose pods are refused because nobody answers webhook "${webhook}"`;
+    return webhook === undefined ? name : say`${name}, whose pods are refused because webhook "${webhook}" is down`;
   });
   const what: Message = say`not back ${formatDuration(op.timeoutMs)} after the machines were switched on: ${some(names, 5)}`;
   const circle = circleIn(refused, op.webhooks);

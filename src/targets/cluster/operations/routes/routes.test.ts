@@ -138,7 +138,7 @@ test("what cannot be put back is an error that names it, and stays written down"
   expect(existsSync(kept())).toBe(true);
 });
 
-test("a restart is over when the service has been started anew, also when the node is away for a moment", async () => {
+test("a restart is over when the service has been restarted, also when the node is away for a moment", async () => {
   const answer = node.onScript;
   node.onScript = (text, args) => {
     const said = answer(text, args);

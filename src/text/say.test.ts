@@ -1,0 +1,68 @@
+import { expect, test } from "vitest";
+import { CHINESE } from "./languages.ts";
+import { concat, sentence } from "./layout.ts";
+import { joinTexts } from "./lists.ts";
+import { counted, messageJson, messageText, oneOrMany, say } from "./say.ts";
+import { storedMessage } from "./stored.ts";
+
+const found = say`${"events.jsonl"}: ${say`entries ${2} to ${3} are missing before line ${12_345}`}`;
+const stored = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
+
+test("a sentence is data", () => {
+  expect(say`node "${"cp-1"}" has ${counted(2, "pod")}`).toEqual({ say: 'node "{0}" has {1:# pod|# pods}', with: ["cp-1", 2] });
+});
+
+test("nested sentences are printed in one language, also after they were stored", () => {
+  expect(messageText(stored(found))).toBe("events.jsonl: entries 2 to 3 are missing before line 12345");
+  expect(messageText(stored(found), CHINESE)).toBe("events.jsonl：第 12345 行之前缺少记录 2 至 3");
+});
+
+test.each([
+  [0, "0 pods are"],
+  [1, "1 pod is"],
+  [12_345, "12\u202f345 pods are"],
+])("words agree with %d", (count, words) => {
+  expect(messageText(say`${counted(count, "pod")} ${oneOrMany(count, "is", "are")}`)).toBe(words);
+});
+
+test("a missing or empty translation gives English, around what is translated", () => {
+  expect(messageText(say`brand new: ${say`paused`}{@test}`, CHINESE)).toBe("brand new: 已暂停");
+  expect(messageText(say`paused`, { lang: "zh-CN", words: { paused: "" } })).toBe("paused");
+  expect(messageText(say`constructor`, CHINESE)).toBe("constructor");
+});
+
+test.each(["{1}", "{0:#}", "{@x}", "$&", "paused"])("the value %s stays as it is", (value) => {
+  expect(messageText(say`${value}: ${"b"}`, CHINESE)).toBe(`${value}：b`);
+});
+
+test("a context separates sentences that are equal in English", () => {
+  const both = [say`failed`, say`failed{@call}`];
+  expect(both.map((each) => messageText(each))).toEqual(["failed", "failed"]);
+  expect(both.map((each) => messageText(each, CHINESE))).toEqual(["未通过", "失败"]);
+});
+
+test("layout waits for the language, and is stored in English", () => {
+  const line = concat`- ${sentence(say`paused`)}`;
+  expect([line, stored(line)].map((each) => messageText(each, CHINESE))).toEqual(["- 已暂停。", "- Paused."]);
+});
+
+test("a long list does not overflow the stack", () => {
+  const items = Array.from({ length: 50_000 }, () => "a");
+  expect(messageText(stored(joinTexts(items, ";")))).toBe(items.join("; "));
+});
+
+test("JSON has English in place of messages, and everything else as it is", () => {
+  const value = { say: "hello", detail: found, names: ["a"], none: null };
+  expect(JSON.parse(messageJson(value))).toEqual({ ...value, detail: messageText(found) });
+});
+
+test("codes of version 0.2 are read, with the English words that it left in their slots", () => {
+  const late = storedMessage({ code: "error.late", time: "500 ms", what: { code: "wait.undo", step: "Kill the leader" } }) ?? "";
+  expect(messageText(late)).toBe('undoing "Kill the leader" took longer than 500 ms');
+  expect(messageText(late, CHINESE)).toBe("回滚“终止 leader”用时超过 500 ms");
+});
+
+test.each([null, "wait.undo", { code: "ENOENT" }, { code: "toString" }, { code: "wait.undo" }, { say: 1 }, { say: "{0}", with: [null] }])(
+  "%j is not a stored message",
+  (value) => expect(storedMessage(value)).toBeUndefined(),
+);
