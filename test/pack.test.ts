@@ -116,7 +116,7 @@ test("a quarter without a run says where there are some; what is there is not ov
   expect([empty.code, empty.err]).toEqual([2, expect.stringContaining("there are runs in 2026Q4")]);
   mkdirSync(join(cwd, "there"));
   const there = await pack("--quarter", "2026Q4", "--out", "there");
-  expect([there.code, there.err]).toEqual([2, expect.stringContaining("is there already")]);
+  expect([there.code, there.err]).toEqual([2, expect.stringContaining("already exists")]);
   for (const args of [["--quarter", "2026Q5"], [], ["--quarter", "2026Q4", "x"], ["--quarter", "2026Q4", "--redact-word", "x"]])
     expect((await pack(...args)).code).toBe(2);
   expect((await pack("--quarter", "2026Q4", "--redact", "--redact-field", "names")).err).toContain("operator, host, target");

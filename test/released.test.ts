@@ -7,9 +7,11 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { readPlanFile } from "../src/cli/plan-file.ts";
 import { recordOf } from "../src/evidence/reports.ts";
+import { planDigest } from "../src/runner/plan.ts";
 import { recoverRun } from "../src/runner/recover.ts";
 import { listActive } from "../src/runner/state.ts";
 import { kindRecords, readAddresses } from "../src/targets/kind/record.ts";
+import { CHINESE } from "../src/text/languages.ts";
 import { messageText } from "../src/text/say.ts";
 import { version } from "../src/util/version.ts";
 import { impossibleIn } from "./support/impossible.ts";
@@ -94,6 +96,24 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect(readFileSync(join(cwd, page)).equals(readFileSync(join(stored, page)))).toBe(true);
   });
 
+  test("every run is rendered in Chinese, with the sentences that it stored as messages", async () => {
+    for (const run of runs) {
+      const page = await good("report", "render", "--lang", "zh-CN", "--format", "html", run);
+      expect(page).toContain('<html lang="zh-CN">');
+      const { guards, assertions } = recordOf(join(stored, "reports", run), CHINESE);
+      const sentences = [...guards.map(({ detail }) => detail), ...assertions.map(({ observed }) => observed)];
+      // 0.1 stored English words alone.
+      expect(new Set(sentences.map((each) => /\p{Script=Han}/u.test(each)))).toEqual(new Set([made !== "0.1.0"]));
+    }
+  });
+
+  test("the plan keeps its digest in today's words", async () => {
+    const { plan, digest } = await readPlanFile(keptIo(cwd).io, "plan.json");
+    const today = JSON.stringify(plan).replaceAll(" answer Maintenance", " answers Maintenance");
+    expect(today).toContain(" answers ");
+    expect(planDigest(JSON.parse(today) as typeof plan)).toBe(digest);
+  });
+
   test("a review is shown and goes on, by the same key", async () => {
     expect(await good("report", "review", signed)).toContain("The runbook names a host that is gone");
     await good(
@@ -146,7 +166,9 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     const [active] = listActive(join(cwd, "home"));
     if (active === undefined) throw new Error("no run is open");
     const target = memoryTarget();
-    for (const member of ["m2", "m3"]) await target.perform({ op: "member.stop", member, how: "kill" }, new AbortController().signal);
+    const killed = recordOf(join(cwd, "reports", open)).steps.at(-1)?.victims ?? [];
+    expect(killed).toHaveLength(2);
+    for (const member of killed) await target.perform({ op: "member.stop", member, how: "kill" }, new AbortController().signal);
     const options = { home: join(cwd, "home"), operator: "tester", onEvent: () => undefined, onProgress: () => undefined };
     const { restored, left } = await recoverRun(active, target, options);
     expect(left).toEqual([]);

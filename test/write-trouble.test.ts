@@ -32,17 +32,17 @@ function shell(script: string, ...args: readonly string[]): { readonly status: n
 const parts = (): readonly string[] => (readdirSync(cwd, { recursive: true }) as string[]).filter((name) => name.includes(".part-"));
 
 test.each<readonly [string, (cwd: string) => readonly string[], string, string]>([
-  ["metrics", () => ["report", "trend", "--openmetrics", "run.pub/x.prom"], "ENOTDIR", "a part of the path is a file and no folder"],
+  ["metrics", () => ["report", "trend", "--openmetrics", "run.pub/x.prom"], "ENOTDIR", "part of the path is a file, not a folder"],
   ["metrics", () => ["report", "trend", "--openmetrics", "reports"], "EISDIR", "it is a folder: name a file"],
-  ["metrics", () => ["report", "trend", "--openmetrics", "/proc/none/x.prom"], "ENOENT", "the folder is not there and cannot be made"],
-  ["a ledger", () => ["ledger", "merge", "run.pub/x.jsonl", "reports/ledger.jsonl"], "ENOTDIR", "a part of the path is a file"],
+  ["metrics", () => ["report", "trend", "--openmetrics", "/proc/none/x.prom"], "ENOENT", "the folder does not exist and cannot be created"],
+  ["a ledger", () => ["ledger", "merge", "run.pub/x.jsonl", "reports/ledger.jsonl"], "ENOTDIR", "part of the path is a file"],
   [
     "a pack",
     () => ["report", "pack", "--quarter", "2026Q4", "--out", "/proc/none/x"],
     "ENOENT",
-    "the folder is not there and cannot be made",
+    "the folder does not exist and cannot be created",
   ],
-  ["a pack", () => ["report", "pack", "--quarter", "2026Q4", "--out", "run.pub/x"], "ENOTDIR", "a part of the path is a file"],
+  ["a pack", () => ["report", "pack", "--quarter", "2026Q4", "--out", "run.pub/x"], "ENOTDIR", "part of the path is a file"],
   [
     "a report",
     (root) => {
@@ -67,7 +67,7 @@ test.each<readonly [string, (cwd: string) => readonly string[], string, string]>
 
 test("a key at an impossible path is told by its cause as well", async () => {
   const ran = await cli("keys", "init", "--out", "/proc/none/x.key");
-  expect([ran.code, ran.err]).toEqual([2, expect.stringContaining("the folder is not there and cannot be made")]);
+  expect([ran.code, ran.err]).toEqual([2, expect.stringContaining("the folder does not exist and cannot be created")]);
 });
 
 test("a reports folder that is a file, and a ledger that is a folder, are wrong arguments", async () => {

@@ -5,7 +5,7 @@ import { userInfo } from "node:os";
 import { createInterface } from "node:readline/promises";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
-import { say } from "../text/say.ts";
+import { messageText, say } from "../text/say.ts";
 import { stateFolder, withoutEmpty } from "../util/user-folders.ts";
 import { version } from "../util/version.ts";
 import { systemCode, writeHint } from "../util/write-error.ts";
@@ -35,7 +35,7 @@ function whole(code: number): number {
   const why = systemCode(outputError);
   if (outputError === null || why === "EPIPE") return code;
   process.stderr.write(
-    `firedrill: standard output could not be written${why === null ? "" : ` (${why})`}: what is there is not whole\n  next: ${writeHint(why)}\n`,
+    `firedrill: standard output could not be written${why === null ? "" : ` (${why})`}: what is there is not whole\n  next: ${messageText(writeHint(why))}\n`,
   );
   return code === EXIT.passed ? EXIT.inconclusive : code;
 }

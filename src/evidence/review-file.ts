@@ -38,7 +38,11 @@ export function readReview(dir: string): ReadReview {
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const at = issue === undefined || issue.path.length === 0 ? "" : `${issue.path.join(".")}: `;
-    return { review: null, signature, problem: say`review.json is not a valid review: ${`${at}${issue?.message ?? say`not JSON`}`}` };
+    return {
+      review: null,
+      signature,
+      problem: say`review.json is not a valid review: ${issue === undefined ? say`not JSON` : `${at}${issue.message}`}`,
+    };
   }
   const review = parsed.data;
   // A byte order mark and bytes that are not UTF-8 are no part of what we write, either.

@@ -33,7 +33,13 @@ test.each<{ name: string; options: CrashOptions; outcome: string; exitCode: numb
     exitCode: 3,
     says: '"Kill the leader" had no confirmed effect: m2 still runs',
   },
-  { name: "effect not checked", options: { proved: null }, outcome: "inconclusive", exitCode: 3, says: "Nobody checked whether" },
+  {
+    name: "effect not checked",
+    options: { proved: null },
+    outcome: "inconclusive",
+    exitCode: 3,
+    says: 'The effect of "Kill the leader" was not checked',
+  },
   {
     name: "slow, but nobody can say of what",
     options: { proved: false, behave: down(10_000, 17_000) },

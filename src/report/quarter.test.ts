@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { inEnglish } from "../../test/support/printed-run.ts";
 import { parseDays, parseQuarter } from "./quarter.ts";
 
 test("a period of days holds its last day, also over the end of a year and of February", () => {
@@ -14,6 +15,6 @@ test("a period of days holds its last day, also over the end of a year and of Fe
 
 test("a day that is none, and an end before the beginning, are told", () => {
   for (const day of ["2026-02-30", "2026-13-01", "1.4.2026", "2026-4-1", "2026-04-01T00:00Z", ""])
-    expect(parseDays(day, "2027-01-01")).toBe(`"${day}" is not a day such as 2026-04-01`);
-  expect(parseDays("2026-04-02", "2026-04-01")).toBe("the period ends on 2026-04-01, before it begins on 2026-04-02");
+    expect(inEnglish(parseDays(day, "2027-01-01"))).toBe(`"${day}" is not a day such as 2026-04-01`);
+  expect(inEnglish(parseDays("2026-04-02", "2026-04-01"))).toBe("the period ends on 2026-04-01, before it begins on 2026-04-02");
 });

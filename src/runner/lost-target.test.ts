@@ -48,6 +48,6 @@ test("a target that cannot be looked at at all says so", async () => {
   };
   expect(await lostTarget({ type: "local", name: "lab", look })).toEqual({
     gone: false,
-    why: say`${"its supervisor does not answer (TARGET_UNREACHABLE)"}; when it can be reached again: firedrill recover`,
+    why: say`${say`${say`its supervisor does not answer`} (${"TARGET_UNREACHABLE"})`}; when it can be reached again: firedrill recover`,
   });
 });

@@ -61,7 +61,7 @@ test("what is missing is told in Chinese, too", () => {
     "cp-1 needs etcd's restore tool to restore a snapshot: none; install it. cp-2 needs etcd's restore tool to restore a snapshot: none; install it",
   );
   const [first] = messageText(recordedText(missing.detail, missing.message), CHINESE).split("。");
-  expect(first).toBe("cp-1 需要 etcd 的恢复工具（用途：恢复快照）：none；install it");
+  expect(first).toBe("cp-1 需要 etcd 的恢复工具（用途：恢复快照）：无；install it");
   const here = { on: THIS_MACHINE, what: '"x"', purpose: "run a command of the playbook", ok: false, found: "not found" };
   const alone = checkNeeds({ needs: [{ ...here, cure: "install it, or put it on PATH" }] } as unknown as Plan);
   expect(alone.detail).toBe('this machine needs "x" to run a command of the playbook: not found; install it, or put it on PATH');

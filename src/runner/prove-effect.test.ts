@@ -30,7 +30,7 @@ describe("an effect that does not show in time", () => {
 
   test("without any look before, its time is all there is to tell", async () => {
     const { proof } = await proveEffect({ ...looks(), prove: unproved }, never);
-    expect(proof.because).toMatch(/^proving the effect took longer than /);
+    expect(proof.because).toMatch(/^no change was seen within /);
   });
 });
 

@@ -208,7 +208,7 @@ describe("trouble on kind", needs(missing), () => {
     expect(JSON.parse(closed)).toMatchObject({ event: "closed", run: record.run.run, outcome: "error", exitCode: 4 });
 
     const status = await lab.cli.run(["status", lab.target]);
-    expect([status.code, status.stdout]).toEqual([4, expect.stringContaining("somebody deleted it")]);
+    expect([status.code, status.stdout]).toEqual([4, expect.stringContaining("it was deleted")]);
     expectNoStack(status);
     const recovered = await lab.cli.run(["recover"]);
     expect([recovered.code, recovered.stdout]).toEqual([0, expect.stringContaining(`its target ${lab.target} no longer exists`)]);

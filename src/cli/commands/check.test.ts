@@ -64,7 +64,7 @@ test("a kubeconfig alone is enough, and a baseline lets what was accepted pass",
   expect(accepted.out).toContain("Accepted by the baseline");
   expect(readFileSync(join(dir, "check.html"), "utf8")).toContain("Readiness of cluster:test");
   // Somebody may have edited it.
-  expect(await check("--write-baseline", "accepted.yaml")).toMatchObject({ code: 2, err: expect.stringContaining("is there already") });
+  expect(await check("--write-baseline", "accepted.yaml")).toMatchObject({ code: 2, err: expect.stringContaining("already exists") });
 });
 
 test.each([
