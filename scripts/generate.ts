@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { commands } from "../src/cli/commands/index.ts";
 import { cliPage } from "../src/cli/docs-page.ts";
 import { loadRegistry } from "../src/cli/registry.ts";
-import { assertionsPage, type DrillFiles, drillsPage, errorsPage, playbookPage, probesPage } from "../src/playbook/docs.ts";
+import { assertionsPage, type DrillFiles, drillsPage, errorsPage, glossaryPage, playbookPage, probesPage } from "../src/playbook/docs.ts";
 import { playbookJsonSchema } from "../src/playbook/json-schema.ts";
 import { rulesPage } from "../src/readiness/docs.ts";
 import { rules } from "../src/readiness/rules/index.ts";
@@ -27,6 +27,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
     [`${GENERATED_DIR}/probes.md`, probesPage(registry)],
     [`${GENERATED_DIR}/playbook.md`, playbookPage(registry)],
     [`${GENERATED_DIR}/errors.md`, errorsPage()],
+    [`${GENERATED_DIR}/glossary.md`, glossaryPage()],
     [`${GENERATED_DIR}/cli.md`, cliPage(helps)],
     [`${GENERATED_DIR}/checks.md`, rulesPage(rules)],
     [`${GENERATED_DIR}/controls.md`, controlsDoc()],

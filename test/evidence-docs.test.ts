@@ -1,4 +1,4 @@
-// Every command of docs/verify.md that is marked for it, run as a reader would: on a signed run it succeeds, on a changed one it does not.
+// Every command of docs/evidence.md that is marked for it, run as a reader would: on a signed run it succeeds, on a changed one it does not.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { needs } from "./support/needs.ts";
 import { type SignedRun, signedRun } from "./support/signed-run.ts";
 
 const docs = fileURLToPath(new URL("../docs/", import.meta.url));
-const page = readFileSync(join(docs, "verify.md"), "utf8");
+const page = readFileSync(join(docs, "evidence.md"), "utf8");
 const blocks = new Map([...page.matchAll(/^```sh test=(\w+)\n([\s\S]*?)^```$/gm)].map(([, name = "", code = ""]) => [name, code]));
 
 const run = signedRun();
@@ -33,7 +33,7 @@ test("every marked block has a test here, and the other way round", () => {
 
 for (const [name, { programs, spoil }] of Object.entries(CASES)) {
   const missing = programs.filter((program) => spawnSync("sh", ["-c", `command -v ${program}`]).status !== 0);
-  test(`docs/verify.md: ${name}`, needs(missing.length > 0 ? `${missing.join(", ")} not on PATH` : null), () => {
+  test(`docs/evidence.md: ${name}`, needs(missing.length > 0 ? `${missing.join(", ")} not on PATH` : null), () => {
     using copy = run.copy();
     expect(shell(copy, name)).toMatchObject({ status: 0 });
     spoil(copy);

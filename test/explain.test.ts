@@ -4,6 +4,7 @@ import { loadRegistry } from "../src/cli/registry.ts";
 import { explainAssertion, explainDrill, explainProbe, explanationMarkdown, explanationText } from "../src/playbook/explain.ts";
 import { allFields } from "../src/playbook/fields.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
+import { cliIn } from "./support/run-cli.ts";
 
 const registry = await loadRegistry();
 const HEAD = "apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n";
@@ -55,4 +56,13 @@ test("every part of the format has fields, each with a description", () => {
     expect(rows.length, name).toBeGreaterThan(0);
     for (const row of rows) expect(row.description, `${name}.${row.name}`).toBeTruthy();
   }
+});
+
+test.each([
+  ["rto", "RTO: Recovery time"],
+  ["steadyState", "steady state: "],
+  ["Sentinel", "sentinel: "],
+])("the word %s is explained", async (word, start) => {
+  const { code, out } = await cliIn(import.meta.dirname, "explain", word);
+  expect([code, out.slice(0, start.length)]).toEqual([0, start]);
 });

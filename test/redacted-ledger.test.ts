@@ -108,11 +108,11 @@ test("a merged ledger is redacted line by line, so that the chains of its source
   expect((await ledgerVerify(".")).out).toMatch(/source [0-9a-f]{12}: line 2 does not follow/);
 });
 
-describe("docs/redaction.md", () => {
-  const docs = fileURLToPath(new URL("../docs/redaction.md", import.meta.url));
-  const blocks = [...readFileSync(docs, "utf8").matchAll(/^```sh test=(\w+)\n([\s\S]*?)^```$/gm)];
+describe("docs/evidence.md", () => {
+  const docs = fileURLToPath(new URL("../docs/evidence.md", import.meta.url));
+  const blocks = [...readFileSync(docs, "utf8").matchAll(/^```sh redacted=(\w+)\n([\s\S]*?)^```$/gm)];
 
-  test.each(["ledger", "chain"])("the command under test=%s takes the pack, and not one with a line changed", (name) => {
+  test.each(["ledger", "chain"])("the command under redacted=%s takes the pack, and not one with a line changed", (name) => {
     const code = blocks.find(([, named]) => named === name)?.[2] ?? "exit 99";
     // Not bin/firedrill.js, which runs what was built last.
     const main = fileURLToPath(new URL("../src/cli/main.ts", import.meta.url));

@@ -1,4 +1,4 @@
-// What stands under "redacted" in a line of a chained file (a journal or the ledger) in which something was replaced. docs/redaction.md has the design.
+// What stands under "redacted" in a line of a chained file (a journal or the ledger) in which something was replaced. docs/evidence.md has the design.
 import { isObject } from "../util/json.ts";
 
 export interface RedactionMark {

@@ -7,6 +7,7 @@ import { CAPABILITIES } from "../core/target.ts";
 import { messageText } from "../text/say.ts";
 import { explainAssertion, explainDrill, explainProbe, explanationMarkdown, rowsMarkdown } from "./explain.ts";
 import { allFields } from "./fields.ts";
+import { glossaryTable } from "./glossary.ts";
 import { PARAMETER_TYPES, parameterTypes } from "./parameters.ts";
 import { PROBLEM_CODES } from "./problem.ts";
 
@@ -95,6 +96,11 @@ export function errorsPage(): string {
     "`firedrill validate` reports every problem in one pass, each with file, line, column and one of these codes.",
     ["| code | means |", "|---|---|", ...codeRows(PROBLEM_CODES)].join("\n"),
   ]);
+}
+
+/** docs/generated/glossary.md */
+export function glossaryPage(): string {
+  return page("Glossary", [glossaryTable()]);
 }
 
 function page(title: string, parts: readonly string[]): string {

@@ -4,7 +4,7 @@ import { messageText } from "../text/say.ts";
 import type { PlaybookHistory } from "./index-history.ts";
 import type { IndexModel } from "./index-model.ts";
 
-/** The index as JSON, one attempt a line so that versions of it can be compared. Documented in docs/history.md. */
+/** The index as JSON, one attempt a line so that versions of it can be compared. Documented in docs/evidence.md. */
 export function indexJson(model: IndexModel): string {
   const { asOf, generatedFrom, problems, histories, findings, coverage, leftBroken } = model;
   const head = {

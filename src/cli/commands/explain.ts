@@ -1,6 +1,7 @@
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
+import { defineWord } from "../../playbook/glossary.ts";
 import { readShipped } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -17,6 +18,7 @@ export const help: CommandHelp = {
   examples: [
     { line: "firedrill explain etcd-member-crash", what: "what it breaks, its parameters, what counts as done, what puts it back" },
     { line: "firedrill explain etcd-fsync", what: "a rule of firedrill check: why it matters, what to do, where its limits are from" },
+    { line: "firedrill explain rto", what: "a word of playbooks and reports" },
     { line: "firedrill explain spec.guards", what: "the fields of a part of the playbook" },
     { line: "firedrill explain leader-crash", what: "a playbook that comes with Firedrill, with its text" },
   ],
@@ -36,6 +38,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     loadRegistry(),
   ]);
   const found = explain(subject, registry);
+  const meaning = defineWord(subject);
+  if (meaning !== undefined) {
+    io.stdout.write(`${meaning}\n`);
+    if (found.length === 0) return EXIT.passed;
+    io.stdout.write("\n");
+  }
   if (found.length === 0 && ((await explainRule(io, subject)) || (await explainPlaybook(io, subject, registry)))) return EXIT.passed;
   if (found.length === 0) throw errorOf("USAGE", say`nothing is called "${subject}"`, explainHint(subject, registry));
   const texts = found.map((one) => (options.on("markdown") ? `${explanationMarkdown(one, 2)}\n` : explanationText(one)));

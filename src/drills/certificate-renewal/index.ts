@@ -30,7 +30,7 @@ export const certificateRenewal = defineDrill({
       breaks: [{ op: "pki.copyAside", node, tag }, { op: "pki.renew", node }, ...restart(state, "term")],
       recovers: [],
       undo: [{ op: "pki.bringBack", node, tag }, ...restart(state, "kill"), ...waitServed(node, served)],
-      // Seen (docs/notes/kind.md): a static pod's third restart within ten minutes takes up to 45 s, and etcd, API server and the other two wait for one
+      // Seen on kind: a static pod's third restart within ten minutes takes up to 45 s, and etcd, API server and the other two wait for one
       // another; until the old ones are served again 75 s may pass.
       undoWithinMs: 300_000,
       cleanup: [],

@@ -50,7 +50,7 @@ export function bringAllBack(prior: Prior, tag: string): readonly Op[] {
 
 /**
  * Longest bringing all back may take, ms: the usual three minutes, and under a control plane another one for each member. Seen on kubeadm clusters
- * (docs/notes/kind.md): a kubelet that does not start a static pod again until it is itself started anew, after 45 s, and nodes come one after the other.
+ * (src/targets/README.md): a kubelet that does not start a static pod again until it is itself started anew, after 45 s, and nodes come one after the other.
  */
 export function bringAllBackWithinMs({ members, controlPlane }: Prior): number {
   return 180_000 + (controlPlane.servers.length === 0 ? 0 : 60_000 * members.length);

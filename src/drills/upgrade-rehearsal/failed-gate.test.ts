@@ -89,7 +89,7 @@ test("a gate that stays shut fails the run, and the roll back is carried out and
   expect(done, "nobody touches the next node").not.toContain("kube.drain cp-1");
   expect(done).toContain("upgrade.rollBack");
   expect(versions(target)).toEqual(new Set(["v1.34.4"]));
-  // Five nodes; docs/notes/kind.md has the figures.
+  // Five nodes.
   expect(events.find(({ type }) => type === "step.intent")).toMatchObject({ data: { undoWithinMs: 540_000 } });
   expect(events.find(({ type }) => type === "step.undone")).toMatchObject({ data: { verified: true } });
   expect(events.find(({ type }) => type === "effect.checked")).toMatchObject({ data: { proved: false, failed: true } });

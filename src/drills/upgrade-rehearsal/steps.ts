@@ -54,7 +54,7 @@ export function upgradeNode({ tag, controlPlanes, cordoned }: UpgradeState, node
 }
 
 /**
- * Longest a roll back may take, ms. Seen (docs/notes/kind.md): 43 s for one control plane node on a busy machine, and a machine that has all of them does
+ * Longest a roll back may take, ms. Seen on kind: 43 s for one control plane node on a busy machine, and a machine that has all of them does
  * them one after the other: a minute each. Before that a kubeadm that was left behind is ended (30 s) and the snapshot restored (29 s seen, once for
  * all), after it nodes are waited for, for up to 180 s.
  */

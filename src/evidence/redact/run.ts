@@ -1,4 +1,4 @@
-// A redacted copy of a run's folder, and of the ledger. The design, and what it cannot do: docs/redaction.md.
+// A redacted copy of a run's folder, and of the ledger. The design, and what it cannot do: docs/evidence.md.
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readJournal } from "../../runner/journal.ts";

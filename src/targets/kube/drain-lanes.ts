@@ -2,8 +2,8 @@
 //
 // Evictions of one budget's pods collide inside the API server: each writes the budget's status, as the disruption controller does, and who
 // comes second sleeps 500 ms before it tries again. So there is one lane for each budget, in which the next call starts when the last one
-// was answered, or is seen to have written the budget, or has taken so long that it must be asleep in there. docs/notes/drain.md has the
-// measurements.
+// was answered, or is seen to have written the budget, or has taken so long that it must be asleep in there. src/targets/README.md has the
+// reasons.
 import { allowedNow, goesUnhealthy, needsNoBudget } from "../../core/budget-rules.ts";
 import { objectName, type Pod } from "../../core/kube-objects.ts";
 import { monoMs } from "../../util/clock.ts";

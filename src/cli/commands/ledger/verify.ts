@@ -17,7 +17,7 @@ export const help: CommandHelp = {
     "Follows the chain of ledger.jsonl in a reports folder, or of the file named, a merged one too, and holds it against the runs beside it:\n" +
     "each run's journal names the ledger line that opened it, so that a tail that was cut off shows as well. Names what does not hold and what\n" +
     "was not checked. An attempt that is opened and not closed is still running, or its runner died; this is reported and isn't an error.\n" +
-    "Of a redacted pack's ledger.redacted.jsonl, each redacted line counts with the digest that it states (docs/redaction.md).",
+    "Of a redacted pack's ledger.redacted.jsonl, each redacted line counts with the digest that it states (docs/evidence.md).",
   options: [
     {
       flag: "reports",

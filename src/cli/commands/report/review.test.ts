@@ -354,14 +354,14 @@ test("a review that cannot be written leaves the one before it as it was, with i
   expect(broken([known("review", "review")])).toEqual([]);
 });
 
-test("docs/review.md names options that exist, and openssl says the same of a signature", async () => {
-  const page = readFileSync(fileURLToPath(new URL("../../../../docs/review.md", import.meta.url)), "utf8");
+test("docs/evidence.md names options that exist, and openssl says the same of a signature", async () => {
+  const page = readFileSync(fileURLToPath(new URL("../../../../docs/evidence.md", import.meta.url)), "utf8");
   const lines = page.split("\n").filter((line) => line.startsWith("firedrill report review"));
   expect(lines.length).toBeGreaterThan(3);
   const flags = new Set(help.options.map(({ flag }) => `--${flag}`));
   expect(lines.flatMap((line) => line.match(/--[a-z-]+/g) ?? []).filter((flag) => !flags.has(flag))).toEqual([]);
   await reviewed();
-  const command = page.split("\n").find((line) => line.startsWith("openssl dgst")) ?? "";
+  const command = page.split("\n").find((line) => line.startsWith("openssl dgst") && line.includes("review.json")) ?? "";
   const openssl = (): string =>
     spawnSync("sh", ["-c", command.replaceAll("reviewer.pub", join(cwd, "review.pub"))], { cwd: dir, encoding: "utf8" }).stdout;
   expect(openssl()).toBe("Verified OK\n");
