@@ -1,8 +1,8 @@
 // The only importer of @kubernetes/client-node, loaded for users with an `auth-provider`, which is how tokens of OpenID Connect came before plugins.
 import type { RequestOptions } from "node:https";
+import { textAt } from "../../core/api-signs.ts";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
-import { textAt } from "./api-signs.ts";
 
 /** The Authorization header for such a user, renewed by the library when its token has ended. */
 export function authProvider(user: string, provider: Readonly<Record<string, unknown>>): () => Promise<string | null> {

@@ -1,8 +1,9 @@
 // One context of a kubeconfig: where its API is, whom to trust there, and who we are.
+
+import { objectsAt, textAt, valueAt } from "../../core/api-signs.ts";
 import type { KubeConnection } from "../../core/kube.ts";
 import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
-import { objectsAt, textAt, valueAt } from "./api-signs.ts";
 import { RENEWAL, type RenewalTimes } from "./credential-plugin.ts";
 import { type KubeconfigEntry, kubeconfigError, mergeKubeconfigs, readKubeconfigFiles } from "./kubeconfig-files.ts";
 import { type KubeconfigParts, partsOfKubeconfig } from "./kubeconfig-text.ts";

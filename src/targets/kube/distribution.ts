@@ -1,11 +1,12 @@
 // Which kind of cluster it is, by the API alone: whoever may only read a few things has to be told, too, why some drills are not on offer.
 
+import { type ApiSigns, type RawKube, readApiSigns, valueAt } from "../../core/api-signs.ts";
+import { type DistributionName, recognise } from "../../core/distributions.ts";
 import type { Permission } from "../../core/permission.ts";
 import { type Message, say } from "../../text/say.ts";
-import { type ApiSigns, type RawKube, readApiSigns, textAt, valueAt } from "./api-signs.ts";
 
 export interface Distribution {
-  readonly name: "kubeadm" | "RKE2" | "k3s" | "OpenShift" | "Talos" | "EKS" | "GKE" | "AKS" | "MicroK8s" | "kind" | "unknown";
+  readonly name: DistributionName;
   /** One sentence on why drills on its nodes are not offered, and which are; null where they are. */
   readonly limit: Message | null;
 }
@@ -13,8 +14,8 @@ export interface Distribution {
 /** Reads it from the API; for `target inspect` and for a target's limits. Throws as any call does when the API does not answer. */
 export async function distributionOf(kube: RawKube, signal: AbortSignal): Promise<Distribution> {
   const signs = await readApiSigns(kube, signal);
-  const name = nameOf(signs) ?? ((await isKubeadm(kube, signs, signal)) ? "kubeadm" : "unknown");
-  const why = WHY_NOT[name];
+  const name = recognise(signs) ?? ((await isKubeadm(kube, signs, signal)) ? "kubeadm" : "unknown");
+  const why = name === "kubeadm" || name === "kind" ? undefined : (WHY_NOT[name] ?? WHY_NOT.unknown);
   return {
     name,
     limit:
@@ -45,21 +46,6 @@ export const DISTRIBUTION_PERMISSION: Permission = {
   purpose: say`see whether kubeadm made the cluster`,
   optional: true,
 };
-
-/** Pure: those that leave a mark of their own. */
-function nameOf({ gitVersion, groups, nodes }: ApiSigns): Distribution["name"] | null {
-  const label = (name: string): boolean => nodes.some((node) => valueAt(node, "metadata", "labels", name) !== undefined);
-  if (groups.has("config.openshift.io") || groups.has("apps.openshift.io")) return "OpenShift";
-  if (gitVersion.includes("+rke2")) return "RKE2";
-  if (gitVersion.includes("+k3s")) return "k3s";
-  if (gitVersion.includes("-eks-")) return "EKS";
-  if (gitVersion.includes("-gke.")) return "GKE";
-  if (label("kubernetes.azure.com/role") || label("kubernetes.azure.com/cluster")) return "AKS";
-  if (label("microk8s.io/cluster")) return "MicroK8s";
-  if (nodes.some((node) => textAt(node, "status", "nodeInfo", "osImage").startsWith("Talos"))) return "Talos";
-  if (nodes.some((node) => textAt(node, "spec", "providerID").startsWith("kind:"))) return "kind";
-  return null;
-}
 
 /** The ConfigMap may be forbidden to read; the annotation of its nodes is not. */
 async function isKubeadm(kube: RawKube, { nodes }: ApiSigns, signal: AbortSignal): Promise<boolean> {

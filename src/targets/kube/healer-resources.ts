@@ -1,9 +1,9 @@
 // Healers that are set up by objects of their own kind, and what such an object says of when they act.
 
+import { type AnyObject, objectsAt, textAt, valueAt } from "../../core/api-signs.ts";
 import type { Healer } from "../../core/precautions.ts";
 import { type Message, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
-import { type AnyObject, objectsAt, textAt, valueAt } from "./api-signs.ts";
 
 /** A kind of object, and the healer that one stands for; null when it is paused or does not heal. */
 export interface HealerResource {

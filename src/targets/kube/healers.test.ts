@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import type { RawKube } from "../../core/api-signs.ts";
 import { errorOf } from "../../core/errors.ts";
 import { messageText, say } from "../../text/say.ts";
-import type { RawKube } from "./api-signs.ts";
 import { distributionOf } from "./distribution.ts";
 import { healersOf } from "./healers.ts";
 import { kubeLimits } from "./limits.ts";
@@ -58,6 +58,8 @@ describe("the kind of a cluster", () => {
     ["GKE", { version: "v1.34.1-gke.1279000" }],
     ["AKS", { node: labelled("kubernetes.azure.com/role") }],
     ["MicroK8s", { node: labelled("microk8s.io/cluster") }],
+    ["k0s", { version: "v1.34.1+k0s" }],
+    ["kOps", { node: labelled("kops.k8s.io/instancegroup") }],
     ["unknown", {}],
   ])("%s, and why its nodes are not drilled", async (name, signs) => {
     const found = await distributionOf(api(signs), never);

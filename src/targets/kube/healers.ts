@@ -1,11 +1,11 @@
 // Who would step in while a drill keeps something down, found by the API alone. A healer that replaces a silent machine takes the undo with it.
 
+import { type ApiSigns, listAny, objectsAt, type RawKube, readApiSigns, textAt, valueAt } from "../../core/api-signs.ts";
 import type { Permission } from "../../core/permission.ts";
 import type { Healer } from "../../core/precautions.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { flagOf } from "../tools/flag-of.ts";
-import { type ApiSigns, listAny, objectsAt, type RawKube, readApiSigns, textAt, valueAt } from "./api-signs.ts";
 import { HEALER_RESOURCES } from "./healer-resources.ts";
 
 const MINUTE_MS = 60_000;

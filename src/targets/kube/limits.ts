@@ -1,11 +1,11 @@
 // What the API tells against some drills, as sentences for a target's facts.
 
+import type { RawKube } from "../../core/api-signs.ts";
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube.ts";
 import type { Healer } from "../../core/precautions.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import type { RawKube } from "./api-signs.ts";
 import { readKubeconfig } from "./config.ts";
 import { distributionOf } from "./distribution.ts";
 import { healersOf } from "./healers.ts";

@@ -1,10 +1,10 @@
 // Who a user of a kubeconfig is: certificate, token, password, plugin. Which of them wins is client-go's (tools/clientcmd/client_config.go).
 import { readFile } from "node:fs/promises";
 import { dirname, isAbsolute, resolve } from "node:path";
+import { objectsAt, textAt } from "../../core/api-signs.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
-import { objectsAt, textAt } from "./api-signs.ts";
 import { authProvider } from "./auth-provider.ts";
 import { type CredentialPlugin, credentialPlugin, type RenewalTimes } from "./credential-plugin.ts";
 import { codeOf, type KubeconfigEntry, kubeconfigError } from "./kubeconfig-files.ts";

@@ -1,6 +1,7 @@
 // What the API tells of a cluster as a whole. Whoever asks may have few permissions, and many resources are those of add-ons that are not installed.
-import type { KubeClient } from "../../core/kube.ts";
-import { isObject, parseJson } from "../../util/json.ts";
+
+import { isObject, parseJson } from "../util/json.ts";
+import type { KubeClient } from "./kube.ts";
 
 /** All that is asked of a client here. */
 export type RawKube = Pick<KubeClient, "raw">;

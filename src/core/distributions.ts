@@ -1,0 +1,109 @@
+// What is usual on which distribution of Kubernetes. These are defaults: what a cluster says about itself comes first.
+import { type ApiSigns, type RawKube, readApiSigns, textAt, valueAt } from "./api-signs.ts";
+
+export type DistributionName =
+  | "kubeadm"
+  | "kind"
+  | "kOps"
+  | "k3s"
+  | "RKE2"
+  | "k0s"
+  | "MicroK8s"
+  | "OpenShift"
+  | "Talos"
+  | "EKS"
+  | "GKE"
+  | "AKS"
+  | "unknown";
+
+interface LeaderLease {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+export interface Conventions {
+  /** What stores the cluster. "etcd-if-labelled": etcd if a node has the etcd role, else SQLite or an external database. */
+  readonly datastore: "etcd" | "etcd-if-labelled" | "dqlite" | "provider";
+  /** The command that backs up etcd. */
+  readonly snapshotCommand: string;
+  /** False: the control plane is the user's, yet its machines need not be nodes. */
+  readonly controllersAreNodes: boolean;
+  readonly leases: Readonly<Record<"controller-manager" | "scheduler", LeaderLease>>;
+  /** False: a single server runs without leader election, so it has no leases. */
+  readonly electsAlone: boolean;
+  /** What renews a kubelet's client certificate. "none": it logs in with a token. */
+  readonly kubeletRenewal: "rotation" | "restart" | "replacement" | "manual" | "none";
+  readonly dns: {
+    readonly namespace: string;
+    readonly workload: "deployments" | "daemonsets";
+    /** Of its pods. */
+    readonly selector: string;
+    readonly service: string;
+  };
+}
+
+export const KUBEADM_CONVENTIONS: Conventions = {
+  datastore: "etcd",
+  snapshotCommand: "etcdctl snapshot save",
+  controllersAreNodes: true,
+  leases: {
+    "controller-manager": { namespace: "kube-system", name: "kube-controller-manager" },
+    scheduler: { namespace: "kube-system", name: "kube-scheduler" },
+  },
+  electsAlone: true,
+  kubeletRenewal: "rotation",
+  dns: { namespace: "kube-system", workload: "deployments", selector: "k8s-app=kube-dns", service: "kube-dns" },
+};
+
+const DIFFERENCES: Readonly<Partial<Record<DistributionName, Partial<Conventions>>>> = {
+  kOps: { kubeletRenewal: "replacement" },
+  k3s: { datastore: "etcd-if-labelled", snapshotCommand: "k3s etcd-snapshot save", electsAlone: false, kubeletRenewal: "restart" },
+  RKE2: {
+    snapshotCommand: "rke2 etcd-snapshot save",
+    kubeletRenewal: "restart",
+    dns: { ...KUBEADM_CONVENTIONS.dns, service: "rke2-coredns-rke2-coredns" },
+  },
+  k0s: { snapshotCommand: "k0s backup", controllersAreNodes: false, electsAlone: false },
+  MicroK8s: { datastore: "dqlite", kubeletRenewal: "manual" },
+  OpenShift: {
+    snapshotCommand: "cluster-backup.sh",
+    // The installer leaves a kube-system/kube-scheduler without a holder.
+    leases: { ...KUBEADM_CONVENTIONS.leases, scheduler: { namespace: "openshift-kube-scheduler", name: "kube-scheduler" } },
+    dns: {
+      namespace: "openshift-dns",
+      workload: "daemonsets",
+      selector: "dns.operator.openshift.io/daemonset-dns=default",
+      service: "dns-default",
+    },
+  },
+  Talos: { snapshotCommand: "talosctl etcd snapshot" },
+  EKS: { datastore: "provider", kubeletRenewal: "none" },
+  GKE: { datastore: "provider" },
+  AKS: { datastore: "provider" },
+};
+
+export function conventionsOf(name: DistributionName | null): Conventions {
+  return { ...KUBEADM_CONVENTIONS, ...DIFFERENCES[name ?? "unknown"] };
+}
+
+/** Reads /version, /apis and, if allowed, a few nodes. Throws as any call does when the API does not answer. */
+export async function readConventions(kube: RawKube, signal: AbortSignal): Promise<Conventions> {
+  return conventionsOf(recognise(await readApiSigns(kube, signal)));
+}
+
+/** Null: it leaves no mark of its own, as kubeadm and kubespray. */
+export function recognise({ gitVersion, groups, nodes }: ApiSigns): DistributionName | null {
+  const label = (name: string): boolean => nodes.some((node) => valueAt(node, "metadata", "labels", name) !== undefined);
+  if (groups.has("config.openshift.io") || groups.has("apps.openshift.io")) return "OpenShift";
+  if (gitVersion.includes("+rke2")) return "RKE2";
+  if (gitVersion.includes("+k3s")) return "k3s";
+  if (gitVersion.includes("+k0s")) return "k0s";
+  if (gitVersion.includes("-eks-")) return "EKS";
+  if (gitVersion.includes("-gke.")) return "GKE";
+  if (label("kubernetes.azure.com/role") || label("kubernetes.azure.com/cluster")) return "AKS";
+  if (label("kops.k8s.io/instancegroup")) return "kOps";
+  if (label("microk8s.io/cluster")) return "MicroK8s";
+  if (nodes.some((node) => textAt(node, "status", "nodeInfo", "osImage").startsWith("Talos"))) return "Talos";
+  if (nodes.some((node) => textAt(node, "spec", "providerID").startsWith("kind:"))) return "kind";
+  return null;
+}
