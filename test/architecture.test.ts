@@ -22,12 +22,12 @@ const RULES: Readonly<Record<string, Rule>> = {
   text: { folders: [], packages: [], node: false },
   measure: { folders: ["core", "text", "util"], packages: [], node: false },
   probes: { folders: ["core", "text", "util", "targets/etcd", "targets/kube"], packages: ["zod"], node: true },
-  "targets/tools": { folders: ["core", "text", "util"], packages: ["execa", "zod"], node: true },
+  "targets/tools": { folders: ["core", "text", "util"], packages: ["execa", "hpagent", "socks-proxy-agent", "zod"], node: true },
   "targets/backups": { folders: ["core", "text", "util", "targets/tools", "targets/kube"], packages: [], node: true },
   "targets/etcd": { folders: ["core", "text", "util", "targets/tools"], packages: ["etcd3", "cockatiel"], node: true },
   "targets/kube": {
     folders: ["core", "text", "util", "targets/tools"],
-    packages: ["@kubernetes/client-node", "js-yaml", "hpagent", "socks-proxy-agent", "ws"],
+    packages: ["@kubernetes/client-node", "js-yaml", "ws"],
     node: true,
   },
   "targets/local": {

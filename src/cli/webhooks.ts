@@ -1,13 +1,10 @@
 // Where notices go: what the cluster's profile names, and FIREDRILL_WEBHOOK_URL. A URL stays here: no message, journal or report has it.
 import { readFileSync } from "node:fs";
-import { request as plain } from "node:http";
-import { request as secure } from "node:https";
 import { resolve } from "node:path";
 import { Undelivered, WEBHOOK_FORMATS, type Webhook, type WebhookFormat, type WebhookSource } from "../core/notice.ts";
 import type { Target } from "../core/target.ts";
 import { webhookBody } from "../report/webhook-body.ts";
-import { agentThrough } from "../targets/kube/agents.ts";
-import { proxyFor } from "../targets/kube/proxy.ts";
+import { webRequest } from "../targets/tools/web-request.ts";
 import { type Language, say } from "../text/say.ts";
 import { systemCode } from "../util/write-error.ts";
 import type { Io } from "./io.ts";
@@ -52,18 +49,10 @@ function urlOf(source: WebhookSource["url"], { cwd, env }: Surroundings): URL {
 
 /** Delivered when it is answered with 2xx. A redirect would hand the notice to somebody else. */
 async function post(url: URL, body: string, signal: AbortSignal): Promise<void> {
-  const isSecure = url.protocol === "https:";
-  const agent = isSecure ? await agentThrough(proxyFor(url, null), {}) : undefined;
-  const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
-  await new Promise<void>((done, fail) => {
-    const request = (isSecure ? secure : plain)(url, { method: "POST", headers, signal, ...(agent === undefined ? {} : { agent }) });
-    request.on("error", (error) => fail(new Undelivered(say`it cannot be reached (${systemCode(error) ?? say`no connection`})`, error)));
-    request.on("response", (response) => {
-      response.resume();
-      const { statusCode: status = 0 } = response;
-      if (status >= 200 && status < 300) done();
-      else fail(new Undelivered(say`it answered ${String(status)}`));
-    });
-    request.end(body);
+  const headers = { "content-type": "application/json" };
+  const response = await webRequest(url, { method: "POST", headers, body, signal }).catch((error: unknown) => {
+    throw new Undelivered(say`it cannot be reached (${systemCode(error) ?? say`no connection`})`, error);
   });
+  await response.body?.cancel().catch(() => undefined);
+  if (!response.ok) throw new Undelivered(say`it answered ${String(response.status)}`);
 }

@@ -1,9 +1,9 @@
 // What carries the calls to one server: kept connections, checked certificates, and a proxy where there is one.
-import { Agent, type AgentOptions } from "node:https";
+import type { Agent, AgentOptions } from "node:https";
 import { isIP } from "node:net";
 import { checkServerIdentity } from "node:tls";
+import { agentThrough, proxyFor } from "../tools/proxy.ts";
 import type { KubeCredentials } from "./credentials.ts";
-import { proxyFor } from "./proxy.ts";
 
 /** Idle sockets are closed by us before the API server does so after 90 s (k8s.io/apiserver, secure_serving.go): no request can meet that. */
 const IDLE_MS = 60_000;
@@ -29,18 +29,6 @@ export async function agentFor({ secureContext, config }: KubeCredentials, url: 
     },
   };
   return agentThrough(proxyFor(url, config.proxy), options);
-}
-
-/** An agent that goes through a proxy, where there is one. */
-export async function agentThrough(proxy: URL | null, options: AgentOptions): Promise<Agent> {
-  if (proxy === null) return new Agent(options);
-  if (proxy.protocol.startsWith("socks")) {
-    const { SocksProxyAgent } = await import("socks-proxy-agent");
-    // Names are looked up behind the proxy, as kubectl has it.
-    return new SocksProxyAgent(proxy.href.replace(/^socks5:/, "socks5h:"), options);
-  }
-  const { HttpsProxyAgent } = await import("hpagent");
-  return new HttpsProxyAgent({ ...options, proxy });
 }
 
 /** Host of a URL as certificates have it. */

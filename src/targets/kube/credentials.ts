@@ -5,10 +5,10 @@ import type { KubeConnection } from "../../core/kube.ts";
 import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
+import { systemAuthorities } from "../tools/system-authorities.ts";
 import { type Kubeconfig, type KubeSecurity, readKubeconfig } from "./config.ts";
 import { RENEWAL, type RenewalTimes } from "./credential-plugin.ts";
 import { codeOf, kubeconfigError } from "./kubeconfig-files.ts";
-import { systemAuthorities } from "./system-authorities.ts";
 
 /** Who the API server is told we are; for sentences, holds no secret. */
 export interface KubeIdentity {

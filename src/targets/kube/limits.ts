@@ -6,10 +6,10 @@ import type { KubeConnection } from "../../core/kube.ts";
 import type { Healer } from "../../core/precautions.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { proxyFor, proxyName } from "../tools/proxy.ts";
 import { readKubeconfig } from "./config.ts";
 import { distributionOf } from "./distribution.ts";
 import { healersOf } from "./healers.ts";
-import { proxyFor, proxyName } from "./proxy.ts";
 
 /** None of what cannot be read now: a cluster that is down has facts, too. */
 export async function kubeLimits(kube: RawKube, connection: KubeConnection, signal: AbortSignal): Promise<readonly Text[]> {

@@ -9,10 +9,10 @@ import { say } from "../../text/say.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
 import { deferred, unlessAborted } from "../../util/deferred.ts";
 import { isObject, parseJson } from "../../util/json.ts";
+import { proxyFor, proxyName } from "../tools/proxy.ts";
 import { agentFor, closeIdle, hostOf } from "./agents.ts";
 import { type KubeCredentialSource, type KubeCredentials, kubeCredentialSource } from "./credentials.ts";
 import { type KubeAnswer, type KubeAsk, refusedError, unansweredError } from "./errors.ts";
-import { proxyFor, proxyName } from "./proxy.ts";
 import { dialSocket } from "./socket.ts";
 
 /** One request, and how to speak of it. */

@@ -7,11 +7,12 @@ import { dirname, join } from "node:path";
 import { Readable, Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError, deadline, every, monoMs } from "../../util/clock.ts";
 import { randomHex } from "../../util/random.ts";
 import { formatSize } from "../../util/size.ts";
+import { webRequest } from "./web-request.ts";
 
 /** One file of a release, and where it goes. */
 export interface PinnedFile {
@@ -111,7 +112,7 @@ async function download(
   } catch (error) {
     any.throwIfAborted();
     if (error instanceof FiredrillError || error instanceof DeadlineError) throw error;
-    throw errorOf("TOOL_FAILED", say`"${url}" could not be fetched: ${reasonOf(error)}`, undefined, error);
+    throw errorOf("TOOL_FAILED", say`"${url}" could not be fetched: ${errorText(error)}`, undefined, error);
   }
 }
 
@@ -138,12 +139,5 @@ async function open(first: string, signal: AbortSignal): Promise<ReadableStream<
 
 async function headers(url: URL, signal: AbortSignal): Promise<Response> {
   using connect = deadline(say`connecting to ${url.host}`, CONNECT_MS);
-  return await fetch(url, { redirect: "manual", signal: AbortSignal.any([signal, connect.signal]) });
-}
-
-/** fetch hides the reason (refused, no such host, bad certificate) in the cause. */
-function reasonOf(error: unknown): string {
-  const cause = error instanceof Error ? error.cause : undefined;
-  if (cause instanceof Error && cause.message !== "") return cause.message;
-  return error instanceof Error ? error.message : String(error);
+  return await webRequest(url, { signal: AbortSignal.any([signal, connect.signal]) });
 }

@@ -12,3 +12,8 @@ export function proxyVariables(): { readonly https: string; readonly except: str
   const first = (...names: readonly string[]): string => names.map((name) => process.env[name] ?? "").find((value) => value !== "") ?? "";
   return { https: first("HTTPS_PROXY", "https_proxy"), except: first("NO_PROXY", "no_proxy") };
 }
+
+/** Files of certificate authorities that the user told OpenSSL or Node to trust. */
+export function authorityFiles(): readonly string[] {
+  return ["SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS"].flatMap((name) => process.env[name] || []);
+}

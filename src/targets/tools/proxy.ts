@@ -1,8 +1,10 @@
 // Which proxy a connection goes through: the kubeconfig's, else that of the environment, by the rules of Go (golang.org/x/net/http/httpproxy).
+
+import { Agent, type AgentOptions } from "node:https";
 import { BlockList, isIP, isIPv6 } from "node:net";
 import { errorOf } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
-import { proxyVariables } from "../tools/tool-env.ts";
+import { proxyVariables } from "./tool-env.ts";
 
 const KINDS: ReadonlySet<string> = new Set(["http:", "https:", "socks5:", "socks5h:"]);
 
@@ -16,6 +18,19 @@ export function proxyFor(url: URL, said: string | null, variables: ReturnType<ty
     https.includes("://") ? https : `http://${https}`,
     say`correct HTTPS_PROXY: its URL begins with http://, https:// or socks5://`,
   );
+}
+
+/** An agent that goes through a proxy, where there is one. `signal` hangs up on a proxy that never answers CONNECT. */
+export async function agentThrough(proxy: URL | null, options: AgentOptions, signal?: AbortSignal): Promise<Agent> {
+  if (proxy === null) return new Agent(options);
+  if (proxy.protocol.startsWith("socks")) {
+    const { SocksProxyAgent } = await import("socks-proxy-agent");
+    // Names are looked up behind the proxy, as kubectl has it.
+    return new SocksProxyAgent(proxy.href.replace(/^socks5:/, "socks5h:"), options);
+  }
+  const { HttpsProxyAgent } = await import("hpagent");
+  const proxyRequestOptions = { headers: {}, signal };
+  return new HttpsProxyAgent({ ...options, proxy, proxyRequestOptions });
 }
 
 /** For sentences: without user and password. */

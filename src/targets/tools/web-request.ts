@@ -1,0 +1,67 @@
+// Requests that leave the company's network. Node's fetch ignores HTTPS_PROXY and the authorities that this machine trusts.
+import { addAbortListener } from "node:events";
+import { readFile } from "node:fs/promises";
+import { type IncomingMessage, request as requestHttp } from "node:http";
+import { request as requestHttps } from "node:https";
+import { rootCertificates } from "node:tls";
+import { agentThrough, proxyFor, proxyName } from "./proxy.ts";
+import { systemAuthorities } from "./system-authorities.ts";
+import { authorityFiles } from "./tool-env.ts";
+
+interface WebRequest {
+  readonly signal: AbortSignal;
+  readonly method?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+  /** PEM; replaces the authorities that this machine trusts. */
+  readonly ca?: Buffer | undefined;
+}
+
+const WITHOUT_BODY: ReadonlySet<number> = new Set([204, 205, 304]);
+
+/** Like fetch, but follows no redirect and decompresses nothing. Throws the socket's own error, or the signal's reason. */
+export async function webRequest(url: URL, request: WebRequest): Promise<Response> {
+  const answer = await send(url, request);
+  const { statusCode: status = 0, headersDistinct } = answer;
+  const headers = Object.entries(headersDistinct).map(([name, values = []]): [string, string] => [name, values.join(", ")]);
+  if (!WITHOUT_BODY.has(status)) return new Response(bodyOf(answer), { status, headers });
+  answer.resume();
+  return new Response(null, { status, headers });
+}
+
+/** Readable.toWeb of Node 20 can throw an uncaught error when a body is cancelled. */
+function bodyOf(answer: IncomingMessage): ReadableStream<Uint8Array> {
+  const chunks: AsyncIterator<Buffer, undefined> = answer[Symbol.asyncIterator]();
+  return new ReadableStream({
+    pull: async (body) => {
+      const { value } = await chunks.next();
+      if (value === undefined) body.close();
+      else body.enqueue(value);
+    },
+    cancel: () => void answer.destroy(),
+  });
+}
+
+async function send(url: URL, { signal, method = "GET", headers = {}, body, ca }: WebRequest): Promise<IncomingMessage> {
+  const isSecure = url.protocol === "https:";
+  const proxy = isSecure ? proxyFor(url, null) : null;
+  const route = isSecure ? { agent: await agentThrough(proxy, {}, signal), ca: ca ?? (await trustedAuthorities()) } : { agent: false };
+  return new Promise((resolve, reject) => {
+    const sent = (isSecure ? requestHttps : requestHttp)(url, { method, headers, signal, ...route }, resolve);
+    // A request that still waits for its proxy has no socket, and reports no abort.
+    const aborting = addAbortListener(signal, () => reject(signal.reason));
+    sent.on("close", () => aborting[Symbol.dispose]());
+    sent.on("error", (error: NodeJS.ErrnoException) => {
+      // A name with several addresses fails with an AggregateError, which has no message.
+      error.message ||= error.code ?? error.name;
+      if (proxy !== null) error.message += ` (proxy ${proxyName(proxy)})`;
+      reject(error);
+    });
+    sent.end(body);
+  });
+}
+
+async function trustedAuthorities(): Promise<(string | Buffer)[]> {
+  const named = await Promise.all(authorityFiles().map((file) => readFile(file).catch(() => null)));
+  return [...rootCertificates, systemAuthorities(), ...named].filter((pem) => pem !== null);
+}
