@@ -4,6 +4,16 @@ import type { Pair } from "./apart.ts";
 import type { Need } from "./need.ts";
 import type { StandsThere } from "./stands-there.ts";
 
+/** Who undoes a step at its deadline when the runner is gone. */
+export interface AutoUndo {
+  /** Machines with a timer of their own. */
+  readonly nodes: readonly string[];
+  /** Names of the operations that only the guardian, a process on the runner's machine, can do. */
+  readonly guardian: readonly string[];
+  /** What the nodes lack to do these themselves; absent where no node could. */
+  readonly lacks?: string;
+}
+
 export interface PlannedStep {
   readonly id: string;
   readonly name: string;
@@ -19,6 +29,8 @@ export interface PlannedStep {
   readonly breaks: readonly string[];
   readonly recovers: readonly string[];
   readonly undo: readonly string[];
+  /** Absent without an undo, and in older plans. No part of the digest. */
+  readonly autoUndo?: AutoUndo | "supervisor" | "person";
   /** Of an undo step: the step it undoes. */
   readonly undoes: string | null;
   /** e.g. "1 of 3 members down, quorum (2) kept". */

@@ -10,6 +10,7 @@ import type { WebhookSource } from "./notice.ts";
 import type { Op } from "./operations/index.ts";
 import type { Packing } from "./operations/snapshots.ts";
 import type { KubeAccess, Permission } from "./permission.ts";
+import type { AutoUndo } from "./plan.ts";
 import type { Precautions } from "./precautions.ts";
 import type { FromMessage } from "./recorded.ts";
 import type { ClusterView } from "./view.ts";
@@ -244,6 +245,8 @@ export interface Target extends AsyncDisposable {
   readonly describe: (op: Op) => string;
   /** What these operations take besides the target: programs, files, free space. Looks, and changes nothing. */
   readonly needs: (ops: readonly Op[], signal: AbortSignal) => Promise<readonly Need[]>;
+  /** Who would hold a dead-man with these operations. Absent where the target's supervisor holds them all. */
+  readonly autoUndo?: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
   readonly armDeadMan: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
   /** Takes an armed timer back; false when it already fired. */
   readonly disarmDeadMan: (id: string, signal: AbortSignal) => Promise<boolean>;

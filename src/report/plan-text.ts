@@ -49,7 +49,9 @@ export function renderApprovable(plan: Plan, digest: string): string {
       `Playbook ${playbook.name} on the cluster ${target.fingerprint.slice(0, 12)}${membersOf(plan)}`,
       ...Object.entries(parameters).map(([name, value]) => `Parameter ${name} = ${JSON.stringify(value)}`),
       "",
-      ...plan.steps.flatMap(({ notes: _notes, stands: _stands, ...step }, index) => renderStep(step, index, (command) => command)),
+      ...plan.steps.flatMap(({ notes: _notes, stands: _stands, autoUndo: _autoUndo, ...step }, index) =>
+        renderStep(step, index, (command) => command),
+      ),
       `Plan digest ${digest}`,
       "",
     ].join("\n"),
@@ -88,13 +90,34 @@ function renderStep(step: PlannedStep, index: number, shorten: (command: string)
   if (step.kind === "check") return [`${index + 1}. ${step.name}: check ${JSON.stringify(step.with)}`, ""];
   return [
     `${index + 1}. ${step.name}: ${step.drill ?? ""}${step.victims.length === 0 ? "" : ` on ${step.victims.join(", ")}`}`,
-    `   ${step.blastRadius}; holds ${formatDuration(step.holdMs)}; undone by the target itself after ${formatDuration(step.deadlineMs)} if nobody else does`,
+    `   ${step.blastRadius}; holds ${formatDuration(step.holdMs)}; deadline ${formatDuration(step.deadlineMs)}`,
     ...list("does", step.breaks),
     ...list("then recovers", step.recovers),
     ...list("undo", step.undo),
+    ...renderAutoUndo(step),
     ...list("as it is now (no part of the digest)", step.notes ?? []),
     ...renderStands(step.stands ?? []),
     "",
+  ];
+}
+
+function renderAutoUndo({ undo, autoUndo }: PlannedStep): readonly string[] {
+  if (undo.length === 0) return ["   no undo"];
+  if (autoUndo === undefined) return [];
+  return ["   if the runner is gone (no part of the digest):", ...whoUndoes(autoUndo).map((line) => `     ${line}`)];
+}
+
+function whoUndoes(autoUndo: NonNullable<PlannedStep["autoUndo"]>): readonly string[] {
+  if (autoUndo === "person") return ["NO AUTO-UNDO: a person has to undo it"];
+  if (autoUndo === "supervisor") return ["the target's supervisor on this machine undoes it at the deadline"];
+  const { nodes, guardian, lacks } = autoUndo;
+  const timers = `a timer on ${nodes.length === 1 ? "" : "each of "}${nodes.join(", ")}`;
+  if (guardian.length === 0) return [`${timers} undoes it at the deadline, without this machine`];
+  return [
+    `NEEDS THIS MACHINE: a guardian process here runs ${guardian.join(", ")} at the deadline`,
+    "if this machine dies or loses its way to the cluster, that waits for: firedrill recover",
+    ...(nodes.length === 0 ? [] : [`${timers} undoes the rest, without this machine`]),
+    ...(lacks === undefined ? [] : [`to take over, the nodes need ${lacks}`]),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { type BoundDrill, type Drill, type LookContext, type StepPlan, victimsOf } from "../core/drill.ts";
 import { errorOf } from "../core/errors.ts";
 import { KUBE_ROLES, type KubeRole } from "../core/kube.ts";
-import type { Op } from "../core/operations/index.ts";
+import { factsOf, type Op } from "../core/operations/index.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { MethodStep, Playbook, Registry } from "../core/playbook.ts";
 import { quorumOf } from "../core/selector.ts";
@@ -179,6 +179,7 @@ async function planStep(
     breaks: planned.breaks.map(target.describe),
     recovers: planned.recovers.map(target.describe),
     undo: planned.undo.map(target.describe),
+    ...(await autoUndoOf(planned.undo, target, signal)),
     blastRadius: describeBlastRadius(view, planned),
     ...((planned.nodesDown ?? []).length === 0 ? {} : { nodesDown: planned.nodesDown ?? [] }),
     ...((planned.membersApart ?? []).length === 0 ? {} : { membersApart: planned.membersApart ?? [] }),
@@ -190,6 +191,12 @@ async function planStep(
     ops: [...planned.breaks, ...planned.recovers, ...planned.undo, ...planned.cleanup],
     undoMs: planned.undoWithinMs ?? UNDO_BUDGET_MS,
   };
+}
+
+async function autoUndoOf(undo: readonly Op[], target: Target, signal: AbortSignal): Promise<Pick<PlannedStep, "autoUndo">> {
+  if (undo.length === 0) return {};
+  if (undo.some((op) => factsOf(op).role === "prompt")) return { autoUndo: "person" };
+  return { autoUndo: (await target.autoUndo?.(undo, signal)) ?? "supervisor" };
 }
 
 /** Quorum arithmetic from live membership, and what of the control plane and of the nodes is left, in words. */
@@ -226,7 +233,9 @@ const ROLE_WORDS: Readonly<Record<KubeRole, string>> = {
 /** SHA-256 of the plan without its notes, the nodes that go down and what stands there, its longest time, its needs and the surroundings of its commands. Runs of an approved plan are refused when the plan made now has another. */
 export function planDigest(plan: Plan): string {
   const { commands: _commands, needs: _needs, longestMs: _longestMs, ...planned } = plan;
-  const steps = plan.steps.map(({ notes: _notes, nodesDown: _nodesDown, membersApart: _membersApart, stands: _stands, ...step }) => step);
+  const steps = plan.steps.map(
+    ({ notes: _notes, nodesDown: _nodesDown, membersApart: _membersApart, stands: _stands, autoUndo: _autoUndo, ...step }) => step,
+  );
   // Up to 0.2 this verb was plural for one member too, and plans that were approved then keep their digest.
   return sha256(stableStringify({ ...planned, steps }).replace(/(?<=[" ]wait until \S+ )answers(?= Maintenance\.Status\(\))/g, "answer"));
 }

@@ -152,6 +152,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     perform: operations.perform,
     describe: operations.describe,
     needs: operations.needs,
+    autoUndo: deadMen.who,
     armDeadMan: deadMen.arm,
     disarmDeadMan: deadMen.disarm,
     deadMen: deadMen.list,

@@ -1,6 +1,8 @@
 // Who puts things back when nobody else does: the nodes themselves where they can, a guardian where it takes more than one of them.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { factsOf, type Op } from "../../../core/operations/index.ts";
+import type { AutoUndo } from "../../../core/plan.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
@@ -12,6 +14,7 @@ import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
 import { compileOps } from "./script.ts";
 
 export interface DeadMen {
+  readonly who: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
   /** Set when it returns. Replaces one of the same id. */
   readonly arm: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
   /** Takes it back; false when it had fired. One that is firing just now is waited for. */
@@ -55,6 +58,11 @@ export function clusterDeadMen(
     return !took.includes(false);
   };
   return {
+    who: async (ops) => {
+      const nodes = [...(compileOps(ops, operations)?.keys() ?? [])];
+      const left = nodes.length > 0 ? [] : ops.filter((op) => factsOf(op).role !== "wait");
+      return { nodes, guardian: [...new Set(left.map(({ op }) => op))] };
+    },
     arm: async (deadMan, signal) => {
       await disarm(deadMan.id, signal);
       if (await onNodes(deadMan, signal)) return;
