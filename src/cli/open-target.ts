@@ -1,4 +1,6 @@
 // From the process's own things to what the registry of targets takes.
+
+import { FiredrillError } from "../core/errors.ts";
 import type { Target } from "../core/target.ts";
 import type { OpenRequest, TargetHost, TargetName } from "../core/target-type.ts";
 import { targetTypes, typeOf } from "../targets/index.ts";
@@ -29,4 +31,9 @@ export async function destroyTarget(
 export async function ownTargets(io: Io): Promise<readonly TargetName[]> {
   const names = await Promise.all(targetTypes.map(async ({ type, names }) => (await names(io.home)).map((name) => ({ type, name }))));
   return names.flat();
+}
+
+/** Whether opening failed for want of a way in, which says nothing about the cluster. */
+export function isOutOfReach(error: unknown): boolean {
+  return error instanceof FiredrillError && error.code === "MACHINES_UNREACHABLE";
 }

@@ -9,7 +9,7 @@ import { targetText } from "../targets/index.ts";
 import { joinTexts } from "../text/lists.ts";
 import { type Language, type Message, messageText, say, type Text } from "../text/say.ts";
 import type { Io } from "./io.ts";
-import { destroyTarget } from "./open-target.ts";
+import { destroyTarget, isOutOfReach } from "./open-target.ts";
 import { openTargetOf } from "./run-target.ts";
 import { sealFolder } from "./signing.ts";
 import { webhooksFor } from "./webhooks.ts";
@@ -32,6 +32,7 @@ export async function recoverInAnyCase(
       target: targetText(active.target),
       restored: [],
       left: [say`${active.run}: ${why}`],
+      ...(isOutOfReach(error) && { unreachable: true }),
       dir: null,
     };
   }

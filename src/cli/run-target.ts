@@ -8,14 +8,19 @@ import type { ActiveRun } from "../runner/state.ts";
 import { targetText, typeOf } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import type { Io } from "./io.ts";
-import { hostOf, openTarget } from "./open-target.ts";
+import { hostOf, isOutOfReach, openTarget } from "./open-target.ts";
 
-/** Opens it, or says what became of it. Throws TARGET_UNKNOWN for a type that this version does not know. */
+/** Opens it, or says what became of it. Throws TARGET_UNKNOWN for a type that this version does not know, and MACHINES_UNREACHABLE. */
 export async function openTargetOf(io: Io, run: ActiveRun, repair: (mended: string) => void): Promise<Target | Fate> {
   const { type, name, fingerprint } = run.target;
   typeOf(run.target);
+  const { needsMachines } = await import("../runner/recover.ts");
   try {
-    const target = await openTarget(io, { type, name, repair, fingerprint, inAnyState: true }, io.interrupted);
+    const target = await openTarget(
+      io,
+      { type, name, repair, fingerprint, inAnyState: true, needsMachines: needsMachines(run) },
+      io.interrupted,
+    );
     if (target.fingerprint === fingerprint) return target;
     await target[Symbol.asyncDispose]();
     const fate = await fateOf(io, run);
@@ -24,6 +29,7 @@ export async function openTargetOf(io: Io, run: ActiveRun, repair: (mended: stri
       : { gone: false, why: say`${targetText(run.target)} is now another cluster than the one of this run, and ${fate.why}` };
   } catch (error) {
     io.interrupted.throwIfAborted();
+    if (isOutOfReach(error)) throw error;
     if (!(error instanceof FiredrillError) || error.code !== "TARGET_UNKNOWN") return { gone: false, why: errorText(error) };
     const fate = await fateOf(io, run);
     return fate.gone ? fate : { gone: false, why: say`${errorWhat(error)}, and ${fate.why}` };

@@ -9,6 +9,7 @@ export const ERROR_CODES = {
   PLAYBOOK_UNREADABLE: "A playbook file is missing, too large, binary, or neither UTF-8 nor UTF-16.",
   TARGET_UNKNOWN: "No target of that name or type.",
   TARGET_EXISTS: "A target of that name is already up.",
+  MACHINES_UNREACHABLE: "SSH reaches no machine of the cluster, so its state is unknown.",
   TARGET_UNREACHABLE: "The target's supervisor or members do not answer.",
   TARGET_FAILED_TO_START: "A member did not come up in time.",
   TARGET_LACKS_CAPABILITY: "The target cannot do what the playbook asks for.",

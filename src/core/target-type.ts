@@ -31,6 +31,8 @@ export interface OpenRequest {
   readonly fingerprint?: string;
   /** For looking and putting back: also one that only this home remembers, and with most of its machines out of reach. */
   readonly inAnyState?: boolean;
+  /** Throws MACHINES_UNREACHABLE when no machine can be reached or switched on. */
+  readonly needsMachines?: boolean;
   /** The file that describes it; absent: found upwards from the working folder. */
   readonly configFile?: string;
   /** The context of a kubeconfig, where no file describes it. */

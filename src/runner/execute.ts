@@ -13,7 +13,6 @@ import { judge } from "../measure/fold.ts";
 import { messageText, say, type Text } from "../text/say.ts";
 import { monoMs, sleep, wallNow } from "../util/clock.ts";
 import { opened } from "../util/opened.ts";
-import { bootId, processStartTime } from "../util/process-identity.ts";
 import { randomHex } from "../util/random.ts";
 import { appendIfPossible } from "./acts.ts";
 import { type Announcer, announcer } from "./announce.ts";
@@ -30,7 +29,7 @@ import { prepareRun } from "./prepare.ts";
 import { followRunAlarms } from "./run-alarms.ts";
 import { runStarted } from "./run-started.ts";
 import { holdBetween, settleDown } from "./settle.ts";
-import { closeActive, lockCluster, openActive } from "./state.ts";
+import { closeActive, lockCluster, openActive, thisProcess } from "./state.ts";
 import type { StepContext } from "./step.ts";
 import { stopConditions } from "./stop-conditions.ts";
 import { watchStops } from "./stop-when-true.ts";
@@ -112,7 +111,7 @@ export async function runPlaybook(request: RunOptions, userSignal: AbortSignal):
     });
     return result;
   };
-  const holder = { run: runId, pid: process.pid, startTime: processStartTime(process.pid) ?? "", bootId: bootId() };
+  const holder = thisProcess(runId);
   const dir = join(options.reportsDir, runId);
   let journal: Journal | null = null;
   try {

@@ -1,21 +1,24 @@
 import { closeSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
+import { blockBriefly, takeLock } from "../util/kernel-lock.ts";
 import { processStartTime } from "../util/process-identity.ts";
 
 const ATTEMPTS = 200;
 
 /** Runs a short synchronous piece of work while holding `file`; a lock left by a dead process is taken over. */
 export function withFileLock<T>(file: string, work: () => T): T {
+  using held = takeLock(`${file}.kernel.lock`, ATTEMPTS);
+  if (held === null) throw heldByAnother(file);
+  // The file with the pid is the lock that 0.1 and 0.2 know.
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     let handle: number;
     try {
       handle = openSync(file, "wx", 0o600);
     } catch (error) {
       if (!(error instanceof Error) || (error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
-      if (isStale(file)) rmSync(file, { force: true });
-      // Blocks for 10 ms: the holder does one append and is gone.
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+      if (isStale(file, attempt > ATTEMPTS / 2)) rmSync(file, { force: true });
+      blockBriefly();
       continue;
     }
     try {
@@ -26,10 +29,14 @@ export function withFileLock<T>(file: string, work: () => T): T {
       rmSync(file, { force: true });
     }
   }
-  throw errorOf("LOCKED", say`"${file}" is held by another process`, say`remove it if no firedrill runs`);
+  throw heldByAnother(file);
 }
 
-function isStale(file: string): boolean {
+function heldByAnother(file: string): Error {
+  return errorOf("LOCKED", say`"${file}" is held by another process`, say`remove it if no firedrill runs`);
+}
+
+function isStale(file: string, hasWaited: boolean): boolean {
   let text: string;
   try {
     text = readFileSync(file, "utf8");
@@ -37,6 +44,7 @@ function isStale(file: string): boolean {
     return false;
   }
   const [pid, startTime] = text.split(" ");
-  if (pid === undefined || pid === "" || startTime === undefined) return false;
+  // One that stays empty was left by a process killed before it wrote its pid.
+  if (pid === undefined || pid === "" || startTime === undefined) return hasWaited;
   return processStartTime(Number(pid)) !== startTime;
 }

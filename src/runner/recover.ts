@@ -1,7 +1,8 @@
 // Putting right what a dead runner left: from its journal when there is one, by looking at the target (sweep.ts) when there is not.
 import { existsSync } from "node:fs";
 import type { RunEvent, RunStarted, StepIntent } from "../core/event.ts";
-import { opsSchema } from "../core/operations/index.ts";
+import { isStandaloneCommand } from "../core/operations/hatches.ts";
+import { factsOf, opsSchema } from "../core/operations/index.ts";
 import { exitCode } from "../core/outcome.ts";
 import { recorded } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";
@@ -9,14 +10,14 @@ import { judge } from "../measure/fold.ts";
 import { joinTexts, some } from "../text/lists.ts";
 import { type Message, messageText, say, type Text } from "../text/say.ts";
 import { deadline, monoMs } from "../util/clock.ts";
-import { bootId, processStartTime } from "../util/process-identity.ts";
+import { bootId } from "../util/process-identity.ts";
 import { appendIfPossible, performOpsStubbornly } from "./acts.ts";
 import { announcer } from "./announce.ts";
 import { takeOver } from "./claim.ts";
 import { ownLeftovers } from "./finish.ts";
 import { continueJournal, readJournal } from "./journal.ts";
 import { appendLedger } from "./ledger.ts";
-import { type ActiveRun, closeActive, lockCluster } from "./state.ts";
+import { type ActiveRun, closeActive, lockCluster, thisProcess } from "./state.ts";
 import { lookForLeftovers, type Recovered, type RecoverOptions, sweepTarget } from "./sweep.ts";
 import { openIntents, uncleanedIntents, undoStep } from "./undo.ts";
 
@@ -33,6 +34,17 @@ export function pendingOf(run: ActiveRun): readonly Message[] {
   ];
 }
 
+/** Whether nothing of a run can be undone without a shell on its machines. The API and power switches are reached in other ways. */
+export function needsMachines(run: ActiveRun): boolean {
+  const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
+  return !openIntents(events).some(({ undo }) => {
+    const ops = opsSchema.safeParse(undo).data ?? [];
+    const acts = ops.filter((op) => factsOf(op).role !== "wait");
+    if (acts.some((op) => factsOf(op).undone?.place === "power" || isStandaloneCommand(op))) return true;
+    return acts.length > 0 && acts.every((op) => factsOf(op).permissions !== null);
+  });
+}
+
 function drillText({ drill, victims }: StepIntent): Text {
   return victims.length === 0 ? drill : say`${drill} on ${some(victims)}{@victims}`;
 }
@@ -47,7 +59,7 @@ export async function recoverRun(run: ActiveRun, target: Target, options: Recove
     if (swept.left.length === 0) closeActive(options.home, run.run);
     return { ...swept, run: run.run };
   }
-  const holder = { run: run.run, pid: process.pid, startTime: processStartTime(process.pid) ?? "", bootId: bootId() };
+  const holder = thisProcess(run.run);
   using _lock = lockCluster(options.home, target.fingerprint, holder);
   let claim = await takeOver(target, run.run, options.operator);
   await using _claim = { [Symbol.asyncDispose]: async () => claim?.[Symbol.asyncDispose]() };
@@ -101,6 +113,9 @@ export async function recoverRun(run: ActiveRun, target: Target, options: Recove
   for (const told of await announce.finish(judge(readJournal(journal.file).events)))
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", told) } });
   close(run, context.journal, read.events, options, "recovered by a later process");
+  // Before the run is closed: if we are killed in between, the next `recover` still finds it.
+  await claim?.[Symbol.asyncDispose]();
+  claim = null;
   if (left.length === 0) closeActive(options.home, run.run);
   return { run: run.run, target: `${target.type}:${target.name}`, restored, left, dir: journal.file };
 }

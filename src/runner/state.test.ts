@@ -1,10 +1,24 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { needsPrograms } from "../../test/support/needs.ts";
 import { FiredrillError } from "../core/errors.ts";
 import { bootId, processStartTime } from "../util/process-identity.ts";
-import { type ActiveRun, closeActive, listActive, lockCluster, lockHolder, openActive, requestStop, stopRequested } from "./state.ts";
+import { withFileLock } from "./file-lock.ts";
+import {
+  type ActiveRun,
+  closeActive,
+  listActive,
+  lockCluster,
+  lockHolder,
+  openActive,
+  requestStop,
+  runnerLives,
+  stopRequested,
+} from "./state.ts";
 
 let home = "";
 beforeEach(() => {
@@ -14,6 +28,51 @@ afterEach(() => rmSync(home, { recursive: true, force: true }));
 
 const me = { run: "run-1", pid: process.pid, startTime: processStartTime(process.pid) ?? "", bootId: bootId() };
 const fingerprint = "ab".repeat(32);
+
+const runOf = (holder: typeof me): ActiveRun => ({
+  ...holder,
+  journal: "/j",
+  playbook: "p",
+  target: { type: "local", name: "x", fingerprint, throwAway: false },
+});
+
+/** As 0.1 and 0.2 lock: the file alone. */
+function lockAsReleased(holder: typeof me): void {
+  mkdirSync(join(home, "locks"));
+  writeFileSync(join(home, "locks", `${fingerprint.slice(0, 32)}.lock`), JSON.stringify(holder));
+}
+
+test("a runner whose pid means nothing here lives until it is killed", needsPrograms("flock"), async () => {
+  const unseen = { ...me, pid: 1, startTime: "in another container" };
+  const code = `const { lockCluster } = await import(process.argv[1]); lockCluster(...JSON.parse(process.argv[2])); console.log(); process.stdin.resume();`;
+  const runner = spawn(process.execPath, [
+    "--input-type=module",
+    "-e",
+    code,
+    new URL("state.ts", import.meta.url).href,
+    JSON.stringify([home, fingerprint, unseen]),
+  ]);
+  await once(runner.stdout, "data");
+  expect(() => lockCluster(home, fingerprint, me)).toThrow('run "run-1" (pid 1) is using');
+  expect(runnerLives(home, runOf(unseen))).toBe(true);
+  runner.kill("SIGKILL");
+  await once(runner, "exit");
+  expect(runnerLives(home, runOf(unseen))).toBe(false);
+  using _recovering = lockCluster(home, fingerprint, me);
+  expect(runnerLives(home, runOf(unseen))).toBe(false);
+});
+
+test("a runner of 0.2 lives without a kernel lock", () => {
+  lockAsReleased(me);
+  expect(runnerLives(home, runOf(me))).toBe(true);
+  expect(() => lockCluster(home, fingerprint, { ...me, run: "run-2" })).toThrow('run "run-1"');
+});
+
+test("an empty file lock, left by a process killed as it took it, is taken over", () => {
+  writeFileSync(join(home, "ledger.lock"), "");
+  expect(withFileLock(join(home, "ledger.lock"), () => "done")).toBe("done");
+  expect(readdirSync(home)).toEqual([]);
+});
 
 test("a cluster has one run at a time, and the refusal names the holder", () => {
   using _held = lockCluster(home, fingerprint, me);
@@ -38,11 +97,10 @@ test("the lock goes with its scope", () => {
 });
 
 test("a lock of a process that is gone is taken over: same pid, other start time", () => {
-  const dead = lockCluster(home, fingerprint, { ...me, startTime: "1" });
+  lockAsReleased({ ...me, startTime: "1" });
   expect(lockHolder(home, fingerprint)).toBeNull();
   using _taken = lockCluster(home, fingerprint, { ...me, run: "run-2" });
   expect(lockHolder(home, fingerprint)?.run).toBe("run-2");
-  void dead;
 });
 
 test("open runs are listed until closed; a stop request reaches its run only", () => {

@@ -1,12 +1,14 @@
 // What runs leave in Firedrill's home while they last: one file an open run, one lock a cluster, one stop request a run.
 
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { dirname, join } from "node:path";
+import { errorOf, type FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
 import { isObject, parseJson } from "../util/json.ts";
-import { bootId, isAlive } from "../util/process-identity.ts";
+import { isLocked, takeLock } from "../util/kernel-lock.ts";
+import { bootId, isAlive, processStartTime } from "../util/process-identity.ts";
+import { randomHex } from "../util/random.ts";
 
 export interface Holder {
   readonly run: string;
@@ -22,8 +24,20 @@ export interface ActiveRun extends Holder {
   readonly target: { readonly type: string; readonly name: string; readonly fingerprint: string; readonly throwAway: boolean };
 }
 
-/** True while the process that wrote this still runs: pid, start time and boot all match. */
-export function holderLives(holder: Holder): boolean {
+/** This process, at work on `run`. */
+export function thisProcess(run: string): Holder {
+  return { run, pid: process.pid, startTime: processStartTime(process.pid) ?? "", bootId: bootId() };
+}
+
+/** True while the runner lives, in whichever container. A `recover` that holds the lock in the run's name is another process. */
+export function runnerLives(home: string, run: ActiveRun): boolean {
+  if (isVisible(run)) return true;
+  const holder = lockHolder(home, run.target.fingerprint);
+  return holder?.run === run.run && holder.pid === run.pid && holder.startTime === run.startTime;
+}
+
+/** Whether the process shows in our /proc. Runners of 0.1 and 0.2 hold no kernel lock, so only this tells that they live. */
+function isVisible(holder: Holder): boolean {
   return holder.bootId === bootId() && isAlive(holder.pid, holder.startTime);
 }
 
@@ -69,28 +83,54 @@ export interface Lock extends Disposable {
 
 /** One run for each cluster on this machine. A lock whose holder is gone is taken over. Throws LOCKED naming the holder. */
 export function lockCluster(home: string, fingerprint: string, holder: Holder): Lock {
-  const folder = join(home, "locks");
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const file = join(folder, `${fingerprint.slice(0, 32)}.lock`);
-  const mine = `${file}.${process.pid}`;
+  const { file, kernel } = lockFiles(home, fingerprint);
+  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+  const held = takeLock(kernel);
+  if (held === null) throw inUse(readHolder(file));
+  try {
+    writeHolder(file, holder);
+  } catch (error) {
+    held[Symbol.dispose]();
+    throw error;
+  }
+  return {
+    file,
+    [Symbol.dispose]: () => {
+      using _held = held;
+      rmSync(file, { force: true });
+    },
+  };
+}
+
+/** `file` names the holder, and keeps 0.1 and 0.2 out. */
+function lockFiles(home: string, fingerprint: string): { readonly file: string; readonly kernel: string } {
+  const base = join(home, "locks", fingerprint.slice(0, 32));
+  return { file: `${base}.lock`, kernel: `${base}.kernel.lock` };
+}
+
+function inUse(holder: Holder | null): FiredrillError {
+  if (holder === null) return errorOf("LOCKED", say`another run is starting on this cluster`, say`see: firedrill status`);
+  const { run, pid } = holder;
+  return errorOf(
+    "LOCKED",
+    say`run "${run}" (pid ${String(pid)}) is using this cluster`,
+    say`wait for it, or end it with: firedrill stop ${run}`,
+  );
+}
+
+function writeHolder(file: string, holder: Holder): void {
+  const mine = `${file}.${randomHex(4)}`;
   writeFileSync(mine, JSON.stringify(holder), { mode: 0o600 });
   try {
     for (let attempt = 0; ; attempt++) {
       try {
         // link(2) fails when the name exists: the one atomic test-and-set every file system has.
         linkSync(mine, file);
-        return { file, [Symbol.dispose]: () => rmSync(file, { force: true }) };
+        return;
       } catch (error) {
         if (!isErrno(error, "EEXIST") || attempt > 3) throw error;
         const other = readHolder(file);
-        if (other !== null && holderLives(other)) {
-          const { run, pid } = other;
-          throw errorOf(
-            "LOCKED",
-            say`run "${run}" (pid ${String(pid)}) is using this cluster`,
-            say`wait for it, or end it with: firedrill stop ${run}`,
-          );
-        }
+        if (other !== null && isVisible(other)) throw inUse(other);
         rmSync(file, { force: true });
       }
     }
@@ -101,8 +141,9 @@ export function lockCluster(home: string, fingerprint: string, holder: Holder): 
 
 /** Who holds a cluster now; null when nobody does or the holder is gone. */
 export function lockHolder(home: string, fingerprint: string): Holder | null {
-  const holder = readHolder(join(home, "locks", `${fingerprint.slice(0, 32)}.lock`));
-  return holder !== null && holderLives(holder) ? holder : null;
+  const { file, kernel } = lockFiles(home, fingerprint);
+  const holder = readHolder(file);
+  return holder !== null && (isVisible(holder) || isLocked(kernel)) ? holder : null;
 }
 
 function readHolder(file: string): Holder | null {

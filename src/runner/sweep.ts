@@ -8,11 +8,10 @@ import { damageIn, type Residue, type Target } from "../core/target.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { isObject } from "../util/json.ts";
-import { bootId, processStartTime } from "../util/process-identity.ts";
 import { silentApiServers, untilApiReady } from "./api-servers.ts";
 import { takeOver } from "./claim.ts";
 import { lookForResidue } from "./look-again.ts";
-import { type Lock, lockCluster } from "./state.ts";
+import { type Lock, lockCluster, thisProcess } from "./state.ts";
 
 const LOOK_BUDGET_MS = 60_000;
 /** A node that was off takes three minutes until it is ready; the undo that an armed dead-man holds, for the roll back of an upgrade of five nodes, nine. */
@@ -36,6 +35,8 @@ export interface Recovered {
   readonly restored: readonly Text[];
   /** What could not be put back. */
   readonly left: readonly Text[];
+  /** The target could not be looked at; `left` says why. */
+  readonly unreachable?: true;
   /** The run's folder, when its report should be written anew. */
   readonly dir: string | null;
 }
@@ -87,7 +88,7 @@ export async function startApiServers(target: Target, options: RecoverOptions): 
 }
 
 function lockForSweep(target: Target, run: string | null, { home }: RecoverOptions): Lock {
-  const holder = { run: run ?? "sweep", pid: process.pid, startTime: processStartTime(process.pid) ?? "", bootId: bootId() };
+  const holder = thisProcess(run ?? "sweep");
   return lockCluster(home, target.fingerprint, holder);
 }
 

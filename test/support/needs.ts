@@ -1,4 +1,6 @@
 // What a test needs of the machine it runs on. A skipped one carries the reason to whoever reads the results: scripts/test.ts says it.
+
+import { spawnSync } from "node:child_process";
 import type { TestContext } from "vitest";
 
 declare module "vitest" {
@@ -17,4 +19,14 @@ export function needs(missing: string | null): { readonly skip: boolean; readonl
 export function skipBecause(context: TestContext, why: string): never {
   context.task.meta.why = why;
   return context.skip(why);
+}
+
+/** Names those of the programs that this machine lacks; null when it has all. */
+export function missingPrograms(...programs: readonly string[]): string | null {
+  const missing = programs.filter((program) => spawnSync("sh", ["-c", 'command -v "$1"', "sh", program]).status !== 0);
+  return missing.length === 0 ? null : `${missing.join(", ")} not on PATH`;
+}
+
+export function needsPrograms(...programs: readonly string[]): ReturnType<typeof needs> {
+  return needs(missingPrograms(...programs));
 }

@@ -2,7 +2,7 @@ import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { TargetName } from "../../core/target-type.ts";
 import { oneLine } from "../../report/escape.ts";
-import { closeActive, holderLives, listActive } from "../../runner/state.ts";
+import { closeActive, listActive, runnerLives } from "../../runner/state.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -48,7 +48,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   for (const target of targets) {
     const where = targetText(target);
     const runs = listActive(io.home).filter((active) => targetText(active.target) === where);
-    const running = runs.find(holderLives);
+    const running = runs.find((active) => runnerLives(io.home, active));
     if (running !== undefined && !options.on("force")) {
       throw errorOf("LOCKED", say`run "${running.run}" is using ${where}`, say`end it first: firedrill stop ${running.run}`);
     }
@@ -56,7 +56,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     io.stdout.write(`${where} is gone (stopped ${stopped.join(", ") || "nothing: it was not running"})\n`);
     for (const active of runs) {
       // A runner that still lives undoes its own.
-      if (!holderLives(active)) {
+      if (!runnerLives(io.home, active)) {
         const [{ undoCommands }, { messageText }] = await Promise.all([import("../undo-commands.ts"), import("../../text/say.ts")]);
         const { restored, left } = await undoCommands(io, active);
         for (const line of [...restored, ...left]) io.stdout.write(`${oneLine(messageText(line))}\n`);

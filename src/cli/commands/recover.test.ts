@@ -1,5 +1,5 @@
 // A run whose target is not found: closed where it is certain that the machines are gone, or where a person says so, and never else.
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -13,6 +13,7 @@ import { kindFate, noteDaemon } from "../../targets/kind/fate.ts";
 import { messageText, say } from "../../text/say.ts";
 import { bootId } from "../../util/process-identity.ts";
 import * as recover from "./recover.ts";
+import * as status from "./status.ts";
 
 const never = new AbortController().signal;
 let cwd = "";
@@ -110,4 +111,32 @@ test("a person closes a run by name, and the ledger says who", async () => {
   expect(await run("--forget", "r1")).toMatchObject({ code: 0, out: "r1 is closed; nothing was put back on mainframe:lab\n" });
   expect(open()).toEqual([]);
   expect(lastLine()).toMatchObject({ event: "closed", run: "r1", detail: expect.stringContaining("forgotten by tester") });
+});
+
+function describeCluster(): void {
+  const lab = { environment: "staging", kubeconfig: "missing", etcd: { hosts: { etcd1: "store-1" } } };
+  writeFileSync(join(cwd, "firedrill.config.yaml"), JSON.stringify({ apiVersion: "firedrill.dev/v1", kind: "Config", targets: { lab } }));
+  fake.add("ssh", "printf 'ssh: connect to host jump port 22: Connection refused\\nkex_exchange_identification: closed\\n' >&2; exit 255");
+}
+
+test("a dead jump host is named, the cluster is not called broken, and the run stays open", async () => {
+  describeCluster();
+  const cause = expect.stringMatching(/could not look at cluster:lab.*the jump host "jump"/);
+  expect(await commandIn(keptIo(cwd), status, ["lab"])).toMatchObject({ code: 3, out: cause });
+  died("cluster");
+  const ran = await run();
+  expect(ran).toMatchObject({ code: 3, out: cause });
+  expect(ran.out).not.toMatch(/broken|firedrill down/i);
+  expect(open()).toEqual(["r1"]);
+});
+
+test("an empty home points to the clusters that the folder describes", async () => {
+  describeCluster();
+  expect((await commandIn(keptIo(cwd), status, [])).out).toMatch(/^cluster:lab .*firedrill status cluster:lab\n$/);
+  expect(await run()).toMatchObject({ code: 0, err: expect.stringContaining("--target cluster:lab --sweep") });
+});
+
+test("only a cluster that Firedrill can delete is offered for deletion", async () => {
+  died("cluster");
+  expect(await run()).toMatchObject({ code: 4, out: expect.not.stringContaining("firedrill down") });
 });

@@ -2,14 +2,15 @@ import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { recordedText } from "../../core/recorded.ts";
 import type { TargetName } from "../../core/target-type.ts";
-import { type ActiveRun, holderLives, listActive } from "../../runner/state.ts";
+import { type ActiveRun, listActive, runnerLives } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/sweep.ts";
-import { targetText } from "../../targets/index.ts";
+import { targetText, targetTypes } from "../../targets/index.ts";
 import { printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Language, type Message, messageJson, messageText, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
+import { describedClusters } from "../described-clusters.ts";
 import type { Io } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { openTarget } from "../open-target.ts";
@@ -46,6 +47,7 @@ export const help: CommandHelp = {
   ],
   exitCodes: [
     [0, "nothing is left broken"],
+    [3, "the cluster could not be reached: the run stays open"],
     [4, "something is left broken (with --dry-run: something would have to be put back)"],
   ],
 };
@@ -67,12 +69,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   );
   if (wanted !== undefined && all.length === 0)
     throw errorOf("RUN_UNKNOWN", say`no open run "${wanted}"`, say`nothing is recorded as left broken by it; see: firedrill status`);
-  const dead = all.filter((active) => !holderLives(active));
+  const dead = all.filter((active) => !runnerLives(io.home, active));
   const language = await languageFor(io, help, options);
   const print = (line: Text): void => {
     if (!options.on("json")) io.stdout.write(`${messageText(line, language)}\n`);
   };
-  for (const active of all.filter(holderLives))
+  for (const active of all.filter((each) => !dead.includes(each)))
     print(say`${active.run} is still running (pid ${active.pid}); end it with: firedrill stop ${active.run}`);
   if (options.on("dry-run")) return dryRun(io, dead, named, options.on("sweep"), options.on("json"), language);
   const signer = signerIfUsable(io, options.text("key"));
@@ -94,17 +96,36 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   for (const result of results) {
     if (options.on("json")) io.stdout.write(`${messageJson({ type: "recovered", ...result })}\n`);
     for (const line of result.restored) print(say`restored: ${line}`);
-    for (const line of result.left) print(say`STILL BROKEN: ${line}`);
+    for (const line of result.left) print(result.unreachable === true ? line : say`STILL BROKEN: ${line}`);
   }
   if (results.length === 0) print(say`nothing to recover`);
-  const left = results.some((result) => result.left.length > 0);
-  if (left) print(say`The cluster is still broken. See what is wrong: firedrill status. Delete a disposable cluster: firedrill down NAME`);
-  if (sweeping === null)
-    for (const target of new Set(results.filter((result) => result.left.length > 0).map((result) => result.target)))
+  if (all.length === 0 && sweeping === null) {
+    for (const target of await describedClusters(io)) {
+      if (named !== null && target !== targetText(named)) continue;
+      const hint = say`If a run on ${target} died on another machine or in a wiped workspace: firedrill recover --target ${target} --sweep`;
+      io.stderr.write(printLines([hint], language));
+    }
+  }
+  return advise(results, sweeping !== null, print);
+}
+
+/** Says what to do about what is left, and gives the exit code. */
+function advise(results: readonly Recovered[], hasSwept: boolean, print: (line: Text) => void): number {
+  const broken = new Set(results.filter(({ left, unreachable }) => left.length > 0 && unreachable !== true).map(({ target }) => target));
+  for (const target of broken) {
+    print(say`The cluster is still broken. See what is wrong: firedrill status ${target}`);
+    if (!hasSwept)
       print(
         say`To repair what the journal does not know of, such as API servers that are down: firedrill recover --target ${target} --sweep`,
       );
-  return left ? EXIT.leftBroken : EXIT.passed;
+    if (targetTypes.some(({ type, maker }) => maker !== null && target.startsWith(`${type}:`)))
+      print(say`If the cluster is disposable, delete it: firedrill down ${target}`);
+  }
+  const unseen = results.flatMap(({ run, unreachable }) => (unreachable === true && run !== null ? [run] : []));
+  for (const id of unseen)
+    print(say`The run stays open, and its fault may still be in. If the machines are gone for good: firedrill recover --forget ${id}`);
+  if (broken.size > 0) return EXIT.leftBroken;
+  return unseen.length > 0 ? EXIT.inconclusive : EXIT.passed;
 }
 
 /**
@@ -123,7 +144,7 @@ async function recoverAndSweep(
   const mended: string[] = [];
   const repair = (what: string): void => void mended.push(what);
   const begin = async (): Promise<readonly Text[]> => {
-    await using target = await openTarget(io, { ...name, repair, inAnyState: true }, io.interrupted);
+    await using target = await openTarget(io, { ...name, repair, inAnyState: true, needsMachines: true }, io.interrupted);
     return [...mended.splice(0), ...(await startApiServers(target, options))];
   };
   const restored = await (dead.length === 0 ? Promise.resolve([]) : begin()).catch(() => {
@@ -135,11 +156,13 @@ async function recoverAndSweep(
     restored.length === 0 ? [] : [{ run: null, target: targetText(name), restored, left: [], dir: null }];
   const first = await recoverRuns(dead);
   const wasLeft = (index: number): boolean => (first[index]?.left.length ?? 0) > 0;
-  await using target = await openTarget(io, { ...name, repair, inAnyState: true }, io.interrupted).catch((error: unknown) => {
-    // A throw-away target goes with its last run.
-    if (dead.length > 0 && error instanceof FiredrillError && error.code === "TARGET_UNKNOWN") return null;
-    throw error;
-  });
+  await using target = await openTarget(io, { ...name, repair, inAnyState: true, needsMachines: true }, io.interrupted).catch(
+    (error: unknown) => {
+      // A throw-away target goes with its last run.
+      if (dead.length > 0 && error instanceof FiredrillError && error.code === "TARGET_UNKNOWN") return null;
+      throw error;
+    },
+  );
   if (target === null) return [...results, ...first];
   const found = await sweepTarget(target, null, options);
   const swept = { ...found, restored: [...mended, ...found.restored] };
@@ -176,10 +199,12 @@ async function dryRun(
     });
   }
   if (sweeping && name !== null) {
-    await using opened = await openTarget(io, { ...name, inAnyState: true }, io.interrupted).catch((error: unknown) => {
-      const unseen: Message = say`could not look at ${targetText(name)}: ${errorText(error)}`;
-      throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
-    });
+    await using opened = await openTarget(io, { ...name, inAnyState: true, needsMachines: true }, io.interrupted).catch(
+      (error: unknown) => {
+        const unseen: Message = say`could not look at ${targetText(name)}: ${errorText(error)}`;
+        throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
+      },
+    );
     using budget = deadline(say`looking for leftovers`, 60_000, io.interrupted);
     for (const residue of await opened.residue([], budget.signal)) {
       found += 1;

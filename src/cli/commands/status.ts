@@ -5,14 +5,15 @@ import { damageIn, type Residue } from "../../core/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target-type.ts";
 import type { ClusterView } from "../../core/view.ts";
 import { lookAtCluster, lookForResidue } from "../../runner/look-again.ts";
-import { holderLives, listActive, lockHolder } from "../../runner/state.ts";
+import { listActive, lockHolder, runnerLives } from "../../runner/state.ts";
 import { targetText, targetTypes, typeOf } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
+import { describedClusters } from "../described-clusters.ts";
 import { type Io, paint } from "../io.ts";
-import { hostOf, openTarget } from "../open-target.ts";
+import { hostOf, isOutOfReach, openTarget } from "../open-target.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { parseNamed } from "../use-target.ts";
 
@@ -21,8 +22,8 @@ export const help: CommandHelp = {
   summary: "show targets, open runs and anything left behind",
   usage: "[options] [NAME]",
   details:
-    "Looks at every target made from this home and every run that is not closed; a kind cluster of somebody else's only when it is named, as\n" +
-    "kind:NAME. Exits 4 when a run died without undoing or something of ours is left on a target.",
+    "Looks at every target made from this home and every run that is not closed; any other cluster only when it is named, as\n" +
+    "cluster:NAME or kind:NAME. Exits 4 when a run died without undoing or something of ours is left on a target.",
   options: [{ flag: "json", description: "print JSON" }],
   examples: [
     { line: "firedrill status", what: "is anything broken?" },
@@ -30,7 +31,8 @@ export const help: CommandHelp = {
   ],
   exitCodes: [
     [0, "nothing is left broken"],
-    [4, "something is"],
+    [3, "a cluster could not be reached"],
+    [4, "something is left broken"],
   ],
 };
 
@@ -42,9 +44,14 @@ interface TargetStatus extends TargetName {
   readonly view: ClusterView | null;
   readonly residue: readonly Residue[];
   readonly problem: string | null;
+  /** The problem is our way in, not the cluster. */
+  readonly unreachable?: true;
 }
 
-type Looked = Pick<TargetStatus, "view" | "residue" | "problem" | "runningDrill">;
+/** Logins behind a jump host that hangs time out a few at a time. */
+const LOOK_MS = 90_000;
+
+type Looked = Pick<TargetStatus, "view" | "residue" | "problem" | "unreachable" | "runningDrill">;
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
@@ -57,9 +64,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const listed = (await list(hostOf(io), io.interrupted)).filter(({ name }) => isWanted({ type, name }));
     for (const each of listed) targets.push(await statusOf(io, type, each));
   }
-  if (wanted !== null && wanted.type !== null && targets.length === 0) {
-    const found = await typeOf({ ...wanted, type: wanted.type }).find?.(hostOf(io), wanted.name, io.interrupted);
-    if (found !== undefined) targets.push(await statusOf(io, wanted.type, found));
+  const described = await describedClusters(io);
+  if (wanted !== null && targets.length === 0) {
+    const type = wanted.type ?? described.map(parseNamed).find(({ name }) => name === wanted.name)?.type ?? null;
+    const found = type === null ? undefined : await typeOf({ ...wanted, type }).find?.(hostOf(io), wanted.name, io.interrupted);
+    if (type !== null && found !== undefined) targets.push(await statusOf(io, type, found));
   }
   const runs = listActive(io.home)
     .filter((active) => isWanted(active.target))
@@ -69,15 +78,19 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       target: active.target.name,
       type: active.target.type,
       pid: active.pid,
-      alive: holderLives(active),
+      alive: runnerLives(io.home, active),
     }));
   // While a drill runs, what it broke is where it should be.
   const broken =
     runs.some(({ alive }) => !alive) ||
-    targets.some(({ residue, problem, runningDrill }) => problem !== null || (damageIn(residue).length > 0 && runningDrill === null));
+    targets.some(
+      ({ residue, problem, runningDrill, unreachable }) =>
+        (problem !== null && unreachable !== true) || (damageIn(residue).length > 0 && runningDrill === null),
+    );
   if (options.on("json")) io.stdout.write(`${JSON.stringify({ targets, runs, broken })}\n`);
-  else io.stdout.write(render(io, targets, runs));
-  return broken ? EXIT.leftBroken : EXIT.passed;
+  else io.stdout.write(render(io, targets, wanted === null ? described : [], runs));
+  if (broken) return EXIT.leftBroken;
+  return targets.some(({ unreachable }) => unreachable === true) ? EXIT.inconclusive : EXIT.passed;
 }
 
 async function statusOf(io: Io, type: string, { name, about, throwAway, there, info }: ListedTarget): Promise<TargetStatus> {
@@ -86,9 +99,9 @@ async function statusOf(io: Io, type: string, { name, about, throwAway, there, i
 }
 
 async function look(io: Io, name: TargetName): Promise<Looked> {
-  using budget = deadline(say`looking at ${targetText(name)}`, 30_000, io.interrupted);
+  using budget = deadline(say`looking at ${targetText(name)}`, LOOK_MS, io.interrupted);
   try {
-    await using target = await openTarget(io, { ...name, inAnyState: true }, budget.signal);
+    await using target = await openTarget(io, { ...name, inAnyState: true, needsMachines: true }, budget.signal);
     // One after the other: the search starts shells and reads a lot, and what it keeps waiting would seem not to answer.
     const view = await lookAtCluster(target, budget.signal);
     const residue = await lookForResidue(target, budget.signal);
@@ -100,16 +113,23 @@ async function look(io: Io, name: TargetName): Promise<Looked> {
     };
   } catch (error) {
     const hint = error instanceof FiredrillError && error.hint !== undefined ? `; ${error.hint}` : "";
-    return { view: null, residue: [], problem: `${errorLine(error)}${hint}`, runningDrill: null };
+    return {
+      view: null,
+      residue: [],
+      problem: `${errorLine(error)}${hint}`,
+      runningDrill: null,
+      ...(isOutOfReach(error) && { unreachable: true }),
+    };
   }
 }
 
 function render(
   io: Io,
   targets: readonly TargetStatus[],
+  notLookedAt: readonly string[],
   runs: readonly { readonly run: string; readonly target: string; readonly type: string; readonly pid: number; readonly alive: boolean }[],
 ): string {
-  const lines: string[] = targets.length === 0 ? ["no targets; start one with: firedrill up"] : [];
+  const lines: string[] = targets.length + notLookedAt.length + runs.length === 0 ? ["no targets; start one with: firedrill up"] : [];
   for (const target of targets) {
     lines.push(`${paint(io, "bold", targetText(target))}  ${target.about}${target.throwAway ? ", deleted after its run" : ""}`);
     if (target.runningDrill !== null) lines.push(`  drill running: ${target.runningDrill}`);
@@ -141,6 +161,12 @@ function render(
       );
     if (target.runningDrill === null && target.residue.some(({ fix }) => fix.length > 0))
       lines.push(`  put back by: firedrill recover --target ${targetText(target)} --sweep`);
+  }
+  for (const target of notLookedAt) {
+    const isQuiet = !runs.some((run) => targetText({ type: run.type, name: run.target }) === target);
+    lines.push(
+      `${paint(io, "bold", target)}  ${isQuiet ? "no open run on this machine; " : ""}look at the cluster: firedrill status ${target}`,
+    );
   }
   for (const run of runs)
     lines.push(

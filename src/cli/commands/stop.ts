@@ -1,6 +1,6 @@
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { holderLives, listActive, requestStop } from "../../runner/state.ts";
+import { listActive, requestStop, runnerLives } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -31,7 +31,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
   const wanted = options.positionals[0];
-  const running = listActive(io.home).filter(holderLives);
+  const running = listActive(io.home).filter((active) => runnerLives(io.home, active));
   const chosen = wanted === undefined ? running : running.filter(({ run: id }) => id === wanted || id.endsWith(wanted));
   if (chosen.length === 0) {
     throw errorOf(
@@ -55,7 +55,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   if (!options.on("wait")) return EXIT.passed;
   using budget = deadline(say`waiting for the drills to end`, WAIT_BUDGET_MS, io.interrupted);
-  while (chosen.some(holderLives)) await sleep(100, budget.signal);
+  while (chosen.some((active) => runnerLives(io.home, active))) await sleep(100, budget.signal);
   io.stdout.write("ended\n");
   return EXIT.passed;
 }

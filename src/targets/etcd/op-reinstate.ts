@@ -10,7 +10,7 @@ const OWN_DATA_MS = 15_000;
 
 /**
  * Makes a member a running voter again, whatever stage a replacement was interrupted at:
- * 1. its old id is still listed and it answers under it: nothing to do;
+ * 1. its old id is still listed and it answers under it: it keeps running;
  * 2. its old id is still listed: its old data comes back and it starts;
  * 3. it joined under a new id before: it starts with the data it has, if it can;
  * 4. otherwise it joins as a learner with an empty folder, and is promoted; its old data is of no use any more and goes.
@@ -31,7 +31,10 @@ export async function reinstate(
   const listed = await retrying(say`reading the member list`, signal, () => entryOf(context, member));
   const answering = await answersAs();
   if (listed.members.some((each) => each.id === oldId)) {
-    if (answering === oldId) return { member, id: oldId, way: "already running" };
+    if (answering === oldId) {
+      await startPlainly(member, context, signal);
+      return { member, id: oldId, way: "already running" };
+    }
     await context.perform({ op: "member.stop", member, how: "kill" }, signal);
     await context.perform({ op: "data.bringBack", member, tag }, signal);
     await context.perform({ op: "member.start", member }, signal);
@@ -40,12 +43,21 @@ export async function reinstate(
   }
   const { entry } = listed;
   let joined = entry !== undefined && answering === entry.id;
-  if (!joined && entry !== undefined && entry.name !== "") joined = await startsWithOwnData(member, context, signal);
-  if (!joined) await joinAnew(op, entry !== undefined && entry.name !== "", context, signal);
+  if (joined) await startPlainly(member, context, signal);
+  // With an empty folder it may answer as a cluster of its own.
+  else if (entry !== undefined && entry.name !== "")
+    joined = (await startsWithOwnData(member, context, signal)) && (await answersAs()) === entry.id;
+  if (!joined) await joinAnew(op, context, signal);
   await promoteMember(member, context, signal);
   await waitAnswers([member], true, context, signal);
   await context.perform({ op: "data.discardAside", member, tag }, signal);
   return { member, id: await answersAs(), way: joined ? "new id, own data" : "joined anew" };
+}
+
+/** A member that answers may still carry what an interrupted attempt put on it: a hold, or the settings for joining. A plain start removes both. */
+async function startPlainly(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
+  await context.perform({ op: "member.start", member }, signal);
+  await waitAnswers([member], false, context, signal);
 }
 
 async function startsWithOwnData(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<boolean> {
@@ -63,16 +75,11 @@ async function startsWithOwnData(member: string, context: EtcdOpContext, signal:
   }
 }
 
-async function joinAnew(
-  op: { readonly member: string; readonly tag: string },
-  startedBefore: boolean,
-  context: EtcdOpContext,
-  signal: AbortSignal,
-): Promise<void> {
+async function joinAnew(op: { readonly member: string; readonly tag: string }, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
   const { member } = op;
   await context.perform({ op: "member.stop", member, how: "kill" }, signal);
-  // An id that has been used cannot be used again with an empty folder: etcd would vote twice.
-  if (startedBefore) await removeMember(member, context, signal);
+  // An id that has been used cannot be used again with an empty folder: etcd would vote twice. One without a name may have been used too.
+  await removeMember(member, context, signal);
   await addMember(member, true, context, signal);
   // First what an interrupted attempt may have left under this tag, then the folder itself.
   const scratch = `${op.tag}-x`;

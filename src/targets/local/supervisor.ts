@@ -2,6 +2,7 @@
 import { writeSync } from "node:fs";
 import { errorLine } from "../../core/errors.ts";
 import { wallNow } from "../../util/clock.ts";
+import { takeLock } from "../../util/kernel-lock.ts";
 import { processStartTime } from "../../util/process-identity.ts";
 import { isProcessOp } from "./control-protocol.ts";
 import { type SuperviseOptions, supervise } from "./supervise.ts";
@@ -41,6 +42,7 @@ process.on("SIGHUP", () => undefined);
 // ETCD_…, KUBE… and KWOK… variables are settings to the programs: those of the user's own shell must not become settings of ours.
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(ETCD|KUBE|KWOK)/.test(name)));
 try {
+  using _alive = takeLock(targetPaths(dir).supervisorLock);
   await supervise({ dir, identity: { pid: process.pid, startTime: processStartTime(process.pid) ?? "?" }, env, log, perform }, stop.signal);
 } catch (error) {
   log(`cannot supervise: ${errorLine(error)}`);

@@ -57,6 +57,7 @@ export interface TargetPaths {
   readonly dir: string;
   readonly targetFile: string;
   readonly stateFile: string;
+  readonly supervisorLock: string;
   readonly deadMenFile: string;
   readonly pkiDir: string;
   readonly snapshotDir: string;
@@ -73,6 +74,7 @@ export function targetPaths(dir: string): TargetPaths {
   return {
     dir,
     targetFile: join(dir, "target.json"),
+    supervisorLock: join(dir, "supervisor.lock"),
     stateFile: join(dir, "state.json"),
     deadMenFile: join(dir, "deadmen.json"),
     pkiDir: join(dir, "pki"),

@@ -40,6 +40,7 @@ export async function openLooked(
   await using opening = opened();
   for (const { machine } of look.machines) opening.use(machine.access);
   if (request.inAnyState !== true) refuseTrouble(chosen, look);
+  if (request.needsMachines === true) await requireMachines(name, look.machines, signal);
   if (profile.kube !== null && look.front === null) throw look.apiProblem ?? errorOf("KUBE_UNREACHABLE", say`cluster:${name} has no API`);
   // One that is another machine than it should be must not be touched by an undo either.
   const wrong = look.machines.filter(isOther);
@@ -119,6 +120,20 @@ export function refuseTrouble(
     "TARGET_UNREACHABLE",
     say`${silent.length} of the ${machines.length} machines of cluster:${name} cannot be reached by SSH (${names}): ${first.why}`,
     say`try it by hand: ${`echo id -u | ${first.machine.access.via} /bin/sh`}`,
+  );
+}
+
+/** Without a way in, every operation would wait out its deadline and then blame the cluster. */
+async function requireMachines(name: string, machines: readonly Proved[], signal: AbortSignal): Promise<void> {
+  const problem = machines[0]?.problem;
+  if (problem == null || machines.some((each) => each.problem?.reached !== false)) return;
+  const switchable = machines.map(({ machine }) => machine.access).filter(({ setPower }) => setPower !== null);
+  const power = await Promise.all(switchable.map((access) => access.power(signal).catch(() => null)));
+  if (power.includes("stopped")) return;
+  throw errorOf(
+    "MACHINES_UNREACHABLE",
+    say`could not look at ${`cluster:${name}`}: ${say`SSH reaches none of its machines: ${problem.why}`}`,
+    say`check the jump host, VPN or network in front of them, then run this command again`,
   );
 }
 

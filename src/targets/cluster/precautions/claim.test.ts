@@ -66,7 +66,7 @@ test("a run marks the machines of etcd and the control plane, writes a lease, an
 });
 
 test("a second run is refused, naming the first, also when no API server answers", async () => {
-  await using _first = await claimCluster({ machines, kube }, here("r1"), signal);
+  await using _first = await claimCluster({ machines, kube }, here("r1"), signal, FAST);
   for (const server of kube.servers) kube.down.add(server);
   await expect(claimCluster({ machines, kube }, here("r2"), signal)).rejects.toThrow('run "r1" (by ada on');
   await expect(claimCluster({ machines, kube }, here("r2", true), signal)).rejects.toThrow("is using this cluster");
@@ -120,5 +120,47 @@ test("without machines the lease alone tells: it is watched for a renewal", asyn
 test("a cluster that cannot be marked anywhere is refused, and recover goes on all the same", async () => {
   for (const server of kube.servers) kube.down.add(server);
   await expect(claimCluster({ machines: [], kube }, here("r1"), signal)).rejects.toThrow("could not be marked as being drilled");
-  await using _claim = await claimCluster({ machines: [], kube }, here("r1", true), signal);
+  await using _claim = await claimCluster({ machines: [], kube }, here("r1", true), signal, FAST);
+});
+
+function putLease(text: string): void {
+  kube.put("leases", {
+    metadata: { name: "firedrill", namespace: "kube-system", uid: "old", annotations: { "firedrill.dev/claim": text } },
+  });
+}
+
+function stopApi(): void {
+  for (const server of kube.servers) kube.down.add(server);
+}
+
+test("recover removes the dead runner's lease although the API was down when it began", async () => {
+  putLease(markFromElsewhere(90));
+  stopApi();
+  const claim = await claimCluster({ machines, kube }, here("sweep", true), signal, FAST);
+  kube.down.clear();
+  await claim[Symbol.asyncDispose]();
+  expect(lease()).toBeUndefined();
+});
+
+test("a lease that a restore brought back goes, and one that is being renewed stays", async () => {
+  const first = await claimCluster({ machines, kube }, here("r1"), signal, FAST);
+  putLease(markFromElsewhere(0, []));
+  await first[Symbol.asyncDispose]();
+  expect(lease()).toBeUndefined();
+  const second = await claimCluster({ machines, kube }, here("r2"), signal, FAST);
+  putLease(markFromElsewhere(0, []));
+  const renewing = setInterval(() => void kube.patch("leases", "firedrill", { spec: {} }, { namespace: "kube-system" }, signal), 5);
+  await second[Symbol.asyncDispose]();
+  clearInterval(renewing);
+  expect(lease()).toBeDefined();
+});
+
+test("a lease that could not be removed refuses no run, if all of its machines show that it was given back", async () => {
+  const claim = await claimCluster({ machines, kube }, here("r1"), signal, FAST);
+  stopApi();
+  await claim[Symbol.asyncDispose]();
+  kube.down.clear();
+  await expect(claimCluster({ machines: machines.slice(1), kube }, here("r2"), signal, FAST)).rejects.toThrow('run "r1"');
+  await using _next = await claimCluster({ machines, kube }, here("r2"), signal, FAST);
+  expect(lease()?.spec?.holderIdentity).toMatch(/^r2 /);
 });

@@ -2,15 +2,14 @@
 // quorum, and a Lease in kube-system for people and for clusters without machines. Both are renewed while the run lasts. How old a mark is, its own
 // machine says by its own clock.
 
-import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube.ts";
-import type { Lease } from "../../../core/kube-objects.ts";
 import type { Permission } from "../../../core/permission.ts";
 import type { Claim, Claimant } from "../../../core/precautions.ts";
 import { inOne, recorded } from "../../../core/recorded.ts";
 import type { Residue } from "../../../core/target.ts";
-import { say, type Text } from "../../../text/say.ts";
-import { deadline, sleep, wallNow } from "../../../util/clock.ts";
+import { say } from "../../../text/say.ts";
+import { deadline, sleep } from "../../../util/clock.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
@@ -18,10 +17,20 @@ import { runScript } from "../../access/run-script.ts";
 import { OWN } from "../../layouts/own-paths.ts";
 import type { ClusterContext } from "../context.ts";
 import { type Holder, holderOf, ownHolder, ownView, refuseOther, whoHolds } from "./claim-holder.ts";
+import {
+  LEASE,
+  leaseHolder,
+  leaseLives,
+  microTime,
+  NAMESPACE,
+  outlivedMarks,
+  readLease,
+  releaseLease,
+  type Timing,
+  writeLease,
+} from "./claim-lease.ts";
 
 const FOLDER = `${OWN}/claim`;
-const LEASE = "firedrill";
-const NAMESPACE = { namespace: "kube-system" } as const;
 const CALL_MS = 10_000;
 const RELEASE_MS = 20_000;
 
@@ -31,11 +40,6 @@ export const CLAIM_PERMISSIONS: readonly Permission[] = [
   { verbs: ["get", "patch", "delete"], on: "leases", ...NAMESPACE, name: LEASE, purpose: say`keep other runs away from the cluster` },
 ];
 
-interface Timing {
-  readonly renewMs: number;
-  /** A mark that was not renewed for so long is that of a runner that is gone. */
-  readonly goneAfterMs: number;
-}
 const TIMING: Timing = { renewMs: 10_000, goneAfterMs: 60_000 };
 
 /** A claim as it was found somewhere. */
@@ -45,10 +49,11 @@ interface Found {
   readonly lives: boolean;
 }
 
-/** $1 folder, $2 text, $3 a name of its own. link(2) fails when there is one already. Prints nothing when it was taken. */
+/** $1 folder, $2 text, $3 a name of its own, $4 a dead runner's mark to replace. link(2) fails when there is one already. Prints nothing when it was taken. */
 const TAKE = `
 umask 077
 mkdir -p "$1" && printf '%s' "$2" > "$1/new.$3" || exit 1
+[ -z "$4" ] || [ "$(cat "$1/holder" 2>/dev/null)" != "$4" ] || rm -f "$1/holder"
 ln "$1/new.$3" "$1/holder" 2>/dev/null || [ -e "$1/holder" ] || { rm -f "$1/new.$3"; exit 1; }
 rm -f "$1/new.$3"
 [ "$(cat "$1/holder")" = "$2" ] || cat "$1/holder"`;
@@ -71,17 +76,19 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
   const machines = markedMachines(site.machines);
   const text = JSON.stringify(ownHolder(claimant));
   const lease = await readLease(kube, signal);
-  const marks = await readMarks(machines, timing, signal);
+  const { marks, unmarked } = await readMarks(machines, timing, signal);
   for (const { holder, lives } of marks.values()) refuseOther(holder, lives, claimant);
-  const leased = holderOf(lease?.metadata.annotations?.[ANNOTATION] ?? "");
-  if (lease !== null && leased !== null && kube !== null) {
-    // Whose marks are gone may have lost them with its machines. Clocks of two runners say nothing, so it is watched for a renewal.
-    const known = [...marks.values()].some(({ holder }) => holder.run === leased.run);
-    if (!known) refuseOther(leased, ownView(leased) ?? (await isRenewed(kube, lease, timing, signal)), claimant);
+  const ended = [...marks.values()].map(({ holder }) => holder.run);
+  const leased = leaseHolder(lease);
+  if (lease !== null && leased !== null && kube !== null && !ended.includes(leased.run)) {
+    const isGivenBack = outlivedMarks(lease, unmarked);
+    // A process that runs several playbooks outlives each of its runs.
+    const lives = (!isGivenBack && ownView(leased) === true) || (await leaseLives(kube, lease, timing, signal));
+    if (lives || !isGivenBack) refuseOther(leased, lives, claimant);
   }
-  for (const [machine, found] of marks) await onNode(machine, REMOVE, found.text, signal);
-  const taken = await takeMarks(machines, text, claimant, signal);
-  const written = await writeLease(kube, lease, { text, drill: claimant.drill }, timing, signal);
+  const taken = await takeMarks(machines, { text, dead: marks }, claimant, signal);
+  const marked = taken.map(({ name }) => name);
+  const written = await writeLease(kube, lease, { text, drill: claimant.drill, marked }, timing, signal);
   const own = "uid" in written && kube !== null ? { kube, uid: written.uid } : null;
   const lacks = "lacks" in written ? written.lacks : null;
   if (taken.length === 0 && lacks !== null && !claimant.takeOver) {
@@ -94,25 +101,24 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
   const ending = new AbortController();
   const renewing = renew({ machines: taken, lease: own, text, timing }, ending.signal);
   const leaseText = lacks === null ? say`lease ${`kube-system/${LEASE}`}` : say`no lease: ${lacks}`;
-  const nodes = taken.map(({ name }) => name).join(", ");
+  const nodes = marked.join(", ");
   const places = taken.length === 0 ? leaseText : inOne(say`marked on ${nodes}`, leaseText);
   return {
     ...recorded("detail", say`no other run has the cluster; taken for this one (${places})`),
     [Symbol.asyncDispose]: async () => {
       ending.abort();
       await renewing;
-      using budget = deadline(say`giving the cluster back`, RELEASE_MS);
-      await Promise.allSettled([
-        ...taken.map((machine) => onNode(machine, REMOVE, text, budget.signal)),
-        own?.kube.remove("leases", LEASE, { ...NAMESPACE, uid: own.uid }, budget.signal),
-      ]);
+      // The lease goes first: if we are killed now, the marks still say whose it is.
+      using forLease = deadline(say`giving the cluster back`, RELEASE_MS + timing.renewMs);
+      if (kube !== null) await releaseLease(kube, [claimant.run, ...ended], timing, forLease.signal).catch(() => undefined);
+      await removeMarks(taken, text);
     },
   };
 }
 
 /** Claims of runners that are gone. `recover` takes them over, so that no operation is needed. */
 export async function claimResidue(site: Site, signal: AbortSignal): Promise<readonly Residue[]> {
-  const marks = await readMarks(markedMachines(site.machines), TIMING, signal);
+  const { marks } = await readMarks(markedMachines(site.machines), TIMING, signal);
   const left = groupBy(
     [...marks].filter(([, { lives }]) => !lives),
     ([, { text }]) => text,
@@ -134,29 +140,37 @@ function markedMachines(machines: readonly NodeMachine[]): readonly NodeMachine[
 }
 
 /** What stands on the machines that can be asked. A text that cannot be read counts as nobody's. */
-async function readMarks(machines: readonly NodeMachine[], timing: Timing, signal: AbortSignal): Promise<ReadonlyMap<NodeMachine, Found>> {
-  const found = await Promise.all(
-    machines.map(async (machine): Promise<readonly (readonly [NodeMachine, Found])[]> => {
-      const [age = "", ...lines] = (await reached(onNode(machine, READ, "", signal), signal))?.split("\n") ?? [];
-      const text = lines.join("\n");
-      const holder = holderOf(text);
-      if (holder === null) return [];
-      return [[machine, { text, holder, lives: ownView(holder) ?? Number(age) * 1000 < timing.goneAfterMs }]];
-    }),
-  );
-  return new Map(found.flat());
+async function readMarks(
+  machines: readonly NodeMachine[],
+  timing: Timing,
+  signal: AbortSignal,
+): Promise<{ readonly marks: ReadonlyMap<NodeMachine, Found>; readonly unmarked: readonly string[] }> {
+  const replies = await Promise.all(machines.map((machine) => reached(onNode(machine, READ, "", signal), signal)));
+  const marks = new Map<NodeMachine, Found>();
+  for (const [index, machine] of machines.entries()) {
+    const [age = "", ...lines] = replies[index]?.split("\n") ?? [];
+    const text = lines.join("\n");
+    const holder = holderOf(text);
+    if (holder !== null) marks.set(machine, { text, holder, lives: ownView(holder) ?? Number(age) * 1000 < timing.goneAfterMs });
+  }
+  return { marks, unmarked: machines.filter((_, index) => replies[index] === "").map(({ name }) => name) };
+}
+
+async function removeMarks(machines: readonly NodeMachine[], text: string): Promise<void> {
+  using budget = deadline(say`giving the cluster back`, RELEASE_MS);
+  await Promise.allSettled(machines.map((machine) => onNode(machine, REMOVE, text, budget.signal)));
 }
 
 /** Of two that come at once, the first machine lets one pass; the others are marked side by side. */
 async function takeMarks(
   machines: readonly NodeMachine[],
-  text: string,
+  { text, dead }: { readonly text: string; readonly dead: ReadonlyMap<NodeMachine, Found> },
   claimant: Claimant,
   signal: AbortSignal,
 ): Promise<readonly NodeMachine[]> {
   const taken: NodeMachine[] = [];
   const take = async (machine: NodeMachine): Promise<void> => {
-    const other = await reached(onNode(machine, TAKE, text, signal), signal);
+    const other = await reached(onNode(machine, TAKE, text, signal, dead.get(machine)?.text), signal);
     if (other === null) return;
     const holder = holderOf(other);
     if (holder !== null) refuseOther(holder, true, claimant);
@@ -168,8 +182,7 @@ async function takeMarks(
     const done = await Promise.allSettled(rest.map(take));
     for (const each of done) if (each.status === "rejected") throw each.reason;
   } catch (error) {
-    using budget = deadline(say`giving the cluster back`, RELEASE_MS);
-    await Promise.allSettled(taken.map((machine) => onNode(machine, REMOVE, text, budget.signal)));
+    await removeMarks(taken, text);
     throw error;
   }
   return machines.filter((machine) => taken.includes(machine));
@@ -186,11 +199,11 @@ async function reached(work: Promise<string>, signal: AbortSignal): Promise<stri
   }
 }
 
-function onNode(machine: NodeMachine, script: string, text: string, signal: AbortSignal): Promise<string> {
+function onNode(machine: NodeMachine, script: string, text: string, signal: AbortSignal, replaces = ""): Promise<string> {
   return runScript(
     machine,
     script,
-    [FOLDER, text, randomHex(4)],
+    [FOLDER, text, randomHex(4), replaces],
     { timeoutMs: CALL_MS, what: say`marking the cluster as being drilled` },
     signal,
   );
@@ -216,61 +229,4 @@ async function renew(
       lease?.kube.patch("leases", LEASE, { metadata: { uid: lease.uid }, spec: { renewTime: microTime() } }, NAMESPACE, signal),
     ]);
   }
-}
-
-const ANNOTATION = "firedrill.dev/claim";
-/** Says why the cluster is in trouble, to whoever is on call. */
-const FOR_PEOPLE = "firedrill.dev/drill";
-
-async function readLease(kube: KubeClient | null, signal: AbortSignal): Promise<Lease | null> {
-  try {
-    return (await kube?.get<Lease>("leases", LEASE, NAMESPACE, signal)) ?? null;
-  } catch (error) {
-    signal.throwIfAborted();
-    if (error instanceof FiredrillError) return null;
-    throw error;
-  }
-}
-
-async function isRenewed(kube: KubeClient, lease: Lease, { renewMs }: Timing, signal: AbortSignal): Promise<boolean> {
-  await sleep(2 * renewMs, signal);
-  const now = await readLease(kube, signal);
-  return now !== null && now.metadata.resourceVersion !== lease.metadata.resourceVersion;
-}
-
-/** Its uid, or why there is none. `before`: what was there, of a runner that is gone. */
-async function writeLease(
-  kube: KubeClient | null,
-  before: Lease | null,
-  { text, drill }: { readonly text: string; readonly drill: string | undefined },
-  { goneAfterMs }: Timing,
-  signal: AbortSignal,
-): Promise<{ readonly uid: string } | { readonly lacks: Text }> {
-  if (kube === null) return { lacks: say`there is no Kubernetes` };
-  const { run, operator, host } = holderOf(text) ?? { run: "", operator: "", host: "" };
-  const told =
-    drill === undefined
-      ? `${operator} is putting back what the drill ${run} left, on ${host}`
-      : `A drill is running: "${drill}", by ${operator}. To stop and undo it, on ${host}: firedrill stop ${run}`;
-  const now = microTime();
-  const spec = {
-    holderIdentity: `${run} by ${operator} on ${host}`,
-    leaseDurationSeconds: goneAfterMs / 1000,
-    acquireTime: now,
-    renewTime: now,
-  };
-  try {
-    const uid = before?.metadata.uid;
-    if (uid !== undefined) await kube.remove("leases", LEASE, { ...NAMESPACE, uid }, signal);
-    const metadata = { name: LEASE, ...NAMESPACE, annotations: { [ANNOTATION]: text, [FOR_PEOPLE]: told } };
-    const lease = await kube.create<Lease>("leases", { metadata, spec }, NAMESPACE, signal);
-    return { uid: lease.metadata.uid ?? "" };
-  } catch (error) {
-    signal.throwIfAborted();
-    return { lacks: errorText(error) };
-  }
-}
-
-function microTime(): string {
-  return wallNow().toISOString().replace("Z", "000Z");
 }

@@ -1,0 +1,111 @@
+// The Lease of a claim. It lives in the etcd that drills stop and restore, so it can be out of reach, or come back from a snapshot.
+import { errorText, FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube.ts";
+import type { Lease } from "../../../core/kube-objects.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { monoMs, sleep, wallNow } from "../../../util/clock.ts";
+import { type Holder, holderOf, ownView } from "./claim-holder.ts";
+
+export const LEASE = "firedrill";
+export const NAMESPACE = { namespace: "kube-system" } as const;
+
+export interface Timing {
+  readonly renewMs: number;
+  /** A mark that was not renewed for so long is that of a runner that is gone. */
+  readonly goneAfterMs: number;
+}
+
+const ANNOTATION = "firedrill.dev/claim";
+/** Says why the cluster is in trouble, to whoever is on call. */
+const FOR_PEOPLE = "firedrill.dev/drill";
+
+/** The machines that the holder marked as well. */
+const MARKED = "firedrill.dev/marked";
+
+/** Who holds the lease; null for one that is not Firedrill's. */
+export function leaseHolder(lease: Lease | null): Holder | null {
+  return holderOf(lease?.metadata.annotations?.[ANNOTATION] ?? "");
+}
+
+/** Whether every machine that its holder marked answers without a mark: then the cluster was given back while the API was down. */
+export function outlivedMarks(lease: Lease, unmarked: readonly string[]): boolean {
+  return (lease.metadata.annotations?.[MARKED] ?? "").split(",").every((name) => unmarked.includes(name));
+}
+
+/** The clocks of two runners say nothing, so the lease of one elsewhere is watched for a renewal. */
+export async function leaseLives(kube: KubeClient, lease: Lease, timing: Timing, signal: AbortSignal): Promise<boolean> {
+  const holder = leaseHolder(lease);
+  if (holder !== null && ownView(holder) === false) return false;
+  return isRenewed(kube, lease, timing, signal);
+}
+
+/** Removes whichever lease is there now, unless a living runner holds it. `ended`: runs known to be over. Waits for an API that is just coming back. */
+export async function releaseLease(kube: KubeClient, ended: readonly string[], timing: Timing, signal: AbortSignal): Promise<void> {
+  const untilMs = monoMs() + timing.renewMs;
+  for (;;) {
+    try {
+      const lease = await kube.get<Lease>("leases", LEASE, NAMESPACE, signal);
+      const holder = leaseHolder(lease);
+      if (lease === null || holder === null) return;
+      if (ended.includes(holder.run) || !(await leaseLives(kube, lease, timing, signal)))
+        await kube.remove("leases", LEASE, { ...NAMESPACE, uid: lease.metadata.uid ?? "" }, signal);
+      return;
+    } catch (error) {
+      if (!(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN" || monoMs() > untilMs) throw error;
+      await sleep(timing.renewMs / 20, signal);
+    }
+  }
+}
+
+export async function readLease(kube: KubeClient | null, signal: AbortSignal): Promise<Lease | null> {
+  try {
+    return (await kube?.get<Lease>("leases", LEASE, NAMESPACE, signal)) ?? null;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return null;
+    throw error;
+  }
+}
+
+async function isRenewed(kube: KubeClient, lease: Lease, { renewMs }: Timing, signal: AbortSignal): Promise<boolean> {
+  await sleep(2 * renewMs, signal);
+  const now = await readLease(kube, signal);
+  return now !== null && now.metadata.resourceVersion !== lease.metadata.resourceVersion;
+}
+
+/** Its uid, or why there is none. `before`: what was there, of a runner that is gone. */
+export async function writeLease(
+  kube: KubeClient | null,
+  before: Lease | null,
+  { text, drill, marked }: { readonly text: string; readonly marked: readonly string[]; readonly drill: string | undefined },
+  { goneAfterMs }: Timing,
+  signal: AbortSignal,
+): Promise<{ readonly uid: string } | { readonly lacks: Text }> {
+  if (kube === null) return { lacks: say`there is no Kubernetes` };
+  const { run, operator, host } = holderOf(text) ?? { run: "", operator: "", host: "" };
+  const told =
+    drill === undefined
+      ? `${operator} is putting back what the drill ${run} left, on ${host}`
+      : `A drill is running: "${drill}", by ${operator}. To stop and undo it, on ${host}: firedrill stop ${run}`;
+  const now = microTime();
+  const spec = {
+    holderIdentity: `${run} by ${operator} on ${host}`,
+    leaseDurationSeconds: goneAfterMs / 1000,
+    acquireTime: now,
+    renewTime: now,
+  };
+  try {
+    const uid = before?.metadata.uid;
+    if (uid !== undefined) await kube.remove("leases", LEASE, { ...NAMESPACE, uid }, signal);
+    const metadata = { name: LEASE, ...NAMESPACE, annotations: { [ANNOTATION]: text, [FOR_PEOPLE]: told, [MARKED]: marked.join(",") } };
+    const lease = await kube.create<Lease>("leases", { metadata, spec }, NAMESPACE, signal);
+    return { uid: lease.metadata.uid ?? "" };
+  } catch (error) {
+    signal.throwIfAborted();
+    return { lacks: errorText(error) };
+  }
+}
+
+export function microTime(): string {
+  return wallNow().toISOString().replace("Z", "000Z");
+}
