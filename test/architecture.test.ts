@@ -24,7 +24,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   probes: { folders: ["core", "text", "util", "targets/etcd", "targets/kube"], packages: ["zod"], node: true },
   "targets/tools": { folders: ["core", "text", "util"], packages: ["execa", "hpagent", "socks-proxy-agent", "zod"], node: true },
   "targets/backups": { folders: ["core", "text", "util", "targets/tools", "targets/kube"], packages: [], node: true },
-  "targets/etcd": { folders: ["core", "text", "util", "targets/tools"], packages: ["etcd3", "cockatiel"], node: true },
+  "targets/etcd": { folders: ["core", "text", "util", "targets/tools"], packages: ["etcd3", "cockatiel", "@grpc/grpc-js"], node: true },
   "targets/kube": {
     folders: ["core", "text", "util", "targets/tools"],
     packages: ["@kubernetes/client-node", "js-yaml", "ws"],

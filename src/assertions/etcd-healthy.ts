@@ -2,6 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { errorText } from "../core/errors.ts";
 import { inOne, recorded } from "../core/recorded.ts";
+import { missingVotes } from "../core/voters.ts";
 import { counted, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { memberProblem } from "./standing.ts";
@@ -18,7 +19,7 @@ export const etcdHealthy = defineAssertion({
     const voters = view.members.filter((member) => !member.learner);
     const problems = voters.flatMap((member) => memberProblem(member, view.leader) ?? []);
     const unlisted = voters.filter((member) => member.id === null).map(({ name }) => say`${name} is in no member list`);
-    const [problem, ...others] = [...problems, ...unlisted];
+    const [problem, ...others] = [...problems, ...unlisted, ...missingVotes(view)];
     if (voters.length === 0) return { ok: false, ...recorded("observed", say`there is no voting member`) };
     if (problem !== undefined) return { ok: false, ...recorded("observed", inOne(problem, ...others)) };
     try {

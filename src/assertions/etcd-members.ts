@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { inOne, recorded } from "../core/recorded.ts";
+import { strayText } from "../core/voters.ts";
 import { counted, type Message, say } from "../text/say.ts";
-import { listedVoters, memberProblem } from "./standing.ts";
+import { memberProblem } from "./standing.ts";
 
 /** As many members as there should be, in the roles they should have. */
 export const etcdMembers = defineAssertion({
@@ -21,10 +22,15 @@ export const etcdMembers = defineAssertion({
   }),
   check: async ({ target, signal }, { healthy, voting, learners }) => {
     const view = await target.look(signal);
-    const voters = listedVoters(view);
-    const learning = view.members.filter((member) => member.id !== null && member.learner);
-    const listed = [...voters, ...learning];
-    const problems = listed.flatMap((member) => memberProblem(member, view.leader) ?? []);
+    const { strays = [] } = view;
+    const found = view.members.filter(({ id }) => id !== null);
+    const listed = [...found, ...strays];
+    const voters = listed.filter(({ learner }) => !learner);
+    const learning = listed.filter(({ learner }) => learner);
+    const problems = [
+      ...found.flatMap((member) => memberProblem(member, view.leader) ?? []),
+      ...strays.filter(({ answers }) => !answers).map(strayText),
+    ];
     const well = listed.length - problems.length;
     const enough = healthy === "all" ? listed.length : healthy;
     const ok = listed.length > 0 && well === enough && (voting === undefined || voters.length === voting) && learning.length === learners;

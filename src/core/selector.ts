@@ -1,6 +1,7 @@
 import { say } from "../text/say.ts";
 import { errorOf } from "./errors.ts";
 import type { ClusterView, MemberView } from "./view.ts";
+import { electorateOf, missingVotes } from "./voters.ts";
 
 export const ROLES = ["leader", "follower", "learner", "one", "minority", "majority", "all"] as const;
 export type Role = (typeof ROLES)[number];
@@ -20,7 +21,9 @@ export function quorumOf(voters: number): number {
  * Throws NOTHING_PICKED when it fits nobody: an empty pick is an error, never a drill that does nothing.
  */
 export function pickMembers(view: ClusterView, selector: string, random: () => number): readonly MemberView[] {
-  const voters = view.members.filter((member) => !member.learner);
+  const voters = view.members.filter((member) => !member.learner && member.unlisted !== true);
+  const { length } = electorateOf(view).all;
+  const spare = Math.max(0, length - missingVotes(view).length - quorumOf(length));
   const leader = voters.find((member) => member.name === view.leader);
   const others = shuffled(
     voters.filter((member) => member.name !== view.leader),
@@ -32,8 +35,8 @@ export function pickMembers(view: ClusterView, selector: string, random: () => n
         follower: leader === undefined ? [] : others.slice(0, 1),
         learner: view.members.filter((member) => member.learner).slice(0, 1),
         one: shuffled(voters, random).slice(0, 1),
-        minority: others.slice(0, voters.length - quorumOf(voters.length)),
-        majority: [...(leader === undefined ? [] : [leader]), ...others].slice(0, voters.length - quorumOf(voters.length) + 1),
+        minority: others.slice(0, spare),
+        majority: [...(leader === undefined ? [] : [leader]), ...others].slice(0, spare + 1),
         all: voters,
       }[selector]
     : view.members.filter((member) => member.name === selector);

@@ -76,8 +76,6 @@ export interface EtcdReader {
   readonly historyGone: (revision: number, signal: AbortSignal) => Promise<boolean>;
   /** Writes a canary key and deletes it; ms it took. Throws when it is not acknowledged. */
   readonly canary: (signal: AbortSignal) => Promise<number>;
-  /** Everybody in the member list, as any member has it: also one that runs nowhere any more. One that never ran has its id for a name. */
-  readonly memberNames: (signal: AbortSignal) => Promise<readonly string[]>;
   /** Effective settings read from /metrics and the process: name to value with its unit. */
   readonly quotaBytes: (member: string, signal: AbortSignal) => Promise<number | null>;
 }
@@ -137,7 +135,7 @@ export interface NodeCertificate {
 /** What the probe worker needs to connect; plain data. Key material by path only. */
 export interface Connection {
   readonly members: readonly { readonly name: string; readonly clientUrl: string }[];
-  readonly tls: { readonly caFile: string; readonly certFile: string; readonly keyFile: string } | null;
+  readonly tls: { readonly caFile: string; readonly certFile?: string | undefined; readonly keyFile?: string | undefined } | null;
   readonly kube: KubeConnection | null;
 }
 

@@ -6,6 +6,8 @@ export interface MemberView {
   readonly name: string;
   /** Member id as hex, from the member list; null when it is in no member list that can be read. */
   readonly id: string | null;
+  /** The member list was read and does not have it: it was removed, or belongs to another cluster. */
+  readonly unlisted?: true;
   readonly clientUrl: string;
   readonly peerUrl: string;
   /** Name of the machine it runs on, null where Firedrill does not get to it; absent where it runs on this one (local target). */
@@ -27,6 +29,18 @@ export interface MemberView {
   readonly version: string | null;
   /** Alarms raised for this member, e.g. NOSPACE, CORRUPT. */
   readonly alarms: readonly string[];
+}
+
+/** An entry of etcd's member list that is none of the target's members: it never started, or its machine is unknown. No drill can act on it. */
+export interface StrayMember {
+  /** Its id, unless it has a name of its own. */
+  readonly name: string;
+  readonly id: string;
+  readonly peerUrl: string;
+  /** Null: it never started. */
+  readonly clientUrl: string | null;
+  readonly learner: boolean;
+  readonly answers: boolean;
 }
 
 /** One directed peer link a→b through its relay. */
@@ -69,6 +83,8 @@ export interface ClusterView {
   /** The leader that a quorum of answering voters agrees on. */
   readonly leader: string | null;
   readonly members: readonly MemberView[];
+  /** Absent when there are none. */
+  readonly strays?: readonly StrayMember[];
   readonly links: readonly LinkView[];
   /** The Kubernetes layer; null where there is none. */
   readonly kube: KubeView | null;
@@ -94,6 +110,11 @@ export function machineOfMember({ machine, name }: Pick<MemberView, "machine" | 
 /** Members that run on a machine. */
 export function membersOn({ members }: Pick<ClusterView, "members">, machine: string): readonly MemberView[] {
   return members.filter((member) => machineOfMember(member) === machine);
+}
+
+/** Whether etcd's leader runs on a machine. */
+export function leadsOn(view: ClusterView, machine: string): boolean {
+  return membersOn(view, machine).some(({ name }) => name === view.leader);
 }
 
 /** What a member's or a component's process is recognised by: pid and start time, "down" when there is none. */

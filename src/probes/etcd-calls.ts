@@ -1,10 +1,10 @@
 // The calls that probes make many times a second, to one member, straight over HTTP/2. A general gRPC client takes twice the processor time for them, and
 // sends each in parts that each wake the member. Failures are named as that client names them, for `classifyEtcdError`.
-import { readFileSync } from "node:fs";
 import { constants, type IncomingHttpHeaders, type SecureClientSessionOptions } from "node:http2";
 import { createSecureContext } from "node:tls";
 import type { Connection } from "../core/target.ts";
 import { EtcdCallError, GRPC } from "../targets/etcd/errors.ts";
+import { readTlsFiles, serverIdentity } from "../targets/etcd/tls.ts";
 import { deadline } from "../util/clock.ts";
 import { deferred } from "../util/deferred.ts";
 import { putFrame, rangeFrame, readHeader } from "./etcd-frames.ts";
@@ -20,7 +20,7 @@ export interface EtcdCalls extends Disposable {
 export function openEtcdCalls({ members, tls }: Connection, member: string): EtcdCalls {
   const url = members.find(({ name }) => name === member)?.clientUrl;
   if (url === undefined) throw new Error(`no etcd member is named "${member}"`);
-  const link = openLink(url, tls === null ? {} : secretsOf(tls));
+  const link = openLink(url, tls === null ? {} : secretsOf(url, tls));
 
   const call = async (method: string, message: Buffer, deadlineMs: number): Promise<Buffer> => {
     const fail = (code: number, details: string): EtcdCallError => new EtcdCallError(method, member, code, details);
@@ -84,8 +84,6 @@ function plainMessage(text: string): string {
 }
 
 /** Read and parsed once: that takes 10 ms, and a member that is down is dialled every 20 ms. */
-function secretsOf({ caFile, certFile, keyFile }: NonNullable<Connection["tls"]>): SecureClientSessionOptions {
-  const secureContext = createSecureContext({ ca: readFileSync(caFile), cert: readFileSync(certFile), key: readFileSync(keyFile) });
-  // Members are dialled by address, and a server name that is an address is against RFC 6066.
-  return { secureContext, servername: "localhost" };
+function secretsOf(url: string, tls: NonNullable<Connection["tls"]>): SecureClientSessionOptions {
+  return { secureContext: createSecureContext(readTlsFiles(tls)), ...serverIdentity(url) };
 }

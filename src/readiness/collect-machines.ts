@@ -37,16 +37,13 @@ export async function etcdOf(target: Target, view: ClusterView, pods: Read<reado
         : missing("failed");
       return { name: said.name, version: said.version, said, quotaBytes: "value" in quota ? quota.value : null };
     });
-    const listed = await attempt(async () => ({ value: await target.etcd.memberNames(signal) }), signal);
-    const lost =
-      "value" in listed ? listed.value.filter((name) => !view.members.some((member) => member.name === name || member.id === name)) : [];
-    return { value: { members: await Promise.all(members), lost, leader: view.leader } };
+    return { value: { members: await Promise.all(members), strays: view.strays ?? [], leader: view.leader } };
   }
   if ("missing" in pods) return pods;
   const members = pods.value
     .filter(({ namespace, labels }) => namespace === "kube-system" && labels["component"] === "etcd")
     .map(({ name, images }) => ({ name, version: /:v?(\d+\.\d+\.\d+)/.exec(images[0] ?? "")?.[1] ?? null, said: null, quotaBytes: null }));
-  return members.length === 0 ? missing("noEtcd") : { value: { members, lost: [], leader: null } };
+  return members.length === 0 ? missing("noEtcd") : { value: { members, strays: [], leader: null } };
 }
 
 /** Certificates of every control plane node that can be reached. */

@@ -2,7 +2,7 @@
 import type { Lease, Node, PodDisruptionBudget, Service, Workload } from "../core/kube-objects.ts";
 import type { ClockOffset, Healer } from "../core/precautions.ts";
 import type { NodeCertificate } from "../core/target.ts";
-import type { MemberView } from "../core/view.ts";
+import { type MemberView, type StrayMember } from "../core/view.ts";
 import type { Component } from "./counted.ts";
 
 /** One place where the control plane runs. */
@@ -31,7 +31,7 @@ export interface EtcdMember {
 export interface Etcd {
   readonly members: readonly EtcdMember[];
   /** In the member list, with no process that could be found. */
-  readonly lost: readonly string[];
+  readonly strays: readonly StrayMember[];
   readonly leader: string | null;
 }
 

@@ -180,3 +180,15 @@ test.each([
   ["3.4.23", ">=3.5", false],
   ["4.0.0", ">=3.6", true],
 ])("%s fits %s: %s", (version, wanted, fits) => expect(versionFits(version, wanted)).toBe(fits));
+
+test("quorum is counted over etcd's member list", () => {
+  const stray = { name: "f4", id: "f4", peerUrl: "", clientUrl: null, learner: false, answers: false };
+  const crash = [step("a", ["m1"])];
+  expect(judge(crash, {}, { ...three, strays: [stray] })).toEqual(["quorum"]);
+  expect(describeBlastRadius({ ...three, strays: [stray] }, { membersDown: ["m1"] })).toBe(
+    "1 of 4 voting members down and 1 down already, 2 left, quorum (3) LOST",
+  );
+  expect(judge(crash, {}, { ...three, strays: [{ ...stray, learner: true }] })).toEqual([]);
+  expect(judge(crash, {}, { ...three, strays: [{ ...stray, answers: true }] })).toEqual([]);
+  expect(judge(crash, {}, view([member("m1"), member("m2"), member("m3", { unlisted: true })]))).toEqual(["quorum"]);
+});

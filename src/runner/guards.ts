@@ -12,8 +12,10 @@ import { quorumOf } from "../core/selector.ts";
 import type { Target } from "../core/target.ts";
 import { CAPABILITIES } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
+import { electorateOf, missingVotes } from "../core/voters.ts";
 import { joinTexts } from "../text/lists.ts";
 import { counted, type Message, say, type Text } from "../text/say.ts";
+import { groupBy } from "../util/group-by.ts";
 import { drillOf } from "./plan.ts";
 
 export interface GuardFinding extends FromMessage {
@@ -28,7 +30,7 @@ export function checkCapabilities(
   registry: Registry,
   target: Pick<Target, "type" | "capabilities" | "lacks">,
 ): GuardFinding {
-  const missing = new Map<string, Message>();
+  const missing = new Map<string, { readonly lack: Message; readonly why: Text | undefined }>();
   for (const { part, id, needs } of needsOf(playbook, registry)) {
     for (const capability of needs.filter((each) => !target.capabilities.has(each))) {
       const what = CAPABILITIES[capability];
@@ -38,9 +40,16 @@ export function checkCapabilities(
         probe: say`probe "${id}" needs to ${what}`,
       }[part];
       const why = target.lacks?.get(capability);
-      missing.set(`${part} ${id} ${capability}`, why === undefined ? lack : say`${lack} (${why}){@lack}`);
+      missing.set(`${part} ${id} ${capability}`, { lack, why });
     }
   }
+  const lacks = [...groupBy([...missing.values()], ({ why }) => why)].map(([why, same]) => {
+    const lack = joinTexts(
+      same.map((each) => each.lack),
+      ";",
+    );
+    return why === undefined ? lack : say`${lack} (${why}){@lack}`;
+  });
   return {
     guard: "capabilities",
     ok: missing.size === 0,
@@ -48,7 +57,7 @@ export function checkCapabilities(
       "detail",
       missing.size === 0
         ? say`the ${target.type} target can do all that is asked`
-        : say`the ${target.type} target cannot: ${joinTexts([...missing.values()], ";")}`,
+        : say`the ${target.type} target cannot: ${joinTexts(lacks, ";")}`,
     ),
   };
 }
@@ -63,7 +72,7 @@ export function checkRequires(
   const findings: GuardFinding[] = [];
   const { members, etcdVersion: wanted } = playbook.requires;
   if (members !== null) {
-    const voters = view.members.filter((member) => !member.learner).length;
+    const voters = electorateOf(view).all.length;
     findings.push({
       guard: "requires.etcd.members",
       ok: members.op === "=" ? voters === members.count : voters >= members.count,
@@ -116,8 +125,8 @@ export function versionFits(version: string, requirement: string): boolean {
 
 /** Blast radius of the whole drill, by quorum arithmetic on live membership. */
 export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: Plan, view: ClusterView): readonly GuardFinding[] {
-  const voters = view.members.filter((member) => !member.learner).map((member) => member.name);
-  const alreadyDown = view.members.filter((member) => !member.learner && (!member.running || member.paused)).map((member) => member.name);
+  const { all: voters, up } = electorateOf(view);
+  const alreadyDown = voters.filter((name) => !up.includes(name));
   const quorum = quorumOf(voters.length);
   const worst = worstDown(plan, voters, alreadyDown);
   const left = voters.length - worst.length;
@@ -134,6 +143,7 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
         "detail",
         inOne(
           say`the drill takes down up to ${worst.length} of ${counted(voters.length, "voting member")}; a quorum needs ${quorum}`,
+          ...missingVotes(view),
           ...(losesQuorum
             ? [
                 playbook.guards.allowQuorumLoss

@@ -49,6 +49,8 @@ async function look(target: Target, signal: AbortSignal): Promise<{ readonly wro
   // Through quorum, so there has to be one.
   const residue = view.leader === null ? found : await removeLateKeys(target, found, () => undefined, signal);
   const components = view.kube?.components ?? [];
+  // Without access to the control plane nodes no holder can be matched to a process.
+  const leases = (view.kube?.leases ?? []).filter(({ role }) => components.some((each) => each.role === role));
   const wrong: readonly Text[] = [
     ...(view.members.length > 0 && view.leader === null ? [say`etcd has no leader`] : []),
     ...view.members.flatMap(({ name, answers, learner, alarms }) => [
@@ -57,7 +59,7 @@ async function look(target: Target, signal: AbortSignal): Promise<{ readonly wro
       ...alarms.map((alarm) => say`${alarm} is raised for ${name}`),
     ]),
     ...components.filter((each) => !isComponentUp(each)).map(({ name }) => say`${name} is not up`),
-    ...(view.kube === null || view.kube.leases.every(({ holder }) => holder !== null) ? [] : [say`a leader lease has no known holder`]),
+    ...(leases.every(({ holder }) => holder !== null) ? [] : [say`a leader lease has no known holder`]),
     ...(view.machines ?? [])
       .filter(({ power }) => power !== "running")
       .map(({ name, power }) => say`the machine of ${name} is ${POWER_TEXT[power]}`),

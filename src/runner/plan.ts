@@ -7,6 +7,7 @@ import type { MethodStep, Playbook, Registry } from "../core/playbook.ts";
 import { quorumOf } from "../core/selector.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
+import { electorateOf } from "../core/voters.ts";
 import { say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { type Json, stableStringify } from "../util/json.ts";
@@ -204,11 +205,13 @@ export function describeBlastRadius(
   view: ClusterView,
   planned: Pick<StepPlan, "membersDown" | "membersApart" | "componentsDown" | "nodesDown">,
 ): string {
-  const voters = view.members.filter((member) => !member.learner);
-  const hit = voters.filter((member) => planned.membersDown.includes(member.name));
-  const cutOff = hit.filter(({ name }) => planned.membersApart?.some((pair) => pair.includes(name)) === true).length;
+  const { all: voters, up } = electorateOf(view);
+  const hit = voters.filter((name) => planned.membersDown.includes(name));
+  const cutOff = hit.filter((name) => planned.membersApart?.some((pair) => pair.includes(name)) === true).length;
   const down = hit.length - cutOff;
-  const left = voters.length - down;
+  const before = voters.filter((name) => !up.includes(name) && !hit.includes(name)).length;
+  const besides = before === 0 ? "" : ` and ${before} down already`;
+  const left = voters.length - down - before;
   const quorum = quorumOf(voters.length);
   const parts = KUBE_ROLES.flatMap((role) => {
     const all = (view.kube?.components ?? []).filter((component) => component.role === role);
@@ -219,7 +222,9 @@ export function describeBlastRadius(
   if (nodes.length > 0) parts.push(`${nodes.length === 1 ? "1 node" : `${nodes.length} nodes`} without new pods`);
   if (cutOff > 0) parts.unshift(`${cutOff} of ${voters.length} voting members cut off from the leader, quorum (${quorum}) kept`);
   if (down > 0)
-    parts.unshift(`${down} of ${voters.length} voting members down, ${left} left, quorum (${quorum}) ${left >= quorum ? "kept" : "LOST"}`);
+    parts.unshift(
+      `${down} of ${voters.length} voting members down${besides}, ${left} left, quorum (${quorum}) ${left >= quorum ? "kept" : "LOST"}`,
+    );
   return parts.length === 0 ? "no member without service" : parts.join("; ");
 }
 

@@ -3,6 +3,7 @@ import type { Plan } from "../core/plan.ts";
 import type { Circumstances, ClockOffset, Healer } from "../core/precautions.ts";
 import { recorded } from "../core/recorded.ts";
 import type { ClusterView } from "../core/view.ts";
+import { strayText } from "../core/voters.ts";
 import { joinTexts } from "../text/lists.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -37,7 +38,7 @@ export function checkCircumstances(plan: Plan, view: ClusterView, found: Circums
 }
 
 /** Every member answers, votes, raises no alarm, and is level with the others. */
-function checkMembers({ members }: ClusterView): readonly GuardFinding[] {
+function checkMembers({ members, strays = [] }: ClusterView): readonly GuardFinding[] {
   if (members.length === 0) return [];
   const newest = Math.max(...members.map(({ raftIndex }) => raftIndex ?? 0));
   const troubles = members.flatMap(({ name, answers, learner, alarms, raftIndex }): readonly Message[] => {
@@ -48,6 +49,7 @@ function checkMembers({ members }: ClusterView): readonly GuardFinding[] {
       ...(newest - (raftIndex ?? newest) > BEHIND_ENTRIES ? [say`${name} is ${newest - (raftIndex ?? 0)} entries behind`] : []),
     ];
   });
+  troubles.push(...strays.filter(({ answers }) => !answers).map(strayText));
   const ok = troubles.length === 0;
   const seen: Message = ok
     ? say`${members.length} etcd members are healthy and level, without an alarm`

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, resolve } from "node:path";
 import type { StepPlan } from "../core/drill.ts";
+import { etcdctlTls } from "../core/etcdctl.ts";
 import { factsOf, type Op } from "../core/operations/index.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
@@ -90,7 +91,7 @@ export function withCommands(plan: Plan, drilled: Drilled): Plan {
     variables: {
       ...(kube === null ? {} : { KUBECONFIG: kube.kubeconfig }),
       ...(members.length === 0 ? {} : { ETCDCTL_ENDPOINTS: members.map(({ clientUrl }) => clientUrl).join(",") }),
-      ...(tls === null ? {} : { ETCDCTL_CACERT: tls.caFile, ETCDCTL_CERT: tls.certFile, ETCDCTL_KEY: tls.keyFile }),
+      ...etcdctlTls(tls, "ETCDCTL_"),
       ...own.variables,
     },
     ...(inherits ? { shellKubeconfig } : {}),

@@ -225,7 +225,7 @@ export function planeView(plane: FakeControlPlane, cluster: FakeCluster): KubeVi
         pid: one.running ? one.pid : null,
         startTime: one.running ? String(one.pid * 10) : null,
         restarts: 0,
-        url: one.role === "apiserver" ? "https://127.0.0.1:1" : null,
+        url: one.role === "apiserver" ? "https://127.0.0.1:6443" : null,
         ready: one.role === "apiserver" ? isReady(one, cluster) : null,
         etcd: one.etcd,
         nodes: one.nodes,

@@ -174,7 +174,6 @@ function reader(cluster: FakeCluster, quotaBytes: number | null): EtcdReader {
       if ([...cluster.alarms.values()].some((raised) => raised.size > 0)) throw new Error("mvcc: database space exceeded");
       return 2;
     },
-    memberNames: async () => [...cluster.members.keys()],
     quotaBytes: async () => quotaBytes,
   };
 }

@@ -154,6 +154,7 @@ function targetOf(cluster: ReadyCluster): Target {
     clusterId: "c",
     leader: reachable ? leader : null,
     members: reachable ? members : [],
+    strays: cluster.lost.map((name) => ({ name, id: name, peerUrl: "", clientUrl: "", learner: false, answers: false })),
     links: [],
     kube: null,
     machines: reachable ? machines : [],
@@ -177,7 +178,6 @@ function targetOf(cluster: ReadyCluster): Target {
     etcd: {
       ...base.etcd,
       quotaBytes: async () => cluster.quotaBytes,
-      memberNames: async () => [...members.map(({ name }) => name), ...cluster.lost],
     },
     metrics: async (component) => metricsOf(cluster, component),
     precautions: {

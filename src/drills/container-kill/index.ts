@@ -4,6 +4,7 @@ import { errorOf } from "../../core/errors.ts";
 import { objectName, type Pod } from "../../core/kube-objects.ts";
 import { recorded } from "../../core/recorded.ts";
 import type { NodeContainer } from "../../core/target.ts";
+import { membersOn } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
@@ -59,7 +60,8 @@ export const containerKill = defineDrill({
     const victim = mine
       .filter((each) => container === undefined || each.container === container)
       .toSorted((a, b) => (a.container < b.container ? -1 : 1))[0];
-    if (victim !== undefined) return { node, victim: { ...victim } };
+    const members = membersOn(await context.target.look(context.signal), node).map((member) => member.name);
+    if (victim !== undefined) return { node, members, victim: { ...victim } };
     const where = { pod: `${namespace}/${name}`, node };
     const names = mine.map((each) => each.container);
     throw errorOf(
@@ -70,12 +72,12 @@ export const containerKill = defineDrill({
       say`its containers that run: ${some(names, 5) || say`none`}`,
     );
   },
-  plan: ({ node, victim }) => ({
+  plan: ({ node, members, victim }) => ({
     breaks: [{ op: "container.kill", node, ...victim }],
     recovers: [],
     undo: [],
     cleanup: [],
-    ...downWith(node, victim),
+    ...downWith(node, members, victim),
     output: { node, container: `${victim.namespace}/${victim.pod}/${victim.container}` },
   }),
   fingerprint: async (context: LookContext, { node, victim }): Promise<Seen> => {
@@ -130,10 +132,10 @@ async function pickPod(
 }
 
 /** A static pod is a part of the control plane, whatever it is killed as. */
-function downWith(node: string, { namespace, pod }: Pick<NodeContainer, "namespace" | "pod">) {
+function downWith(node: string, members: readonly string[], { namespace, pod }: Pick<NodeContainer, "namespace" | "pod">) {
   const part = namespace === "kube-system" ? STATIC.find(({ prefix }) => pod === `${prefix}${node}`) : undefined;
   if (part === undefined) return { membersDown: [] };
-  return part.role === null ? { membersDown: [node] } : { membersDown: [], componentsDown: [`${part.role}-${node}`] };
+  return part.role === null ? { membersDown: members } : { membersDown: [], componentsDown: [`${part.role}-${node}`] };
 }
 
 function short(id: string): string {

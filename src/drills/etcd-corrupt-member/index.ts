@@ -6,6 +6,7 @@ import { memberSelector } from "../../core/fields.ts";
 import { mendCorrupted } from "../../core/operations/data.ts";
 import { recorded } from "../../core/recorded.ts";
 import { memberOf, processIdentity } from "../../core/view.ts";
+import { refuseStrays } from "../../core/voters.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
@@ -37,6 +38,7 @@ export const etcdCorruptMember = defineDrill({
   effectWithinMs: 60_000,
   prepare: async (context, { member }) => {
     const view = await context.target.look(context.signal);
+    refuseStrays(view);
     const picked = pickOne(view, member, context.random);
     const others = namesOf(votersOf(view).filter((voter) => isUp(voter) && voter.name !== picked.name));
     if (spareVoters(view) < 1 || others.length < 2) {

@@ -5,6 +5,7 @@ import { memberSelector } from "../../core/fields.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
+import { refuseStrays } from "../../core/voters.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { serversWithout } from "../shared/component-view.ts";
@@ -37,6 +38,7 @@ export const etcdForceNewCluster = defineDrill({
   proveAfter: "recover",
   prepare: async (context, { survivor }) => {
     const view = await context.target.look(context.signal);
+    refuseStrays(view);
     const kept = pickOne(view, survivor, context.random).name;
     const voters = namesOf(votersOf(view));
     const others = voters.filter((name) => name !== kept);

@@ -4,6 +4,7 @@ import { errorOf } from "../../core/errors.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { recorded } from "../../core/recorded.ts";
 import { memberOf } from "../../core/view.ts";
+import { refuseStrays } from "../../core/voters.ts";
 import { say } from "../../text/say.ts";
 import { serversWithout } from "../shared/component-view.ts";
 import { own } from "../shared/own.ts";
@@ -29,6 +30,7 @@ export const etcdMemberReplace = defineDrill({
   proveAfter: "recover",
   prepare: async (context, { member }) => {
     const view = await context.target.look(context.signal);
+    refuseStrays(view);
     const picked = pickOne(view, member, context.random);
     if (picked.id === null) {
       throw errorOf("ETCD_CALL_FAILED", say`the member id of "${picked.name}" cannot be read`, say`see whether etcd has a leader`);

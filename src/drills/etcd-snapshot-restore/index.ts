@@ -3,6 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
 import { databaseBytes } from "../../core/view.ts";
+import { refuseStrays } from "../../core/voters.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { serversWithout } from "../shared/component-view.ts";
@@ -60,6 +61,7 @@ export const etcdSnapshotRestore = defineDrill({
   prepare: async (context, { from, bumpRevision, markCompacted }) => {
     const source = await snapshotFile(context, from, { bumpRevision, markCompacted });
     const view = await context.target.look(context.signal);
+    refuseStrays(view);
     const voters = namesOf(votersOf(view));
     const revision = Math.max(0, ...view.members.map((member) => member.revision ?? 0));
     const raises = bumpRevision > 0 && !(await context.target.restoreRaises(context.signal));

@@ -3,7 +3,7 @@ import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { isComponentUp } from "../../core/kube.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
-import { memberOf } from "../../core/view.ts";
+import { machineOfMember, memberOf } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { componentsOf, serversWithout } from "../shared/component-view.ts";
@@ -101,7 +101,7 @@ export const networkPartition = defineDrill({
       servers: serversWithout(view, losing),
       wasReady: namesOf(componentsOf(view, "apiserver").filter(isComponentUp)),
       nodes: touched.filter((node) => ready.has(node)),
-      members: namesOf(view.members.filter((member) => isUp(member) && touched.includes(member.name))),
+      members: namesOf(view.members.filter((member) => isUp(member) && touched.includes(machineOfMember(member) ?? ""))),
       hadLeader: view.leader !== null,
       // A worker that reaches no control plane may still be heard through a load balancer; counted as lost all the same.
       lostNodes: sides.isolated.filter(

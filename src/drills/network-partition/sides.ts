@@ -1,14 +1,15 @@
 // Who is cut off from whom, and who of etcd is left without a quorum by it.
 import type { Pair } from "../../core/apart.ts";
 import { errorOf } from "../../core/errors.ts";
-import { type ClusterView, type MachineView, membersOn } from "../../core/view.ts";
+import { type ClusterView, leadsOn, type MachineView, type MemberView, membersOn } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
+import { portOf } from "../../util/address.ts";
 import type { Opened } from "../shared/links.ts";
 import { isUp } from "../shared/pick.ts";
 import { sample } from "../shared/sample.ts";
 
-export const ETCD_PEER_PORT = 2380;
+const ETCD_PEER_PORT = 2380;
 const API_PORT = 6443;
 const KUBELET_PORT = 10_250;
 /** Reachability is tried from shells on the nodes: enough pairs to show it, few enough to be done in seconds. */
@@ -43,7 +44,7 @@ function pickIsolated(view: ClusterView, machines: readonly MachineView[], isola
   const workers = machines.filter(({ controlPlane, isNode }) => !controlPlane && isNode !== false);
   const controlPlanes = machines.filter(({ controlPlane }) => controlPlane);
   const words: Readonly<Record<string, readonly MachineView[]>> = {
-    "etcd-leader": machines.filter(({ name }) => membersOn(view, name).some((member) => member.name === view.leader)),
+    "etcd-leader": machines.filter(({ name }) => leadsOn(view, name)),
     "one-control-plane": sample(controlPlanes, 1, random),
     "one-worker": sample(workers, 1, random),
     workers,
@@ -64,10 +65,13 @@ function pickIsolated(view: ClusterView, machines: readonly MachineView[], isola
 
 /** Members of etcd that no longer reach each other. None when peer traffic is not cut. */
 export function membersParted(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Pair[] {
-  if (ports.length > 0 && !ports.includes(ETCD_PEER_PORT)) return [];
-  const on = (machines: readonly string[]): readonly string[] =>
-    machines.flatMap((machine) => membersOn(view, machine).map(({ name }) => name));
-  return on(isolated).flatMap((one) => on(peers).map((other) => [one, other] as const));
+  const on = (machines: readonly string[]): readonly MemberView[] => machines.flatMap((machine) => membersOn(view, machine));
+  const isCut = (member: MemberView): boolean => ports.length === 0 || ports.includes(peerPort(member));
+  return on(isolated).flatMap((one) => on(peers).flatMap((other) => (isCut(one) || isCut(other) ? [[one.name, other.name] as const] : [])));
+}
+
+function peerPort({ peerUrl }: MemberView): number {
+  return portOf(peerUrl) ?? ETCD_PEER_PORT;
 }
 
 /** Whether connections that are opened this way are cut. */
@@ -88,14 +92,19 @@ export function isDeaf(parted: readonly Pair[], direction: Opened, name: string,
 export function waysBetween(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Way[] {
   const rows = peers.flatMap((peer) => isolated.map((node) => [node, peer] as const));
   return rows.slice(0, Math.max(MOST_PAIRS, isolated.length)).flatMap(([a, b]) => [
-    { from: a, to: b, port: portOf(view, a, b, ports) },
-    { from: b, to: a, port: portOf(view, b, a, ports) },
+    { from: a, to: b, port: openPort(view, a, b, ports) },
+    { from: b, to: a, port: openPort(view, b, a, ports) },
   ]);
 }
 
-function portOf(view: ClusterView, from: string, to: string, ports: readonly number[]): number {
-  const is = (node: string): boolean => view.machines?.some(({ name, controlPlane }) => name === node && controlPlane) === true;
-  const hasEtcd = (node: string): boolean => membersOn(view, node).some(isUp);
-  const usual = [...(hasEtcd(from) && hasEtcd(to) ? [ETCD_PEER_PORT] : []), ...(is(to) ? [API_PORT] : []), KUBELET_PORT];
+function openPort(view: ClusterView, from: string, to: string, ports: readonly number[]): number {
+  const machine = view.machines?.find(({ name }) => name === to);
+  const members = membersOn(view, to).filter(isUp);
+  const server = view.kube?.components.find(({ name }) => name === `apiserver-${to}`);
+  const usual = [
+    ...(membersOn(view, from).some(isUp) ? members.map(peerPort) : []),
+    ...(machine?.controlPlane === true ? [portOf(server?.url ?? "") ?? API_PORT] : []),
+    ...(machine?.isNode === false ? members.flatMap(({ clientUrl }) => portOf(clientUrl) ?? []) : [KUBELET_PORT]),
+  ];
   return usual.find((port) => ports.length === 0 || ports.includes(port)) ?? ports[0] ?? KUBELET_PORT;
 }

@@ -7,6 +7,7 @@ import { ownerOf } from "../../core/pod-owner.ts";
 import { quorumOf } from "../../core/selector.ts";
 import type { StandsThere } from "../../core/stands-there.ts";
 import type { ClusterView } from "../../core/view.ts";
+import { electorateOf } from "../../core/voters.ts";
 import { counted, type Message, oneOrMany, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { componentsOf } from "../shared/component-view.ts";
@@ -57,9 +58,9 @@ export function standsOn(
 }
 
 function controlPlaneRows(view: ClusterView, { members, ready }: StandingTogether): readonly StandsThere[] {
-  const voters = view.members.filter(({ learner }) => !learner);
-  const down = voters.filter(({ name, running, paused }) => members.includes(name) || !running || paused).length;
-  const there = voters.filter(({ name }) => members.includes(name)).length;
+  const { all: voters, up } = electorateOf(view);
+  const down = voters.filter((name) => members.includes(name) || !up.includes(name)).length;
+  const there = voters.filter((name) => members.includes(name)).length;
   const servers = componentsOf(view, "apiserver");
   const left = servers.filter((server) => server.ready === true && !ready.includes(server.name)).length;
   const kept = voters.length - down >= quorumOf(voters.length);

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { MachineReader } from "../../core/target.ts";
-import type { ClusterView } from "../../core/view.ts";
+import { type ClusterView, leadsOn, membersOn } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
@@ -60,7 +60,7 @@ export function controlPlaneNode(): z.ZodDefault<z.ZodString> {
     .describe("Which control plane node: one (any, but the one where etcd's leader is only when there is no other), or a name.");
 }
 
-/** Looks at one control plane node and its certificates. kubeadm names etcd's members by node, and so are the components. */
+/** Looks at one control plane node and its certificates. */
 export async function chooseControlPlane(context: LookContext, wanted: string): Promise<RenewalState> {
   const { target, signal, tag } = context;
   const machines = machinesOf(context);
@@ -68,8 +68,8 @@ export async function chooseControlPlane(context: LookContext, wanted: string): 
   const node = pick(view, wanted, context.random);
   const found = await machines.certificates(node, signal);
   const { constants } = await target.facts(signal);
-  const member = view.members.find(({ name }) => name === node);
-  const etcd = member !== undefined && isUp(member) ? node : null;
+  // An etcd that was set up beside kubeadm has certificates of its own, which are not renewed.
+  const etcd = found.some(({ name }) => name === "etcd-server") ? (membersOn(view, node).find(isUp)?.name ?? null) : null;
   const servers = componentsOf(view, "apiserver").filter((server) => server.name === `apiserver-${node}` && runs(server));
   const controllers = [...componentsOf(view, "controller-manager"), ...componentsOf(view, "scheduler")].filter(
     (component) => component.name === `${component.role}-${node}` && runs(component),
@@ -108,7 +108,7 @@ export async function chooseControlPlane(context: LookContext, wanted: string): 
 function pick(view: ClusterView, wanted: string, random: () => number): string {
   const all = (view.machines ?? []).filter(({ controlPlane }) => controlPlane);
   const up = all.filter(({ power }) => power === "running").map(({ name }) => name);
-  const followers = up.filter((name) => name !== view.leader);
+  const followers = up.filter((name) => !leadsOn(view, name));
   const [node] = wanted === "one" ? sample(followers.length > 0 ? followers : up, 1, random) : up.filter((name) => name === wanted);
   if (node !== undefined) return node;
   const names = some(up, 5) || say`none runs`;

@@ -2,7 +2,8 @@
 import { areApart, type Pair } from "../../core/apart.ts";
 import { quorumOf } from "../../core/selector.ts";
 import type { ClusterView, MemberView } from "../../core/view.ts";
-import { isUp, votersOf } from "./pick.ts";
+import { electorateOf } from "../../core/voters.ts";
+import { isUp } from "./pick.ts";
 
 type Leaderless = {
   /** Members that run and reach no leader. While none is elected yet, those that the least fortunate election leaves out. */
@@ -16,10 +17,10 @@ type Leaderless = {
 /** A leader that still reaches a quorum both ways stays. Otherwise whoever does may be elected. */
 export function leaderlessWith(view: ClusterView, pairs: readonly Pair[]): Leaderless {
   const up = view.members.filter(isUp);
-  const voters = votersOf(view);
+  const voters = electorateOf(view);
   const leftBy = (leader: string): readonly MemberView[] => up.filter(({ name }) => areApart(pairs, leader, name));
-  const votesFor = (leader: string): number => voters.filter((voter) => isUp(voter) && !areApart(pairs, leader, voter.name)).length;
-  const able = voters.filter((voter) => isUp(voter) && votesFor(voter.name) >= quorumOf(voters.length)).map(({ name }) => name);
+  const votesFor = (leader: string): number => voters.up.filter((name) => !areApart(pairs, leader, name)).length;
+  const able = voters.up.filter((name) => votesFor(name) >= quorumOf(voters.all.length));
   const leaders = able.filter((name) => name === view.leader);
   const [most = up] = (leaders.length > 0 ? leaders : able).map(leftBy).toSorted((a, b) => b.length - a.length);
   return {

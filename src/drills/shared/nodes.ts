@@ -7,7 +7,7 @@ import { isNodeReady, type Node } from "../../core/kube-objects.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { Permission } from "../../core/permission.ts";
 import type { MachineReader } from "../../core/target.ts";
-import { type ClusterView, type MachineView, membersOn } from "../../core/view.ts";
+import { type ClusterView, leadsOn, type MachineView, membersOn } from "../../core/view.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { componentsOf, runs } from "./component-view.ts";
@@ -184,7 +184,7 @@ function isWord(wanted: string): boolean {
 
 function fits(view: ClusterView, node: string, wanted: string): boolean {
   if (!isWord(wanted)) return node === wanted;
-  if (wanted === "etcd-leader") return membersOn(view, node).some(({ name }) => name === view.leader);
+  if (wanted === "etcd-leader") return leadsOn(view, node);
   const controlPlane = machineOf(view, node)?.controlPlane;
   if (wanted === "one-control-plane") return controlPlane === true;
   // Where machines are not known any node is one; in a cluster of control planes alone, so is a control plane.

@@ -1,8 +1,10 @@
 // Victims are picked among members that are up: one that is already down stays down, and counts against quorum.
 
 import { errorOf } from "../../core/errors.ts";
+import { inOne } from "../../core/recorded.ts";
 import { isRole, pickMembers, quorumOf } from "../../core/selector.ts";
 import type { ClusterView, MemberView } from "../../core/view.ts";
+import { electorateOf, missingVotes } from "../../core/voters.ts";
 import { say } from "../../text/say.ts";
 
 /** Runs and is not paused; whether it answers is another question. */
@@ -10,15 +12,15 @@ export function isUp(member: MemberView): boolean {
   return member.running && !member.paused;
 }
 
-/** Voting members, up or not. */
+/** Voting members that a drill can act on, up or not. */
 export function votersOf(view: ClusterView): readonly MemberView[] {
-  return view.members.filter((member) => !member.learner);
+  return view.members.filter((member) => !member.learner && member.unlisted !== true);
 }
 
 /** How many voting members may still go down before quorum is lost; negative when it is lost already. */
 export function spareVoters(view: ClusterView): number {
-  const voters = votersOf(view);
-  return voters.filter(isUp).length - quorumOf(voters.length);
+  const { all, up } = electorateOf(view);
+  return up.length - quorumOf(all.length);
 }
 
 /** Like `pickMembers`, but only of members that are up; `minority` and `majority` count those that are down already. */
@@ -61,7 +63,11 @@ function take(up: ClusterView, count: number, leaderFirst: boolean, selector: st
   if (picked.length === 0 || picked.length < count) {
     const running = votersOf(up).length;
     const why = selector === "minority" ? say`losing one more would lose quorum` : say`quorum is lost already`;
-    throw errorOf("NOTHING_PICKED", say`"${selector}" fits no member now: ${running} voting members are up`, why);
+    throw errorOf(
+      "NOTHING_PICKED",
+      say`"${selector}" fits no member now: ${running} voting members are up`,
+      inOne(why, ...missingVotes(up)),
+    );
   }
   return picked.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }

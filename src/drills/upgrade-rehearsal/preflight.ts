@@ -2,7 +2,8 @@
 
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { ClusterView } from "../../core/view.ts";
+import { type ClusterView, leadsOn } from "../../core/view.ts";
+import { strayText } from "../../core/voters.ts";
 import { joinTexts, some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isUp } from "../shared/pick.ts";
@@ -45,7 +46,7 @@ export async function preflight(context: LookContext, version: string, which: Wh
   const planes = machines.filter(({ controlPlane }) => controlPlane).map(({ name }) => name);
   const workers = machines.filter(({ controlPlane }) => !controlPlane).map(({ name }) => name);
   // etcd's leader last: it moves once instead of once a node.
-  const controlPlanes = [...planes.filter((name) => name !== view.leader), ...planes.filter((name) => name === view.leader)];
+  const controlPlanes = [...planes.filter((name) => !leadsOn(view, name)), ...planes.filter((name) => leadsOn(view, name))];
   const [first] = controlPlanes;
   if (first === undefined) {
     throw errorOf(
@@ -80,6 +81,7 @@ function unhealthy(view: ClusterView, seen: UpgradeSeen): readonly Message[] {
     ...listed(silent, say`etcd members that do not answer`),
     ...listed(learners, say`etcd members that are learners`),
     ...listed(alarms, say`alarms of etcd`),
+    ...(view.strays ?? []).map(strayText),
     ...(view.leader === null ? [say`etcd has no leader`] : []),
   ];
 }

@@ -40,8 +40,8 @@ test("what is not known is not guessed", () => {
 });
 
 test("an etcd that should be mended before 3.6 is a warning, and only where 3.6 comes", () => {
-  expect(skew("v1.34.4", { etcd: list("3.5.25", "3.5.26", null, "3.6.5") }).warnings).toEqual([
-    expect.stringContaining("etcd member n1 is 3.5.25") as string,
+  expect(skew("v1.34.4", { etcd: list("3.5.31", "3.5.32", null, "3.6.5") }).warnings).toEqual([
+    expect.stringContaining("etcd member n1 is 3.5.31") as string,
   ]);
   expect(skew("v1.33.14", { etcd: list("3.5.21") }).warnings).toEqual([]);
 });

@@ -21,8 +21,8 @@ type Parsed = { readonly major: number; readonly minor: number; readonly patch: 
 /** A kubelet may be this many minor versions older than its API server; two before 1.28. */
 const KUBELET_BEHIND = 3;
 const KUBELET_BEHIND_BEFORE_28 = 2;
-/** etcd 3.6 finds members that 3.5 had lost sight of; from this release on 3.5 mends that before an upgrade (etcd's blog, 2025). */
-const ETCD_35_FIT_FOR_36: Parsed = { major: 3, minor: 5, patch: 26 };
+/** etcd's guide to upgrading to 3.6 asks for this release first. */
+const ETCD_35_FIT_FOR_36: Parsed = { major: 3, minor: 5, patch: 32 };
 /** kubeadm's etcd is 3.6 from this minor version on. */
 const ETCD_36_SINCE = 34;
 
@@ -75,7 +75,9 @@ function etcdWarnings(target: Parsed, { etcd }: Versions): readonly string[] {
   return etcd.flatMap(({ name, version }) => {
     const is = parse(version);
     if (is === null || is.minor !== ETCD_35_FIT_FOR_36.minor || compare(is, ETCD_35_FIT_FOR_36) >= 0) return [];
-    return [`etcd member ${name} is ${version}: before 3.6 etcd asks for 3.5.26 or newer, or members that were removed may come back`];
+    return [
+      `etcd member ${name} is ${version}: before 3.6 etcd asks for 3.5.32 or newer; before 3.5.26, members that were removed may come back`,
+    ];
   });
 }
 

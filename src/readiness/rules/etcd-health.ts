@@ -10,7 +10,7 @@ export const etcdHealth = defineRule({
   severity: "high",
   needs: ["etcd"],
   source: "https://etcd.io/docs/v3.6/op-guide/maintenance/",
-  judge: ({ etcd: { members, lost, leader } }) => {
+  judge: ({ etcd: { members, strays, leader } }) => {
     const asked = members.flatMap(({ said }) => said ?? []);
     if (asked.length === 0)
       return [{ unchecked: say`etcd cannot be asked from here: add its hosts or endpoints to firedrill.config.yaml` }];
@@ -39,11 +39,16 @@ export const etcdHealth = defineRule({
           : []),
       ];
     });
-    const gone = lost.map((name) => ({
-      subject: name,
-      what: say`${name} is in the member list, and runs on no machine that can be reached.`,
-      fix: say`Start it again, or replace it: etcdctl member remove, then add a new one.`,
-    }));
+    const gone = strays
+      .filter(({ answers }) => !answers)
+      .map(({ name, clientUrl, peerUrl }) => ({
+        subject: name,
+        what:
+          clientUrl === null
+            ? say`${name} (${peerUrl}) is in the member list, but never started.`
+            : say`${name} is in the member list, and runs on no machine that can be reached.`,
+        fix: say`Start it again, or replace it: etcdctl member remove, then add a new one.`,
+      }));
     return [
       ...(leader === null ? [{ subject: "leader", what: say`The members agree on no leader: nothing can be written.` }] : []),
       ...found,

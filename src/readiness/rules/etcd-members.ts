@@ -13,7 +13,10 @@ export const etcdMembers = defineRule({
   needs: ["etcd"],
   source: "https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members",
   judge: ({ etcd }) => {
-    const voters = [...etcd.members.filter(({ said }) => said?.learner !== true).map(({ name }) => name), ...etcd.lost];
+    const voters = [
+      ...etcd.members.filter(({ said }) => said?.learner !== true && said?.unlisted !== true),
+      ...etcd.strays.filter(({ learner }) => !learner),
+    ].map(({ name }) => name);
     const count = voters.length;
     if (count >= FEWEST && count % 2 === 1) return [];
     const severity = count >= FEWEST ? "medium" : "high";

@@ -77,4 +77,14 @@ export interface NodeMachine {
   /** Address that other nodes reach it by. */
   readonly address: string;
   readonly access: NodeAccess;
+  /** Of a control plane node, once its cluster is open. */
+  readonly settings?: ControlPlaneSettings;
+}
+
+export interface ControlPlaneSettings {
+  /** The kernel's, which may differ from the node's name. */
+  readonly hostName: string;
+  /** Null: the API server's arguments name none. */
+  readonly apiPort: number | null;
+  readonly etcdServers: readonly string[];
 }

@@ -16,13 +16,15 @@ export interface CapabilityOptions {
   readonly hasEtcd: boolean;
   /** Names of the machines that members of etcd run on. */
   readonly etcdOn: readonly string[];
+  /** Machines whose etcd Firedrill cannot stop and start. */
+  readonly unkeptOn?: readonly NodeMachine[];
   /** There is a person to ask. */
   readonly canAsk: boolean;
 }
 
 /** And one sentence for each that this cluster has not. */
 export async function capabilitiesOf(
-  { machines, hasKube, hasEtcd, etcdOn, canAsk }: CapabilityOptions,
+  { machines, hasKube, hasEtcd, etcdOn, unkeptOn = [], canAsk }: CapabilityOptions,
   signal: AbortSignal,
 ): Promise<{
   readonly capabilities: ReadonlySet<Capability>;
@@ -35,8 +37,13 @@ export async function capabilitiesOf(
   const nodes = machines.filter(({ isNode }) => isNode);
   const noNodes = nodes.length === 0 ? say`no node's machine can be reached` : null;
   const noPlanes = nodes.some(({ controlPlane }) => controlPlane) ? null : say`no control plane node's machine can be reached`;
-  const noEtcd =
-    etcdOn.length > 0 ? null : hasEtcd ? say`no etcd member was found on a machine that can be reached` : say`no etcd member was found`;
+  const unkept = onSome(say`etcd is neither a static pod nor a systemd unit's own process`, unkeptOn);
+  const unfound = hasEtcd
+    ? say`no etcd member was found on a machine that can be reached`
+    : noPlanes === null
+      ? say`etcd was not found on the nodes; name its machines with firedrill target add --replace NAME --etcd-host NAME=HOST`
+      : say`no etcd member was found`;
+  const noEtcd = unkept ?? (etcdOn.length > 0 ? null : unfound);
   const unfiltered = without(({ packetFilter }) => packetFilter === null);
   const filterLacks: Text = say`neither iptables nor nft`;
   const noFilter = onSome(filterLacks, unfiltered);
@@ -70,7 +77,7 @@ export async function capabilitiesOf(
     nodeFence: noNodes ?? onSome(say`nothing that proves the machine to be off`, unproved),
     nodeNetwork: noNodes ?? noFilter,
     certificates: noPlanes,
-    upgrade: noPlanes,
+    upgrade: noPlanes ?? unkept,
     backup: say`a backup is booted where no cluster is`,
     command: null,
     operator: canAsk ? null : say`there is no terminal to ask at`,

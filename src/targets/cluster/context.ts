@@ -19,6 +19,12 @@ export interface ClusterMember extends ExpectedMember {
   readonly dataDir: string;
 }
 
+/** A member found on a machine. Without a service it can be asked, but not stopped or started. */
+export type FoundMember = Omit<ClusterMember, "service"> & { readonly service: Service | null };
+
+/** A member, with where it runs as far as that is known. */
+export type LookedMember = ExpectedMember & Partial<Pick<ClusterMember, "machine" | "service" | "dataDir">>;
+
 /** Who is where. The functions throw USAGE for a name that stands for nothing. */
 export interface Places {
   readonly layout: Layout;

@@ -66,30 +66,23 @@ export interface OpenClusterOptions {
 /** Opens it. Throws TARGET_UNREACHABLE when there are control plane nodes and the machine of none can be read. */
 export async function openCluster(options: OpenClusterOptions, signal: AbortSignal): Promise<Target> {
   const { type, name, layout, dir, environment, throwAway } = options;
-  const machines = options.machines.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane) || (a.name < b.name ? -1 : 1));
+  const sorted = options.machines.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane) || (a.name < b.name ? -1 : 1));
   await using opening = opened();
-  for (const { access } of machines) opening.use(access);
+  for (const { access } of sorted) opening.use(access);
   const snapshotDir = join(dir, "snapshots");
   await mkdir(snapshotDir, { recursive: true, mode: 0o700 });
-  const access = opening.use(await connectCluster({ ...options, machines }, signal));
-  const { connection, members, all } = access;
+  const access = opening.use(await connectCluster({ ...options, machines: sorted }, signal));
+  const { connection, machines, members, all } = access;
   const clients = opening.use(connectEtcd(connection));
   const kube = connection.kube === null ? null : opening.use(openKube(connection.kube));
-  const looking = opening.use(
-    createClusterLook({
-      layout,
-      machines,
-      members: [...members, ...all.filter((each) => !members.some(({ name: known }) => known === each.name))],
-      clients,
-      kube,
-    }),
-  );
+  const looking = opening.use(createClusterLook({ layout, machines, members: all, clients, kube }));
   const { capabilities, lacks, limits } = await capabilitiesOf(
     {
       machines,
       hasKube: kube !== null,
       hasEtcd: all.length > 0,
       etcdOn: members.map(({ machine }) => machine.name),
+      unkeptOn: all.flatMap(({ machine, service }) => (service === undefined ? (machine ?? []) : [])),
       canAsk: options.onPrompt !== undefined,
     },
     signal,

@@ -1,16 +1,17 @@
 // Who is where: machines and members by name, and the addresses of their servers.
 
-import { isIPv6 } from "node:net";
+import { isIP, isIPv6 } from "node:net";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
+import { hostOf, isLocalHost, portOf } from "../../util/address.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import type { EtcdSetting, FoundEtcd, Layout } from "../layouts/layout.ts";
-import type { ClusterContext, ClusterMember, MachineOf, Places } from "./context.ts";
+import type { ClusterContext, ClusterMember, FoundMember, MachineOf, Places } from "./context.ts";
 
-// The registered ports, which distributions keep.
+// Assumed where a machine does not say otherwise.
 export const ETCD_CLIENT_PORT = 2379;
 export const ETCD_PEER_PORT = 2380;
-export const API_PORT = 6443;
+const API_PORT = 6443;
 
 /** The machine of a node by name. Throws USAGE when there is none. */
 export function machineOfContext(context: Pick<ClusterContext, "machines" | "type" | "name">): MachineOf {
@@ -51,9 +52,25 @@ function nodeUrl({ address }: Pick<NodeMachine, "address">, port: number): strin
   return `https://${isIPv6(address) ? `[${address}]` : address}:${port}`;
 }
 
+export function apiPort({ settings }: Pick<NodeMachine, "settings">): number {
+  return settings?.apiPort ?? API_PORT;
+}
+
 /** The API server of a control plane node, reached directly. */
-export function apiUrl(machine: Pick<NodeMachine, "address">): string {
-  return nodeUrl(machine, API_PORT);
+export function apiUrl(machine: Pick<NodeMachine, "address" | "settings">): string {
+  return nodeUrl(machine, apiPort(machine));
+}
+
+/** Where a member meets its peers, which may be another network than its node's. */
+export interface PeerEnd {
+  readonly machine: NodeMachine;
+  readonly address: string;
+  readonly port: number;
+}
+
+export function peerEnd({ machine, peerUrl }: ClusterMember): PeerEnd {
+  const host = hostOf(peerUrl);
+  return { machine, address: isIP(host) === 0 ? machine.address : host, port: portOf(peerUrl) ?? ETCD_PEER_PORT };
 }
 
 /** The stacked member of a control plane node, as the distribution sets it up: named by its node. */
@@ -68,14 +85,17 @@ export function memberAt(machine: NodeMachine, layout: Layout): ClusterMember {
 }
 
 /** Pure: the member that it is. What it does not say is as etcd and the distribution have it. */
-export function memberFrom(machine: NodeMachine, { service, settings }: FoundEtcd, layout: Layout): ClusterMember {
+export function memberFrom(machine: NodeMachine, { service, settings }: FoundEtcd, layout: Layout): FoundMember {
   const usual = memberAt(machine, layout);
   const name = settings.get("name");
-  const url = (setting: EtcdSetting): string | undefined =>
-    settings
-      .get(setting)
-      ?.split(",")
-      .find((each) => /^https?:\/\/(?!localhost|127\.|0\.0\.0\.0|\[::1?\])/.test(each));
+  const url = (setting: EtcdSetting): string | undefined => {
+    const urls = (settings.get(setting) ?? "").split(",").filter((each) => /^https?:\/\//.test(each));
+    const [first = ""] = urls;
+    const port = portOf(first);
+    // A loopback URL still tells the scheme and the port.
+    const outside = port === undefined ? undefined : nodeUrl(machine, port).replace("https", first.slice(0, first.indexOf(":")));
+    return urls.find((each) => !isLocalHost(hostOf(each))) ?? outside;
+  };
   return {
     name: name === undefined || name === "default" ? machine.name : name,
     machine,

@@ -42,5 +42,5 @@ const ROOT_ROLE: Buffer = Buffer.from("\x1a\x04root", "latin1");
 
 /** Whom a connection's certificate logs in. */
 export function loginOf({ tls }: Connection): string | null {
-  return tls === null ? null : (/^CN=(.*)$/m.exec(new X509Certificate(readFileSync(tls.certFile)).subject)?.[1] ?? null);
+  return tls?.certFile === undefined ? null : (/^CN=(.*)$/m.exec(new X509Certificate(readFileSync(tls.certFile)).subject)?.[1] ?? null);
 }

@@ -1,5 +1,5 @@
-// The only importer of etcd3 and cockatiel, loaded when first needed: gRPC costs about 200 ms of start-up.
-import { readFileSync } from "node:fs";
+// The only importer of etcd3, gRPC and cockatiel, loaded when first needed: gRPC costs about 200 ms of start-up.
+import { Channel, ChannelCredentials, type ClientOptions } from "@grpc/grpc-js";
 import { noop } from "cockatiel";
 import { Etcd3, type ICallable } from "etcd3";
 import { errorOf, errorText } from "../../core/errors.ts";
@@ -8,6 +8,7 @@ import { type Message, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
 import { type EtcdChannel, type EtcdStream, type MemberClient, memberClient } from "./member.ts";
+import { readTlsFiles, serverIdentity, type TlsFiles } from "./tls.ts";
 import type { Service } from "./wire.ts";
 
 export { classifyEtcdError } from "./errors.ts";
@@ -16,6 +17,8 @@ export type { EtcdMember, MemberClient, MemberStatus } from "./member.ts";
 /** One client for each member, opened when first asked for; nothing is shared between members, nothing is retried. */
 export interface EtcdClients extends Disposable {
   readonly of: (member: string) => MemberClient;
+  /** For a member that the connection does not name. */
+  readonly at: (url: string) => MemberClient;
   readonly names: readonly string[];
   readonly connection: Connection;
 }
@@ -30,8 +33,6 @@ const CHANNEL_OPTIONS = {
   "grpc.min_reconnect_backoff_ms": 20,
   "grpc.max_reconnect_backoff_ms": 50,
   "grpc.use_local_subchannel_pool": 1,
-  // Members are dialled by address; a server name that is an address is against RFC 6066 and Node warns of it.
-  "grpc.ssl_target_name_override": "localhost",
   "grpc.enable_http_proxy": 0,
   "grpc.enable_retries": 0,
   "grpc.service_config_disable_resolution": 1,
@@ -50,6 +51,19 @@ export function connectEtcd(connection: Connection): EtcdClients {
   const credentials = connection.tls === null ? undefined : readCredentials(connection.tls);
   const open = new Map<string, { readonly etcd: Etcd3; readonly client: MemberClient }>();
   let closed = false;
+  const connect = (name: string, url: string): MemberClient => {
+    const etcd = new Etcd3({
+      // Without the scheme etcd3 builds no TLS context that `secureChannel` would replace.
+      hosts: credentials === undefined ? url : url.replace(/^https:\/\//, ""),
+      grpcOptions: { ...CHANNEL_OPTIONS, ...(credentials === undefined || url.startsWith("http:") ? {} : secureChannel(url, credentials)) },
+      // etcd3's default opens a circuit for 5 s after three failures and repeats puts: both would be measured as the member's doing.
+      faultHandling: { host: () => noop, global: noop },
+    });
+    const client = memberClient(name, openChannel(name, etcd), { url, tls: connection.tls });
+    if (closed) etcd.close();
+    else open.set(name, { etcd, client });
+    return client;
+  };
   return {
     connection,
     names: connection.members.map((member) => member.name),
@@ -62,17 +76,9 @@ export function connectEtcd(connection: Connection): EtcdClients {
         const what: Message = closed ? say`the etcd client is closed` : say`no etcd member is named "${name}"`;
         throw errorOf("TARGET_UNREACHABLE", what, say`members are ${names}`);
       }
-      const etcd = new Etcd3({
-        hosts: member.clientUrl,
-        ...(credentials === undefined ? {} : { credentials }),
-        grpcOptions: CHANNEL_OPTIONS,
-        // etcd3's default opens a circuit for 5 s after three failures and repeats puts: both would be measured as the member's doing.
-        faultHandling: { host: () => noop, global: noop },
-      });
-      const client = memberClient(name, openChannel(name, etcd), { url: member.clientUrl, tls: connection.tls });
-      open.set(name, { etcd, client });
-      return client;
+      return connect(name, member.clientUrl);
     },
+    at: (url) => open.get(url)?.client ?? connect(url, url),
     [Symbol.dispose]: () => {
       closed = true;
       for (const { etcd } of open.values()) etcd.close();
@@ -81,9 +87,19 @@ export function connectEtcd(connection: Connection): EtcdClients {
   };
 }
 
-function readCredentials(tls: NonNullable<Connection["tls"]>): { rootCertificate: Buffer; privateKey: Buffer; certChain: Buffer } {
+/** etcd3's own credentials take no check of the server's identity. */
+function secureChannel(url: string, { ca, cert, key }: TlsFiles): ClientOptions {
+  const { servername, checkServerIdentity } = serverIdentity(url);
+  const credentials = ChannelCredentials.createSsl(ca, key, cert, { checkServerIdentity });
+  return {
+    "grpc.ssl_target_name_override": servername,
+    channelFactoryOverride: (address, _, options) => new Channel(address, credentials, options),
+  };
+}
+
+function readCredentials(tls: NonNullable<Connection["tls"]>): TlsFiles {
   try {
-    return { rootCertificate: readFileSync(tls.caFile), privateKey: readFileSync(tls.keyFile), certChain: readFileSync(tls.certFile) };
+    return readTlsFiles(tls);
   } catch (error) {
     throw errorOf(
       "TARGET_UNREACHABLE",

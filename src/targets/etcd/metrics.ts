@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
 import { errorText } from "../../core/errors.ts";
 import type { Connection } from "../../core/target.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { getPage } from "../../util/http-page.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
+import { readTlsFiles, serverIdentity } from "./tls.ts";
 
 /** What a member serves by HTTP below one of its URLs, such as /metrics for clients or /version for peers, on a connection of its own. */
 export async function readPage(
@@ -14,7 +14,7 @@ export async function readPage(
 ): Promise<string> {
   const { url, tls } = http;
   try {
-    const files = tls === null ? {} : { ca: readFileSync(tls.caFile), cert: readFileSync(tls.certFile), key: readFileSync(tls.keyFile) };
+    const files = tls === null ? {} : { ...readTlsFiles(tls), ...serverIdentity(url) };
     const { status, text } = await getPage({ url: new URL(path, url), deadlineMs, tls: files });
     if (status !== 200) throw new Error(`HTTP ${status}`);
     return text;

@@ -97,10 +97,6 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
       await anyMember(signal, (client) => client.deletePrefix(key, READ_DEADLINE_MS));
       return tookMs;
     },
-    memberNames: async (signal) => {
-      const { members } = await anyMember(signal, (client) => client.memberList(READ_DEADLINE_MS));
-      return members.map(({ name, id }) => (name === "" ? id : name));
-    },
     quotaBytes: async (member, signal) => {
       signal.throwIfAborted();
       const value = valueOf(

@@ -3,6 +3,7 @@
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { errorOf } from "../../core/errors.ts";
+import { etcdctlTls } from "../../core/etcdctl.ts";
 import type { OpOf } from "../../core/operations/index.ts";
 import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/atomic-file.ts";
@@ -62,7 +63,7 @@ function saveArgv(member: string, file: string, context: SnapshotContext): reado
     const names = members.map(({ name }) => name).join(", ");
     throw errorOf("NOTHING_PICKED", say`there is no member "${member}" to take a snapshot of`, say`members are ${names}`);
   }
-  const certificates = tls === null ? [] : [`--cacert=${tls.caFile}`, `--cert=${tls.certFile}`, `--key=${tls.keyFile}`];
+  const certificates = Object.entries(etcdctlTls(tls)).map(([name, file]) => `--${name.toLowerCase()}=${file}`);
   return [context.tools.etcdctl, `--endpoints=${url}`, ...certificates, "snapshot", "save", file];
 }
 

@@ -87,3 +87,25 @@ test("alarms are read from status errors, by member", () => {
     ]),
   );
 });
+
+test("entries of the member list that are none of ours are strays, and their votes count", () => {
+  const unstarted = { id: "f4", name: "", peerUrls: ["https://127.0.0.1:9"], clientUrls: [], learner: false };
+  const stale = { ...unstarted, id: "f5", name: "m1" };
+  const view = combine(target, processes([]), new Map([says("m1", "m1", 4, [...list(NAMES), unstarted, stale])]));
+  expect(view.strays).toMatchObject([{ name: "f4", clientUrl: null, answers: false }, { name: "f5" }]);
+  const one = combine(target.slice(0, 1), processes([]), new Map([says("m1", "m3", 4)]), [says("m3", "m3", 4)[1]]);
+  expect(one).toMatchObject({
+    leader: "m3",
+    strays: [
+      { name: "m2", answers: false },
+      { name: "m3", answers: true },
+    ],
+  });
+});
+
+test("a member listed under another peer URL is counted once, and one that was removed not at all", () => {
+  const moved = list(["m1", "m2"]).map((entry) => ({ ...entry, peerUrls: [`https://${entry.name}:1`] }));
+  const view = combine(target, processes(["m2"]), new Map([says("m1", "m1", 4, moved)]));
+  expect(view.strays).toBeUndefined();
+  expect(view.members.map(({ unlisted }) => unlisted)).toEqual([undefined, undefined, true]);
+});

@@ -1,7 +1,8 @@
 // What an etcd cluster looks like just now, put together from its processes and what each member says. Nothing here needs quorum.
 import { quorumOf } from "../../core/selector.ts";
-import type { ClusterView, MemberView } from "../../core/view.ts";
-import type { EtcdClients, EtcdMember, MemberStatus } from "./client.ts";
+import type { ClusterView, MemberView, StrayMember } from "../../core/view.ts";
+import { hostOf, isLocalHost } from "../../util/address.ts";
+import type { EtcdClients, EtcdMember, MemberClient, MemberStatus } from "./client.ts";
 
 /** A member that takes longer does not answer. */
 export const LOOK_DEADLINE_MS = 800;
@@ -30,11 +31,26 @@ export interface Said {
 }
 
 /** What a view tells of etcd. */
-export type EtcdView = Pick<ClusterView, "clusterId" | "leader" | "members">;
+export type EtcdView = Pick<ClusterView, "clusterId" | "leader" | "members" | "strays">;
 
 /** Asks one member; undefined when it does not answer, which is what the view will say. */
 export async function askMember(clients: EtcdClients, name: string): Promise<Said | undefined> {
-  const client = clients.of(name);
+  return ask(clients.of(name));
+}
+
+/** What stray members answer at the addresses that the member list gives. */
+export async function askStrays(clients: EtcdClients, { strays = [] }: EtcdView): Promise<readonly Said[]> {
+  const answers = await Promise.all(
+    strays.map(async ({ id, clientUrl }) => {
+      const said = clientUrl === null ? undefined : await ask(clients.at(clientUrl));
+      // Another member may have taken over a dead one's address.
+      return said?.status.memberId === id ? [said] : [];
+    }),
+  );
+  return answers.flat();
+}
+
+async function ask(client: MemberClient): Promise<Said | undefined> {
   try {
     const [status, list] = await Promise.all([client.status(LOOK_DEADLINE_MS), client.memberList(LOOK_DEADLINE_MS)]);
     return { status, list: list.members, clusterId: list.clusterId };
@@ -48,6 +64,7 @@ export function combine(
   members: readonly ExpectedMember[],
   processes: readonly SeenProcess[],
   answers: ReadonlyMap<string, Said>,
+  strayAnswers: readonly Said[] = [],
 ): EtcdView {
   const best = bestList(answers);
   const names = new Map<string, string>();
@@ -56,14 +73,34 @@ export function combine(
     if (entry !== undefined) names.set(entry.id, member.name);
   }
   for (const [name, said] of answers) if (!names.has(said.status.memberId)) names.set(said.status.memberId, name);
+  const list = best?.list ?? [];
+  const isListed = (name: string): boolean => list.some(({ id }) => names.get(id) === name);
+  // One that is down, and listed under another peer URL than its settings give, still has its name.
+  for (const { id, name } of list) if (!names.has(id) && !isListed(name) && members.some((each) => each.name === name)) names.set(id, name);
+  const strays = list.filter(({ id }) => !names.has(id)).map((entry) => strayOf(entry, [...members, ...list], strayAnswers));
+  for (const { id, name } of strays) names.set(id, name);
   const alarms = alarmsOf([...answers.values()].flatMap(({ status }) => status.errors));
   return {
     clusterId: best?.clusterId ?? null,
-    leader: agreedLeader(best?.list ?? [], answers, names),
+    leader: agreedLeader(list, [...answers.values(), ...strayAnswers], names),
     members: members.map((member) => {
       const process = processes.find(({ name }) => name === member.name);
-      return memberView(member, process, answers.get(member.name), best, names, alarms);
+      const view = memberView(member, process, answers.get(member.name), best, names, alarms);
+      return list.length === 0 || isListed(member.name) ? view : { ...view, unlisted: true };
     }),
+    ...(strays.length === 0 ? {} : { strays }),
+  };
+}
+
+function strayOf(entry: EtcdMember, all: readonly { readonly name: string }[], answers: readonly Said[]): StrayMember {
+  const { id, name, learner, peerUrls, clientUrls } = entry;
+  return {
+    name: name === "" || all.some((other) => other !== entry && other.name === name) ? id : name,
+    id,
+    peerUrl: peerUrls[0] ?? "",
+    clientUrl: clientUrls.find((url) => !isLocalHost(hostOf(url))) ?? clientUrls[0] ?? null,
+    learner,
+    answers: answers.some(({ status }) => status.memberId === id),
   };
 }
 
@@ -109,10 +146,10 @@ function bestList(answers: ReadonlyMap<string, Said>): Said | undefined {
 }
 
 /** The leader that a quorum of all voters names; null otherwise. An isolated old leader is not one. */
-function agreedLeader(list: readonly EtcdMember[], answers: ReadonlyMap<string, Said>, names: ReadonlyMap<string, string>): string | null {
+function agreedLeader(list: readonly EtcdMember[], answers: readonly Said[], names: ReadonlyMap<string, string>): string | null {
   const voters = list.filter((member) => !member.learner);
   const votes = new Map<string, number>();
-  for (const { status } of answers.values()) {
+  for (const { status } of answers) {
     if (status.leaderId === null || !voters.some(({ id }) => id === status.memberId)) continue;
     votes.set(status.leaderId, (votes.get(status.leaderId) ?? 0) + 1);
   }

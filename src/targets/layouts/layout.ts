@@ -44,7 +44,10 @@ export type EtcdSetting = (typeof ETCD_SETTINGS)[number];
 
 /** One etcd as a machine tells of it. */
 export interface FoundEtcd {
-  readonly service: Service;
+  /** Null: Firedrill has no keeper for what runs it, such as Docker. */
+  readonly service: Service | null;
+  /** It is down, and a script that starts it may give it other settings. */
+  readonly partial: boolean;
   readonly settings: ReadonlyMap<EtcdSetting, string>;
 }
 

@@ -1,7 +1,7 @@
 // What the etcd part of a local target looks like just now: processes and links from the supervisor, the rest from the members.
 import type { ClusterView } from "../../core/view.ts";
 import type { EtcdClients } from "../etcd/client.ts";
-import { askMember, combine, type Said } from "../etcd/view.ts";
+import { askMember, askStrays, combine, type Said } from "../etcd/view.ts";
 import type { SupervisorStatus } from "./control-protocol.ts";
 import { clientUrl, peerUrl, type TargetFile } from "./target-file.ts";
 
@@ -15,5 +15,6 @@ export async function lookAt(target: TargetFile, processes: SupervisorStatus, cl
     }),
   );
   const members = target.members.map((member) => ({ name: member.name, clientUrl: clientUrl(member), peerUrl: peerUrl(member) }));
-  return { ...combine(members, processes.members, answers), links: processes.links, kube: null };
+  const strayAnswers = await askStrays(clients, combine(members, processes.members, answers));
+  return { ...combine(members, processes.members, answers, strayAnswers), links: processes.links, kube: null };
 }

@@ -6,6 +6,7 @@ import { errorOf } from "../../core/errors.ts";
 import type { TargetHost } from "../../core/target-type.ts";
 import { messageText, say } from "../../text/say.ts";
 import { opened } from "../../util/opened.ts";
+import { findEtcdHosts } from "./etcd-hosts.ts";
 import { findHosts } from "./find-hosts.ts";
 import { lookAtProfile } from "./look.ts";
 import { keyOf } from "./memory.ts";
@@ -37,6 +38,8 @@ export interface Added {
   readonly nodes: number;
   /** Machines that answered as the ones they should be. */
   readonly proved: readonly string[];
+  /** Those among them that were found to run etcd, and are not nodes. */
+  readonly etcdHosts: readonly string[];
   /** What did not, one sentence each. */
   readonly problems: readonly string[];
 }
@@ -70,19 +73,34 @@ export async function addTarget(host: TargetHost, request: AddRequest, signal: A
   await using opening = opened();
   for (const { machine } of look.machines) opening.use(machine.access);
   refuseTrouble({ name, file }, look);
+  const { found, missing } = await findEtcdHosts(profile, look.machines, host.env["HOME"] ?? "", signal);
+  const etcdHosts = found.map(({ machine }) => machine.name);
+  const etcd = found.length === 0 ? {} : { etcd: { hosts: Object.fromEntries(etcdHosts.map((each) => [each, each])) } };
+  const all = [...look.machines, ...found];
+  const options = missing.map((address, at) => `--etcd-host etcd-${at + 1}=${address}`).join(" ");
+  const advice = `the API servers use etcd at ${missing.join(", ")}. To drill it: firedrill target add --replace ${name} ${options}`;
   const machines = Object.fromEntries(
-    look.machines.flatMap(({ machine, machineId }) =>
+    all.flatMap(({ machine, machineId }) =>
       machineId !== null && (machine.controlPlane || !machine.isNode) ? [[machine.name, machineId]] : [],
     ),
   );
   const uid = look.api?.uid ?? null;
-  writeTarget(file, name, withoutDefaults({ ...target, cluster: { ...(uid === null ? {} : { uid }), machines } }), approvalRemark(target));
+  writeTarget(
+    file,
+    name,
+    withoutDefaults({ ...target, ...etcd, cluster: { ...(uid === null ? {} : { uid }), machines } }),
+    approvalRemark(target),
+  );
   return {
     file,
     environment: target.environment,
     nodes: look.api?.nodes.length ?? 0,
-    proved: look.machines.flatMap(({ machine, problem }) => (problem === null ? [machine.name] : [])),
-    problems: look.machines.flatMap(({ problem }) => (problem === null ? [] : [messageText(problem.why)])),
+    etcdHosts,
+    proved: all.flatMap(({ machine, problem }) => (problem === null ? [machine.name] : [])),
+    problems: [
+      ...look.machines.flatMap(({ problem }) => (problem === null ? [] : [messageText(problem.why)])),
+      ...(missing.length === 0 ? [] : [advice]),
+    ],
   };
 }
 

@@ -15,13 +15,12 @@ const MOST = 1000;
  * user, where ssh looks for its configuration.
  */
 export async function findHosts(
-  nodes: readonly ApiNode[],
+  nodes: readonly Pick<ApiNode, "name" | "address">[],
   way: Way,
   home: string,
   signal: AbortSignal,
 ): Promise<Readonly<Record<string, string>>> {
-  const named = way.options[way.options.indexOf("-F") + 1];
-  const entries = entriesOf(way.options.includes("-F") && named !== undefined ? named : join(home, ".ssh", "config"));
+  const entries = configuredHosts(way, home);
   const strangers = nodes.filter(({ name }) => !entries.includes(name));
   if (strangers.length === 0) return {};
   const byAddress = new Map<string, string>();
@@ -30,6 +29,12 @@ export async function findHosts(
     if (!byAddress.has(hostname)) byAddress.set(hostname, host);
   }
   return Object.fromEntries(strangers.map(({ name, address }) => [name, byAddress.get(address) ?? byAddress.get(name) ?? address]));
+}
+
+/** The hosts that the user's ssh configuration names. */
+export function configuredHosts({ options }: Way, home: string): readonly string[] {
+  const named = options[options.indexOf("-F") + 1];
+  return entriesOf(options.includes("-F") && named !== undefined ? named : join(home, ".ssh", "config"));
 }
 
 /** Names behind "Host" that stand for one machine. */

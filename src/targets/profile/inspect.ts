@@ -4,7 +4,7 @@ import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { CAPABILITIES, type Capability, type Target, type TargetFacts } from "../../core/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
 import type { ClusterView } from "../../core/view.ts";
-import { messageText, type Text } from "../../text/say.ts";
+import { messageText } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
 import { distributionOf } from "../kube/distribution.ts";
@@ -138,7 +138,7 @@ interface Way {
 export function capabilitiesOf({ capabilities, lacks }: Pick<Target, "capabilities" | "lacks">, way: Way): readonly InspectedCapability[] {
   return (Object.keys(CAPABILITIES) as readonly Capability[]).map((capability) => {
     const has = capabilities.has(capability);
-    const reason = has ? { why: whyThere(capability, way), todo: null } : whyNot(capability, lacks?.get(capability), way);
+    const reason = has ? { why: whyThere(capability, way), todo: null } : whyNot(capability, lacks, way);
     return { capability, can: messageText(CAPABILITIES[capability]), has, ...reason };
   });
 }
@@ -154,13 +154,17 @@ function whyThere(capability: Capability, { reached }: Way): string {
 
 function whyNot(
   capability: Capability,
-  lack: Text | undefined,
+  lacks: Target["lacks"],
   { profile, limit, reached }: Way,
 ): Pick<InspectedCapability, "why" | "todo"> {
   if (capability === "nodePower" && profile.power === null)
     return { why: "nothing says how machines are switched off and on again", todo: "add power.off and power.on to the profile" };
   if (capability === "nodeFence" && profile.power?.isOff === undefined)
     return { why: "nothing proves that a machine is off: silence does not", todo: "add power.isOff to the profile" };
+  const lack = lacks?.get(capability);
+  // Nothing that could be installed helps where etcd itself is out of reach.
+  if (lack !== undefined && lack === lacks?.get("etcdProcess"))
+    return { why: messageText(lack), todo: "see where etcd may run in docs/real-clusters.md" };
   if (lack !== undefined) return { why: messageText(lack), todo: "install what is missing there, or choose other drills" };
   if (capability === "kube") return { why: "the profile has no kubeconfig", todo: "name one: kubeconfig, context" };
   if (limit !== null) return { why: limit, todo: null };

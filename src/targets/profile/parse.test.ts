@@ -34,16 +34,23 @@ test("everything that is wrong is said in one pass, each with its place and a cu
   expect(found[1]).toMatch(/^6:18 /);
   expect(found[2]).toMatch(/^7:5 "on" is missing/);
   expect(found[3]).toMatch(/^9:18 .*disposable/);
-  expect(found[4]).toMatch(/^10:.*caFile and certFile and keyFile are missing/);
+  expect(found[4]).toMatch(/^10:.*caFile is missing/);
   expect(found[5]).toMatch(/^10:.*https:\/\/10\.0\.0\.5:2379/);
 });
 
 test("endpoints without certificates, a name that cannot be one, another file, and none", () => {
-  expect(problems(`${HEAD}targets: { prod: { etcd: { endpoints: ["https://10.0.0.5:2379"], caFile: ca } } }\n`).join()).toMatch(
-    /go together/,
-  );
+  expect(
+    problems(`${HEAD}targets: { prod: { etcd: { endpoints: ["https://10.0.0.5:2379"], certFile: c, caFile: ca } } }\n`).join(),
+  ).toMatch(/go together/);
   expect(problems(`${HEAD}targets: { "Prod 1": {} }\n`).join()).toMatch(/lower-case letters/);
   expect(problems("apiVersion: v1\nkind: Config\nclusters: []\n").length).toBeGreaterThan(0);
   expect(problems("a: 1\n")).toEqual([expect.stringContaining("does not describe targets")]);
   expect(problems("")).toEqual([expect.stringContaining("firedrill target add writes one")]);
+});
+
+test("etcd without TLS needs no files, and a client certificate is optional", () => {
+  const of = (etcd: string) => problems(`${HEAD}targets:\n  store:\n    etcd: { ${etcd} }\n`);
+  expect(of('endpoints: ["http://a:2379"]')).toEqual([]);
+  expect(of('endpoints: ["https://a:2379"], caFile: ca')).toEqual([]);
+  expect(of('endpoints: ["https://a:2379"], caFile: ca, certFile: c').join()).toContain("keyFile is missing");
 });

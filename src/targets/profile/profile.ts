@@ -28,7 +28,14 @@ export const profileSchema = z.strictObject({
     .nullable(),
   /** Hosts of etcd's that are no nodes: name to host. */
   etcdHosts: z.record(z.string(), z.string()),
-  etcd: z.strictObject({ endpoints: z.array(z.string()), caFile: z.string(), certFile: z.string(), keyFile: z.string() }).nullable(),
+  etcd: z
+    .strictObject({
+      endpoints: z.array(z.string()),
+      caFile: z.string().optional(),
+      certFile: z.string().optional(),
+      keyFile: z.string().optional(),
+    })
+    .nullable(),
   power: z.strictObject({ off: command, on: command, isOff: command.optional() }).nullable(),
   /** Who may approve runs on production. Absent: nobody has to. */
   approvers: z.strictObject({ allowedSigners: z.string(), revokedKeys: z.string().nullable() }).optional(),
@@ -122,9 +129,9 @@ export function profileOf(shape: TargetShape, file: string, env: Surroundings["e
     ssh: ssh === undefined ? null : { host: ssh.host, hosts: ssh.hosts, user: ssh.user ?? null, options: ssh.options.map(pathsAt(at)) },
     etcdHosts: etcd?.hosts ?? {},
     etcd:
-      endpoints === undefined || caFile === undefined || certFile === undefined || keyFile === undefined
+      endpoints === undefined
         ? null
-        : { endpoints, caFile: at(caFile), certFile: at(certFile), keyFile: at(keyFile) },
+        : { endpoints, caFile: caFile && at(caFile), certFile: certFile && at(certFile), keyFile: keyFile && at(keyFile) },
     power: shape.power ?? null,
     ...(approval === undefined
       ? {}

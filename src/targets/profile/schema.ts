@@ -50,17 +50,17 @@ const etcd = z
       .min(1)
       .optional()
       .meta({ description: "URLs of the members. Without them they are found on the machines." }),
-    caFile: text().optional().meta({ description: "Certificate authority of the endpoints." }),
-    certFile: text().optional().meta({ description: "Client certificate for the endpoints." }),
+    caFile: text().optional().meta({ description: "Certificate authority of https endpoints." }),
+    certFile: text().optional().meta({ description: "Client certificate, if the endpoints ask for one." }),
     keyFile: text().optional().meta({ description: "Key of the client certificate." }),
   })
-  .superRefine((given, context) => {
-    const files = ["caFile", "certFile", "keyFile"] as const;
-    if (given.endpoints === undefined && files.every((key) => given[key] === undefined)) return;
-    const missing = (["endpoints", ...files] as const).filter((key) => given[key] === undefined);
-    if (missing.length === 0) return;
-    const message = `endpoints, caFile, certFile and keyFile go together, and ${missing.join(" and ")} ${missing.length === 1 ? "is" : "are"} missing`;
-    context.addIssue({ code: "custom", path: [], message });
+  .superRefine(({ endpoints, caFile, certFile, keyFile }, context) => {
+    const refuse = (message: string): void => context.addIssue({ code: "custom", path: [], message });
+    if (endpoints === undefined && (caFile ?? certFile ?? keyFile) !== undefined) refuse("certificates need endpoints, which are missing");
+    if (caFile === undefined && endpoints?.some((url) => !url.startsWith("http:")) === true)
+      refuse("caFile is missing: only http endpoints do without");
+    if ((certFile === undefined) !== (keyFile === undefined))
+      refuse(`certFile and keyFile go together, and ${certFile === undefined ? "certFile" : "keyFile"} is missing`);
   })
   .meta({ description: "Where etcd is, when it does not run on the control plane nodes." });
 

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
+import { etcdctlTls } from "../../core/etcdctl.ts";
 import type { Surroundings } from "../../core/surroundings.ts";
 import type { Connection } from "../../core/target.ts";
 import { say } from "../../text/say.ts";
@@ -98,7 +99,7 @@ function kubeVariables({ kubeconfig }: Surroundings, { connection, dir }: Comman
 function etcdVariables(argv: readonly string[], folder: string, { members, tls }: Connection): Variables {
   const variables = {
     ENDPOINTS: members.length === 0 ? NO_ETCD : members.map(({ clientUrl }) => clientUrl).join(","),
-    ...(tls === null ? {} : { CACERT: tls.caFile, CERT: tls.certFile, KEY: tls.keyFile }),
+    ...etcdctlTls(tls),
   };
   // etcdctl refuses to run when a flag and its variable are both there; a command that has flags of its own means them.
   const text = [argv.join(" "), ...argv.map((word) => scriptText(resolve(folder, word)))].join("\n").replaceAll("\\\n", " ");

@@ -41,6 +41,7 @@ export const help: CommandHelp = {
       value: "NAME=HOST",
       multiple: true,
       description: "a machine of etcd's that is not a node: a name of your choice, and what ssh is given",
+      default: "found, if your ssh configuration names it",
     },
     {
       flag: "allowed-signers",
@@ -92,11 +93,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     },
     io.interrupted,
   );
-  const { proved, problems, nodes } = added;
+  const { proved, problems, nodes, etcdHosts } = added;
   const reached = options.on("no-ssh") ? "" : `, ${proved.length} ${proved.length === 1 ? "machine" : "machines"} reached by SSH`;
   io.stdout.write(
     [
       `cluster:${name} is in ${relative(io.cwd, added.file)}: ${added.environment}, ${nodes} ${nodes === 1 ? "node" : "nodes"}${reached}`,
+      ...(etcdHosts.length === 0 ? [] : [`etcd runs on ${etcdHosts.join(", ")}`]),
       ...problems.map((problem) => `note: ${problem}`),
       "",
       `See what can be drilled:  firedrill target inspect ${name}`,

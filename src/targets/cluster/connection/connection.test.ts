@@ -137,3 +137,30 @@ test("a kubeconfig that was given is used as it is; without one and without kube
   for (const node of nodes) node.files.set("/etc/kubernetes/admin.conf", Buffer.from("users:\n- user:\n    client-key: /secret/place\n"));
   await expect(connect()).rejects.toMatchObject({ code: "KUBECONFIG_INVALID", message: expect.not.stringContaining("secret") });
 });
+
+test("an API server's port is read from its manifest, and remembered while its machine is off", async () => {
+  for (const [name, flag] of [
+    ["cp-1", '"--secure-port=8443"'],
+    ["cp-2", '--secure-port\n    - "9443"'],
+  ] as const)
+    nodeOf(name).onScript = (text) => (text.startsWith("uname") ? `Host\n== manifest apiserver\n    - ${flag}\n` : "");
+  await (await connect())[Symbol.asyncDispose]();
+  nodeOf("cp-2").power = "stopped";
+  const { connection, machines } = await connect();
+  rmSync(join(home, "control-planes.json"), { force: true });
+  expect(connection.kube?.servers.map(({ url }) => url)).toEqual(["https://10.0.0.1:8443", "https://10.0.0.2:9443"]);
+  expect(machines[0]?.settings?.hostName).toBe("host");
+});
+
+test("an etcd in Docker is asked, but not kept", async () => {
+  nodeOf("cp-2").onScript = () => "== process none /usr/local/bin/etcd\ne ETCD_NAME=etcd2";
+  const { members, all } = await connect();
+  expect([members, all].map((each) => each.map(({ name }) => name))).toEqual([["cp-1"], ["cp-1", "etcd2"]]);
+});
+
+test("a unit that starts etcd through a script keeps its settings while it is held", async () => {
+  nodeOf("cp-2").onScript = () => "== process store.service /usr/bin/etcd\na name=etcd2";
+  await (await connect())[Symbol.asyncDispose]();
+  nodeOf("cp-2").onScript = () => "== unit store.service /opt/start.sh held";
+  expect((await connect()).members[1]?.name).toBe("etcd2");
+});

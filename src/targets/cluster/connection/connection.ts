@@ -10,23 +10,25 @@ import { say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";
 import { sha256 } from "../../../util/digest.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
-import type { ExpectedMember } from "../../etcd/view.ts";
 import { readKubeconfig } from "../../kube/config.ts";
 import { kubeconfigText } from "../../kube/kubeconfig-text.ts";
 import type { FoundEtcd, Layout } from "../../layouts/layout.ts";
 import { componentName } from "../../layouts/processes.ts";
 import { openScratchFolder } from "../../tools/scratch-folder.ts";
-import type { ClusterMember } from "../context.ts";
+import type { ClusterMember, LookedMember } from "../context.ts";
 import { apiUrl } from "../places.ts";
+import { withSettings } from "./control-planes.ts";
 import { certificate, type EtcdWay, etcdAccess } from "./etcd-access.ts";
 import { type NodeFiles, openNodeFiles } from "./node-files.ts";
 
 /** What was read, and what follows from it. */
 export interface ClusterAccess extends AsyncDisposable {
   readonly connection: Connection;
+  /** With the settings of control plane nodes. */
+  readonly machines: readonly NodeMachine[];
   /** Members whose machines we get to, and all that there are; where there are none, `limits` says why. */
   readonly members: readonly ClusterMember[];
-  readonly all: readonly ExpectedMember[];
+  readonly all: readonly LookedMember[];
   /** Digest of the cluster's CA certificate: the same from any runner. */
   readonly fingerprint: string;
   readonly limits: readonly Text[];
@@ -57,14 +59,15 @@ export interface ClusterAccessOptions {
 
 /** Reads from the control plane nodes that answer; from one that is off when none does. Throws TARGET_UNREACHABLE when there is nothing to read. */
 export async function connectCluster(options: ClusterAccessOptions, signal: AbortSignal): Promise<ClusterAccess> {
-  const controlPlanes = options.machines.filter(({ controlPlane }) => controlPlane);
   await mkdir(options.dir, { recursive: true, mode: 0o700 });
   const scratch = await openScratchFolder(join(options.dir, "keys"));
   try {
     const found = await lookForEtcd(options, signal);
+    const machines = await withSettings(options, ({ name }) => found.has(name), signal);
+    const controlPlanes = machines.filter(({ controlPlane }) => controlPlane);
     const files = controlPlanes.length === 0 ? null : openNodeFiles(controlPlanes, ({ name }) => found.has(name), scratch.path);
     const kube = options.kube === null ? null : await kubeConnection(options, options.kube, controlPlanes, files, scratch.path, signal);
-    const { dir, layout, machines, etcd: way } = options;
+    const { dir, layout, etcd: way } = options;
     // With a kubeconfig of its own an etcd elsewhere is put back also while every control plane is off.
     const unread = files === null || (options.kube?.kubeconfig != null && !controlPlanes.some(({ name }) => found.has(name)));
     const fingerprint = unread ? await fingerprintFrom(kube, way, found, machines, signal) : await fingerprintOf(files, layout, signal);
@@ -75,6 +78,7 @@ export async function connectCluster(options: ClusterAccessOptions, signal: Abor
         tls: etcd.tls,
         kube,
       },
+      machines,
       members: etcd.members,
       all: etcd.all,
       fingerprint,
@@ -141,7 +145,9 @@ async function fingerprintFrom(
     // Without one of its own it is trusted as any web site is, and its address is who it is.
     return ca === null ? sha256(kube.front) : sha256(certificate(ca, kube.kubeconfig).raw);
   }
-  if (etcd !== undefined) return sha256(certificate(await readFile(etcd.caFile), etcd.caFile).raw);
+  if (etcd?.caFile !== undefined) return sha256(certificate(await readFile(etcd.caFile), etcd.caFile).raw);
+  // A restore changes etcd's cluster id, so without TLS only its addresses identify it.
+  if (etcd !== undefined) return sha256(etcd.endpoints.toSorted().join(","));
   for (const { name, access } of machines) {
     const file = found.get(name)?.settings.get("trusted-ca-file");
     if (file !== undefined) return sha256(certificate(await access.readFile(file, signal), file).raw);

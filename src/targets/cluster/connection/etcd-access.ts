@@ -2,7 +2,6 @@
 // so that a member whose machine is off keeps its name. Key material is never anywhere but in a folder that goes away with the target.
 
 import { X509Certificate } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { errorOf, errorText } from "../../../core/errors.ts";
@@ -10,29 +9,29 @@ import type { Connection } from "../../../core/target.ts";
 import { isMessage, type Message, say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";
 import { sha256 } from "../../../util/digest.ts";
-import { parseJson } from "../../../util/json.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { connectEtcd } from "../../etcd/client.ts";
 import type { ExpectedMember } from "../../etcd/view.ts";
 import { serviceSchema } from "../../layouts/keeper.ts";
 import type { FoundEtcd, Layout } from "../../layouts/layout.ts";
-import type { ClusterMember } from "../context.ts";
+import type { ClusterMember, FoundMember, LookedMember } from "../context.ts";
 import { memberAt, memberFrom } from "../places.ts";
 import { openNodeFiles } from "./node-files.ts";
+import { recall, remember } from "./remembered.ts";
 
 /** How this machine reaches etcd, where a profile says so. Files by path, on this machine. */
 export interface EtcdWay {
   readonly endpoints: readonly string[];
-  readonly caFile: string;
-  readonly certFile: string;
-  readonly keyFile: string;
+  readonly caFile?: string | undefined;
+  readonly certFile?: string | undefined;
+  readonly keyFile?: string | undefined;
 }
 
 export interface EtcdAccess {
-  /** Those whose machines we get to. */
+  /** Those that can be stopped and started. */
   readonly members: readonly ClusterMember[];
   /** All of them, as clients know them. */
-  readonly all: readonly ExpectedMember[];
+  readonly all: readonly LookedMember[];
   readonly tls: Connection["tls"];
   readonly limits: readonly Text[];
 }
@@ -53,32 +52,44 @@ const CALL_MS = 2_000;
 
 export async function etcdAccess(options: EtcdAccessOptions, signal: AbortSignal): Promise<EtcdAccess> {
   const { way, dir } = options;
-  const members = distinct(membersOn(options, readKnown(dir)));
-  const given = way === undefined ? null : { caFile: way.caFile, certFile: way.certFile, keyFile: way.keyFile };
+  const file = join(dir, "etcd.json");
+  const members = distinct(membersOn(options, recall(file, knownSchema) ?? []));
+  const given = way?.caFile === undefined ? null : { caFile: way.caFile, certFile: way.certFile, keyFile: way.keyFile };
   if (members.length === 0) {
     if (way === undefined)
       return without(say`no etcd runs on a machine that Firedrill gets to: name its hosts, or its endpoints, in the profile`);
-    const all = await membersBehind(way, dir);
-    return { members, all, tls: given, limits: [say`No etcd member is stopped or restored: Firedrill does not get to their machines.`] };
+    const all = await membersBehind(way.endpoints, given, dir);
+    return {
+      members: [],
+      all,
+      tls: given,
+      limits: [say`No etcd member is stopped or restored: Firedrill does not get to their machines.`],
+    };
   }
-  remember(dir, members);
+  remember(
+    file,
+    members.map(({ machine, ...member }): Known => ({ ...member, machine: machine.name })),
+  );
   const tls = given ?? (await tlsFrom(members, options, signal));
   if (tls !== null && isMessage(tls)) return without(tls);
-  return { members, all: members, tls, limits: [] };
+  const kept = members.flatMap(({ service, ...member }) => (service === null ? [] : [{ ...member, service }]));
+  const all = members.map(({ service, ...member }) => (service === null ? member : { ...member, service }));
+  return { members: kept, all, tls, limits: [] };
 }
 
 function without(why: Message): EtcdAccess {
   return { members: [], all: [], tls: null, limits: [say`No etcd drills: ${why}.`] };
 }
 
-function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readonly Known[]): readonly ClusterMember[] {
+function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readonly Known[]): readonly FoundMember[] {
   const planes = machines.filter(({ controlPlane, name }) => controlPlane && found.has(name));
   const services = planes.flatMap(({ name }) => found.get(name)?.service ?? []);
   const stacked = planes.length === 0 || services.some(layout.etcd.isStacked);
   return machines.flatMap((machine) => {
     const etcd = found.get(machine.name);
-    if (etcd !== undefined) return etcd === null ? [] : [memberFrom(machine, etcd, layout)];
     const before = known.find((each) => each.machine === machine.name);
+    const hidden = before !== undefined && etcd?.partial === true;
+    if (etcd !== undefined && !hidden) return etcd === null ? [] : [memberFrom(machine, etcd, layout)];
     if (before !== undefined) return [{ ...before, machine }];
     // One that does not answer is taken to be like the others.
     return machine.controlPlane && stacked ? [memberAt(machine, layout)] : [];
@@ -86,14 +97,14 @@ function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readon
 }
 
 /** etcd takes any name, also one for several members; ours stand for one. */
-function distinct(members: readonly ClusterMember[]): readonly ClusterMember[] {
+function distinct(members: readonly FoundMember[]): readonly FoundMember[] {
   const count = (name: string): number => members.filter((each) => each.name === name).length;
   return members.map((member) => (count(member.name) === 1 ? member : { ...member, name: member.machine.name }));
 }
 
 /** Gives what is missing, where something is. */
 async function tlsFrom(
-  members: readonly ClusterMember[],
+  members: readonly FoundMember[],
   { layout, found, folder }: EtcdAccessOptions,
   signal: AbortSignal,
 ): Promise<Connection["tls"] | Message> {
@@ -137,9 +148,9 @@ export function certificate(pem: Buffer, file: string): X509Certificate {
 }
 
 /** The members behind a profile's endpoints by their own names, as whichever answers first lists them; as they were before when none does. */
-async function membersBehind({ endpoints, caFile, certFile, keyFile }: EtcdWay, dir: string): Promise<readonly ExpectedMember[]> {
+async function membersBehind(endpoints: readonly string[], tls: Connection["tls"], dir: string): Promise<readonly ExpectedMember[]> {
   const members = endpoints.map((url) => ({ name: url, clientUrl: url }));
-  using clients = connectEtcd({ members, tls: { caFile, certFile, keyFile }, kube: null });
+  using clients = connectEtcd({ members, tls, kube: null });
   const ids = new Map<string, string>();
   const lists = await Promise.all(
     endpoints.map(async (url) => {
@@ -155,15 +166,17 @@ async function membersBehind({ endpoints, caFile, certFile, keyFile }: EtcdWay, 
   const listed = lists.find((each) => each.length > 0) ?? [];
   const file = join(dir, "etcd-endpoints.json");
   if (listed.length === 0) {
-    const before = endpointsSchema.safeParse(readJson(file));
-    return before.success ? before.data : endpoints.map((url) => ({ name: new URL(url).host, clientUrl: url, peerUrl: url }));
+    return recall(file, endpointsSchema) ?? endpoints.map((url) => ({ name: new URL(url).host, clientUrl: url, peerUrl: url }));
   }
-  const all = listed.map(({ id, name, clientUrls, peerUrls }) => ({
-    name: name === "" ? id : name,
-    clientUrl: ids.get(id) ?? clientUrls.find((url) => endpoints.includes(url)) ?? clientUrls[0] ?? "",
-    peerUrl: peerUrls[0] ?? "",
-  }));
-  writeFileAtomic(file, `${JSON.stringify(all)}\n`);
+  // One that never started has no address to ask; a look shows it as a stray.
+  const all = listed
+    .filter(({ clientUrls }) => clientUrls.length > 0)
+    .map(({ id, name, clientUrls, peerUrls }) => ({
+      name: listed.some((other) => other.id !== id && other.name === name) ? id : name,
+      clientUrl: ids.get(id) ?? clientUrls.find((url) => endpoints.includes(url)) ?? clientUrls[0] ?? "",
+      peerUrl: peerUrls[0] ?? "",
+    }));
+  remember(file, all);
   return all;
 }
 
@@ -172,24 +185,10 @@ const knownSchema = z.array(
   z.object({
     name: z.string(),
     machine: z.string(),
-    service: serviceSchema,
+    service: serviceSchema.nullable(),
     dataDir: z.string(),
     clientUrl: z.string(),
     peerUrl: z.string(),
   }),
 );
 type Known = z.output<typeof knownSchema>[number];
-
-function readKnown(dir: string): readonly Known[] {
-  const parsed = knownSchema.safeParse(readJson(join(dir, "etcd.json")));
-  return parsed.success ? parsed.data : [];
-}
-
-function remember(dir: string, members: readonly ClusterMember[]): void {
-  const known: readonly Known[] = members.map(({ machine, ...member }) => ({ ...member, machine: machine.name }));
-  if (JSON.stringify(known) !== JSON.stringify(readKnown(dir))) writeFileAtomic(join(dir, "etcd.json"), `${JSON.stringify(known)}\n`);
-}
-
-function readJson(file: string): unknown {
-  return existsSync(file) ? parseJson(readFileSync(file, "utf8")) : undefined;
-}

@@ -6,14 +6,13 @@ import type { NodeCertificate } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { Layout } from "../../layouts/layout.ts";
-import { API_PORT, ETCD_CLIENT_PORT, ETCD_PEER_PORT } from "../places.ts";
+import { apiPort, ETCD_CLIENT_PORT, ETCD_PEER_PORT } from "../places.ts";
 import { servedBy, validUntil } from "./certificates-served.ts";
 
 const KUBELET_PORT = 10_250;
 
 /** Which port presents which certificate. Controller manager and scheduler make one up at each start, which is none of kubeadm's. */
 const PORTS: Readonly<Record<string, number>> = {
-  apiserver: API_PORT,
   "etcd-server": ETCD_CLIENT_PORT,
   "etcd-peer": ETCD_PEER_PORT,
   "kubelet-server": KUBELET_PORT,
@@ -44,7 +43,7 @@ export async function servedAt(
   name: string,
   signal: AbortSignal,
 ): Promise<{ readonly serial: string; readonly notAfter: string } | null> {
-  const port = PORTS[name];
+  const port = name === "apiserver" ? apiPort(machine) : PORTS[name];
   return port === undefined ? null : servedBy(machine, port, signal);
 }
 

@@ -78,10 +78,16 @@ export function parseNodeFacts(node: string, text: string): NodeFacts {
     kubeletConfig: linesOf("config").join("\n").trim(),
     args: (role) => {
       const live = linesOf(`args ${role}`).flatMap((each) => (each === "" ? [] : [asFlag(each)]));
-      return live.length > 0 ? live : linesOf(`manifest ${role}`).flatMap((line) => /^\s+- (--\S.*)$/.exec(line)?.[1] ?? []);
+      return live.length > 0 ? live : manifestArgs(linesOf(`manifest ${role}`));
     },
     image: (role) => linesOf(`manifest ${role}`).flatMap((line) => /^\s+image: (\S+)/.exec(line)?.[1] ?? [])[0],
   };
+}
+
+/** The flags in a manifest's lists, with values that are items of their own. */
+function manifestArgs(lines: readonly string[]): readonly string[] {
+  const items = lines.map((line) => /^\s+- (["']?)(\S.*?)\1\s*$/.exec(line)?.[2] ?? "");
+  return items.filter((item, at) => item.startsWith("--") || (item !== "" && /^--[^=]+$/.test(items[at - 1] ?? "")));
 }
 
 /** `ETCD_ELECTION_TIMEOUT=5000` as the argument that it stands for. */

@@ -248,3 +248,14 @@ describe("leases", () => {
     expect(leaseHolder("scheduler", "_6d1f", nodes)).toBeNull();
   });
 });
+
+test("host names and the etcd of each API server are those that the nodes tell", async () => {
+  const used = [["https://127.0.0.1:2379"], ["https://10.0.0.1:2379", "https://cp-2:2379"], ["https://balancer:2379"]];
+  const machines = used.map((etcdServers, at) => ({
+    ...nodeOf(`cp-${at + 1}`),
+    settings: { hostName: `vm${at}`, apiPort: null, etcdServers },
+  }));
+  using own = createClusterLook({ layout: kubeadm, machines, members: machines.map((node) => memberAt(node, kubeadm)), clients, kube });
+  expect((await own.look(never)).kube?.components.slice(0, 3).map(({ etcd }) => etcd)).toEqual([["cp-1"], ["cp-1", "cp-2"], NODES]);
+  expect(leaseHolder("scheduler", "VM1_6d1f", machines)).toBe("scheduler-cp-2");
+});

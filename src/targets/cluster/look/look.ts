@@ -7,17 +7,15 @@ import type { ClusterView, LinkView } from "../../../core/view.ts";
 import { together } from "../../../util/together.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import type { EtcdClients } from "../../etcd/client.ts";
-import { askMember, combine, type ExpectedMember, type Said, type SeenProcess } from "../../etcd/view.ts";
+import { askMember, askStrays, combine, type Said, type SeenProcess } from "../../etcd/view.ts";
 import { askStanding, type Standing, type StandingOptions } from "../../kube/standing.ts";
 import type { Layout } from "../../layouts/layout.ts";
 import { componentName, type Role } from "../../layouts/processes.ts";
-import type { ClusterMember } from "../context.ts";
+import { leadsTo } from "../connection/control-planes.ts";
+import type { LookedMember } from "../context.ts";
 import { apiUrl } from "../places.ts";
 import { type MachineWatch, type SeenMachine, watchMachine } from "./machines.ts";
 import { setupOf } from "./scan.ts";
-
-/** A member, with where it runs as far as its machine can be asked. */
-export type LookedMember = ExpectedMember & Partial<Pick<ClusterMember, "machine" | "service" | "dataDir">>;
 
 export interface LookOptions {
   readonly layout: Layout;
@@ -71,13 +69,15 @@ export function createClusterLook({ layout, machines, members, clients, kube }: 
     const [standing, all] = await Promise.all([
       kube === null ? null : askStanding({ kube, servers: serversOf(kube), holders }, signal),
       Promise.all([...seen.values()].map(({ now }) => now)),
-      ...members.map(async ({ name, machine }) => {
-        const said = machine === undefined || (await isUp(machine.name, "etcd")) ? await askMember(clients, name) : undefined;
+      ...members.map(async ({ name, machine, service }) => {
+        const said =
+          machine === undefined || service === undefined || (await isUp(machine.name, "etcd")) ? await askMember(clients, name) : undefined;
         if (said !== undefined) answers.set(name, said);
       }),
     ]);
     signal.throwIfAborted();
-    return viewOf(members, all, answers, standing);
+    const view = viewOf(members, all, answers, standing);
+    return view.strays === undefined ? view : viewOf(members, all, answers, standing, await askStrays(clients, view));
   };
   return {
     look,
@@ -92,17 +92,18 @@ export function viewOf(
   machines: readonly SeenMachine[],
   answers: ReadonlyMap<string, Said>,
   standing: Standing | null,
+  strayAnswers: readonly Said[] = [],
 ): ClusterView {
   const seenOf = (node: string): SeenMachine | undefined => machines.find(({ machine }) => machine.name === node);
-  const processes = members.map(({ name, machine }) =>
-    // Where no machine can be asked, an answer is all there is to go by.
-    machine === undefined
+  const processes = members.map(({ name, machine, service }) =>
+    // Where no process can be looked for, an answer is all there is to go by.
+    machine === undefined || service === undefined
       ? { ...NONE, name, running: answers.has(name) }
       : named(name, processOn(seenOf(machine.name), "etcd"), answers.has(name)),
   );
   // It answered, and then its process was found gone or paused: what it said is of before.
   const standingAnswers = [...answers].filter(([name]) => processes.some((each) => each.name === name && each.running && !each.paused));
-  const etcd = combine(members, processes, new Map(standingAnswers));
+  const etcd = combine(members, processes, new Map(standingAnswers), strayAnswers);
   const on = new Map(members.map(({ name, machine }) => [name, machine?.name]));
   return {
     ...etcd,
@@ -140,7 +141,7 @@ function kubeView(machines: readonly SeenMachine[], members: readonly LookedMemb
         restarts: null,
         url: isServer ? apiUrl(seen.machine) : null,
         ready: isServer ? said && process.running && !process.paused : null,
-        etcd: isServer ? boundTo(members, node) : [],
+        etcd: isServer ? boundTo(members, seen.machine) : [],
         nodes: role === "kubelet" ? [node] : [],
       };
     });
@@ -161,9 +162,14 @@ function frontView(name: string, ready: boolean): KubeComponentView {
   return { ...unseen, name, role: "apiserver", ready };
 }
 
-/** kubeadm binds an API server to the member on its own node, and where there is none to all that there are. */
-function boundTo(members: readonly LookedMember[], node: string): readonly string[] {
-  const own = members.filter(({ machine }) => machine?.name === node);
+/** The members that an API server's arguments name. Without arguments to go by, kubeadm's choice: the one on its node, else all. */
+function boundTo(members: readonly LookedMember[], node: NodeMachine): readonly string[] {
+  const named = (node.settings?.etcdServers ?? []).flatMap((url) => {
+    const behind = members.filter(({ clientUrl, machine }) => clientUrl === url || (machine !== undefined && leadsTo(url, node, machine)));
+    // An address that is no member's is a load balancer's, or a name for any of them.
+    return behind.length > 0 ? behind : members;
+  });
+  const own = members.filter((member) => (named.length > 0 ? named.includes(member) : member.machine?.name === node.name));
   return (own.length > 0 ? own : members).map(({ name }) => name);
 }
 
@@ -221,7 +227,7 @@ function wasUp(watch: MachineWatch, role: Role): boolean {
 
 /**
  * The component that holds a leader lease; null when it is no control plane node's. An identity is `<host name>_<uuid>`
- * (cmd/kube-controller-manager/app/controllermanager.go), and these components live on their node's network, so the host name is the node's.
+ * (cmd/kube-controller-manager/app/controllermanager.go), and these components live on their node's network, so the host name is the machine's.
  */
 export function leaseHolder(role: LeaseView["role"], identity: string, machines: readonly NodeMachine[]): string | null {
   const end = identity.lastIndexOf("_");
@@ -229,6 +235,8 @@ export function leaseHolder(role: LeaseView["role"], identity: string, machines:
   const nodes = machines.filter(({ controlPlane }) => controlPlane);
   // A node may be named by the short or by the full form of its host's name; an exact match goes first.
   const node =
-    nodes.find(({ name }) => name === host) ?? nodes.find(({ name }) => host.startsWith(`${name}.`) || name.startsWith(`${host}.`));
+    nodes.find(({ name, settings }) => (settings?.hostName ?? name) === host) ??
+    nodes.find(({ name }) => name === host) ??
+    nodes.find(({ name }) => host.startsWith(`${name}.`) || name.startsWith(`${host}.`));
   return node === undefined || host === "" ? null : componentName(role, node.name);
 }

@@ -29,8 +29,8 @@ for each in /proc/[0-9]*; do
   found=$(tr '\\0' '\\n' 2>/dev/null <"$each/cmdline") && [ -n "$found" ] && break
 done
 [ -n "$found" ] || exit ${NOT_RUNNING}
-port=$(printf '%s\\n' "$found" | sed -n 's/^--secure-port=//p' | tail -n 1)
-host=$(printf '%s\\n' "$found" | sed -n 's/^--bind-address=//p' | tail -n 1)
+port=$(printf '%s\\n' "$found" | sed -n -e 's/^--secure-port=//p' -e '/^--secure-port$/{n;p;}' | tail -n 1)
+host=$(printf '%s\\n' "$found" | sed -n -e 's/^--bind-address=//p' -e '/^--bind-address$/{n;p;}' | tail -n 1)
 case $host in ''|0.0.0.0|::) host=127.0.0.1 ;; *:*) host="[$host]" ;; esac
 url="https://$host:\${port:-$2}"
 if command -v curl >/dev/null; then

@@ -16,6 +16,7 @@ import { printArgv } from "../../../tools/exec.ts";
 import { needsNothing } from "../../../tools/op-table.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 import { byGuardian, type Family, type Leftovers, type NamesOf, type NodeWork } from "../family.ts";
+import { needsData } from "./needs-data.ts";
 import { describeRestore, restoreData, restoreNeeds } from "./restore.ts";
 import { CHANGE_MARKERS, DATA_FOLDER, DATA_FUNCTIONS, FIND_MARKER } from "./scripts.ts";
 
@@ -45,7 +46,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
       "data.setAside": {
         perform: async ({ member, tag }, signal) => setAside(await stoppedMember(member, context, signal), tag, signal),
         describe: (op) => commands(op, (data, aside) => [["mv", data, `${aside}/member`]]),
-        needs: needsNothing,
+        needs: ({ member }) => [needsData(memberOf(member), context)],
         deadMan: byGuardian,
       },
       "data.copyAside": {

@@ -2,7 +2,6 @@
 
 import type { OwnConnection } from "../../../access/node-access.ts";
 import { ruleComment } from "../../../layouts/own-paths.ts";
-import { ETCD_PEER_PORT } from "../../places.ts";
 import type { FilterRule } from "./rules.ts";
 
 /** Comment of the rules of the peer link from this member, in the filter of the node it leads to. */
@@ -14,10 +13,10 @@ export function linkComment(from: string): string {
  * The peer link from `address`, in the filter of the node it leads to: the connections that it dialled, in both directions. Those dialled the other
  * way are the other link.
  */
-export function linkRules(address: string): readonly FilterRule[] {
+export function linkRules(address: string, number: number): readonly FilterRule[] {
   return [
-    { chain: "INPUT", match: "from", address, port: { end: "destination", number: ETCD_PEER_PORT } },
-    { chain: "OUTPUT", match: "to", address, port: { end: "source", number: ETCD_PEER_PORT } },
+    { chain: "INPUT", match: "from", address, port: { end: "destination", number } },
+    { chain: "OUTPUT", match: "to", address, port: { end: "source", number } },
   ];
 }
 
@@ -27,8 +26,8 @@ export function delayComment(from: string): string {
 }
 
 /** The same packets as of `linkRules`, handed to a queue. */
-export function delayRules(address: string, queue: number): readonly FilterRule[] {
-  return linkRules(address).map((rule) => ({ ...rule, queue }));
+export function delayRules(address: string, port: number, queue: number): readonly FilterRule[] {
+  return linkRules(address, port).map((rule) => ({ ...rule, queue }));
 }
 
 /** Who opened the connections that a cut is about, as seen from the node that holds the rules. */

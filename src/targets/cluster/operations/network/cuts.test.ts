@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { operationsOn } from "../../../../../test/support/cluster-places.ts";
+import { kubeadmPlaces, operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeFilters, linesOf, NFT, program, RESTORE } from "../../../../../test/support/fake-filters.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
 import type { Op } from "../../../../core/operations/index.ts";
@@ -219,4 +219,16 @@ test("a plan says on which node what is dropped, and under which comment", () =>
   expect(operationsOn(machines).describe({ op: "network.heal", tag: TAG, nodes: ["cp-1"] })).toBe(
     `fake exec cp-1: remove the rules with comment firedrill:${TAG}`,
   );
+});
+
+test("a kubelet that reaches the API on its own node is not cut off from itself", async () => {
+  front = "localhost\n::1\n127.0.0.1\n10.0.0.50\n2: eth0    inet 10.0.0.50/32 scope global eth0\n";
+  const told = await perform({ op: "network.cut", tag: TAG, cuts: [{ node: "worker-1", peers: ["cp-1", "cp-12"], ports: [] }] });
+  expect(told).toMatchObject({ nodes: [{ addresses: ["10.0.0.1", "10.0.0.2"] }] });
+});
+
+test("a peer link is cut at the address and port that the members use", async () => {
+  const memberOf = (name: string) => ({ ...kubeadmPlaces(machines).memberOf(name), peerUrl: `https://10.9.0.${name.slice(3)}:7001` });
+  await operationsOn(machines, { memberOf }).perform({ op: "links.set", links: [cut("cp-1", "cp-12")] }, signal);
+  expect(rulesOf("cp-12").join()).toContain("-s 10.9.0.1 -p tcp -m tcp --dport 7001");
 });

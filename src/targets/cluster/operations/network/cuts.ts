@@ -10,7 +10,7 @@ import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine, OwnConnection } from "../../../access/node-access.ts";
 import { ruleComment } from "../../../layouts/own-paths.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
-import { API_PORT } from "../../places.ts";
+import { apiPort, type PeerEnd, peerEnd } from "../../places.ts";
 import { linkComment, linkRules, ownWayRules, peerRules } from "./cut-rules.ts";
 import { clearDelays, isSlow, requireHolding, roundTrips, slowLinks } from "./delays.ts";
 import { frontOf, networksBehind } from "./node-routes.ts";
@@ -40,17 +40,17 @@ export async function healNetwork(op: OpOf<"network.heal">, machineOf: MachineOf
   });
 }
 
-/** `machineOf` gives the machine of a member. */
-export async function setLinks(links: readonly LinkState[], machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  const nodes = [...groupBy(links, ({ to }) => to)].map(([to, into]) => ({ machine: machineOf(to), into }));
-  for (const { machine, into } of nodes) if (into.some(isSlow)) await requireHolding(machine, signal);
-  return onEach(nodes, async ({ machine, into }) => {
+export async function setLinks(links: readonly LinkState[], endOf: (member: string) => PeerEnd, signal: AbortSignal): Promise<Json> {
+  const nodes = [...groupBy(links, ({ to }) => to)].map(([to, into]) => ({ end: endOf(to), into }));
+  for (const { end, into } of nodes) if (into.some(isSlow)) await requireHolding(end.machine, signal);
+  return onEach(nodes, async ({ end, into }) => {
+    const { machine } = end;
     const cut = into.filter((link) => link.cut).map(({ from }) => from);
-    const slow = into.filter(isSlow).map((link) => ({ ...link, machine: machineOf(link.from), address: machineOf(link.from).address }));
+    const slow = into.filter(isSlow).map((link) => ({ ...link, ...endOf(link.from) }));
     const clear = into.filter((link) => !link.cut && !isSlow(link)).map(({ from }) => from);
-    const wanted = cut.map((from) => ({ comment: linkComment(from), rules: linkRules(machineOf(from).address) }));
+    const wanted = cut.map((from) => ({ comment: linkComment(from), rules: linkRules(endOf(from).address, end.port) }));
     if (wanted.length > 0) await addRules(machine, wanted, signal);
-    const slowed = await slowLinks(machine, slow, signal);
+    const slowed = await slowLinks(end, slow, signal);
     // Last: a link that changes from one to the other is never open in between.
     const uncut = [...clear, ...slow.map(({ from }) => from)];
     let packets = 0;
@@ -61,7 +61,7 @@ export async function setLinks(links: readonly LinkState[], machineOf: MachineOf
       await clearDelays(machine, [...clear, ...cut], signal);
     }
     const told = { node: machine.name, cutFrom: cut, clearFrom: clear, packets };
-    return slow.length === 0 ? told : { ...told, slowFrom: slowed, roundTripMs: await roundTrips(machine, slow, signal) };
+    return slow.length === 0 ? told : { ...told, slowFrom: slowed, roundTripMs: await roundTrips(end, slow, signal) };
   });
 }
 
@@ -79,11 +79,12 @@ async function cutOff(
   const own = peers.filter(({ name }) => name !== machine.name).map(({ address }) => address);
   const networks = await networksBehind(machine, own, signal);
   const others = context.machines.filter(({ controlPlane, name }) => controlPlane && name !== machine.name);
-  const api = ports.length === 0 || ports.includes(API_PORT);
+  const api = ports.length === 0 || others.some((other) => ports.includes(apiPort(other)));
   const all = others.length > 0 && others.every(({ name }) => peers.some((peer) => peer.name === name));
   const known = new Set(context.machines.map(({ address }) => address));
   const front = api && all ? (await frontOf(machine, context.layout, signal)).filter((address) => !known.has(address)) : [];
-  return [...new Set([...own, ...networks, ...front])];
+  const etcd = context.members.filter((member) => own.includes(member.machine.address)).map((member) => peerEnd(member).address);
+  return [...new Set([...own, ...etcd, ...networks, ...front])];
 }
 
 /**

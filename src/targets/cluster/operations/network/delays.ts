@@ -8,7 +8,7 @@ import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
-import { ETCD_PEER_PORT } from "../../places.ts";
+import type { PeerEnd } from "../../places.ts";
 import { delayComment, delayRules } from "./cut-rules.ts";
 import { CLEAR_DELAYS, START_DELAY } from "./delay-scripts.ts";
 import { addRules } from "./rules.ts";
@@ -69,14 +69,14 @@ export async function requireHolding({ name, access }: NodeMachine, signal: Abor
 }
 
 /** Slows these links into one node. Those that are slowed just so already stay as they are. */
-export async function slowLinks(into: NodeMachine, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
+export async function slowLinks({ machine: into, port }: PeerEnd, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
   const slowed: Json[] = [];
   for (const { from, address, delayMs, jitterMs, rateBytes } of links) {
     const args = [from, ...[delayMs, jitterMs, rateBytes, LIFE_S].map(String)];
     const options = { timeoutMs: DELAY_MS, what: say`starting to hold packets` } as const;
     const said = await runScript(into, START_DELAY, args, options, signal);
     const queue = /^\d+$/.test(said) ? Number(said) : Number.NaN;
-    const [state] = await addRules(into, [{ comment: delayComment(from), rules: delayRules(address, queue) }], signal);
+    const [state] = await addRules(into, [{ comment: delayComment(from), rules: delayRules(address, port, queue) }], signal);
     slowed.push({ from, queue, rules: state?.rules ?? 0, delayMs });
   }
   return slowed;
@@ -86,11 +86,9 @@ export async function slowLinks(into: NodeMachine, links: readonly SlowLink[], s
  * The shortest of three round trips of new connections over each of these links, in ms, as the kernel on the dialling node counts it: two delays. Null
  * where none came about, or would take a second or more.
  */
-export async function roundTrips(into: NodeMachine, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
+export async function roundTrips(into: PeerEnd, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
   const measured = await Promise.all(
-    links.map(
-      async ({ from, machine, delayMs, jitterMs }) => [from, await roundTrip(machine, into.address, delayMs + jitterMs, signal)] as const,
-    ),
+    links.map(async ({ from, machine, delayMs, jitterMs }) => [from, await roundTrip(machine, into, delayMs + jitterMs, signal)] as const),
   );
   return Object.fromEntries(measured);
 }
@@ -100,10 +98,10 @@ export async function clearDelays(into: NodeMachine, from: readonly string[], si
   if (from.length > 0) await runScript(into, CLEAR_DELAYS, from, { timeoutMs: DELAY_MS, what: say`letting held packets go` }, signal);
 }
 
-async function roundTrip(machine: NodeMachine, address: string, oneWayMs: number, signal: AbortSignal): Promise<number | null> {
+async function roundTrip(machine: NodeMachine, { address, port }: PeerEnd, oneWayMs: number, signal: AbortSignal): Promise<number | null> {
   if (2 * oneWayMs >= LONGEST_ROUND_TRIP_MS) return null;
   try {
-    const args = [address, `${ETCD_PEER_PORT}`, `${CONNECT_S}`];
+    const args = [address, `${port}`, `${CONNECT_S}`];
     const { exitCode, stdout } = await machine.access.script(CONNECT, args, { timeoutMs: CONNECT_MS }, signal);
     return exitCode === 0 && /^\d+(\.\d+)?$/.test(stdout.trim()) ? Number(stdout.trim()) : null;
   } catch {

@@ -8,7 +8,7 @@ import { needsPacketFilter } from "../../../access/node-needs.ts";
 import { linkResidue } from "../../../etcd/residue.ts";
 import { ruleComment } from "../../../layouts/own-paths.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
-import { ETCD_PEER_PORT } from "../../places.ts";
+import { type PeerEnd, peerEnd } from "../../places.ts";
 import { byGuardian, type Family, type Leftovers, type NamesOf } from "../family.ts";
 import { delayComment, linkComment } from "./cut-rules.ts";
 import { cutNetwork, healNetwork, setLinks } from "./cuts.ts";
@@ -22,12 +22,15 @@ export function networkFamily(context: ClusterContext): Family<NamesOf<typeof ne
   const { machineOf, memberOf } = context;
   /** Peer links are named by members, everything else in the network by machine. */
   const hostOf: MachineOf = (member) => memberOf(member).machine;
+  const endOf = (member: string): PeerEnd => peerEnd(memberOf(member));
   return {
     operations: {
       "links.set": {
-        perform: ({ links }, signal) => setLinks(links, hostOf, signal),
+        perform: ({ links }, signal) => setLinks(links, endOf, signal),
         describe: ({ links }) =>
-          links.map((link) => `${hostOf(link.to).access.via}: ${describeLink(link, hostOf(link.from).address)}`).join("; "),
+          links
+            .map((link) => `${hostOf(link.to).access.via}: ${describeLink(link, endOf(link.from).address, endOf(link.to).port)}`)
+            .join("; "),
         needs: ({ links }) => links.map(({ to }) => needsPacketFilter(hostOf(to))),
         deadMan: ({ links }) => {
           if (links.some((link) => link.cut || isSlow(link))) return null;
@@ -71,9 +74,9 @@ export function networkFamily(context: ClusterContext): Family<NamesOf<typeof ne
   };
 }
 
-function describeLink(link: LinkState, address: string): string {
+function describeLink(link: LinkState, address: string, port: number): string {
   const { from, cut, delayMs, jitterMs, rateBytes } = link;
-  const what = `TCP port ${ETCD_PEER_PORT} dialled by ${address}`;
+  const what = `TCP port ${port} dialled by ${address}`;
   if (cut) return `drop ${what} (comment ${linkComment(from)})`;
   if (!isSlow(link)) return `remove the rules with comments ${linkComment(from)} and ${delayComment(from)}, and let go what is held`;
   const rate = rateBytes === 0 ? "" : `, ${rateBytes} B/s at most`;

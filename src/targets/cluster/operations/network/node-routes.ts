@@ -2,6 +2,7 @@
 
 import { isIP } from "node:net";
 import { say } from "../../../../text/say.ts";
+import { isLocalHost } from "../../../../util/address.ts";
 import type { NodeMachine } from "../../../access/node-access.ts";
 import { runScript } from "../../../access/run-script.ts";
 import type { Layout } from "../../../layouts/layout.ts";
@@ -10,7 +11,7 @@ const ASK_MS = 10_000;
 const ROUTES = `
 if command -v ip >/dev/null 2>&1; then ip -o route show; ip -o -6 route show 2>/dev/null; fi
 exit 0`;
-/** Where the kubelet reaches the API by its kubeconfig $1: host name, then every address of it. */
+/** Where the kubelet reaches the API by its kubeconfig $1: host name, then every address of it. The node's own addresses follow. */
 const FRONT = `
 server=$(sed -n 's|^ *server: *https://||p' "$1" 2>/dev/null | head -n 1)
 case $server in
@@ -20,6 +21,7 @@ esac
 [ -n "$host" ] || exit 0
 echo "$host"
 getent ahosts "$host" 2>/dev/null | while read -r address rest; do echo "$address"; done
+ip -o address show 2>/dev/null
 exit 0`;
 
 /**
@@ -43,7 +45,7 @@ export function parseRoutes(text: string, addresses: readonly string[]): readonl
   return [...new Set(networks)];
 }
 
-/** Addresses by which the kubelet of this node reaches the API, when its configuration names them. */
+/** Addresses by which the kubelet of this node reaches the API, but none of the node's own: a cut of those would part its programs from each other. */
 export async function frontOf(machine: NodeMachine, { paths }: Layout, signal: AbortSignal): Promise<readonly string[]> {
   const told = await runScript(
     machine,
@@ -52,5 +54,6 @@ export async function frontOf(machine: NodeMachine, { paths }: Layout, signal: A
     { timeoutMs: ASK_MS, what: say`reading the kubelet's configuration` },
     signal,
   );
-  return [...new Set(told.split("\n").filter((line) => isIP(line) !== 0))];
+  const own = new Set([...told.matchAll(/ inet6? ([\da-f.:]+)/g)].map(([, address]) => address));
+  return [...new Set(told.split("\n").filter((line) => isIP(line) !== 0 && !isLocalHost(line) && !own.has(line)))];
 }

@@ -36,6 +36,8 @@ export async function startEdited(
     args.push(
       `--initial-cluster=${await initialClusterFor(op.member, context.members, context.clients, signal)}`,
       "--initial-cluster-state=existing",
+      // etcd looks for itself in that list by name, and ours differs where its own is "default" or not unique.
+      `--name=${op.member}`,
     );
   }
   const process = await keeper.startWith(args, scan, context, signal);

@@ -74,5 +74,8 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
 /** Certificates by name: they are in another private folder each time the cluster is opened, and a plan that was approved must still match then. */
 function withoutFolders({ tls, ...rest }: Connection): Connection {
   if (tls === null) return { ...rest, tls };
-  return { ...rest, tls: { caFile: basename(tls.caFile), certFile: basename(tls.certFile), keyFile: basename(tls.keyFile) } };
+  return {
+    ...rest,
+    tls: { caFile: basename(tls.caFile), certFile: tls.certFile && basename(tls.certFile), keyFile: tls.keyFile && basename(tls.keyFile) },
+  };
 }

@@ -1,0 +1,39 @@
+// Clusters whose member list, names and ports are not what kubeadm makes by default.
+import { expect, test } from "vitest";
+import { kubernetes, planOf } from "../../test/support/drill-steps.ts";
+import type { MemoryTarget } from "../../test/support/memory-target.ts";
+import type { ClusterView } from "../core/view.ts";
+
+const STRAY = { name: "f4", id: "f4", peerUrl: "", clientUrl: null, learner: false, answers: false };
+
+function seenAs(change: (view: ClusterView) => Partial<ClusterView>): MemoryTarget {
+  const target = kubernetes("kubeadm");
+  return { ...target, look: (signal) => target.look(signal).then((view) => ({ ...view, ...change(view) })) };
+}
+
+const renamed = (): MemoryTarget =>
+  seenAs(({ members }) => ({
+    leader: "etcd1",
+    members: members.map((member, at) => ({ ...member, name: `etcd${at + 1}`, machine: member.name, peerUrl: "https://peer:7001" })),
+  }));
+
+test.each(["etcd-member-replace", "etcd-force-new-cluster", "etcd-corrupt-member"])("%s refuses beside a stray learner", async (drill) => {
+  const target = seenAs(() => ({ strays: [{ ...STRAY, learner: true }] }));
+  await expect(planOf(target, drill, {})).rejects.toMatchObject({ code: "GUARD_REFUSED" });
+});
+
+test("a voter that never started uses up the spare", async () => {
+  const target = seenAs(() => ({ strays: [STRAY] }));
+  expect((await planOf(target, "network-partition", { isolate: "cp-2" })).membersDown).toHaveLength(3);
+  await expect(planOf(target, "etcd-member-crash", { member: "minority" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+});
+
+test("a partition knows members by their machines and their own peer port", async () => {
+  const { membersDown, undo } = await planOf(renamed(), "network-partition", { ports: [7001] });
+  expect(membersDown).toEqual(["etcd1"]);
+  expect(undo).toContainEqual({ op: "wait.answers", members: ["etcd1", "etcd2", "etcd3"], withLeader: true });
+});
+
+test("a renewal restarts the member on its node", async () => {
+  expect((await planOf(renamed(), "certificate-renewal", { node: "cp-2" })).membersDown).toEqual(["etcd2"]);
+});

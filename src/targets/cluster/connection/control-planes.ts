@@ -1,0 +1,63 @@
+// What installers let people choose on a control plane node: its host name, the API server's port, and the etcd that it uses.
+
+import { join } from "node:path";
+import { z } from "zod";
+import { hostOf, isLocalHost } from "../../../util/address.ts";
+import type { ControlPlaneSettings, NodeMachine } from "../../access/node-access.ts";
+import type { Layout } from "../../layouts/layout.ts";
+import { flagOf } from "../../tools/flag-of.ts";
+import { parseNodeFacts } from "../look/facts-node.ts";
+import { recall, remember } from "./remembered.ts";
+
+const READ_MS = 30_000;
+const knownSchema = z.record(
+  z.string(),
+  z.object({ hostName: z.string(), apiPort: z.number().nullable(), etcdServers: z.array(z.string()) }),
+);
+
+/** Read from the manifest, which is there while the server is down too. Undefined when the machine does not tell. */
+export async function readSettings(
+  { name, access }: NodeMachine,
+  { shell }: Layout,
+  signal: AbortSignal,
+): Promise<ControlPlaneSettings | undefined> {
+  const answer = await access.script(`uname -n\n${shell.manifests}`, [], { timeoutMs: READ_MS }, signal).catch(() => null);
+  signal.throwIfAborted();
+  const text = answer?.stdout ?? "";
+  const args = parseNodeFacts(name, text).args("apiserver");
+  if (args.length === 0) return undefined;
+  return {
+    hostName: text.slice(0, text.indexOf("\n")).toLowerCase(),
+    apiPort: Number(flagOf(args, "secure-port")) || null,
+    etcdServers: flagOf(args, "etcd-servers")?.split(",") ?? [],
+  };
+}
+
+/** The machines with their settings. One that does not answer has those of last time, or else the port of the others. */
+export async function withSettings(
+  { machines, layout, dir }: { readonly machines: readonly NodeMachine[]; readonly layout: Layout; readonly dir: string },
+  answers: (machine: NodeMachine) => boolean,
+  signal: AbortSignal,
+): Promise<readonly NodeMachine[]> {
+  const file = join(dir, "control-planes.json");
+  const known: Record<string, ControlPlaneSettings> = { ...recall(file, knownSchema) };
+  await Promise.all(
+    machines.map(async (machine) => {
+      const settings = machine.controlPlane && answers(machine) ? await readSettings(machine, layout, signal) : undefined;
+      if (settings !== undefined) known[machine.name] = settings;
+    }),
+  );
+  const [other] = Object.values(known);
+  if (other === undefined) return machines;
+  remember(file, known);
+  return machines.map((machine) => {
+    const settings = known[machine.name] ?? { hostName: machine.name, apiPort: other.apiPort, etcdServers: [] };
+    return machine.controlPlane ? { ...machine, settings } : machine;
+  });
+}
+
+/** Whether a URL that is dialled on `from` leads to `to`. */
+export function leadsTo(url: string, from: NodeMachine, to: NodeMachine): boolean {
+  const host = hostOf(url);
+  return isLocalHost(host) ? from.name === to.name : [to.address, to.name, to.settings?.hostName].includes(host);
+}

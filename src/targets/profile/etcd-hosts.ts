@@ -1,0 +1,48 @@
+// etcd's machines that are not nodes: the API servers name their addresses, and the user's ssh configuration may know the way there.
+
+import { hostOf } from "../../util/address.ts";
+import { leadsTo, readSettings } from "../cluster/connection/control-planes.ts";
+import { LAYOUTS } from "../layouts/index.ts";
+import { configuredHosts, findHosts } from "./find-hosts.ts";
+import { expectedMachines, type Proved, proveMachines } from "./machines.ts";
+import type { Profile } from "./profile.ts";
+
+export interface EtcdHosts {
+  /** Named as ssh knows them. Their accesses are closed. */
+  readonly found: readonly Proved[];
+  /** Addresses that the API servers use, and for which no machine was found. */
+  readonly missing: readonly string[];
+}
+
+/** Logs in only to hosts that the ssh configuration names, and only where the profile says nothing of etcd. */
+export async function findEtcdHosts(profile: Profile, known: readonly Proved[], home: string, signal: AbortSignal): Promise<EtcdHosts> {
+  const none = { found: [], missing: [] };
+  const planes = known.flatMap(({ machine, problem }) => (machine.controlPlane && problem === null ? [machine] : []));
+  const [first] = planes;
+  if (first === undefined || profile.ssh === null || profile.etcd !== null || Object.keys(profile.etcdHosts).length > 0) return none;
+  const servers = (await readSettings(first, LAYOUTS.kubeadm, signal))?.etcdServers ?? [];
+  const addresses = servers.filter((url) => !known.some(({ machine }) => leadsTo(url, first, machine))).map(hostOf);
+  // A node that runs etcd may be listed by an address on another network.
+  if (addresses.length === 0 || (addresses.length === servers.length && (await LAYOUTS.kubeadm.etcd.find(first, signal)) !== null))
+    return none;
+  const aliases = await findHosts(
+    addresses.map((address) => ({ name: address, address })),
+    profile.ssh,
+    home,
+    signal,
+  );
+  const aliasOf = (address: string): string => aliases[address] ?? address;
+  const configured = configuredHosts(profile.ssh, home).filter((host) => !known.some((each) => each.host === host));
+  const hosts = addresses.map(aliasOf).filter((host) => configured.includes(host));
+  const tried = { ...profile, etcdHosts: Object.fromEntries(hosts.map((host) => [host, host])) };
+  const proved = await proveMachines(tried, expectedMachines(tried, [], []), signal);
+  // The address may be a load balancer's.
+  const etcds = await Promise.all(
+    proved.map(async ({ machine, problem }) => {
+      await using _access = machine.access;
+      return problem === null ? await LAYOUTS.kubeadm.etcd.find(machine, signal) : null;
+    }),
+  );
+  const found = proved.filter((_, at) => etcds[at] !== null);
+  return { found, missing: addresses.filter((address) => !found.some(({ host }) => host === aliasOf(address))) };
+}
