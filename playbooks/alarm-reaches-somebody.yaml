@@ -18,9 +18,10 @@ spec:
     receiver: { type: string, default: "127.0.0.1:9099", description: Where Alertmanager's webhook reaches this machine. }
     alert: { type: string, default: etcdMembersDown, description: The rule that should notice. }
     hold: { type: duration, default: 3m, description: How long the member stays down; longer than the alarm may take. }
+    rto: { type: duration, default: 1s, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
-      rto: 1s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [etcd-write]
       source: "No election is needed when a follower dies; 1 s is the deadline of one request"

@@ -20,6 +20,7 @@ spec:
     kubernetes: {}
   parameters:
     hold: { type: duration, default: 8s, description: How long it stays full. }
+    rto: { type: duration, default: 2s, description: Longest interruption that passes. }
   objectives:
     - id: writes-back
       rto: 60s
@@ -27,7 +28,7 @@ spec:
       probes: [api-write]
       source: "Replace by your own; compact, defragment and disarm take well under a second for 32 MiB"
     - id: reads-never-gone
-      rto: 2s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [api-read]
       source: "Reads need no space"

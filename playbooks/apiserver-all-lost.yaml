@@ -15,6 +15,7 @@ spec:
   requires: { kubernetes: { apiServers: ">=3" } }
   parameters:
     hold: { type: duration, default: 10s, description: How long all of them stay down. }
+    namespace: { type: string, default: demo, find: app.namespace, description: Whose pods have to run on untouched. }
   objectives:
     - id: api-back
       rto: 60s
@@ -65,7 +66,7 @@ spec:
         within: 60s
       - lease-held: {}
         within: 60s
-      - pods-ready: { namespace: demo, unchanged: true }
+      - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
         within: 30s
       - workloads-available: {}
         within: 60s

@@ -16,14 +16,15 @@ spec:
   parameters:
     server: { type: string, default: one, description: "one, minority, or an API server's name." }
     hold: { type: duration, default: 10s, description: How long it stays down. }
+    rto: { type: duration, default: 3s, description: Longest interruption that passes. }
   objectives:
     - id: reads-through-the-front
-      rto: 3s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [api-read]
       source: "The load balancer's health-check window: two failed checks a second apart, each given a second"
     - id: writes-through-the-front
-      rto: 3s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [api-write]
       source: "As for reads"

@@ -16,9 +16,10 @@ spec:
   parameters:
     hold: { type: duration, default: 5s, description: How long the fault stays in. }
     flag: { type: string, default: /tmp/firedrill-maintenance.flag, description: The file that stands for the maintenance page. }
+    rto: { type: duration, default: 1s, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
-      rto: 1s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [etcd-write]
       source: "The flag has nothing to do with etcd, so nothing may stop"

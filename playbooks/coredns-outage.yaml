@@ -14,6 +14,10 @@ spec:
   requires: { kubernetes: { nodes: ">=1" } }
   parameters:
     hold: { type: duration, default: 5s, description: How long there is none. }
+    namespace: { type: string, default: kube-system, find: dns.namespace, description: Where DNS runs. }
+    name: { type: string, default: coredns, find: dns.name, description: The Deployment to watch. }
+    selector: { type: string, default: k8s-app=kube-dns, find: dns.selector, description: Labels of the DNS Deployment and its pods. }
+    service: { type: string, default: kube-dns, find: dns.service, description: The DNS Service. }
   objectives:
     - id: dns-back
       rto: 60s
@@ -21,7 +25,7 @@ spec:
       probes: [coredns]
       source: "Field practice: a crashed pod is back within a minute"
   probes:
-    coredns: { type: workload-ready, namespace: kube-system, name: coredns, every: 100ms, deadline: 1s }
+    coredns: { type: workload-ready, namespace: "${{ parameters.namespace }}", name: "${{ parameters.name }}", every: 100ms, deadline: 1s }
     api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
   steadyState:
     - api-ready: {}
@@ -35,6 +39,7 @@ spec:
   method:
     - name: Take CoreDNS away
       drill: coredns-outage
+      with: { namespace: "${{ parameters.namespace }}", selector: "${{ parameters.selector }}", service: "${{ parameters.service }}" }
       hold: ${{ parameters.hold }}
     - name: Bring it back
       undo: Take CoreDNS away

@@ -12,9 +12,11 @@ metadata:
   controls: [soc2:A1.3, iso27001:A.5.30, nist-800-53:CP-4]
 spec:
   requires: { etcd: { members: ">=3" } }
+  parameters:
+    rto: { type: duration, default: 2s, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
-      rto: 2s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [etcd-write]
       source: "Replace with your own: how long a write may wait during maintenance"

@@ -15,9 +15,10 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: duration, default: 5s, description: How long the fault stays in. }
+    rto: { type: duration, default: 1s, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
-      rto: 1s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [etcd-write]
       source: "No election is needed when a follower dies; 1 s is the deadline of one request"

@@ -15,9 +15,10 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: duration, default: 5s, description: How long the fault stays in. }
+    rto: { type: duration, default: 1s, description: Longest interruption that passes. }
   objectives:
     - id: writes-back
-      rto: 1s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [etcd-write]
       source: "A leader that gets SIGTERM hands over before it goes; hand-overs measured on two cores took 38 to 175 ms"

@@ -13,9 +13,11 @@ metadata:
   controls: [soc2:A1.3, iso27001:A.8.13, nist-800-53:CP-9(1)]
 spec:
   requires: { etcd: { members: ">=3" } }
+  parameters:
+    rto: { type: duration, default: 1s, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
-      rto: 1s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [etcd-write]
       source: "A snapshot is read from one member while it serves; 1 s is the deadline of one request"

@@ -18,9 +18,10 @@ spec:
     fsync: { type: string, default: 10ms, description: Highest p99 of writing to etcd's log. }
     commit: { type: string, default: 25ms, description: Highest p99 of writing to etcd's database. }
     stop: { type: string, default: 2s, description: The p99 of writing to etcd's log that ends the drill. }
+    rto: { type: duration, default: 1s, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
-      rto: 1s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [etcd-write]
       source: "No election is needed when a follower dies; 1 s is the deadline of one request"

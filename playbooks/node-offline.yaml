@@ -17,6 +17,8 @@ spec:
     node: { type: string, default: one, description: "one, or a node's name." }
     how: { type: string, default: kill, description: "kill or pause its kubelet." }
     hold: { type: duration, default: 45s, description: How long it stays silent after it was seen to be. }
+    namespace: { type: string, default: demo, find: app.namespace, description: Whose workloads are watched. }
+    name: { type: string, default: web, find: app.name, description: The Deployment to watch. }
   objectives:
     - id: workloads-back
       rto: 5m
@@ -28,7 +30,7 @@ spec:
       of: redundancyRestored
       source: "Replace by your own"
   probes:
-    workloads: { type: workload-ready, namespace: demo, name: web, kind: deployments, every: 500ms, deadline: 2s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", name: "${{ parameters.name }}", kind: deployments, every: 500ms, deadline: 2s }
     scheduling: { type: pod-schedulable, every: 2s, deadline: 3s }
     api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
   steadyState:
@@ -52,7 +54,7 @@ spec:
       hold: ${{ parameters.hold }}
     - name: Its pods run elsewhere
       check:
-        - workloads-available: { namespace: demo, name: web }
+        - workloads-available: { namespace: "${{ parameters.namespace }}", name: "${{ parameters.name }}" }
           within: 3m
     - name: Let it come back
       undo: Silence it

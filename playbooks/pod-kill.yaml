@@ -13,8 +13,8 @@ metadata:
 spec:
   requires: { kubernetes: { nodes: ">=1" } }
   parameters:
-    namespace: { type: string, default: demo, description: Where the pod is. }
-    selector: { type: string, default: app=web, description: Labels of the pods to pick from. }
+    namespace: { type: string, default: demo, find: app.namespace, description: Where the pod is. }
+    selector: { type: string, default: app=web, find: app.selector, description: Labels of the pods to pick from. }
   objectives:
     - id: pod-back
       rto: 60s

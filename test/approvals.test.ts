@@ -12,7 +12,7 @@ import { parsePlaybook } from "../src/playbook/parse.ts";
 import type { RunOptions } from "../src/runner/execute.ts";
 import { createJournal, readJournal } from "../src/runner/journal.ts";
 import { makePlan, planDigest } from "../src/runner/plan.ts";
-import { prepareRun } from "../src/runner/prepare.ts";
+import { prepareRun, spendApproval } from "../src/runner/prepare.ts";
 import { useApproval } from "../src/runner/used-approvals.ts";
 import { opened } from "../src/util/opened.ts";
 import { type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
@@ -104,10 +104,13 @@ async function prepared(approval: RunOptions["approval"], on = target) {
   };
   const journal = createJournal(join(dir, run, "events.jsonl"), 0, () => undefined);
   await using held = opened();
-  const refused = await prepareRun({ ...options, approvedPlan: good.plan, approval: approval ?? null }, run, journal, held, signal).then(
-    () => null,
-    (error: unknown) => (error as Error).message,
-  );
+  const approved = { ...options, approvedPlan: good.plan, approval: approval ?? null };
+  const refused = await prepareRun(approved, run, journal, held, signal)
+    .then(() => spendApproval(approved, run, journal))
+    .then(
+      () => null,
+      (error: unknown) => (error as Error).message,
+    );
   journal.close();
   expect(on.performed).toEqual([]);
   return { refused, events: readJournal(journal.file).events };

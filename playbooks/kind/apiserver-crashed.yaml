@@ -14,7 +14,7 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3" } }
   parameters:
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
   objectives:
     - id: through-the-front
       rto: 30s

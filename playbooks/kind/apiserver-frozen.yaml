@@ -15,7 +15,7 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3" } }
   parameters:
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
     hold: { type: duration, default: 15s, description: How long it hangs. }
   objectives:
     - id: through-the-front

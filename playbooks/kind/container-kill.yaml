@@ -14,8 +14,8 @@ spec:
   target: { type: kind, config: ci-small }
   requires: { kubernetes: { nodes: ">=2" } }
   parameters:
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
-    selector: { type: string, default: app=web, description: Label selector of the pods to pick one from. }
+    namespace: { type: string, default: demo, find: app.namespace, description: Whose workloads are watched. }
+    selector: { type: string, default: app=web, find: app.selector, description: Label selector of the pods to pick one from. }
   objectives:
     - id: container-back
       rto: 60s

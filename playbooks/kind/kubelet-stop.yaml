@@ -15,7 +15,7 @@ spec:
   target: { type: kind, config: ha }
   requires: { kubernetes: { nodes: ">=3" } }
   parameters:
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
     hold: { type: duration, default: 5s, description: How long it stays stopped after the node was seen to be lost. }
   objectives:
     - id: rescheduled

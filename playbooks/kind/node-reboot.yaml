@@ -15,7 +15,7 @@ spec:
   target: { type: kind, config: ha }
   requires: { kubernetes: { nodes: ">=3" } }
   parameters:
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
     node: { type: string, default: one, description: "one (a worker), one-control-plane, or a name." }
   objectives:
     - id: workloads-back

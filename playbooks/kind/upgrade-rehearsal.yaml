@@ -20,6 +20,7 @@ spec:
     nodes: { type: string, default: all, description: "first, control-planes or all." }
     afterwards: { type: string, default: keep, description: "keep the new version, or rollBack to rehearse the way back." }
     window: { type: duration, default: 30m, description: The change window that the whole upgrade has to fit in. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
   objectives:
     - id: api-availability
       availability: 99%
@@ -38,7 +39,7 @@ spec:
     api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
     api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
     etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    workloads: { type: workload-ready, namespace: demo, every: 1s, deadline: 3s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
   steadyState:
     - etcd-healthy: {}
       within: 30s

@@ -16,7 +16,7 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3", nodes: ">=5" } }
   parameters:
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
     hold: { type: duration, default: 20s, description: How long they are parted. }
   objectives:
     - id: api-unmoved

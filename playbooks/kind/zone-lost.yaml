@@ -16,7 +16,7 @@ spec:
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3", nodes: ">=5" } }
   parameters:
     zone: { type: string, default: topology.kubernetes.io/zone=a, description: "The zone's nodes, as a label selector." }
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
   objectives:
     - id: writes-back
       rto: 30s

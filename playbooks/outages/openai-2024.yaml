@@ -18,7 +18,7 @@ spec:
   requires: { kubernetes: { apiServers: ">=3" } }
   parameters:
     hold: { type: duration, default: 30s, description: How long they stay frozen. After some 80 s a kubelet restarts its API server. }
-    namespace: { type: string, default: demo, description: Whose pods have to run on untouched. }
+    namespace: { type: string, default: demo, find: app.namespace, description: Whose pods have to run on untouched. }
   objectives:
     - id: api-back
       rto: 2m

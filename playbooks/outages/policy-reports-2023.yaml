@@ -22,6 +22,7 @@ spec:
     kubernetes: {}
   parameters:
     hold: { type: duration, default: 10s, description: How long etcd stays full. Give your alerts time to fire. }
+    rto: { type: duration, default: 2s, description: Longest interruption that passes. }
   objectives:
     - id: writes-back
       rto: 10m
@@ -29,7 +30,7 @@ spec:
       probes: [api-write]
       source: "Replace with your own: how long nothing can be created, and no lease renewed"
     - id: reads-never-gone
-      rto: 2s
+      rto: ${{ parameters.rto }}
       of: serviceRestored
       probes: [api-read]
       source: "Reads need no space"

@@ -17,7 +17,7 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3", nodes: ">=5" } }
   parameters:
-    namespace: { type: string, default: demo, description: Whose workloads are watched. }
+    namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
     hold: { type: duration, default: 60s, description: How long the worker has no API before its pods are looked for. Longer than the node monitor's grace period. }
   objectives:
     - id: pods-replaced

@@ -17,6 +17,10 @@ spec:
   requires: { kubernetes: { nodes: ">=1" } }
   parameters:
     hold: { type: duration, default: 2m, description: How long DNS stays down. Give your alerts time to fire. }
+    namespace: { type: string, default: kube-system, find: dns.namespace, description: Where DNS runs. }
+    name: { type: string, default: coredns, find: dns.name, description: The Deployment to watch. }
+    selector: { type: string, default: k8s-app=kube-dns, find: dns.selector, description: Labels of the DNS Deployment and its pods. }
+    service: { type: string, default: kube-dns, find: dns.service, description: The DNS Service. }
   objectives:
     - id: pods-replaced
       rto: 60s
@@ -31,7 +35,7 @@ spec:
       step: Keep DNS down
       source: "Replace with your own: how long your services live without DNS. Zalando's shop returned errors for over an hour"
   probes:
-    dns-pods: { type: workload-ready, namespace: kube-system, name: coredns, every: 100ms, deadline: 1s }
+    dns-pods: { type: workload-ready, namespace: "${{ parameters.namespace }}", name: "${{ parameters.name }}", every: 100ms, deadline: 1s }
     api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
   steadyState:
     - api-ready: {}
@@ -45,14 +49,15 @@ spec:
   method:
     - name: Kill every DNS pod at once
       drill: pod-kill
-      with: { namespace: kube-system, selector: k8s-app=kube-dns, pods: all }
+      with: { namespace: "${{ parameters.namespace }}", selector: "${{ parameters.selector }}", pods: all }
       hold: 2s
     - name: Kubernetes has replaced the DNS pods
       check:
-        - workloads-available: { namespace: kube-system, name: coredns }
+        - workloads-available: { namespace: "${{ parameters.namespace }}", name: "${{ parameters.name }}" }
           within: 60s
     - name: Keep DNS down
       drill: coredns-outage
+      with: { namespace: "${{ parameters.namespace }}", selector: "${{ parameters.selector }}", service: "${{ parameters.service }}" }
       hold: ${{ parameters.hold }}
     - name: Repair DNS
       undo: Keep DNS down

@@ -28,15 +28,3 @@ export function serversFor(kube: KubeClient, through: string): readonly (string 
     ? [through]
     : { unknown: say`there is no API server "${through}"; there are ${kube.servers.join(", ")}` };
 }
-
-/** Where a check looked: "in namespace "shop" with app=web". */
-export function placeText(picked: {
-  readonly namespace?: string | undefined;
-  readonly selector?: string | undefined;
-  readonly name?: string | undefined;
-}): Message {
-  const { namespace, selector, name } = picked;
-  const where: Message = namespace === undefined ? say`in any namespace` : say`in namespace "${namespace}"`;
-  const selected: Message = selector === undefined ? where : say`${where} with ${selector}`;
-  return name === undefined ? selected : say`${selected} named "${name}"`;
-}

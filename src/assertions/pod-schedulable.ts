@@ -3,6 +3,7 @@ import { defineAssertion } from "../core/assertion.ts";
 import { canaryMeta, canaryPodSpec } from "../core/canaries.ts";
 import { SCHEDULE_PODS } from "../core/canary-permissions.ts";
 import { conditionOf, type Pod } from "../core/kube-objects.ts";
+import { noNodeForCanaries } from "../core/obstacles.ts";
 import { CANARY_NAMESPACE } from "../core/permission.ts";
 import { recorded } from "../core/recorded.ts";
 import { namespaceForPods, refusedByRules } from "../core/run-namespace.ts";
@@ -23,6 +24,7 @@ export const podSchedulable = defineAssertion({
   title: "A pod gets a node",
   summary: "Creates a small pod in the run's own namespace, waits until a node is assigned to it, and removes it.",
   needs: ["kube"],
+  obstacle: noNodeForCanaries,
   params: z.strictObject({}),
   permissions: () => [
     ...SCHEDULE_PODS,

@@ -2,12 +2,13 @@ import { z } from "zod";
 import { defineAssertion, remembered } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube.ts";
 import { conditionOf, isPodHealthy, objectName, type Pod } from "../core/kube-objects.ts";
+import { placeText } from "../core/obstacles.ts";
 import { recorded } from "../core/recorded.ts";
 import { isOurs } from "../core/run-namespace.ts";
 import { joinTexts, some } from "../text/lists.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { isObject, type Json } from "../util/json.ts";
-import { placeText, withKube } from "./kube-look.ts";
+import { withKube } from "./kube-look.ts";
 
 const ID = "pods-ready";
 
@@ -28,6 +29,8 @@ export const podsReady = defineAssertion({
       .describe("They are the very pods of the start of the run, and no container was restarted: nothing touched them."),
   }),
   permissions: ({ namespace }) => [{ verbs: ["list"], on: "pods", namespace, purpose: say`see whether pods are ready` }],
+  obstacle: async (kube, params, signal) =>
+    (await pick(kube, params, signal)).length > 0 ? null : say`there are no pods ${placeText(params)}; name pods that exist`,
   remember: async ({ target, signal }, params): Promise<Json> => {
     if (!params.unchanged || target.kube === null) return null;
     return Object.fromEntries((await pick(target.kube, params, signal)).map((pod) => [objectName(pod), identityOf(pod)]));

@@ -1,13 +1,25 @@
 import { z } from "zod";
-import { defineAssertion } from "../core/assertion.ts";
+import { type CheckContext, defineAssertion } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube.ts";
-import { type KubeObject, objectName } from "../core/kube-objects.ts";
+import { isPodHealthy, objectName, type Pod } from "../core/kube-objects.ts";
+import { kubeStatusOf } from "../core/kube-status.ts";
+import { missingWorkloads, placeText } from "../core/obstacles.ts";
 import { recorded } from "../core/recorded.ts";
-import { isOurs } from "../core/run-namespace.ts";
-import { isWhole, standingOf, WORKLOAD_KINDS, type WorkloadKind, type WorkloadStanding } from "../core/workload-standing.ts";
+import {
+  cappedByPods,
+  countPodsPermission,
+  countReadyPods,
+  isWhole,
+  listWorkloads,
+  standingOf,
+  WORKLOAD_KINDS,
+  type WorkloadQuery,
+  type WorkloadStanding,
+} from "../core/workload-standing.ts";
 import { some } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
-import { placeText, withKube } from "./kube-look.ts";
+import { groupBy } from "../util/group-by.ts";
+import { withKube } from "./kube-look.ts";
 
 interface Named extends WorkloadStanding {
   readonly name: string;
@@ -29,12 +41,14 @@ export const workloadsAvailable = defineAssertion({
       .default([...WORKLOAD_KINDS])
       .describe("Which kinds to look at."),
   }),
-  permissions: ({ namespace, kinds }) =>
-    kinds.map((on) => ({ verbs: ["list"], on, namespace, purpose: say`see whether workloads are available` })),
+  permissions: ({ namespace, kinds }) => [
+    ...kinds.map((on) => ({ verbs: ["list"] as const, on, namespace, purpose: say`see whether workloads are available` })),
+    countPodsPermission(["list"], namespace),
+  ],
+  obstacle: missingWorkloads,
   check: (context, { namespace, name, kinds }) =>
     withKube(context, async (kube) => {
-      const lists = await Promise.all(kinds.map((kind) => standings(kube, kind, namespace, context.signal)));
-      const all = lists.flat().filter((one) => name === undefined || one.name.endsWith(`/${name}`));
+      const all = await standings(kube, { kinds, namespace, name }, context);
       if (all.length === 0)
         return {
           ok: false,
@@ -50,14 +64,30 @@ export const workloadsAvailable = defineAssertion({
     }),
 });
 
-async function standings(
+async function standings(kube: KubeClient, query: WorkloadQuery, { baseline, signal }: CheckContext): Promise<readonly Named[]> {
+  const found = await listWorkloads(kube, query, signal);
+  // Only a good status after a fault needs a second source.
+  const isDoubted = baseline !== null && found.every(({ kind, object }) => isWhole(standingOf(kind, object)));
+  const pods = isDoubted ? await readyPods(kube, query, signal) : null;
+  return found.map(({ kind, object }) => {
+    const ready = pods && countReadyPods((pods.get(object.metadata.namespace) ?? []).map(({ metadata }) => metadata.labels ?? {}));
+    return { name: objectName(object), ...cappedByPods(standingOf(kind, object), ready) };
+  });
+}
+
+/** By namespace; null for a user who may not list them. */
+async function readyPods(
   kube: KubeClient,
-  kind: WorkloadKind,
-  namespace: string | undefined,
+  { namespace }: WorkloadQuery,
   signal: AbortSignal,
-): Promise<readonly Named[]> {
-  const { items } = await kube.list<KubeObject>(kind, namespace === undefined ? {} : { namespace }, signal);
-  return items.filter((object) => !isOurs(object)).map((one) => ({ name: objectName(one), ...standingOf(kind, one) }));
+): Promise<ReadonlyMap<string | undefined, readonly Pod[]> | null> {
+  try {
+    const { items } = await kube.list<Pod>("pods", namespace === undefined ? {} : { namespace }, signal);
+    return groupBy(items.filter(isPodHealthy), ({ metadata }) => metadata.namespace);
+  } catch (error) {
+    if (kubeStatusOf(error)?.code === 403) return null;
+    throw error;
+  }
 }
 
 function standingText({ name, available, desired, observed }: Named): Message {

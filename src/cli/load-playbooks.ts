@@ -1,5 +1,8 @@
+import { errorText } from "../core/errors.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
+import { type Target } from "../core/target.ts";
 import type { PlaybookTexts } from "../playbook/read.ts";
+import { say, type Text } from "../text/say.ts";
 import { packageFile } from "../util/package-files.ts";
 import type { Io } from "./io.ts";
 
@@ -14,6 +17,11 @@ export async function readNamedPlaybooks(io: Io, names: readonly string[]): Prom
   return read;
 }
 
+export interface LoadedPlaybook extends Playbook {
+  /** The same text with more parameters set; null when it is not valid with them. */
+  readonly withValues?: (values: Readonly<Record<string, string>>) => Promise<Playbook | null>;
+}
+
 /** Reads and checks every playbook named; prints all problems of all of them and gives null when there is any. */
 export async function loadPlaybooks(
   io: Io,
@@ -21,7 +29,7 @@ export async function loadPlaybooks(
   registry: Registry,
   set: Readonly<Record<string, string>>,
   json: boolean,
-): Promise<readonly Playbook[] | null> {
+): Promise<readonly LoadedPlaybook[] | null> {
   const [read, { parsePlaybook }, { renderProblems }, { withFiles }] = await Promise.all([
     readNamedPlaybooks(io, names),
     import("../playbook/parse.ts"),
@@ -30,15 +38,42 @@ export async function loadPlaybooks(
   ]);
   const problems = [...read.problems];
   const sources = new Map<string, string>();
-  const playbooks: Playbook[] = [];
+  const playbooks: LoadedPlaybook[] = [];
   for (const { file, text, sha256 } of read.files) {
     sources.set(file, text);
-    const parsed = await withFiles(parsePlaybook(text, file, registry, { set }), io.cwd, io.interrupted);
+    const parse = (values = {}): ReturnType<typeof withFiles> =>
+      withFiles(parsePlaybook(text, file, registry, { set: { ...set, ...values } }), io.cwd, io.interrupted);
+    const withValues: LoadedPlaybook["withValues"] = async (values) => {
+      const again = await parse(values);
+      return "problems" in again ? null : { ...again.playbook, sha256 };
+    };
+    const parsed = await parse();
     if ("problems" in parsed) problems.push(...parsed.problems);
-    else playbooks.push({ ...parsed.playbook, sha256 });
+    else playbooks.push({ ...parsed.playbook, sha256, withValues });
   }
   if (problems.length === 0) return playbooks;
   if (json) io.stdout.write(problems.map((problem) => `${JSON.stringify({ type: "problem", ...problem })}\n`).join(""));
   else io.stderr.write(renderProblems(problems, sources, io.color));
   return null;
+}
+
+/** The playbook with its `find` parameters looked up on the target. */
+export async function fitToTarget(
+  playbook: LoadedPlaybook,
+  { kube }: Target,
+  tell: (text: Text) => void,
+  signal: AbortSignal,
+): Promise<Playbook> {
+  if (playbook.lookups === undefined || kube === null) return playbook;
+  const { lookUp } = await import("../runner/look-up.ts");
+  // The guards that follow say what is wrong with the API, and put the attempt into the ledger.
+  const found = await lookUp(playbook.lookups, kube, signal).catch((error: unknown): Readonly<Record<string, string>> => {
+    tell(say`could not look up parameters, so their defaults apply: ${errorText(error)}`);
+    return {};
+  });
+  const pairs = Object.entries(found).map(([name, value]) => `${name}=${value}`);
+  const fitted = pairs.length === 0 ? null : await playbook.withValues?.(found);
+  if (fitted == null) return playbook;
+  tell(say`found on the cluster: ${pairs.join(" ")}; choose others with --set`);
+  return fitted;
 }

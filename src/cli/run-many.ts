@@ -19,13 +19,14 @@ import { freshSeed } from "../util/random.ts";
 import { version } from "../util/version.ts";
 import { judgeApproval } from "./approval-options.ts";
 import type { Io } from "./io.ts";
+import { fitToTarget, type LoadedPlaybook } from "./load-playbooks.ts";
 import { openProgress } from "./progress.ts";
 import { specFor } from "./target-spec.ts";
 import { type TargetRequest, useTarget } from "./use-target.ts";
 import { webhooksFor } from "./webhooks.ts";
 
 export interface RunManyOptions {
-  readonly playbooks: readonly Playbook[];
+  readonly playbooks: readonly LoadedPlaybook[];
   readonly registry: Registry;
   readonly target: TargetRequest;
   readonly wishes: TargetWishes;
@@ -73,7 +74,7 @@ export async function runMany(io: Io, options: RunManyOptions): Promise<readonly
 }
 
 interface Group {
-  readonly playbooks: readonly Playbook[];
+  readonly playbooks: readonly LoadedPlaybook[];
   /** Null where the target is named and nothing is made. */
   readonly spec: TargetSpec | null;
 }
@@ -168,7 +169,7 @@ async function healthBetween(io: Io, target: Target, progress: Progress): Promis
 
 async function runOnce(
   io: Io,
-  playbook: Playbook,
+  playbook: LoadedPlaybook,
   target: Target,
   options: RunManyOptions,
   progress: Progress,
@@ -178,7 +179,7 @@ async function runOnce(
   const seed = options.seed === undefined ? freshSeed() : options.seed + index - 1;
   const result = await runPlaybook(
     {
-      playbook,
+      playbook: await fitToTarget(playbook, target, (text) => progress.line({ kind: "warn", text }), io.interrupted),
       registry: options.registry,
       target,
       home: io.home,

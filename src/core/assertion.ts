@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import type { Text } from "../text/say.ts";
 import { isObject, type Json, stableStringify } from "../util/json.ts";
+import { type FindObstacle } from "./obstacles.ts";
 import type { Permission } from "./permission.ts";
 import type { FromMessage } from "./recorded.ts";
 import type { Capability, Target } from "./target.ts";
@@ -54,6 +55,7 @@ export interface AssertionSpec<P extends z.ZodObject> {
   readonly remember?: (context: CheckContext, params: z.output<P>) => Promise<Json>;
   /** Starts looking when the run begins and goes on until its end, for what must hold at every instant; `check` gets what was `followed`. */
   readonly follow?: (context: CheckContext, params: z.output<P>) => Promise<Following>;
+  readonly obstacle?: FindObstacle<z.output<P>>;
   /** Looks once. A member that is down is a finding, not an error. */
   readonly check: (context: CheckContext, params: z.output<P>) => Promise<Finding>;
 }
@@ -68,6 +70,7 @@ export interface Assertion {
   readonly stops: z.ZodObject | null;
   readonly permissions: (params: Readonly<Record<string, unknown>>) => readonly Permission[];
   readonly bind: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Finding>;
+  readonly obstacle: FindObstacle;
   /** Absent when the assertion compares with nothing. */
   readonly remember?: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Json>;
   /** Absent when the assertion looks only when it is asked. */
@@ -85,6 +88,7 @@ export function defineAssertion<P extends z.ZodObject>(spec: AssertionSpec<P>): 
     readsAll: spec.readsAll === true,
     stops: spec.stops ?? null,
     permissions: (raw) => spec.permissions?.(spec.params.parse(raw)) ?? [],
+    obstacle: async (kube, raw, signal) => (await spec.obstacle?.(kube, spec.params.parse(raw), signal)) ?? null,
     bind: (raw) => {
       const params = spec.params.parse(raw);
       return (context) => spec.check(context, params);

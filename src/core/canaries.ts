@@ -1,7 +1,7 @@
 // What Firedrill itself creates in a cluster to see whether it works: where that lives and what it looks like. By default it complies with the
 // Pod Security Standard "restricted" and has limits; a playbook adds what the cluster's policies ask for.
 import { type KubeClient, RUN_LABEL, runLabel, runNamespace } from "./kube.ts";
-import type { KubeMeta } from "./kube-objects.ts";
+import { type KubeMeta, type Toleration } from "./kube-objects.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -19,6 +19,7 @@ export interface CanarySpec {
   readonly labels: Texts;
   readonly annotations: Texts;
   readonly resources: PodResources;
+  readonly tolerations?: readonly Toleration[];
 }
 
 /** With the image that pods get. */
@@ -71,6 +72,10 @@ export function restrictedPod(name: string, image: string, resources?: Partial<P
 
 /** The spec of a canary's pod. */
 export function canaryPodSpec(kube: Pick<KubeClient, "canaries">): Readonly<Record<string, unknown>> {
-  const { image, resources } = canariesOf(kube);
-  return { terminationGracePeriodSeconds: 0, ...restrictedPod("pause", image, resources) };
+  const { image, resources, tolerations } = canariesOf(kube);
+  return {
+    terminationGracePeriodSeconds: 0,
+    ...restrictedPod("pause", image, resources),
+    ...(tolerations === undefined ? {} : { tolerations }),
+  };
 }

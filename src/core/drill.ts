@@ -82,6 +82,8 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly takesSnapshot?: true;
   /** It restores a backup: passed, it shows that one can be. */
   readonly restoresBackup?: true;
+  /** It may bring workloads or nodes that the plan can't see yet. */
+  readonly addsObjects?: true;
   readonly params: P;
   /** What counts as evidence that it happened, for the docs. */
   readonly effect: string;
@@ -112,6 +114,7 @@ export interface Drill {
   readonly blastRadius: BlastRadius;
   readonly takesSnapshot: boolean;
   readonly restoresBackup: boolean;
+  readonly addsObjects: boolean;
   readonly params: z.ZodObject;
   readonly effect: string;
   readonly undoes: string;
@@ -139,6 +142,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
     blastRadius: spec.blastRadius,
     takesSnapshot: spec.takesSnapshot === true,
     restoresBackup: spec.restoresBackup === true,
+    addsObjects: spec.addsObjects === true,
     params: spec.params,
     effect: spec.effect,
     undoes: spec.undoes,

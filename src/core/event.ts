@@ -94,6 +94,11 @@ export type EventBody =
   | { readonly type: "deadman.disarmed"; readonly data: { readonly step: string; readonly id: string; readonly hadFired: boolean } }
   | { readonly type: "act"; readonly data: Act }
   | { readonly type: "step.injected"; readonly data: { readonly step: string; readonly faultAtMs: number } }
+  /** Something else ended the fault before its undo; `atMs` is when that was first seen. */
+  | {
+      readonly type: "fault.ended";
+      readonly data: FromMessage & { readonly step: string; readonly atMs: number; readonly because: string };
+    }
   | {
       readonly type: "effect.checked";
       readonly data: FromMessage & {

@@ -5,6 +5,7 @@ import type { Assertion } from "./assertion.ts";
 import type { CanarySpec } from "./canaries.ts";
 import type { Drill } from "./drill.ts";
 import type { Environment } from "./environment.ts";
+import { type Lookup } from "./findable.ts";
 import type { ObjectiveSpec } from "./objective.ts";
 import type { ProbeKind, ProbeSpec } from "./probe.ts";
 
@@ -88,6 +89,8 @@ export interface Playbook {
   readonly parameters: Readonly<
     Record<string, { readonly type: string; readonly value: Json; readonly default: Json; readonly description: string | null }>
   >;
+  /** Parameters with `find`; absent where there are none. */
+  readonly lookups?: readonly Lookup[];
   readonly requires: {
     readonly members: { readonly op: ">=" | "="; readonly count: number } | null;
     readonly etcdVersion: string | null;

@@ -2,6 +2,7 @@
 export interface PodTemplate {
   readonly metadata?: { readonly labels?: Readonly<Record<string, string>> };
   readonly spec?: {
+    readonly containers?: readonly { readonly image?: string; readonly command?: readonly string[]; readonly args?: readonly string[] }[];
     readonly nodeSelector?: Readonly<Record<string, string>>;
     readonly affinity?: { readonly nodeAffinity?: { readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector } };
   };

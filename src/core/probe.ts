@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { type FindObstacle } from "./obstacles.ts";
 import type { Permission } from "./permission.ts";
 import type { Capability } from "./target.ts";
 
@@ -20,6 +21,7 @@ export interface ProbeKind {
   readonly writes?: number;
   /** What its shots ask of the Kubernetes API, with its own parameters as parsed. Absent: nothing. */
   readonly permissions?: (params: Readonly<Record<string, unknown>>) => readonly Permission[];
+  readonly obstacle?: FindObstacle;
   /** Own parameters, besides `every` and `deadline`. */
   readonly params: z.ZodObject;
 }

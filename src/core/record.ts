@@ -90,6 +90,8 @@ export interface StepResult<Words = string> {
   readonly repairStartedAtMs: number | null;
   /** When it was undone or settled. */
   readonly repairedAtMs: number | null;
+  /** When something else ended the fault; absent where it lasted. */
+  readonly endedEarlyAtMs?: number;
   /** `atMs`: when it was checked, ms since run start. */
   readonly effect: {
     readonly proved: boolean;

@@ -41,6 +41,8 @@ interface Problem {
   /** Null: the API as such. */
   readonly server: string | null;
   readonly text: Message;
+  /** It could not be asked, which says nothing about its cache. */
+  readonly unanswered?: true;
 }
 
 /** Looks at all API servers; what is wrong is a finding, and so is an API server that cannot be asked. */
@@ -48,12 +50,14 @@ export async function checkWatchCaches(
   kube: KubeClient,
   options: WatchFreshOptions,
   signal: AbortSignal,
-): Promise<{ readonly ok: boolean; readonly observed: string } & FromMessage> {
+): Promise<{ readonly ok: boolean; readonly observed: string; readonly unanswered?: true } & FromMessage> {
   if (kube.servers.length === 0) return { ok: false, ...recorded("observed", say`no API server is known by name, so none can be asked`) };
   const compared = await compareAll(kube, options, signal);
   const canary = options.canary ? await deliver(kube, options, compared.versions, signal) : { problems: [], tookMs: 0 };
   const problems = [...compared.problems, ...canary.problems];
-  if (problems.length > 0) return { ok: false, ...recorded("observed", problemsText(problems)) };
+  const isUnanswered = problems.every(({ unanswered }) => unanswered === true);
+  if (problems.length > 0)
+    return { ok: false, ...(isUnanswered ? { unanswered: true } : {}), ...recorded("observed", problemsText(problems)) };
   const [servers, resources] = [kube.servers.join(", "), options.resources.join(", ")];
   const seen: Message = say`the caches of ${servers} hold the ${resources} (${compared.objects} objects) that are stored`;
   return {
@@ -102,7 +106,8 @@ async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: 
         })),
       );
       const answered = caches.flatMap(({ server, list }) => (list.ok ? [{ server, ...list.value }] : []));
-      for (const { server, list } of caches) if (!list.ok) problems.push({ server, text: say`does not give its ${resource}: ${list.why}` });
+      for (const { server, list } of caches)
+        if (!list.ok) problems.push({ server, unanswered: true, text: say`does not give its ${resource}: ${list.why}` });
       for (const { server, resourceVersion } of answered)
         versions.set(server, Math.max(versions.get(server) ?? 0, versionNumber(resourceVersion)));
       const all = answered.map(({ items }) => items);
@@ -152,7 +157,8 @@ async function deliver(
   const opened = new Set<string>();
   const delivered = new Map<string, number>();
   const ready = await attempt(ensureNamespace(kube, runId, signal), signal);
-  if (!ready.ok) return { problems: [{ server: null, text: say`there is no namespace for a ConfigMap: ${ready.why}` }], tookMs: 0 };
+  if (!ready.ok)
+    return { problems: [{ server: null, unanswered: true, text: say`there is no namespace for a ConfigMap: ${ready.why}` }], tookMs: 0 };
   const namespace = ready.value;
   using _watches = together(
     kube.servers.map((server) =>
@@ -172,7 +178,8 @@ async function deliver(
     kube.create<KubeObject>("configmaps", { metadata: canaryMeta(kube, name, runId) }, { namespace }, signal),
     signal,
   );
-  if (!created.ok) return { problems: [{ server: null, text: say`no ConfigMap can be written: ${created.why}` }], tookMs: 0 };
+  if (!created.ok)
+    return { problems: [{ server: null, unanswered: true, text: say`no ConfigMap can be written: ${created.why}` }], tookMs: 0 };
   try {
     for (let written = 1; written <= CANARY_WRITES; written += 1) {
       if (await holdsWithin(CANARY_WAIT_MS, () => [...opened].every((server) => delivered.has(server)), signal)) break;
@@ -192,7 +199,8 @@ async function deliver(
       storedAt > 0 && version > storedAt
         ? [{ server, text: say`its cache is at version ${version}, which is after ${storedAt} that etcd has only now reached` }]
         : [];
-    if (!opened.has(server)) return [...ahead, { server, text: say`no watch opened within ${formatDuration(WATCH_OPEN_MS)}` }];
+    if (!opened.has(server))
+      return [...ahead, { server, unanswered: true, text: say`no watch opened within ${formatDuration(WATCH_OPEN_MS)}` }];
     if (delivered.has(server)) return ahead;
     return [
       ...ahead,

@@ -24,6 +24,7 @@ export interface StepFacts {
   readonly settledAtMs: number | null;
   /** When the playbook began to undo what had been settled. */
   readonly reopenedAtMs: number | null;
+  readonly endedEarly?: Data<"fault.ended">;
   readonly finished: (Data<"step.finished"> & { readonly atMs: number }) | null;
   readonly acts: readonly Act[];
 }
@@ -220,10 +221,12 @@ export function collect(events: Iterable<RunEvent>): Collected {
   };
 }
 
-type StepEvent = RunEvent & Extract<EventBody, { type: `step.${string}` | `deadman.${string}` | "effect.checked" | "act" }>;
+type StepEvent = RunEvent & Extract<EventBody, { type: `step.${string}` | `deadman.${string}` | "effect.checked" | "fault.ended" | "act" }>;
 
 function isStepEvent(event: RunEvent): event is StepEvent {
-  return event.type.startsWith("step.") || event.type.startsWith("deadman.") || event.type === "effect.checked" || event.type === "act";
+  return (
+    event.type.startsWith("step.") || event.type.startsWith("deadman.") || ["effect.checked", "fault.ended", "act"].includes(event.type)
+  );
 }
 
 function stepOf(steps: Map<string, DraftStep>, id: string): DraftStep {
@@ -277,6 +280,9 @@ function noteStep(step: DraftStep, event: StepEvent): void {
       break;
     case "step.settled":
       step.settledAtMs = event.atMs;
+      break;
+    case "fault.ended":
+      step.endedEarly = event.data;
       break;
     case "step.reopened":
       step.reopenedAtMs = event.atMs;

@@ -234,6 +234,13 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
   } else if (!closing.finished) reasons.push(say`The run did not finish: its journal stops in the middle.`);
   const faults = collected.steps.filter((step) => injectedAt(step) !== null);
   for (const step of faults) {
+    if (step.endedEarly !== undefined) {
+      const { atMs, because, message } = step.endedEarly;
+      const lasted = formatDuration(atMs - (injectedAt(step) ?? 0));
+      reasons.push(
+        say`The fault of "${known(nameOf(step, collected))}" ended early, after ${lasted}: ${recordedText(because, message)}. Pause whatever did that (an autoscaler, GitOps, a person) and run the drill again.`,
+      );
+    }
     if (step.effect?.proved === true || step.effect?.failed === true) continue;
     const name = known(nameOf(step, collected));
     reasons.push(

@@ -99,6 +99,7 @@ function faultWindows(collected: Collected): readonly FaultWindow[] {
       members: collected.plan?.target.members.length ?? 0,
       effectProved: step.effect?.proved === true,
       ...(step.effect?.failed === true ? { isIncomplete: true } : {}),
+      ...(step.endedEarly === undefined ? {} : { endedEarly: true }),
       repairsAtMs: repairs.filter((repairAtMs) => repairAtMs !== null).toSorted((x, y) => x - y),
     };
   });
@@ -134,6 +135,7 @@ export function foldSteps(collected: Collected, evidence: Evidence): readonly St
       faultAtMs: faultAt(step),
       repairStartedAtMs: window?.repairsAtMs[0] ?? undone?.startedAtMs ?? null,
       repairedAtMs,
+      ...(step.endedEarly === undefined ? {} : { endedEarlyAtMs: step.endedEarly.atMs }),
       effect: step.effect,
       undo: undone === null ? null : { verified: undone.verified, because: recordedText(undone.because, undone.message) },
       acts: step.acts,

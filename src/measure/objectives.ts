@@ -102,8 +102,11 @@ function judgePromise(spec: ObjectiveSpec, evidence: Evidence, sentinel: Sentine
       return onlyIfProved(judgeRpo(spec.promise, sentinel), window);
     case "availability":
       return onlyIfProved(judgeShare(spec, spec.promise.atLeast, window, evidence), window);
-    case "detection":
-      return onlyIfProved(judgeDetection(spec.promise, window, evidence), window, "missed");
+    case "detection": {
+      const judged = judgeDetection(spec.promise, window, evidence);
+      // An alert may have stayed silent only because the fault was too short.
+      return window.endedEarly === true ? cutShort(judged) : onlyIfProved(judged, window, "missed");
+    }
   }
 }
 
@@ -250,6 +253,7 @@ function judgeShare(spec: ObjectiveSpec, atLeast: number, window: FaultWindow, e
 
 /** Without a proved effect nothing was shown to survive it; how long service was away then says nothing about this fault either. */
 function onlyIfProved(judged: Judged, window: FaultWindow, ...alsoVoid: readonly Verdict[]): Judged {
+  if (window.endedEarly === true && judged.verdict === "met") return cutShort(judged);
   if (window.effectProved || (judged.verdict !== "met" && !alsoVoid.includes(judged.verdict))) return judged;
   return {
     ...judged,
@@ -259,6 +263,10 @@ function onlyIfProved(judged: Judged, window: FaultWindow, ...alsoVoid: readonly
         ? say`The step was not completed, so this was not judged.`
         : say`The fault was not confirmed, so nothing was measured.`,
   };
+}
+
+function cutShort(judged: Judged): Judged {
+  return { ...judged, verdict: "inconclusive", because: say`The fault ended early, so this was not judged.` };
 }
 
 function unmeasured(because: Text): Judged {

@@ -38,6 +38,8 @@ export interface FaultWindow extends Fault {
   readonly effectProved: boolean;
   /** It was carried out and did not get to its end. */
   readonly isIncomplete?: true;
+  /** Something else ended the fault before its undo. */
+  readonly endedEarly?: true;
   /** When undo or the recovery procedure started, ascending. */
   readonly repairsAtMs: readonly number[];
 }

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { duration, memberSelector, size } from "../core/fields.ts";
+import { FINDABLE, type Lookup } from "../core/findable.ts";
 import type { Playbook } from "../core/playbook.ts";
 import { isObject } from "../util/json.ts";
 import { type ParameterValue, type ParameterValues, parameterHint } from "./expression.ts";
@@ -36,12 +37,18 @@ export const PARAMETER_TYPES = {
 type ParameterTypeName = keyof typeof PARAMETER_TYPES;
 const TYPE_NAMES = Object.keys(PARAMETER_TYPES) as readonly ParameterTypeName[];
 
+const find = z
+  .enum(FINDABLE)
+  .optional()
+  .meta({ description: "Looked up on the cluster when the default fits nothing there and --set gives no value." });
+
 /** One parameter's declaration for a type, in the form the JSON Schema needs: `default` has the type's own schema. */
 export function parameterSchema(type: ParameterTypeName): z.ZodObject {
   return z.strictObject({
     type: z.literal(type).meta({ description: PARAMETER_TYPES[type].description }),
     default: PARAMETER_TYPES[type].value.meta({ description: "Used unless --set gives another value." }),
     description: z.string().optional().meta({ description: "What it is for; shown with the playbook." }),
+    ...(type === "string" ? { find } : {}),
   });
 }
 
@@ -52,16 +59,19 @@ const anyParameter = z.strictObject({
   type: z.enum(TYPE_NAMES).meta({ description: "What kind of value it takes." }),
   default: z.unknown().refine((value) => value !== undefined && value !== null, { error: "a parameter needs a default" }),
   description: z.string().optional(),
+  find,
 });
 
 export interface Parameters {
   readonly declared: Playbook["parameters"];
   readonly values: ParameterValues;
+  readonly lookups: readonly Lookup[];
 }
 
 /** Reads `spec.parameters` and the overrides of `--set`. Problems go to the judge; a wrong parameter has the value undefined. */
 export function readParameters(raw: unknown, set: Readonly<Record<string, string>>, judge: Judge, reportSet: Report): Parameters {
   const declared: Record<string, Playbook["parameters"][string]> = {};
+  const lookups: Lookup[] = [];
   const values = new Map<string, ParameterValue | undefined>();
   for (const [name, entry] of isObject(raw) ? Object.entries(raw) : []) {
     const path = ["spec", "parameters", name];
@@ -79,6 +89,15 @@ export function readParameters(raw: unknown, set: Readonly<Record<string, string
     const override = Object.hasOwn(set, name) ? set[name] : undefined;
     const value = override === undefined ? byDefault : overridden(name, override, shape.type, reportSet);
     values.set(name, value);
+    if (shape.find !== undefined && shape.type !== "string")
+      judge.report({
+        code: "bad-parameter",
+        message: `"${name}" has find, which gives a string`,
+        hint: "set type: string",
+        path: [...path, "find"],
+      });
+    else if (shape.find !== undefined)
+      lookups.push({ parameter: name, find: shape.find, value: String(value), isSet: override !== undefined });
     declared[name] = { type: shape.type, value: value ?? byDefault, default: byDefault, description: shape.description ?? null };
   }
   for (const name of Object.keys(set)) {
@@ -86,7 +105,7 @@ export function readParameters(raw: unknown, set: Readonly<Record<string, string
       reportSet({ code: "unknown-parameter", message: `no parameter "${name}"`, hint: parameterHint(name, values), path: [name] });
     }
   }
-  return { declared, values };
+  return { declared, values, lookups };
 }
 
 function overridden(name: string, text: string, typeName: ParameterTypeName, reportSet: Report): ParameterValue | undefined {

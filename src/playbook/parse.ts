@@ -122,6 +122,7 @@ function readDocument(
     files,
     sentinel,
     parameters: parameters.declared,
+    ...(parameters.lookups.length === 0 ? {} : { lookups: parameters.lookups }),
     after: { ...afterTimes(shape), expect: end },
   };
 }

@@ -23,6 +23,17 @@ const quantities = (what: string): z.ZodType<Record<string, string>> =>
     .default({})
     .meta({ description: what, examples: [{ cpu: "10m", memory: "32Mi" }] });
 
+const toleration = z
+  .strictObject({
+    key: z.string().min(1).exactOptional().describe("The taint's key; without it, every taint."),
+    operator: z.enum(["Exists", "Equal"]).default("Equal").describe("Exists fits any value."),
+    value: z.string().exactOptional().describe("The taint's value, for Equal."),
+    effect: z.enum(["NoSchedule", "PreferNoSchedule", "NoExecute"]).exactOptional().describe("Without it, every effect."),
+  })
+  .refine((each) => (each.operator === "Exists" ? each.value === undefined : each.key !== undefined), {
+    error: "Equal needs a key, and Exists takes no value",
+  });
+
 export const canaries = z.strictObject({
   namespace: z
     .string()
@@ -46,8 +57,19 @@ export const canaries = z.strictObject({
     .strictObject({ requests: quantities("What a canary pod asks for."), limits: quantities("What it may use at most.") })
     .optional()
     .meta({ description: "Resources of canary pods, instead of requests of 1m CPU and 1Mi, and limits of 10m and 16Mi." }),
+  tolerations: z
+    .array(toleration)
+    .optional()
+    .meta({ description: "Taints that canary pods tolerate, as in a pod's spec.", examples: [[{ key: "team", operator: "Exists" }]] }),
 });
 
-export function canariesOf({ namespace, image, labels, annotations, resources }: z.output<typeof canaries>): CanarySpec {
-  return { namespace: namespace ?? null, image: image ?? null, labels, annotations, resources: resources ?? CANARY_RESOURCES };
+export function canariesOf({ namespace, image, labels, annotations, resources, tolerations }: z.output<typeof canaries>): CanarySpec {
+  return {
+    namespace: namespace ?? null,
+    image: image ?? null,
+    labels,
+    annotations,
+    resources: resources ?? CANARY_RESOURCES,
+    ...(tolerations === undefined ? {} : { tolerations }),
+  };
 }

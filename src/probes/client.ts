@@ -14,6 +14,8 @@ export interface ProbeEvents {
   readonly onStall: (fromMs: number, toMs: number) => void;
   /** Something in the cluster has just changed, as far as shots can tell. */
   readonly onChange?: () => void;
+  /** Why a shot failed before the first fault. */
+  readonly onFailure?: (probe: string, why: Text) => void;
   /** Something went wrong in the worker; measuring goes on if it can. */
   readonly onError: (line: Text) => void;
 }
@@ -55,6 +57,9 @@ export async function startProbes(options: ProbeSetup, events: ProbeEvents, sign
         return;
       case "changed":
         events.onChange?.();
+        return;
+      case "failure":
+        events.onFailure?.(message.probe, message.why);
         return;
       case "error":
         ready.reject(startFailure(message.line));

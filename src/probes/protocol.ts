@@ -26,6 +26,8 @@ export type FromWorker =
   | { readonly type: "stall"; readonly fromMs: number; readonly toMs: number }
   /** Something stopped answering or answers again, or who leads has changed: worth a look at once. */
   | { readonly type: "changed" }
+  /** Why a shot failed before the first fault. */
+  | { readonly type: "failure"; readonly probe: string; readonly why: Text }
   | { readonly type: "error"; readonly line: Text }
   | { readonly type: "stopped" };
 

@@ -4,7 +4,7 @@ import { errorText } from "../core/errors.ts";
 import type { SentinelWrite, Shot } from "../core/event.ts";
 import { SHOT, type ShotCode } from "../core/probe.ts";
 import { classifyEtcdError } from "../targets/etcd/client.ts";
-import { counted, say } from "../text/say.ts";
+import { counted, say, type Text } from "../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
 import { probes as kinds } from "./index.ts";
 import { runLoop } from "./loop.ts";
@@ -36,10 +36,18 @@ export async function runSession(
   const changed = (): void => send({ type: "changed" });
   const draft = planRows(setup.probes, kinds, setup.connection, 0);
   await prepareKube(draft, setup, stop);
-  using opened = openShooters(draft, setup, { onTerm: newTerms(changed), onHandover: changed });
+  let isBaseline = true;
+  const explain = (row: number, why: Text): void => {
+    if (isBaseline) send({ type: "failure", probe: draft[row]?.probe ?? "", why });
+  };
+  const onTerm = newTerms(changed);
+  using opened = openShooters(draft, setup, (row) => ({ onTerm, onHandover: changed, onFailure: (why) => explain(row, why) }));
   const shooterOf = opened.shooters;
   const shoot = (row: number, n: number): Promise<ShotCode> =>
-    (shooterOf[row]?.fire(n) ?? Promise.resolve(SHOT.other)).catch((error: unknown) => classifyEtcdError(error).shot);
+    (shooterOf[row]?.fire(n) ?? Promise.resolve(SHOT.other)).catch((error: unknown) => {
+      explain(row, errorText(error));
+      return classifyEtcdError(error).shot;
+    });
 
   // Connections are opened before the first shot counts: its latency would be a TLS handshake.
   await Promise.all(draft.map((row) => shoot(row.row, -1)));
@@ -72,7 +80,10 @@ export async function runSession(
 
   const turns = takeTurns(rows, changed);
   const sampler = openLoop(schedules, nowMs(), turns.rests);
-  attention.addEventListener("attend", () => turns.attend(nowMs()));
+  attention.addEventListener("attend", () => {
+    isBaseline = false;
+    turns.attend(nowMs());
+  });
   const fire = async (due: Due): Promise<void> => {
     turns.fired(due.row, due.n, nowMs());
     const put = turns.hasTurn(due.row, due.n) && sentinel?.rides(rows[due.row], due.n) === true ? shooterOf[due.row]?.put : undefined;
@@ -126,14 +137,14 @@ function newTerms(onNew: () => void): (term: number) => void {
   };
 }
 
-type LeaderNews = Pick<ShotContext, "onTerm" | "onHandover">;
+type Listeners = Pick<ShotContext, "onTerm" | "onHandover" | "onFailure">;
 
 function openShooters(
   rows: readonly PlannedRow[],
   setup: ProbeSetup,
-  leaders: LeaderNews,
+  listenersOf: (row: number) => Listeners,
 ): Disposable & { readonly shooters: readonly Shooter[] } {
-  const opened = rows.map((row) => openShooter(row, setup, leaders));
+  const opened = rows.map((row) => openShooter(row, setup, listenersOf(row.row)));
   return {
     shooters: opened,
     [Symbol.dispose]: () => {
@@ -142,7 +153,7 @@ function openShooters(
   };
 }
 
-function openShooter(row: PlannedRow, setup: ProbeSetup, leaders: LeaderNews): Shooter {
+function openShooter(row: PlannedRow, setup: ProbeSetup, listeners: Listeners): Shooter {
   const shooter = shooters[row.type];
   if (shooter === undefined) throw new Error(`no shots for a probe of type "${row.type}"`);
   return shooter.open({
@@ -154,7 +165,7 @@ function openShooter(row: PlannedRow, setup: ProbeSetup, leaders: LeaderNews): S
     key: `/firedrill/${setup.runId}/probe/${row.row}`,
     name: `probe-${row.row}`,
     params: row.params,
-    ...leaders,
+    ...listeners,
   });
 }
 

@@ -45,6 +45,8 @@ export function faultBands(record: RunRecord): readonly FaultBand[] {
   const end = runSpan(record).toMs;
   return record.steps.flatMap((step) => {
     if (step.kind !== "drill" || step.faultAtMs === null) return [];
+    if (step.endedEarlyAtMs !== undefined)
+      return [{ step, fromMs: step.faultAtMs, toMs: step.endedEarlyAtMs, repairFromMs: null, open: false }];
     const band = { step, fromMs: step.faultAtMs, toMs: step.repairedAtMs ?? end, repairFromMs: step.repairStartedAtMs };
     return [{ ...band, open: step.repairedAtMs === null }];
   });
@@ -144,6 +146,7 @@ function stepMoments(step: StepResult): readonly Moment[] {
   if (step.effect?.proved === true && effectAtMs !== undefined) {
     moments.push({ atMs: effectAtMs, kind: "effect", text: say`Fault confirmed` });
   }
+  if (step.endedEarlyAtMs !== undefined) moments.push({ atMs: step.endedEarlyAtMs, kind: "effect", text: say`Fault ended early` });
   const restored = step.recoveries.find((recovery) => recovery.kind === "serviceRestored");
   if (restored?.measured != null && !restored.neverLost) moments.push(restoredMoment(faultAtMs, restored, restored.measured));
   const repair = repairOf(step);

@@ -25,7 +25,7 @@ import { type LostTarget, lostTarget } from "./lost-target.ts";
 import { type Measuring, startMeasuring } from "./measuring.ts";
 import { runMethod } from "./method.ts";
 import { gentleLooks, gentlePace, stopLookMs } from "./pace.ts";
-import { prepareRun } from "./prepare.ts";
+import { prepareRun, spendApproval } from "./prepare.ts";
 import { followRunAlarms } from "./run-alarms.ts";
 import { runStarted } from "./run-started.ts";
 import { holdBetween, settleDown } from "./settle.ts";
@@ -36,6 +36,7 @@ import { watchStops } from "./stop-when-true.ts";
 import { type Shell, surroundCommands, surroundingsOf } from "./surroundings.ts";
 import { undoStep } from "./undo.ts";
 import { watchCluster } from "./watch.ts";
+import { watchFaults } from "./watch-faults.ts";
 
 export interface RunOptions {
   readonly playbook: Playbook;
@@ -235,15 +236,17 @@ async function runJournaled(
         onAct();
         await sleep(measure.roundMs, within);
       },
+      faults: watchFaults({ journal, kube: target.kube, lastLook: watch.lastLook }),
       open: [],
       settled: [],
       holdEarlier: (steps, within) => holdBetween({ playbook, watch, live: measure.live, journal, aborted: false }, steps, within),
       concludeRecovery: concluding({ playbook, watch, journal, target }, measure),
       checkContext: (expectation) => measure.checkContext(expectation, outputs),
     };
+    await measure.baseline(signal);
+    spendApproval(options, runId, journal);
     let endedEarly = false;
     try {
-      await measure.baseline(signal);
       await runMethod(context, signal);
       signal.throwIfAborted();
     } catch (error) {

@@ -49,3 +49,20 @@ test("a long stall may hide an interruption: what is proved good lies before or 
   live.samples(0, shots(70, 80, SHOT.ok));
   expect(live.provedGoodMs("p")).toBe(900);
 });
+
+test("at a gentle pace one shot that fails on every endpoint is an interruption", () => {
+  const live = liveProbes();
+  live.start(
+    [0, 1].map((row) => ({ row, probe: "p", type: "api-read", endpoint: `e${row}`, everyMs: 1000, deadlineMs: 1000, t0Ms: 0 })),
+    0,
+  );
+  live.samples(0, [
+    [0, SHOT.ok, 1],
+    [1, SHOT.other, 1],
+  ]);
+  expect(live.goodSinceMs("p", 1100)).toBe(0);
+  live.samples(1, [[1, SHOT.other, 1]]);
+  expect(live.goodSinceMs("p", 1100)).toBeNull();
+  live.samples(0, [[2, SHOT.ok, 1]]);
+  expect(live.goodSinceMs("p", 2100)).toBe(2000);
+});

@@ -2,6 +2,7 @@
 // are not made from this but from every sample, afterwards.
 import type { ProbeRow, Shot } from "../core/event.ts";
 import { SHOT } from "../core/probe.ts";
+import { standsForClients } from "../measure/recovery.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 
 export interface LiveProbe {
@@ -39,6 +40,10 @@ interface State {
   /** End of the last pause that is long enough for an interruption. */
   answeredSinceMs: number;
   provedGoodMs: number;
+  /** When the last shot was due that failed on every endpoint. */
+  failedDueMs: number | null;
+  /** Endpoints that failed, by the number of a shot that others have yet to fail. */
+  readonly failing: Map<number, number>;
 }
 
 export function liveProbes(): Live {
@@ -47,6 +52,15 @@ export function liveProbes(): Live {
   let stalledMs = 0;
   const up = (state: State, nowMs: number): boolean =>
     nowMs - (state.lastOkMs ?? state.startedMs) <= outageThresholdMs(state.everyMs) + REPORTING_DELAY_MS;
+  // At a gentle pace whole outages are shorter than the pause that counts as one.
+  const noteFailure = (state: State, { probe, type, t0Ms, everyMs }: ProbeRow, n: number): void => {
+    if (!standsForClients(type)) return;
+    const failed = (state.failing.get(n) ?? 0) + 1;
+    state.failing.set(n, failed);
+    if (failed < rows.filter((row) => row.probe === probe).length) return;
+    state.failing.delete(n);
+    state.failedDueMs = Math.max(state.failedDueMs ?? 0, t0Ms + n * everyMs);
+  };
   return {
     start: (started, nowMs) => {
       rows = started;
@@ -60,6 +74,8 @@ export function liveProbes(): Live {
             lastAnswerMs: nowMs,
             answeredSinceMs: nowMs,
             provedGoodMs: 0,
+            failedDueMs: null,
+            failing: new Map(),
           });
       }
     },
@@ -68,6 +84,7 @@ export function liveProbes(): Live {
       const state = row === undefined ? undefined : states.get(row.probe);
       if (row === undefined || state === undefined) return;
       for (const [n, code, latencyMs] of shots) {
+        if (code !== SHOT.ok && code !== SHOT.notSampled) noteFailure(state, row, n);
         if (code !== SHOT.ok) continue;
         const ackMs = row.t0Ms + n * row.everyMs + latencyMs;
         const before = state.lastOkMs ?? state.startedMs;
@@ -100,7 +117,10 @@ export function liveProbes(): Live {
     goodSinceMs: (probe, nowMs) => {
       const state = states.get(probe);
       if (state === undefined) return 0;
-      return up(state, nowMs) && state.lastOkMs !== null ? (state.lastOutageEndMs ?? state.startedMs) : null;
+      if (!up(state, nowMs) || state.lastOkMs === null) return null;
+      const sinceMs = state.lastOutageEndMs ?? state.startedMs;
+      if (state.failedDueMs === null) return sinceMs;
+      return state.lastAnswerMs <= state.failedDueMs ? null : Math.max(sinceMs, state.failedDueMs + state.everyMs);
     },
     provedGoodMs: (probe) => {
       const state = states.get(probe);

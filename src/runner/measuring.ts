@@ -8,7 +8,7 @@ import { lifelineType, type ProbeSpec, WRITE } from "../core/probe.ts";
 import { recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { startProbes } from "../probes/client.ts";
-import { say } from "../text/say.ts";
+import { say, type Text } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { appendIfPossible } from "./acts.ts";
@@ -16,6 +16,7 @@ import type { Journal } from "./journal.ts";
 import { type Live, liveProbes } from "./live.ts";
 import { lookAtCluster } from "./look-again.ts";
 import { GENTLE_LOOK_MS } from "./pace.ts";
+import { requireWorkingProbes } from "./working-probes.ts";
 
 const BATCH_EVERY_MS = 250;
 /** etcd answers a write within 5 s + 2 × election timeout (server/config ReqTimeout, 7 s by default); after 8 s nothing can land any more. */
@@ -54,7 +55,7 @@ export interface Measuring extends AsyncDisposable {
   readonly earlier: () => SentinelCheck | null;
   /** Older data has come back on purpose: writes are counted anew, beside what was found out about the others. */
   readonly turnBack: (found: SentinelCheck) => void;
-  /** Waits until probes have run for the playbook's baseline. */
+  /** Waits until probes have run for the playbook's baseline; refuses the run when one of them doesn't work. */
   readonly baseline: (signal: AbortSignal) => Promise<void>;
   readonly waitUntilNothingCanLand: (signal: AbortSignal) => Promise<void>;
   /** Stops the probes and the sentinel, once; in-flight shots are waited for. What assertions follow goes on until the end. */
@@ -81,6 +82,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
   const followings = await followAll(registry.assertions, expectations, { target, signal, runId, baseline: null, output: () => undefined });
   const live = liveProbes();
   const lifelines = new Set(playbook.lifelines.map(({ id }) => id));
+  const failures = new Map<string, Text>();
   const writes: SentinelWrite[] = [];
   let turned: { readonly found: SentinelCheck; readonly atMs: number } | null = null;
   const run = await startProbes(
@@ -107,6 +109,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
         appendIfPossible(journal, { type: "stalled", data: { fromMs, toMs } });
       },
       onChange: options.onChange,
+      onFailure: (probe, why) => void failures.set(probe, why),
       onError: (why) =>
         appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", say`probe worker: ${why}`) } }),
     },
@@ -125,7 +128,6 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
       sentinel: sentinel === null || playbook.sentinel === null ? null : { ...sentinel, deadlineMs: playbook.sentinel.deadlineMs },
     },
   });
-  options.onLive(live);
   const startedMs = journal.nowMs();
   const resting = run.rows.filter(({ oneIn = 1 }) => oneIn > 1);
   let stopping: Promise<void> | null = null;
@@ -180,7 +182,11 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
     turnBack: (found) => {
       turned = { found, atMs: journal.nowMs() };
     },
-    baseline: (baselineSignal) => sleep(startedMs + playbook.baselineMs - journal.nowMs(), baselineSignal),
+    baseline: async (baselineSignal) => {
+      await sleep(startedMs + playbook.baselineMs - journal.nowMs(), baselineSignal);
+      await requireWorkingProbes({ playbook, journal, live, failures }, baselineSignal);
+      options.onLive(live);
+    },
     waitUntilNothingCanLand: async (landSignal) => {
       const last = writes.findLast((write) => write[1] === WRITE.indeterminate);
       if (last !== undefined) await sleep(last[3] + LANDING_MS - journal.nowMs(), landSignal);

@@ -58,6 +58,7 @@ async function undoByName(context: StepContext, name: string, signal: AbortSigna
   const undone = await undoStep(context, runId, intent);
   open.splice(open.indexOf(intent), 1);
   concluded();
+  await context.faults.excuse(open, signal);
   return undone;
 }
 
@@ -72,7 +73,7 @@ async function runPlainStep(
   journal.append({ type: "step.started", data: { step: id, name: step.name, kind: step.kind, drill: null } });
   if (step.kind === "hold") {
     journal.append({ type: "hold", data: { step: id, plannedMs: step.holdMs } });
-    await sleep(step.holdMs, signal);
+    await context.faults.during(context.open, () => sleep(step.holdMs, signal), signal);
   } else if (step.kind === "undo") {
     const kept = whyKept(context, step.of);
     const undone = kept === null ? await undoByName(context, step.of, signal) : null;
@@ -90,10 +91,13 @@ async function runPlainStep(
       throw errorOf("LEFT_BROKEN", said, say`repair it by hand, or try: firedrill recover`);
     }
   } else {
-    for (const expectation of step.expect) {
-      const checked = await checkExpectation(context.registry, expectation, context.checkContext(expectation), "during", id, signal);
-      journal.append({ type: "assertion.checked", data: checked });
-    }
+    const checkAll = async (): Promise<void> => {
+      for (const expectation of step.expect) {
+        const checked = await checkExpectation(context.registry, expectation, context.checkContext(expectation), "during", id, signal);
+        journal.append({ type: "assertion.checked", data: checked });
+      }
+    };
+    await context.faults.during(context.open, checkAll, signal);
   }
   journal.append({ type: "step.finished", data: { step: id, ok: true, problem: null } });
 }

@@ -16,6 +16,7 @@ import { checkBlastRadius, checkCapabilities, checkNeeds, checkRequires, type Gu
 import type { Journal } from "./journal.ts";
 import { removeLateKeys } from "./late-keys.ts";
 import { lookAtCluster, lookForResidue } from "./look-again.ts";
+import { checkMeasurable } from "./measurable.ts";
 import { checkPermissions } from "./permissions.ts";
 import { makePlan, planDigest } from "./plan.ts";
 import { checkStops } from "./stop-when-true.ts";
@@ -128,11 +129,17 @@ export async function prepareRun(
       throw errorOf("NOT_STEADY", said, say`nothing was touched; repair the cluster first`);
     }
   }
+  // After the steady state, which may wait for workloads to appear.
+  guard(await checkMeasurable(playbook, registry, target, signal));
+  return { plan, target };
+}
+
+/** The last thing before the first fault: a run that anything refuses leaves its approval good. */
+export function spendApproval({ target, home, approval = null }: RunOptions, runId: string, journal: Journal): void {
   const used = wantsApproval(target) ? usedApproval(approval) : null;
   if (used !== null) {
     // In the home first: a runner that dies between the two has used it up all the same.
-    useApproval(options.home, used.approved.nonce, runId);
+    useApproval(home, used.approved.nonce, runId);
     journal.append({ type: "approval.used", data: used });
   }
-  return { plan, target };
 }

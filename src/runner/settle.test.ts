@@ -160,3 +160,8 @@ test("after the soak it waits for a window without stalls, for 20 s at most", as
   clock.nowMs = 0;
   expect((await settle({ provedGoodMs: () => 0 })).endedMs).toBe(11_000 + SOAK_MS + 20_000);
 });
+
+test("an outage that begins during the soak is measured to its end", async () => {
+  await settle({ goodSinceMs: { writes: (nowMs) => (nowMs < 12_000 ? 0 : nowMs < 30_000 ? null : 30_000) } });
+  expect(clock.nowMs).toBe(30_000 + HOLD_MS + PROBE_DEADLINE_MS);
+});

@@ -35,8 +35,18 @@ export interface SettleOptions {
  */
 export async function settleDown(options: SettleOptions): Promise<void> {
   if (!(await isRecovered(options)) || options.aborted) return;
+  const soakedFromMs = options.journal.nowMs();
   await soak(options);
+  if (isInterruptedSince(options, soakedFromMs) && !(await isRecovered(options, undefined, "service"))) return;
   await proveHold(options);
+}
+
+/** Kubernetes may notice a fault only during the soak. */
+function isInterruptedSince({ playbook, live, journal }: SettleOptions, fromMs: number): boolean {
+  const needed = neededProbes(playbook);
+  return live
+    .probes()
+    .some(({ probe }) => needed.has(probe) && (live.goodSinceMs(probe, journal.nowMs()) ?? Number.POSITIVE_INFINITY) > fromMs);
 }
 
 /** The same without the soak, in the middle of a run: a fault follows that is none of what was recovered from. */

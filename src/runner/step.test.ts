@@ -1,5 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, test } from "vitest";
+import { lastingFaults } from "../../test/support/lasting-faults.ts";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
 import type { EventBody } from "../core/event.ts";
@@ -54,6 +55,7 @@ async function linesWith(recovers: readonly Op[]): Promise<readonly string[]> {
     },
     open: [],
     settled: [],
+    faults: lastingFaults,
     concludeRecovery: async () => () => undefined,
     askEveryEndpoint: async () => {
       await pause(1);

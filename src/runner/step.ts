@@ -19,6 +19,7 @@ import { bindStep, deadlineOf, drillOf, EFFECT_WITHIN_MS, lookContext, stepIds }
 import { proveEffect } from "./prove-effect.ts";
 import { deadManId, disarm } from "./undo.ts";
 import type { Watch } from "./watch.ts";
+import { type FaultWatch } from "./watch-faults.ts";
 
 export interface StepContext extends ActContext {
   readonly runId: string;
@@ -28,6 +29,7 @@ export interface StepContext extends ActContext {
   readonly seed: number;
   readonly outputs: Map<string, Json>;
   readonly watch: Watch;
+  readonly faults: FaultWatch;
   /** What an assertion gets to look with. */
   readonly checkContext: (expectation: Expectation) => Omit<CheckContext, "signal">;
   /** Has the probes fire every shot from now on, and waits until each endpoint has been asked once. */
@@ -109,13 +111,18 @@ export async function runDrillStep(
     const seen = await proveEffect({ fingerprint, prove: (after) => bound.prove(before, after, state, evidence), withinMs }, signal);
     journal.append({ type: "effect.checked", data: { step: id, ...seen.proof, before, after: seen.after } });
   };
-  if (drill.proveAfter === "break" || planned.recovers.length === 0) await prove(broke);
+  const earlier = context.open.filter((other) => other !== intent);
+  await context.faults.excuse(earlier, signal);
+  const proveAndHold = async (): Promise<void> => {
+    if (drill.proveAfter === "break" || planned.recovers.length === 0) await prove(broke);
 
-  // 6. Hold.
-  if (step.holdMs > 0) {
-    journal.append({ type: "hold", data: { step: id, plannedMs: step.holdMs } });
-    await sleep(step.holdMs, budget.signal);
-  }
+    // 6. Hold, and see that the fault lasts.
+    if (step.holdMs > 0) {
+      journal.append({ type: "hold", data: { step: id, plannedMs: step.holdMs } });
+      await sleep(step.holdMs, budget.signal);
+    }
+  };
+  await context.faults.during(context.open, proveAndHold, signal);
 
   // 7. Rehearse the way back, when the drill is one.
   if (planned.recovers.length > 0) {
@@ -125,6 +132,7 @@ export async function runDrillStep(
       throw error;
     });
     journal.append({ type: "step.recovered", data: { step: id, startedAtMs } });
+    await context.faults.excuse(earlier, signal);
     if (drill.proveAfter === "recover") await prove([...broke, ...recovered]);
   }
 

@@ -41,6 +41,8 @@ export interface Watch extends AsyncDisposable {
   readonly injected: () => void;
   /** When the last fault was in, ms since the run's start; null before the first. */
   readonly injectedMs: () => number | null;
+  /** The newest view, and when that look began. */
+  readonly lastLook: () => { readonly view: ClusterView; readonly atMs: number } | null;
   readonly redundant: () => boolean;
   readonly dataVerified: () => boolean;
   /** Why the data will never be found whole, when that is certain: no waiting changes it. */
@@ -69,6 +71,7 @@ export function watchCluster(options: WatchOptions): Watch {
   const ending = new AbortController();
   const outages = machineOutages(options.journal);
   const leaders = leaderSightings(options.journal);
+  let lastLook: ReturnType<Watch["lastLook"]> = null;
   let armed = false;
   /** Other after every fault: what was begun before one says nothing of what comes after it. */
   let generation = 0;
@@ -97,6 +100,7 @@ export function watchCluster(options: WatchOptions): Watch {
     const atMs = options.journal.nowMs();
     const begun = generation;
     const view = await options.target.look(ending.signal);
+    lastLook = { view, atMs };
     outages.see(view, atMs);
     leaders.see(view, atMs, everyMs);
     if (!armed || begun !== generation) return;
@@ -129,8 +133,9 @@ export function watchCluster(options: WatchOptions): Watch {
     if (begun !== generation) return;
     if (caches !== null && !caches.ok) {
       missing = caches.message ?? caches.observed;
-      stale += 1;
-      if (stale >= STALE_FOR_GOOD && view.kube?.components.every((each) => each.ready !== false) === true) hopeless = missing;
+      const isServing = caches.unanswered !== true && view.kube?.components.every((each) => each.ready !== false) === true;
+      stale = isServing ? stale + 1 : 0;
+      if (stale >= STALE_FOR_GOOD) hopeless = missing;
       return;
     }
     verified = true;
@@ -171,6 +176,7 @@ export function watchCluster(options: WatchOptions): Watch {
       armed = true;
     },
     injectedMs: () => injectedMs,
+    lastLook: () => lastLook,
     redundant: redundancy.redundant,
     dataVerified: () => verified,
     hopeless: () => hopeless,

@@ -1,3 +1,4 @@
+import { relative, resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { messageText, say } from "../../text/say.ts";
@@ -5,7 +6,7 @@ import { wallNow } from "../../util/clock.ts";
 import { freshSeed } from "../../util/random.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
-import { loadPlaybooks } from "../load-playbooks.ts";
+import { fitToTarget, loadPlaybooks, SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";
 import { expectPositionals, numberFlag, setFlags } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
 import { specFor, targetWishes, WHERE_OPTIONS, WISH_OPTIONS } from "../target-spec.ts";
@@ -54,11 +55,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const json = options.on("json");
   const playbooks = await loadPlaybooks(io, options.positionals, registry, setFlags(options), json);
   if (playbooks === null) return EXIT.usage;
-  const [playbook] = playbooks;
-  if (playbook === undefined || playbooks.length !== 1) throw errorOf("USAGE", say`firedrill plan takes one playbook`, say`name a file`);
+  const [loaded] = playbooks;
+  if (loaded === undefined || playbooks.length !== 1) throw errorOf("USAGE", say`firedrill plan takes one playbook`, say`name a file`);
   const print = (line: string): void => io.stderr.write(`${line}\n`);
   const request = targetRequest(options);
-  const spec = specFor(playbook, registry, targetWishes(options), request.type);
+  const spec = specFor(loaded, registry, targetWishes(options), request.type);
   const used = await useTarget(io, request, spec, (what) => print(messageText(what)), io.interrupted);
   try {
     const [
@@ -73,6 +74,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       { checkFreeze },
       { nextAfterPlan },
       { checkPermissions },
+      { checkMeasurable },
+      { gentlePace },
+      { withCanaries },
+      { quote },
     ] = await Promise.all([
       import("../../runner/plan.ts"),
       import("../../runner/guards.ts"),
@@ -85,7 +90,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       import("../../runner/freeze-guards.ts"),
       import("../approval-options.ts"),
       import("../../runner/permissions.ts"),
+      import("../../runner/measurable.ts"),
+      import("../../runner/pace.ts"),
+      import("../../runner/with-canaries.ts"),
+      import("../../targets/tools/shell-session.ts"),
     ]);
+    const playbook = await fitToTarget(loaded, used.target, (what) => print(messageText(what)), io.interrupted);
     const facts = await used.target.facts(io.interrupted);
     const view = await lookAtCluster(used.target, io.interrupted);
     const capabilities = guards.checkCapabilities(playbook, registry, used.target);
@@ -110,17 +120,33 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       guards.checkNeeds(plan),
       ...checkFreeze(used.target, wallNow(), plan.longestMs ?? 0),
       ...(await checkPrecautions(used.target, plan, view, io.interrupted)),
+      ...(await checkMeasurable(
+        gentlePace(playbook, registry, used.target).playbook,
+        registry,
+        withCanaries(used.target, playbook.canaries, facts),
+        io.interrupted,
+      )),
     ];
+    const isAllowed = findings.every(({ ok }) => ok);
     const digest = planDigest(plan);
     const out = options.text("out");
     if (out !== undefined) (await import("../plan-file.ts")).writePlanFile(io, out, plan, digest);
     if (json) io.stdout.write(`${JSON.stringify({ plan, digest, guards: findings })}\n`);
     else {
-      const next = nextAfterPlan(used.target, out, options.positionals[0] ?? "");
+      const named = options.positionals[0] ?? "";
+      const words = [...Object.entries(setFlags(options)).flatMap(([name, value]) => ["--set", `${name}=${value}`]), named];
+      const again = words.map((word) => (/^[\w=./,:-]+$/.test(word) ? word : quote(word))).join(" ");
+      const next = isAllowed ? nextAfterPlan(used.target, out, again) : nextAfterRefusal(resolve(io.cwd, playbook.file));
       io.stdout.write(renderPlan(plan, digest, findings, facts, options.on("verbose")) + next.map((line) => `${line}\n`).join(""));
     }
-    return findings.every(({ ok }) => ok) ? EXIT.passed : EXIT.refused;
+    return isAllowed ? EXIT.passed : EXIT.refused;
   } finally {
     await used.release(false);
   }
+}
+
+function nextAfterRefusal(file: string): readonly string[] {
+  const next = "Next: fix what is refused above, then plan again.";
+  const shipped = relative(SHIPPED_PLAYBOOKS, file).replace(/\.yaml$/, "");
+  return shipped.startsWith("..") ? [next] : [next, `To change the playbook, copy it: firedrill init --from ${shipped}`];
 }

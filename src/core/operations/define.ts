@@ -4,6 +4,7 @@ import type { Message } from "../../text/say.ts";
 import type { Permission } from "../permission.ts";
 import type { RunSurroundings, Surroundings } from "../surroundings.ts";
 import type { Hit } from "./harms.ts";
+import { type EndCheck } from "./lasting.ts";
 import type { UndoCheck } from "./undone.ts";
 
 /** An etcd member, by name. */
@@ -65,6 +66,8 @@ export interface Facts<O> {
   readonly procedure?: true;
   /** How to verify an undo that holds it. Null: its own success is enough. */
   readonly undone?: UndoCheck<O> | null;
+  /** How to notice that its fault has ended before the undo. */
+  readonly ended?: EndCheck<O>;
   /** Neighbours in a plan with the same name and batch run at once, each on another subject. Without a batch it runs alone. */
   readonly batch?: (op: O) => string | null;
   /** The etcd member that it takes down, and that cannot lead from then on. */

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { say } from "../../text/say.ts";
 import type { ClusterView } from "../view.ts";
 import { member, node, operation, tag } from "./define.ts";
+import { isMachineUp } from "./lasting.ts";
 
 const linkState = z.strictObject({
   from: member,
@@ -29,6 +30,16 @@ export const networkOperations = [
       problems: ({ links }, { view }) =>
         links.filter((link) => !isLinkSet(view, link)).map(({ from, to }) => say`link ${from}→${to} is not as it was`),
     },
+    ended: {
+      inView: ({ links }, before, now) => {
+        // A link's rules can't be seen while a machine is silent.
+        if (now.machines?.some(({ name }) => !isMachineUp(now, name)) === true) return null;
+        const healed = links.find(
+          (link) => isLinkSet(before, link) && !isLinkSet(now, link) && isLinkSet(now, { ...link, cut: false, delayMs: 0, rateBytes: 0 }),
+        );
+        return healed === undefined ? null : say`something else restored link ${healed.from}→${healed.to}`;
+      },
+    },
   }),
   /**
    * On each `node`, drops what comes from and goes to `peers`; only TCP to and from these ports when there are any, and then only connections that the node
@@ -53,6 +64,14 @@ export const networkOperations = [
         ]),
       ),
     }),
+    ended: {
+      inView: (op, before, now) => {
+        const healed = op.cuts.find(
+          (cut) => hasRules(before, cut.node, op.tag) && isMachineUp(now, cut.node) && !hasRules(now, cut.node, op.tag),
+        );
+        return healed === undefined ? null : say`something else removed the packet filter rules on ${healed.node}`;
+      },
+    },
   }),
   operation("network.heal", {
     role: "undo",

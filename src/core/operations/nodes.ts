@@ -1,8 +1,10 @@
 // Nodes as places for pods: cordons, drains, labels and taints.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
+import { type Node } from "../kube-objects.ts";
 import { FOLLOW } from "../permission.ts";
 import { node, operation, tag } from "./define.ts";
+import { writerOf } from "./lasting.ts";
 import { isLeft } from "./undone.ts";
 
 export const nodeOperations = [
@@ -36,6 +38,14 @@ export const nodeOperations = [
         !op.unschedulable && isLeft(observed, "node-cordoned", { op: op.op, node: op.node })
           ? [say`node ${op.node} is still cordoned`]
           : [],
+    },
+    ended: {
+      inApi: async (op, kube, signal) => {
+        const found = await kube.get<Node>("nodes", op.node, {}, signal);
+        return op.unschedulable && found !== null && found.spec?.unschedulable !== true
+          ? say`something else uncordoned node ${op.node}`
+          : null;
+      },
     },
   }),
   /** Evicts what is on a node, as kubectl drain does. Ends at `timeoutMs` with what is left in its evidence; does not throw for a budget. */
@@ -78,5 +88,12 @@ export const nodeOperations = [
     ],
     part: null,
     fault: ({ key, value }) => (value === null ? say`the node label ${key} was removed` : null),
+    ended: {
+      inApi: async (op, kube, signal) => {
+        const found = await kube.get<Node>("nodes", op.node, {}, signal);
+        if (op.value !== null || found?.metadata.labels?.[op.key] === undefined) return null;
+        return say`${writerOf(found, "metadata", "labels", op.key)} put label ${op.key} back on node ${op.node}`;
+      },
+    },
   }),
 ] as const;

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { POWER_TEXT } from "../view.ts";
 import { node, operation } from "./define.ts";
+import { isMachineUp } from "./lasting.ts";
 
 /** What makes pods, as "demo/web", and how many of them there are. */
 const workload = z.strictObject({ name: z.string().min(1), pods: z.number().int().positive() });
@@ -33,6 +34,12 @@ export const powerOperations = [
         const wanted = op.how === "pause" ? "paused" : op.how === "stop" ? "stopped" : "running";
         return machine.power === wanted ? [] : [say`the machine of ${op.node} is ${POWER_TEXT[machine.power]}`];
       },
+    },
+    ended: {
+      inView: (op, before, now) =>
+        (op.how === "stop" || op.how === "pause") && !isMachineUp(before, op.node) && isMachineUp(now, op.node)
+          ? say`something else started ${op.node}`
+          : null,
     },
   }),
   /**

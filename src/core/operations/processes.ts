@@ -5,6 +5,7 @@ import { componentOf } from "../kube.ts";
 import { type ClusterView, memberOf } from "../view.ts";
 import { type ClusterPart, member, node, operation } from "./define.ts";
 import type { Op } from "./index.ts";
+import { restarted, resumed } from "./lasting.ts";
 import type { Observed, UndoProblem } from "./undone.ts";
 
 const component = z.string().min(1);
@@ -23,6 +24,7 @@ export const processOperations = [
       place: "member",
       problems: (op, { view }) => (memberOf(view, op.member)?.running === true ? [memberProblem(view, op.member)] : []),
     },
+    ended: { inView: (op, before, now) => restarted(memberOf(before, op.member), memberOf(now, op.member)) },
   }),
   operation("member.start", {
     role: "undo",
@@ -50,6 +52,7 @@ export const processOperations = [
       place: "member",
       problems: (op, { view }) => (memberOf(view, op.member)?.paused === true ? [] : [memberProblem(view, op.member)]),
     },
+    ended: { inView: (op, before, now) => resumed(memberOf(before, op.member), memberOf(now, op.member)) },
   }),
   operation("member.resume", {
     role: "undo",
@@ -69,6 +72,7 @@ export const processOperations = [
       place: "component",
       problems: (op, { view }) => (componentOf(view.kube, op.component)?.running === true ? [say`${op.component} still runs`] : []),
     },
+    ended: { inView: (op, before, now) => restarted(componentOf(before.kube, op.component), componentOf(now.kube, op.component)) },
   }),
   operation("component.start", {
     role: "undo",
@@ -88,6 +92,7 @@ export const processOperations = [
       place: "component",
       problems: (op, { view }) => (componentOf(view.kube, op.component)?.paused === true ? [] : [say`${op.component} is not paused`]),
     },
+    ended: { inView: (op, before, now) => resumed(componentOf(before.kube, op.component), componentOf(now.kube, op.component)) },
   }),
   operation("component.resume", {
     role: "undo",

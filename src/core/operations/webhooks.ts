@@ -11,9 +11,20 @@ export const webhookOperations = [
   operation("kube.addWebhook", {
     role: "fault",
     data: { tag },
-    permissions: () => [{ verbs: ["create"], on: "validatingwebhookconfigurations", purpose: say`add a webhook without a backend` }],
+    permissions: () => [
+      { verbs: ["create"], on: "validatingwebhookconfigurations", purpose: say`add a webhook without a backend` },
+      { verbs: ["get"], on: "validatingwebhookconfigurations", purpose: say`see that the webhook stays`, optional: true },
+    ],
     part: null,
     fault: () => say`an admission webhook stopped answering`,
+    ended: {
+      inApi: async (op, kube, signal) => {
+        const name = deadWebhookName(op.tag);
+        return (await kube.get("validatingwebhookconfigurations", name, {}, signal)) === null
+          ? say`something else deleted webhook ${name}`
+          : null;
+      },
+    },
   }),
   operation("kube.removeWebhook", {
     role: "undo",

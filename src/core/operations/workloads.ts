@@ -1,7 +1,9 @@
 // Pods, and the workloads that own them.
 import { z } from "zod";
 import { counted, oneOrMany, say } from "../../text/say.ts";
+import { objectName, type Workload } from "../kube-objects.ts";
 import { operation, tag } from "./define.ts";
+import { writerOf } from "./lasting.ts";
 import { isLeft } from "./undone.ts";
 
 export const workloadOperations = [
@@ -37,6 +39,15 @@ export const workloadOperations = [
         op.tag === null && isLeft(observed, "scaled", { op: op.op, namespace: op.namespace, name: op.name })
           ? [say`${`${op.namespace}/${op.name}`} is still scaled`]
           : [],
+    },
+    ended: {
+      inApi: async ({ resource, namespace, name, replicas }, kube, signal) => {
+        const found = await kube.get<Workload>(resource, name, { namespace }, signal);
+        const now = found?.spec?.replicas ?? replicas;
+        return found === null || now === replicas
+          ? null
+          : say`${writerOf(found, "spec", "replicas")} scaled ${objectName(found)} to ${now}`;
+      },
     },
   }),
 ] as const;

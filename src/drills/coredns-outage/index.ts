@@ -9,6 +9,7 @@ import { type Message, say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
+import { autoscalerWarnings } from "./autoscaler.ts";
 
 type Seen = { readonly endpoints: number; readonly pods: number };
 
@@ -26,7 +27,7 @@ export const corednsOutage = defineDrill({
     service: z.string().min(1).default("kube-dns").describe("The Service in front of it, whose endpoints are watched."),
   }),
   effect: "The DNS Service has no ready endpoint any more; where it had none to begin with, no DNS pod is ready any more.",
-  undoes: "Scales the deployment back to the number of replicas it had.",
+  undoes: "Scales the deployment back to the number of replicas it had, unless something else has scaled it since.",
   permissions: ({ namespace }) => [
     { verbs: ["list"], on: "deployments", namespace, purpose: say`find the DNS deployment` },
     { verbs: ["list"], on: "endpointslices", namespace, purpose: say`see the endpoints of the DNS Service go` },
@@ -48,7 +49,17 @@ export const corednsOutage = defineDrill({
     }
     const deployments = items.map(({ metadata, spec }) => ({ name: metadata.name, replicas: spec?.replicas ?? 1 }));
     const up = deployments.filter(({ replicas }) => replicas > 0);
-    if (up.length > 0) return { deployments: up, tag: context.tag };
+    if (up.length > 0) {
+      const neighbours = await kubeOf(context).list<Workload>("deployments", { namespace }, context.signal);
+      return {
+        deployments: up,
+        tag: context.tag,
+        notes: autoscalerWarnings(
+          neighbours.items,
+          up.map(({ name }) => name),
+        ),
+      };
+    }
     throw errorOf(
       "NOTHING_PICKED",
       deployments.length > 0
@@ -57,7 +68,7 @@ export const corednsOutage = defineDrill({
       say`name the namespace and the selector of your DNS deployment in the step's with`,
     );
   },
-  plan: ({ deployments, tag }, { namespace }) => {
+  plan: ({ deployments, tag, notes }, { namespace }) => {
     const scale = (name: string, replicas: number, mark: string | null): Op => ({
       op: "kube.scale",
       resource: "deployments",
@@ -72,6 +83,7 @@ export const corednsOutage = defineDrill({
       undo: deployments.map(({ name, replicas }) => scale(name, replicas, null)),
       cleanup: [],
       membersDown: [],
+      notes,
       output: { deployments },
     };
   },

@@ -31,6 +31,7 @@ export const etcdSnapshotRestore = defineDrill({
   needs: ["etcd", "etcdProcess", "etcdData"],
   blastRadius: "cluster",
   restoresBackup: true,
+  addsObjects: true,
   params: z.strictObject({
     from: snapshotSource,
     bumpRevision: z

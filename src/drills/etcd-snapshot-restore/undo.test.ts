@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { leaderData } from "../../../test/support/fake-cluster.ts";
+import { lastingFaults } from "../../../test/support/lasting-faults.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { loadRegistry } from "../../cli/registry.ts";
 import type { Op } from "../../core/operations/index.ts";
@@ -59,6 +60,7 @@ async function restoreAndUndo(kubernetes: boolean) {
     },
     open: [],
     settled: [],
+    faults: lastingFaults,
     concludeRecovery: async () => {
       seen("measured");
       return () => seen("undone");

@@ -14,6 +14,7 @@ export const manual = defineDrill({
     "Shows a prompt, times how long the person takes, and records the answer as evidence. For steps that a machine cannot or should not take: pulling a cable, calling the provider, following the runbook as written.",
   needs: ["operator"],
   blastRadius: "minority",
+  addsObjects: true,
   params: z.strictObject({
     prompt: z.string().min(1).describe("What the person is asked to do, and what to answer when it is done."),
     undo: z.string().min(1).optional().describe("What the person is asked to do to put it back."),

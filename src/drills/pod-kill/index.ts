@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { controllerOf } from "../../core/drain-filter.ts";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { isMirrorPod, objectName, type Pod } from "../../core/kube-objects.ts";
@@ -33,6 +34,7 @@ export const podKill = defineDrill({
       .min(0)
       .default(0)
       .describe("Seconds a pod has to end. 0 takes it out of the API at once, as when its machine is gone."),
+    force: z.boolean().default(false).describe("Also delete pods that no controller recreates; without it they are refused."),
   }),
   effect: "The pods with the victims' uids are gone.",
   undoes: "Nothing: controllers have made new pods, and old ones do not come back.",
@@ -41,7 +43,7 @@ export const podKill = defineDrill({
     ...opPermissions({ op: "kube.deletePods", namespace }),
   ],
   proveAfter: "break",
-  prepare: async (context, { namespace, selector, pods }) => {
+  prepare: async (context, { namespace, selector, pods, force }) => {
     const query = { namespace, labelSelector: selector, deadlineMs: LIST_WITHIN_MS };
     const { items } = await kubeOf(context).list<Pod>("pods", query, context.signal);
     refuseMirrors(items);
@@ -57,18 +59,23 @@ export const podKill = defineDrill({
         live.length === 0
           ? say`"${found.selector}" fits ${found.live} live pods in namespace "${found.namespace}"`
           : say`"${found.selector}" fits ${found.live} live pods in namespace "${found.namespace}", ${count} are asked for`,
-        say`see what there is: ${command}`,
+        say`name your own pods, in shipped playbooks with --set namespace=… --set selector=…; see what there is: ${command}`,
       );
     }
+    if (!force) refuseUnmanaged(live);
     const picked = sample(live, count, context.random);
-    return { pods: picked.map((pod) => ({ pod: objectName(pod), name: pod.metadata.name, uid: pod.metadata.uid ?? "" })) };
+    return {
+      pods: picked.map((pod) => ({ pod: objectName(pod), name: pod.metadata.name, uid: pod.metadata.uid ?? "" })),
+      notes: picked.flatMap(lossWarning),
+    };
   },
-  plan: ({ pods }, { namespace, gracePeriod }) => ({
+  plan: ({ pods, notes }, { namespace, gracePeriod }) => ({
     breaks: [{ op: "kube.deletePods", namespace, pods: pods.map(({ name, uid }) => ({ name, uid })), gracePeriodSeconds: gracePeriod }],
     recovers: [],
     undo: [],
     cleanup: [],
     membersDown: [],
+    notes,
     output: { pods: pods.map(({ pod }) => pod) },
   }),
   fingerprint: async (context: LookContext, { pods }, { namespace, selector }): Promise<Seen> => {
@@ -95,4 +102,22 @@ function refuseMirrors(pods: readonly Pod[]): void {
     say`static pods of their nodes are among those picked: ${some(mirrors, 5)}; deleting their mirrors ends no process`,
     say`use apiserver-kill or etcd-member-stop, which take the manifest away, or container-kill, which kills the process`,
   );
+}
+
+function refuseUnmanaged(pods: readonly Pod[]): void {
+  const unmanaged = pods.filter((pod) => controllerOf(pod) === undefined).map(objectName);
+  if (unmanaged.length === 0) return;
+  throw errorOf(
+    "GUARD_REFUSED",
+    say`no controller would recreate ${some(unmanaged, 5)}`,
+    say`narrow the selector, or set force: true in the step to delete such pods for good`,
+  );
+}
+
+function lossWarning(pod: Pod): readonly string[] {
+  const owner = controllerOf(pod);
+  if (owner === undefined) return [`${objectName(pod)} has no controller and is deleted for good`];
+  return owner.kind === "Job"
+    ? [`${objectName(pod)} belongs to Job "${owner.name}", which fails for good if its backoffLimit allows no retry`]
+    : [];
 }

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { lastingFaults } from "../../../test/support/lasting-faults.ts";
 import { type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import { runStarted } from "../../../test/support/synthetic-run.ts";
 import { loadRegistry } from "../../cli/registry.ts";
@@ -62,6 +63,7 @@ async function run(target: Target, gate: string) {
     },
     open: [],
     settled: [],
+    faults: lastingFaults,
     concludeRecovery: async () => () => undefined,
   };
   const brokenOff = await runMethod(context, signal).then(

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { SCHEDULE_PODS } from "../../core/canary-permissions.ts";
+import { noNodeForCanaries } from "../../core/obstacles.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
 /** Whether new pods find a node. */
@@ -12,5 +13,6 @@ export const podSchedulable: ProbeKind = defineProbe({
   writes: 4,
   rows: "single",
   permissions: () => SCHEDULE_PODS,
+  obstacle: noNodeForCanaries,
   params: z.strictObject({}),
 });

@@ -1,7 +1,8 @@
 import { z } from "zod";
+import { missingWorkloads } from "../../core/obstacles.ts";
 import { FOLLOW } from "../../core/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
-import { WORKLOAD_KINDS } from "../../core/workload-standing.ts";
+import { countPodsPermission, WORKLOAD_KINDS, type WorkloadQuery } from "../../core/workload-standing.ts";
 import { say } from "../../text/say.ts";
 
 /** Whether workloads have all the pods they should have. */
@@ -12,16 +13,24 @@ export const workloadReady: ProbeKind = defineProbe({
     "Looks at Deployments, StatefulSets and DaemonSets, followed by watches. A success means that each selected one has its desired number of pods available, and that its controller has seen its latest spec. Fails when nothing is selected, and when the API has not been heard of for longer than the deadline. Workloads of the run itself do not count.",
   needs: ["kube"],
   rows: "single",
-  permissions: ({ namespace, kind }) =>
-    WORKLOAD_KINDS.filter((each) => kind === undefined || kind === "all" || kind === each).map((on) => ({
-      verbs: FOLLOW,
-      on,
-      ...(typeof namespace === "string" ? { namespace } : {}),
-      purpose: say`see whether workloads have their pods`,
-    })),
+  permissions: (params) => {
+    const { kinds, namespace } = workloadQuery(params);
+    const purpose = say`see whether workloads have their pods`;
+    if (namespace === undefined) return kinds.map((on) => ({ verbs: FOLLOW, on, purpose }));
+    return [...kinds.map((on) => ({ verbs: FOLLOW, on, namespace, purpose })), countPodsPermission(FOLLOW, namespace)];
+  },
+  obstacle: (kube, params, signal) => missingWorkloads(kube, workloadQuery(params), signal),
   params: z.strictObject({
     namespace: z.string().min(1).optional().describe("Only workloads of this namespace; without it, of all."),
     name: z.string().min(1).optional().describe("Only workloads of this name."),
     kind: z.enum(["deployments", "statefulsets", "daemonsets", "all"]).default("all").describe("Only workloads of this kind."),
   }),
 });
+
+export function workloadQuery({ namespace, name, kind }: Readonly<Record<string, unknown>>): WorkloadQuery {
+  return {
+    kinds: WORKLOAD_KINDS.filter((each) => kind === undefined || kind === "all" || kind === each),
+    ...(typeof namespace === "string" ? { namespace } : {}),
+    ...(typeof name === "string" ? { name } : {}),
+  };
+}

@@ -1,7 +1,7 @@
 import { SHOT } from "../../core/probe.ts";
 import { openKube } from "../../targets/kube/client.ts";
 import { kubeOf, type OpenKube, serverOf, shotWithin } from "./kube-shot.ts";
-import type { Shooter, ShotContext } from "./shooter.ts";
+import { httpShot, type Shooter, type ShotContext } from "./shooter.ts";
 
 /** The role system:discovery. */
 const OPEN_TO_ALL = "/api";
@@ -13,9 +13,9 @@ export function apiReadShots(context: ShotContext, open: OpenKube = openKube): S
   const { as } = context.params;
   return {
     fire: async () =>
-      await shotWithin("reading a namespace", context.deadlineMs, async ({ signal, leftMs }) => {
+      await shotWithin("reading a namespace", context, async ({ signal, leftMs }) => {
         const call = { ...serverOf(context.endpoint), deadlineMs: leftMs() };
-        if (typeof as === "string") return (await kube.raw(OPEN_TO_ALL, { ...call, as }, signal)).status === 200 ? SHOT.ok : SHOT.other;
+        if (typeof as === "string") return httpShot(context, OPEN_TO_ALL, (await kube.raw(OPEN_TO_ALL, { ...call, as }, signal)).status);
         const found = await kube.get("namespaces", "default", { ...call, cached }, signal);
         return found === null ? SHOT.other : SHOT.ok;
       }),

@@ -9,7 +9,7 @@ export function apiWriteShots(context: ShotContext, open: OpenKube = openKube): 
   const kube = open(kubeOf(context));
   return {
     fire: async (n) =>
-      await shotWithin("writing a ConfigMap", context.deadlineMs, async (time) => {
+      await shotWithin("writing a ConfigMap", context, async (time) => {
         await patchCanary(kube, counterCanary(kube, context, n), serverOf(context.endpoint), time);
         return SHOT.ok;
       }),

@@ -51,7 +51,7 @@ export function controllerReconcileShots(context: ShotContext, open: OpenKube = 
       const waiter: Waiter = { generation: Number.POSITIVE_INFINITY, observed: 0, done: () => seen.resolve() };
       waiting.add(waiter);
       try {
-        return await shotWithin("reconciling a Deployment", context.deadlineMs, async (time) => {
+        return await shotWithin("reconciling a Deployment", context, async (time) => {
           const changed = await patchCanary(kube, canaryDeployment(kube, context, n), {}, time);
           waiter.generation = changed.metadata.generation ?? Number.POSITIVE_INFINITY;
           settle(waiter);

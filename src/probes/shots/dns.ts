@@ -2,6 +2,7 @@ import { Resolver } from "node:dns/promises";
 import { SHOT, type ShotCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
+import { rootCause } from "./network-code.ts";
 import type { Shooter, ShotContext } from "./shooter.ts";
 
 /** Looks a name up; one address of either family is enough. A resolver for each shot, so that none waits for another's time-out. */
@@ -16,7 +17,13 @@ export function dnsShots(context: ShotContext): Shooter {
       const late = new Promise<ShotCode>((resolve) => {
         limit.signal.addEventListener("abort", () => resolve(SHOT.deadline), { once: true });
       });
-      const found = Promise.any([resolver.resolve4(name), resolver.resolve6(name)]).then(() => SHOT.ok, codeOf);
+      const found = Promise.any([resolver.resolve4(name), resolver.resolve6(name)]).then(
+        () => SHOT.ok,
+        (error: unknown) => {
+          context.onFailure?.(rootCause(error));
+          return codeOf(error);
+        },
+      );
       try {
         return await Promise.race([found, late]);
       } finally {

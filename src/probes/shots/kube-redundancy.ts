@@ -64,7 +64,7 @@ export function kubeRedundancyShots(context: ShotContext, open: OpenKube = openK
   const nodesAtStart = nodes.first.then(() => nodes.state().size);
   return {
     fire: async () =>
-      await shotWithin("asking every API server", context.deadlineMs, async ({ signal, leftMs }) => {
+      await shotWithin("asking every API server", context, async ({ signal, leftMs }) => {
         const asked = kube.servers.map(async (server) => await kube.raw("/readyz", { server, deadlineMs: leftMs() }, signal));
         const [answers, nodesExpected] = await Promise.all([Promise.all(asked), nodesAtStart, first]);
         if (followed.some((each) => each.unknownMs() > context.deadlineMs)) return SHOT.deadline;
@@ -74,7 +74,7 @@ export function kubeRedundancyShots(context: ShotContext, open: OpenKube = openK
           leasesHeld: LEASES.map((name) => isLeaseHeld(leases.state().get(`kube-system/${name}`), nowMs)),
           nodesReady: [...nodes.state().values()].filter(Boolean).length,
           nodesExpected,
-          workloadsWhole: workloads.whole(),
+          workloadsWhole: workloads.whole().map(({ isWhole }) => isWhole),
         });
         return redundant ? SHOT.ok : SHOT.other;
       }),

@@ -1,6 +1,6 @@
 // What the shots of all Kubernetes probes share: a client for each row, and a deadline that holds whatever the client does.
 import { setMaxListeners } from "node:events";
-import { errorOf } from "../../core/errors.ts";
+import { errorOf, errorText } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube.ts";
 import { SHOT, type ShotCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
@@ -44,14 +44,20 @@ const NEVER = new AbortController().signal;
 setMaxListeners(0, NEVER);
 
 /** One shot under its deadline: it settles then, whether or not its calls do. Errors become codes. */
-export async function shotWithin(what: string, ms: number, shot: (time: ShotTime) => Promise<ShotCode>): Promise<ShotCode> {
+export async function shotWithin(
+  what: string,
+  { deadlineMs: ms, onFailure }: Pick<ShotContext, "deadlineMs" | "onFailure">,
+  shot: (time: ShotTime) => Promise<ShotCode>,
+): Promise<ShotCode> {
   const untilMs = monoMs() + ms;
   using limit = deadline(what, ms);
   const late = new Promise<ShotCode>((resolve) => {
     limit.signal.addEventListener("abort", () => resolve(SHOT.deadline), { once: true });
   });
-  const fired = shot({ signal: NEVER, over: limit.signal, leftMs: () => Math.max(1, untilMs - monoMs()) }).catch((error: unknown) =>
-    limit.expired() ? SHOT.deadline : classifyKubeError(error),
-  );
+  const fired = shot({ signal: NEVER, over: limit.signal, leftMs: () => Math.max(1, untilMs - monoMs()) }).catch((error: unknown) => {
+    if (limit.expired()) return SHOT.deadline;
+    onFailure?.(errorText(error));
+    return classifyKubeError(error);
+  });
   return await Promise.race([fired, late]);
 }

@@ -1,24 +1,23 @@
-import { SHOT } from "../../core/probe.ts";
 import { openKube } from "../../targets/kube/client.ts";
 import { readKubeconfig } from "../../targets/kube/config.ts";
 import { type OpenKube, shotWithin } from "./kube-shot.ts";
-import type { Shooter, ShotContext } from "./shooter.ts";
+import { httpShot, type Shooter, type ShotContext } from "./shooter.ts";
 
 /** Everybody who is logged in may read this (the role system:discovery), and nobody else. */
 const KNOWN_ONLY = "/api";
 
 /** Logs in with a kubeconfig that is none of the target's. */
-export function kubeconfigShots({ params, deadlineMs }: ShotContext, open: OpenKube = openKube): Shooter {
-  const { file, context } = params;
+export function kubeconfigShots(shot: ShotContext, open: OpenKube = openKube): Shooter {
+  const { file, context } = shot.params;
   const named = { kubeconfig: String(file), context: typeof context === "string" ? context : null };
   let kube: ReturnType<OpenKube> | null = null;
   return {
     fire: () =>
-      shotWithin(`GET ${KNOWN_ONLY}`, deadlineMs, async ({ leftMs, signal }) => {
+      shotWithin(`GET ${KNOWN_ONLY}`, shot, async ({ leftMs, signal }) => {
         const { server } = await readKubeconfig(named);
         kube ??= open({ ...named, servers: [], front: server });
         const { status } = await kube.raw(KNOWN_ONLY, { deadlineMs: leftMs() }, signal);
-        return status === 200 ? SHOT.ok : SHOT.other;
+        return httpShot(shot, KNOWN_ONLY, status);
       }),
     [Symbol.dispose]: () => kube?.[Symbol.dispose](),
   };

@@ -10,3 +10,10 @@ export function networkCode(error: unknown): ShotCode {
   }
   return SHOT.other;
 }
+
+/** fetch says only "fetch failed", and a connection that tried several addresses says nothing. */
+export function rootCause(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const cause: unknown = error instanceof AggregateError ? error.errors[0] : error.cause;
+  return cause === undefined ? error.message : rootCause(cause);
+}

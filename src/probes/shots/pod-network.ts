@@ -1,8 +1,7 @@
-import { SHOT } from "../../core/probe.ts";
 import { openKube } from "../../targets/kube/client.ts";
 import { proxied } from "../kinds/pod-network.ts";
 import { kubeOf, type OpenKube, serverOf, shotWithin } from "./kube-shot.ts";
-import type { Shooter, ShotContext } from "./shooter.ts";
+import { httpShot, type Shooter, type ShotContext } from "./shooter.ts";
 
 /** Reads a page of a pod through an API server, which answers 502 or 503 by itself when it does not get there. */
 export function podNetworkShots(context: ShotContext, open: OpenKube = openKube): Shooter {
@@ -10,9 +9,9 @@ export function podNetworkShots(context: ShotContext, open: OpenKube = openKube)
   const { path } = proxied(context.params);
   return {
     fire: () =>
-      shotWithin("reaching a pod", context.deadlineMs, async ({ signal, leftMs }) => {
+      shotWithin("reaching a pod", context, async ({ signal, leftMs }) => {
         const { status } = await kube.raw(path, { ...serverOf(context.endpoint), deadlineMs: leftMs() }, signal);
-        return status === 200 ? SHOT.ok : SHOT.other;
+        return httpShot(context, path, status);
       }),
     [Symbol.dispose]: () => kube[Symbol.dispose](),
   };

@@ -1,6 +1,6 @@
 import { canaryMeta, canaryNamespace, canaryPodSpec } from "../../core/canaries.ts";
 import type { KubeClient } from "../../core/kube.ts";
-import type { KubeObject, Pod } from "../../core/kube-objects.ts";
+import { conditionOf, type KubeObject, type Pod } from "../../core/kube-objects.ts";
 import { SHOT } from "../../core/probe.ts";
 import { openKube } from "../../targets/kube/client.ts";
 import { deferred } from "../../util/deferred.ts";
@@ -23,6 +23,8 @@ export function podSchedulableShots(context: ShotContext, open: OpenKube = openK
   };
   const look = (pod: Pod): void => {
     if (pod.spec?.nodeName !== undefined && pod.spec.nodeName !== "") waiting.get(pod.metadata.name)?.();
+    const why = conditionOf(pod, "PodScheduled")?.message;
+    if (why !== undefined) context.onFailure?.(why);
   };
   // One whose creation was acknowledged too late, or whose deletion failed.
   const removeStray = (pod: Pod): void => {
@@ -48,7 +50,7 @@ export function podSchedulableShots(context: ShotContext, open: OpenKube = openK
       const placed = deferred<void>();
       waiting.set(name, () => placed.resolve());
       try {
-        return await shotWithin("scheduling a pod", context.deadlineMs, async ({ signal, leftMs }) => {
+        return await shotWithin("scheduling a pod", context, async ({ signal, leftMs }) => {
           await kube.create("pods", canaryPod(kube, name, context), { namespace, deadlineMs: leftMs() }, signal);
           await placed.promise;
           return SHOT.ok;

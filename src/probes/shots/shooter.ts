@@ -1,7 +1,8 @@
 import type { KubeClient } from "../../core/kube.ts";
 import type { KubeObject, KubeResource } from "../../core/kube-objects.ts";
-import type { ShotCode } from "../../core/probe.ts";
+import { SHOT, type ShotCode } from "../../core/probe.ts";
 import type { Connection } from "../../core/target.ts";
+import { say, type Text } from "../../text/say.ts";
 import type { CanaryOwner } from "./canary.ts";
 
 export interface ShotContext {
@@ -18,6 +19,8 @@ export interface ShotContext {
   readonly params: Readonly<Record<string, unknown>>;
   /** Told the raft term in an etcd member's answer: a new one means an election. */
   readonly onTerm?: (term: number) => void;
+  /** Told why a shot failed, where its code says too little. */
+  readonly onFailure?: (why: Text) => void;
   /** Called when a leader lease has changed hands. */
   readonly onHandover?: () => void;
 }
@@ -42,4 +45,14 @@ export interface ShooterKind {
 export interface Trial {
   readonly resource: KubeResource;
   readonly object: KubeObject;
+}
+
+/** A shot that got an answer, but not the one it needs. */
+export function failedShot({ onFailure }: Pick<ShotContext, "onFailure">, why: Text): ShotCode {
+  onFailure?.(why);
+  return SHOT.other;
+}
+
+export function httpShot(context: Pick<ShotContext, "onFailure">, url: string, status: number, expected = 200): ShotCode {
+  return status === expected ? SHOT.ok : failedShot(context, say`GET ${url} returned ${status} instead of ${expected}`);
 }

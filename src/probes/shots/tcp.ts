@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import { SHOT } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
-import { networkCode } from "./network-code.ts";
+import { networkCode, rootCause } from "./network-code.ts";
 import type { Shooter, ShotContext } from "./shooter.ts";
 
 /** Opens a connection and closes it. */
@@ -19,6 +19,7 @@ export function tcpShots(context: ShotContext): Shooter {
         await once(socket, "connect", { signal: limit.signal });
         return SHOT.ok;
       } catch (error) {
+        context.onFailure?.(rootCause(error));
         return limit.expired() ? SHOT.deadline : networkCode(error);
       } finally {
         socket.destroy();

@@ -2,7 +2,7 @@
 import { canaryMeta, canaryNamespace, restrictedPod } from "../../core/canaries.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
-import type { KubeEvent, KubeObject } from "../../core/kube-objects.ts";
+import { type KubeEvent, type KubeObject, type Toleration } from "../../core/kube-objects.ts";
 import { SHOT } from "../../core/probe.ts";
 import { namespaceForPods, refusedByRules } from "../../core/run-namespace.ts";
 import { followLedger, LEDGER, LEDGER_FILE, LEDGER_MOUNT, LEDGER_SYNCED } from "../../core/volume-ledger.ts";
@@ -47,7 +47,7 @@ export function volumeLedgerShots(context: ShotContext, open: OpenKube = openKub
   });
   return {
     fire: async () =>
-      shotWithin("a line in the volume", context.deadlineMs, async () => {
+      shotWithin("a line in the volume", context, async () => {
         const next = deferred<void>();
         waiting.add(() => next.resolve());
         await next.promise;
@@ -75,7 +75,7 @@ export async function startLedger(
   // In a namespace that stays canaries are removed by their label. Claims have none, and go with the StatefulSet, which goes with this.
   const { metadata } = await create("configmaps", { metadata: canaryMeta(kube, LEDGER, runId) });
   const owner = { apiVersion: "v1", kind: "ConfigMap", name: LEDGER, uid: metadata.uid ?? "" };
-  const set = ledgerSet(params);
+  const set = ledgerSet(params, kube.canaries?.tolerations ?? []);
   await create("statefulsets", { metadata: { ...canaryMeta(kube, LEDGER, runId), ownerReferences: [owner] }, spec: set } as KubeObject);
   const first = deferred<void>();
   using _lines = followLedger(kube, namespace, () => first.resolve());
@@ -94,7 +94,10 @@ export async function startLedger(
   }
 }
 
-function ledgerSet({ storageClass, size, image }: ShotContext["params"]): Readonly<Record<string, unknown>> {
+function ledgerSet(
+  { storageClass, size, image }: ShotContext["params"],
+  tolerated: readonly Toleration[],
+): Readonly<Record<string, unknown>> {
   const labels = { "app.kubernetes.io/name": LEDGER };
   const { containers, securityContext, ...rest } = restrictedPod("writer", String(image), RESOURCES);
   const from = (name: string, fieldPath: string): object => ({ name, valueFrom: { fieldRef: { fieldPath } } });
@@ -115,7 +118,7 @@ function ledgerSet({ storageClass, size, image }: ShotContext["params"]): Readon
         ...rest,
         securityContext: { ...securityContext, runAsGroup: NOBODY, fsGroup: NOBODY },
         terminationGracePeriodSeconds: 1,
-        tolerations,
+        tolerations: [...tolerations, ...tolerated],
         containers: [
           {
             ...containers[0],

@@ -29,7 +29,7 @@ export function watchDeliveryShots(context: ShotContext, open: OpenKube = openKu
   );
   return {
     fire: async (n) =>
-      await shotWithin("watch delivery", context.deadlineMs, async (time) => {
+      await shotWithin("watch delivery", context, async (time) => {
         const value = String(n);
         const delivered = deferred<void>();
         waiting.set(value, () => delivered.resolve());

@@ -39,7 +39,9 @@ export async function scale(op: ScaleOp, kube: KubeClient, signal: AbortSignal):
       // Scaled twice by one step: what it had in the beginning is what counts.
       annotations: { [REPLICAS_ANNOTATION]: op.tag === null ? null : (noted ?? String(before)) },
     };
-    await kube.patch<Workload>(op.resource, op.name, { metadata, spec: { replicas: op.replicas } }, { namespace: op.namespace }, limit);
-    return { replicas: op.replicas, before };
+    // Drills scale to 0, so any other number is somebody else's newer decision.
+    const replicas = op.tag === null && before !== 0 ? before : op.replicas;
+    await kube.patch<Workload>(op.resource, op.name, { metadata, spec: { replicas } }, { namespace: op.namespace }, limit);
+    return { replicas, before };
   });
 }

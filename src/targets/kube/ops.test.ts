@@ -120,6 +120,7 @@ test("scaling notes what there was, once, and takes its notes off again", async 
     metadata: { labels: { [STEP_LABEL]: "fd-a-1" }, annotations: { other: "x", [REPLICAS_ANNOTATION]: "6" } },
   });
   await perform(kube, scaleTo(1, "fd-a-1"));
+  await perform(kube, scaleTo(0, "fd-a-1"));
   expect(web()?.metadata.annotations?.[REPLICAS_ANNOTATION]).toBe("6");
   await expect(perform(kube, scaleTo(0, "fd-b-1"))).rejects.toThrow("held by another step");
   await perform(kube, scaleTo(6, null));

@@ -1,0 +1,123 @@
+// Autoscalers, GitOps and people put back what a drill took away. While the runner waits, this looks whether each fault is still in.
+
+import { type StepIntent } from "../core/event.ts";
+import { type KubeClient } from "../core/kube.ts";
+import { factsOf, type Op } from "../core/operations/index.ts";
+import { type EndCheck } from "../core/operations/lasting.ts";
+import { recorded } from "../core/recorded.ts";
+import { type ClusterView } from "../core/view.ts";
+import { type Message, say } from "../text/say.ts";
+import { deadline, every, sleep } from "../util/clock.ts";
+import { appendIfPossible } from "./acts.ts";
+import { type Journal } from "./journal.ts";
+import { type Watch } from "./watch.ts";
+
+const LOOK_EVERY_MS = 1000;
+/** Views come from the run's own watch, so comparing them costs the cluster nothing. */
+const VIEW_EVERY_MS = 100;
+const API_LOOK_MS = 5000;
+/** The look at the end of a hold delays the undo, and so lengthens the outage. */
+const LAST_LOOK_MS = 500;
+/** A label may be gone from a thousand nodes, which then take turns. */
+const READS_A_LOOK = 5;
+
+type Fault = Pick<StepIntent, "step" | "breaks">;
+
+export interface FaultWatch {
+  /** Looks at these faults while `wait` runs, and journals each that has ended. `wait` must not act on the cluster. */
+  readonly during: (faults: readonly Fault[], wait: () => Promise<void>, signal: AbortSignal) => Promise<void>;
+  /** A later step has acted: whichever of these faults is over now was ended by the playbook itself. */
+  readonly excuse: (faults: readonly Fault[], signal: AbortSignal) => Promise<void>;
+}
+
+export interface FaultWatchOptions {
+  readonly journal: Journal;
+  readonly kube: KubeClient | null;
+  readonly lastLook: Watch["lastLook"];
+}
+
+interface Ending {
+  readonly step: string;
+  readonly why: Message;
+  readonly atMs: number;
+}
+
+export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): FaultWatch {
+  const over = new Set<string>();
+  const watched = (faults: readonly Fault[]): readonly Watched[] => faults.filter(({ step }) => !over.has(step)).flatMap(lastingOps);
+  const record = (endings: readonly Ending[]): void => {
+    for (const { step, why, atMs } of endings) {
+      if (!over.has(step)) appendIfPossible(journal, { type: "fault.ended", data: { step, atMs, ...recorded("because", why) } });
+      over.add(step);
+    }
+  };
+  let turn = 0;
+  const askApi = async (faults: readonly Fault[], withinMs: number, signal: AbortSignal): Promise<readonly Ending[]> => {
+    const all = watched(faults).filter(({ check }) => check.inApi !== undefined);
+    if (kube === null || all.length === 0) return [];
+    using limit = deadline(say`checking that the fault lasts`, withinMs, signal);
+    turn = (turn + READS_A_LOOK) % all.length;
+    const asked = [...all.slice(turn), ...all.slice(0, turn)].slice(0, READS_A_LOOK).map(async ({ step, op, check }) => {
+      const why = await check.inApi?.(op, kube, limit.signal).catch(() => null);
+      return why == null ? [] : [{ step, why, atMs: journal.nowMs() }];
+    });
+    return (await Promise.all(asked)).flat();
+  };
+  return {
+    excuse: async (faults, signal) => {
+      for (const { step } of await askApi(faults, API_LOOK_MS, signal)) over.add(step);
+    },
+    during: async (faults, wait, signal) => {
+      const done = new AbortController();
+      const compare = compareViews(watched(faults), journal.nowMs());
+      using _views = every(VIEW_EVERY_MS, () => record(compare(lastLook())));
+      const asking = (async () => {
+        while (!done.signal.aborted) {
+          await sleep(LOOK_EVERY_MS, done.signal).then(
+            async () => record(await askApi(faults, API_LOOK_MS, done.signal)),
+            () => undefined,
+          );
+        }
+      })();
+      try {
+        await wait();
+      } finally {
+        done.abort();
+        await asking;
+      }
+      record(await askApi(faults, LAST_LOOK_MS, signal));
+    },
+  };
+}
+
+interface Watched {
+  readonly step: string;
+  readonly op: Op;
+  readonly check: EndCheck<Op>;
+}
+
+/** What a step stops and starts again on the way to its fault is not meant to last. */
+function lastingOps({ step, breaks }: Fault): readonly Watched[] {
+  return breaks.slice(breaks.findLastIndex((op) => factsOf(op).role === "undo") + 1).flatMap((op) => {
+    const check = factsOf(op).ended;
+    return check === undefined ? [] : [{ step, op, check }];
+  });
+}
+
+/** Holds each new view against the first since `fromMs`. An ending counts when two views in a row show it. */
+function compareViews(watched: readonly Watched[], fromMs: number): (look: ReturnType<Watch["lastLook"]>) => readonly Ending[] {
+  let first: ClusterView | undefined;
+  let lastMs = fromMs;
+  let suspected: readonly Ending[] = [];
+  return (look) => {
+    if (look === null || look.atMs <= lastMs) return [];
+    lastMs = look.atMs;
+    first ??= look.view;
+    const [before, earlier] = [first, suspected];
+    suspected = watched.flatMap(({ step, op, check }) => {
+      const why = check.inView?.(op, before, look.view);
+      return why == null ? [] : [{ step, why, atMs: look.atMs }];
+    });
+    return earlier.filter(({ step }) => suspected.some((again) => again.step === step));
+  };
+}

@@ -1,0 +1,101 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { z } from "zod";
+import { defineAssertion } from "../src/core/assertion.ts";
+import { type EventBody } from "../src/core/event.ts";
+import { type Workload } from "../src/core/kube-objects.ts";
+import { drills } from "../src/drills/index.ts";
+import { parsePlaybook } from "../src/playbook/parse.ts";
+import { runPlaybook } from "../src/runner/execute.ts";
+import { type Journal } from "../src/runner/journal.ts";
+import { watchFaults } from "../src/runner/watch-faults.ts";
+import { scale } from "../src/targets/kube/ops-scale.ts";
+import { deferred, unlessAborted } from "../src/util/deferred.ts";
+import { poll } from "../src/util/poll.ts";
+import { fakeKube } from "./support/fake-kube.ts";
+import { memoryTarget } from "./support/memory-target.ts";
+import { healthyDeployment } from "./support/workloads.ts";
+
+const { signal } = new AbortController();
+const DOWN = { op: "kube.scale", resource: "deployments", namespace: "a", name: "dns", replicas: 0, tag: "fd-r-1" } as const;
+
+async function scaledDown() {
+  const kube = fakeKube();
+  kube.put("deployments", healthyDeployment("a", "dns"));
+  await scale(DOWN, kube, signal);
+  const events: EventBody[] = [];
+  const journal = { append: (event: EventBody) => void events.push(event), nowMs: () => 0 } as unknown as Journal;
+  const managedFields = [{ manager: "autoscaler", fieldsV1: { "f:spec": { "f:replicas": {} } } }, { manager: "firedrill" }];
+  const scaleUp = async () =>
+    void (await kube.patch("deployments", "dns", { metadata: { managedFields }, spec: { replicas: 3 } }, { namespace: "a" }, signal));
+  return { kube, events, scaleUp, open: [{ step: "s1", breaks: [DOWN] }], faults: watchFaults({ journal, kube, lastLook: () => null }) };
+}
+
+test("who scales a workload back is named once, and the undo keeps their number", async () => {
+  const { kube, events, scaleUp, open, faults } = await scaledDown();
+  await faults.during(open, async () => undefined, signal);
+  expect(events).toEqual([]);
+  await faults.during(open, scaleUp, signal);
+  await faults.during(open, scaleUp, signal);
+  expect(events).toMatchObject([{ type: "fault.ended", data: { because: '"autoscaler" scaled a/dns to 3' } }]);
+  await scale({ ...DOWN, replicas: 2, tag: null }, kube, signal);
+  expect(kube.all<Workload>("deployments")[0]?.spec?.replicas).toBe(3);
+  expect(JSON.stringify(kube.all("deployments"))).not.toContain("firedrill.dev");
+});
+
+test("neither a silent API nor the playbook's own repair ends a fault early", async () => {
+  const { kube, events, scaleUp, open, faults } = await scaledDown();
+  for (const server of kube.servers) kube.down.add(server);
+  await faults.during(open, async () => undefined, signal);
+  kube.down.clear();
+  await scaleUp();
+  await faults.excuse(open, signal);
+  await faults.during(open, async () => undefined, signal);
+  expect(events).toEqual([]);
+});
+
+test("a run whose member is started by something else is inconclusive", async () => {
+  const home = mkdtempSync(join(tmpdir(), "fd-ended-"));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const target = memoryTarget({ lacks: ["etcd", "kube"] });
+  const ended = deferred<void>();
+  let looks = 0;
+  const look: typeof target.look = (within) => {
+    looks += 1;
+    return target.look(within);
+  };
+  const meddle = defineAssertion({
+    id: "meddle",
+    title: "Meddle",
+    summary: "Starts m1.",
+    needs: [],
+    params: z.strictObject({}),
+    check: async (context) => {
+      const seen = looks + 3;
+      await poll(async () => looks >= seen || undefined, { everyMs: 20, signal });
+      await target.perform({ op: "member.start", member: "m1" }, signal);
+      await unlessAborted(ended.promise, context.signal);
+      return { ok: true, observed: "started" };
+    },
+  });
+  const registry = { probes: [], assertions: [meddle], drills: drills.map((drill) => ({ ...drill, needs: [] })) };
+  const text = `apiVersion: firedrill.dev/v1
+kind: Playbook
+metadata: { name: ended, title: Ended }
+spec:
+  baseline: 0s
+  after: { recoveredFor: 100ms, soak: 0s }
+  method: [{ name: Kill, drill: etcd-member-crash, with: { member: m1 } }, { name: Wait, check: [meddle] }]
+`;
+  const parsed = parsePlaybook(text, "ended.yaml", registry, { set: {} });
+  if ("problems" in parsed) throw new Error(JSON.stringify(parsed));
+  const options = { registry, home, reportsDir: home, operator: "test", version: "test", seed: 1, approvedPlan: null, repeat: null };
+  const onEvent = ({ type }: EventBody): void => (type === "fault.ended" ? ended.resolve() : undefined);
+  const result = await runPlaybook({ ...options, playbook: parsed.playbook, target: { ...target, look }, onEvent }, signal);
+  expect([result.outcome, result.reasons[0]]).toEqual([
+    "inconclusive",
+    expect.stringMatching(/ended early, after .*something else started m1/),
+  ]);
+});

@@ -1,0 +1,140 @@
+// What a playbook finds on a cluster, and what it is told before any fault.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { workloadsAvailable } from "../src/assertions/workloads-available.ts";
+import { SHIPPED_PLAYBOOKS } from "../src/cli/load-playbooks.ts";
+import { loadRegistry } from "../src/cli/registry.ts";
+import { canaryPodSpec } from "../src/core/canaries.ts";
+import { type KubeClient } from "../src/core/kube.ts";
+import { type Node, type Pod, type Workload } from "../src/core/kube-objects.ts";
+import { type Playbook } from "../src/core/playbook.ts";
+import { SHOT } from "../src/core/probe.ts";
+import { checkWatchCaches } from "../src/core/watch-fresh.ts";
+import { parsePlaybook } from "../src/playbook/parse.ts";
+import { workloadReadyShots } from "../src/probes/shots/workload-ready.ts";
+import { lookUp } from "../src/runner/look-up.ts";
+import { checkMeasurable } from "../src/runner/measurable.ts";
+import { gentlePace } from "../src/runner/pace.ts";
+import { drillOf, lookContext } from "../src/runner/plan.ts";
+import { messageText } from "../src/text/say.ts";
+import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
+import { opens, shotContext } from "./support/kube-shots.ts";
+import { memoryTarget } from "./support/memory-target.ts";
+import { healthyDeployment } from "./support/workloads.ts";
+
+const { signal } = new AbortController();
+const registry = await loadRegistry();
+
+function shipped(name: string, set = {}, more = ""): Playbook {
+  const parsed = parsePlaybook(readFileSync(`${SHIPPED_PLAYBOOKS}/${name}.yaml`, "utf8") + more, name, registry, { set });
+  if ("problems" in parsed) throw new Error(JSON.stringify(parsed));
+  return parsed.playbook;
+}
+
+function cluster(): FakeKube {
+  const kube = fakeKube();
+  kube.put("deployments", healthyDeployment("kube-system", "rke2-coredns", 2, { "k8s-app": "kube-dns" }));
+  kube.put("deployments", healthyDeployment("billing", "only", 1));
+  kube.put("deployments", healthyDeployment("shop", "cart"));
+  kube.put("deployments", healthyDeployment("wiki", "pages"));
+  return kube;
+}
+
+async function refusals(playbook: Playbook, kube: KubeClient | null): Promise<string> {
+  const findings = await checkMeasurable(playbook, registry, { kube, environment: "staging" }, signal);
+  return findings.flatMap(({ ok, detail }) => (ok ? [] : [detail])).join("\n");
+}
+
+test.each([
+  ["pod-kill", {}, { namespace: "shop", selector: "app=cart" }],
+  ["pod-kill", { namespace: "wiki" }, { selector: "app=pages" }],
+  ["pod-kill", { selector: "app=pages" }, { namespace: "wiki" }],
+  ["pod-kill", { namespace: "billing" }, {}],
+  ["pod-kill", { namespace: "typo" }, {}],
+  ["kind/node-lost", {}, { namespace: "billing" }],
+  ["coredns-outage", {}, { name: "rke2-coredns" }],
+])("%s with %o finds %o", async (name, set, found) => {
+  expect(await lookUp(shipped(name, set).lookups ?? [], cluster(), signal)).toEqual(found);
+});
+
+test("defaults that fit stay", async () => {
+  const kube = cluster();
+  kube.put("deployments", healthyDeployment("demo", "api"));
+  kube.put("deployments", healthyDeployment("demo", "web"));
+  expect(await lookUp(shipped("pod-kill").lookups ?? [], kube, signal)).toEqual({});
+});
+
+test("a probe or a late check that selects nothing is refused", async () => {
+  expect(await refusals(shipped("pod-kill"), cluster())).toMatch(/probe "workloads" can't work.*"demo"/);
+  expect(await refusals(shipped("apiserver-all-lost"), cluster())).toContain('no pods in namespace "demo"');
+  expect(await refusals(shipped("pod-kill", { namespace: "shop" }), cluster())).toBe("");
+});
+
+test("canaries without a node are refused, and the cure that is named works", async () => {
+  const kube = cluster();
+  kube.put("nodes", { metadata: { name: "n" }, spec: { taints: [{ key: "team", value: "a", effect: "NoSchedule" }] } } as Node);
+  const cure = "tolerations: [{ key: team, operator: Exists }]";
+  expect(await refusals(shipped("scheduler-failover"), kube)).toContain(cure);
+  const cured = shipped("scheduler-failover", {}, `  canaries: { ${cure} }\n`);
+  const tolerant = { ...kube, canaries: { ...cured.canaries, image: "pause" } };
+  expect(await refusals(cured, tolerant)).toBe("");
+  expect(canaryPodSpec(tolerant)["tolerations"]).toEqual([{ key: "team", operator: "Exists" }]);
+});
+
+test("a limit finer than the gentle pace is refused, and the cure that is named works", async () => {
+  const paced = (set = {}) => gentlePace(shipped("etcd-snapshot", set), registry, { ...memoryTarget(), environment: "staging" }).playbook;
+  expect(await refusals(paced(), null)).toContain("--set rto=3s");
+  expect(await refusals(paced({ rto: "3s" }), null)).toBe("");
+});
+
+function withPod(): FakeKube {
+  const kube = cluster();
+  kube.put("pods", {
+    metadata: { namespace: "billing", name: "p", labels: { app: "only" } },
+    status: { conditions: [{ type: "Ready", status: "True" }] },
+  } as Pod);
+  return kube;
+}
+
+test("a status that is older than a pod's death satisfies neither probe nor check", async () => {
+  const kube = withPod();
+  const params = { namespace: "billing" };
+  const told: string[] = [];
+  using probe = workloadReadyShots(shotContext({ params, onFailure: (why) => void told.push(messageText(why)) }), opens(kube));
+  const context = { target: { ...memoryTarget(), kube }, signal, runId: "r", baseline: {}, output: () => undefined };
+  const look = async () => [(await workloadsAvailable.bind(params)(context)).ok, await probe.fire(0)];
+  expect(await look()).toEqual([true, SHOT.ok]);
+  kube.drop("pods", "billing", "p");
+  expect(await look()).toEqual([false, SHOT.other]);
+  expect(told).toEqual(["not ready: billing/only"]);
+});
+
+async function notesOf(drill: string, params: Record<string, unknown>, kube: KubeClient) {
+  const bound = drillOf(registry, drill).bind(params);
+  return bound.plan(await bound.prepare(lookContext({ ...memoryTarget(), kube }, "r", 0, 1, new Map(), signal))).notes;
+}
+
+test("pod-kill deletes a pod without a controller only by force", async () => {
+  const params = { namespace: "billing", selector: "app=only" };
+  await expect(notesOf("pod-kill", params, withPod())).rejects.toThrow("no controller would recreate billing/p");
+  expect(await notesOf("pod-kill", { ...params, force: true }, withPod())).toEqual([expect.stringContaining("deleted for good")]);
+});
+
+test("the plan names the autoscaler of DNS, and how to pause it", async () => {
+  const kube = cluster();
+  const containers = [{ image: "cpa/cluster-proportional-autoscaler:v1.8.8", command: ["/cpa", "--target=Deployment/rke2-coredns"] }];
+  kube.put("deployments", {
+    metadata: { namespace: "kube-system", name: "cpa" },
+    spec: { template: { spec: { containers } } },
+  } as Workload);
+  expect(await notesOf("coredns-outage", {}, kube)).toEqual([expect.stringContaining("scale deployment cpa --replicas=0")]);
+});
+
+test("an API server that refuses connections has no stale cache", async () => {
+  const kube = withPod();
+  const check = () => checkWatchCaches(kube, { resources: ["pods"], canary: false, runId: "r" }, signal);
+  kube.down.add("apiserver-1");
+  expect(await check()).toMatchObject({ ok: false, unanswered: true });
+  kube.stale.set("apiserver-2/pods", []);
+  expect(await check()).not.toHaveProperty("unanswered");
+});

@@ -1,0 +1,11 @@
+import { type Workload } from "../../src/core/kube-objects.ts";
+import { type Labels } from "../../src/core/workload-standing.ts";
+
+/** A Deployment whose status says that all is well. */
+export function healthyDeployment(namespace: string, name: string, replicas = 2, labels: Labels = { app: name }): Workload {
+  return {
+    metadata: { namespace, name, labels },
+    spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels } } },
+    status: { availableReplicas: replicas, observedGeneration: 99 },
+  };
+}
