@@ -12,6 +12,9 @@ import sys
 def journal(path):
     head, seal, number = "0" * 64, None, 0
     for number, line in enumerate(open(path, "rb"), 1):
+        if number == 1 and line.endswith(b"\r\n"):
+            print("could not check: the line endings were changed to CRLF; use git clone -c core.autocrlf=false", file=sys.stderr)
+            sys.exit(3)
         if not line.endswith(b"\n"):
             sys.exit(f"events.jsonl line {number} is truncated")
         try:

@@ -45,4 +45,5 @@ spec:
       undo: Slow the leader's links
   after:
     recoveredFor: 3s
+    recoverWithin: 4m # 99 % takes 100 writes, which come slowly where measuring is gentle
     soak: 3s

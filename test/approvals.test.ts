@@ -176,10 +176,19 @@ test("production with allowed signers wants an approval; without, and elsewhere,
   expect((await prepared(null, asBefore)).refused).toBeNull();
 });
 
+test("an approval counts only on the cluster that its approver was shown", async () => {
+  const shown = async (name: string) => (await attempt({ over: { target: name, nonce: "7".repeat(32) } })).refused;
+  expect(await shown("memory:memory (staging)")).toContain('is for "memory:memory (staging)", but this is "memory:memory (production)"');
+  expect(await shown("memory:memory (production)")).toBeNull();
+});
+
 test("`approve` signs a plan with the agent's only key, for `run` to find beside it, and refuses an edited one", async () => {
   const plan = await makePlan(playbook(), smallRegistry, target, 1, signal);
   const { io } = keptIo(dir);
-  writePlanFile(io, "plan.json", plan, good.plan);
+  writePlanFile(io, "plan.json", plan, good.plan, target);
+  expect((await cliIn(dir, "approve", "--show", "plan.json")).out).toMatch(
+    /on memory:memory \(production\).*Planned by .*An approval signs/s,
+  );
   const socket = join(dir, "agent.sock");
   const agent = /SSH_AGENT_PID=(\d+)/.exec(execFileSync("ssh-agent", ["-s", "-a", socket], { encoding: "utf8" }))?.[1];
   vi.stubEnv("SSH_AUTH_SOCK", socket);
@@ -195,7 +204,7 @@ test("`approve` signs a plan with the agent's only key, for `run` to find beside
     vi.unstubAllEnvs();
   }
   const signed = readApproval(join(dir, "plan.approval.json"), "plan.approval.json");
-  expect(signed.approved).toMatchObject({ plan: good.plan, cluster: target.fingerprint });
+  expect(signed.approved).toMatchObject({ plan: good.plan, cluster: target.fingerprint, target: "memory:memory (production)" });
   writeFileSync(join(dir, "edited.json"), readFileSync(join(dir, "plan.json"), "utf8").replace('"holdMs": 0', '"holdMs": 1'));
   expect(await cliIn(dir, "approve", "edited.json")).toMatchObject({ code: 5, err: expect.stringContaining("its digest no longer holds") });
 });

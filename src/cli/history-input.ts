@@ -1,9 +1,11 @@
 // What `report index` and `report trend` have in common: which runs, as of when, and what could have been drilled.
 import { resolve } from "node:path";
 import type { IndexInput } from "../report/index-model.ts";
+import { type Language } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
 import type { Io } from "./io.ts";
+import { checkNestedReports } from "./nested-reports.ts";
 
 export const HISTORY_OPTIONS: readonly OptionHelp[] = [
   { flag: "ledger", value: "FILE", description: "another ledger than the folder's own, such as a merged one" },
@@ -17,7 +19,8 @@ export const HISTORY_OPTIONS: readonly OptionHelp[] = [
 ];
 
 /** Reads a reports folder by these options; null when a playbook has problems, which are printed. */
-export async function historyInput(io: Io, reportsDir: string, options: ParsedOptions): Promise<IndexInput | null> {
+export async function historyInput(io: Io, reportsDir: string, options: ParsedOptions, language?: Language): Promise<IndexInput | null> {
+  checkNestedReports(io, reportsDir, language, options.text("ledger"));
   const [{ buildIndex }, { loadRegistry }] = await Promise.all([import("../evidence/reports-index.ts"), import("./registry.ts")]);
   const registry = await loadRegistry();
   const paths = options.list("playbooks");

@@ -1,21 +1,34 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { approvalTarget, type PlanOrigin } from "../core/approval.ts";
 import { errorOf } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
+import { type Target } from "../core/target.ts";
 import { planDigest } from "../runner/plan.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";
+import { wallNow } from "../util/clock.ts";
 import { decodeText } from "../util/decode-text.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { Io } from "./io.ts";
 
 /** Writes a plan with its digest, to be read by people and by `run --plan`. */
-export function writePlanFile(io: Io, file: string, plan: Plan, digest: string): void {
-  writeFileAtomic(resolve(io.cwd, file), `${JSON.stringify({ firedrill: "plan/v1", digest, plan }, null, 2)}\n`, 0o644);
+export function writePlanFile(
+  io: Io,
+  file: string,
+  plan: Plan,
+  digest: string,
+  target: Pick<Target, "type" | "name" | "environment">,
+): void {
+  const origin: PlanOrigin = { target: approvalTarget(target), plannedBy: io.user, plannedAt: wallNow().toISOString() };
+  writeFileAtomic(resolve(io.cwd, file), `${JSON.stringify({ firedrill: "plan/v1", digest, origin, plan }, null, 2)}\n`, 0o644);
 }
 
 /** A plan with its digest and seed; the digest is computed anew, so that an edited file is not taken for the approved one. */
-export async function readPlanFile(io: Io, file: string): Promise<{ readonly digest: string; readonly seed: number; readonly plan: Plan }> {
+export async function readPlanFile(
+  io: Io,
+  file: string,
+): Promise<{ readonly digest: string; readonly seed: number; readonly plan: Plan; readonly origin: PlanOrigin | null }> {
   let text: string;
   try {
     const decoded = decodeText(readFileSync(resolve(io.cwd, file)));
@@ -37,10 +50,14 @@ export async function readPlanFile(io: Io, file: string): Promise<{ readonly dig
     throw errorOf(
       "PLAN_DRIFTED",
       say`the plan "${file}" was changed after it was made: its digest no longer holds`,
-      say`make and approve a new one`,
+      say`make one with: firedrill plan --out FILE PLAYBOOK`,
     );
   }
-  return { digest: value["digest"], seed: plan.seed, plan };
+  return { digest: value["digest"], seed: plan.seed, plan, origin: isOrigin(value["origin"]) ? value["origin"] : null };
+}
+
+function isOrigin(value: unknown): value is PlanOrigin {
+  return isObject(value) && ["target", "plannedBy", "plannedAt"].every((field) => typeof value[field] === "string");
 }
 
 /** As far as a plan is read by others than the runner, which makes its own. */

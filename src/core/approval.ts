@@ -8,10 +8,24 @@ export interface ApprovedPlan {
   readonly playbook: string;
   /** The cluster's fingerprint. */
   readonly cluster: string;
+  /** The cluster as the approver was shown it, such as "cluster:prod (production)". Absent up to 0.2. */
+  readonly target?: string | undefined;
   readonly notBefore: string;
   readonly notAfter: string;
   /** Random: an approval counts once. */
   readonly nonce: string;
+}
+
+/** What a plan's file says beside the plan. Its digest covers none of it, so an approval signs `target`, and the run checks that. */
+export interface PlanOrigin {
+  readonly target: string;
+  readonly plannedBy: string;
+  readonly plannedAt: string;
+}
+
+/** Approvals sign these words: they never change. */
+export function approvalTarget({ type, name, environment }: Readonly<Record<"type" | "name" | "environment", string>>): string {
+  return `${type}:${name} (${environment})`;
 }
 
 /** Somebody whom the allowed signers file names. */

@@ -215,7 +215,13 @@ export interface RunStarted {
   /** Where the playbook wants canaries; absent where the run has a namespace of its own. */
   readonly canaryNamespace?: string;
   /** How recovery is judged. */
-  readonly rules: { readonly recoveredForMs: number; readonly recoverWithinMs: number; readonly soakMs: number };
+  readonly rules: {
+    readonly recoveredForMs: number;
+    readonly recoverWithinMs: number;
+    readonly soakMs: number;
+    /** An availability is met only by enough requests. Absent up to 0.2, whose runs keep the verdicts that their ledgers and attestations hold. */
+    readonly enoughRequests?: true;
+  };
 }
 
 interface Note extends FromMessage {

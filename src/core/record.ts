@@ -41,7 +41,8 @@ export interface Gap {
   readonly failedShots: number;
 }
 
-export type StripState = "ok" | "failed" | "notSampled";
+/** "late": held during an interruption, and answered at its end. */
+export type StripState = "ok" | "late" | "failed" | "notSampled";
 /** Run-length coded availability; ms since run start. */
 export interface StripSegment {
   readonly fromMs: number;
@@ -138,6 +139,8 @@ export interface ObjectiveResult<Words = string> {
   readonly resolution?: number;
   /** Of an inconclusive one: time that was not sampled, when that is why, ms. */
   readonly lostMs?: number;
+  /** Of a run with several faults: the one that was measured. */
+  readonly fault?: Words;
   /** Why this verdict, in one sentence. */
   readonly because: Words;
 }

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/errors.ts";
 import type { RunEvent } from "../core/event.ts";
+import { refuseCrlf } from "../core/line-ends.ts";
 import type { RunRecord } from "../core/record.ts";
 import { foldRun } from "../measure/fold.ts";
 import { printRecord } from "../measure/print-record.ts";
@@ -58,7 +59,12 @@ interface Events {
 /** The events of a run's folder, of a redacted copy too. Throws RUN_UNKNOWN when there is no journal. */
 function eventsOf(dir: string): Events {
   const file = join(dir, "events.jsonl");
-  if (!existsSync(join(dir, REDACTION_FILE))) return readJournal(file);
+  const read = existsSync(join(dir, REDACTION_FILE)) ? redactedEvents(dir, file) : readJournal(file);
+  if (read.problem !== null) refuseCrlf(file, readFileSync(file));
+  return read;
+}
+
+function redactedEvents(dir: string, file: string): Events {
   const digests = existsSync(join(dir, DIGESTS_FILE)) ? parseDigests(readFileSync(join(dir, DIGESTS_FILE), "utf8")) : null;
   return readRedactedJournal(readFileSync(file, "utf8"), digests ?? []);
 }

@@ -1,6 +1,7 @@
 // A run's record, or only the parts of it that history needs, from its folder.
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { CRLF_PROBLEM, hasCrlf } from "../core/line-ends.ts";
 import type { RunRecord } from "../core/record.ts";
 import { type RunSummary, SUMMARY_KEYS, type SummarySource, summaryOf } from "../report/index-summary.ts";
 import { type Message, say } from "../text/say.ts";
@@ -51,6 +52,7 @@ function unlisted(dir: string, text: Buffer): Message | null {
   const sums = readIfThere(join(dir, SUMS_FILE));
   if (sums === null) return null;
   const listed = `\n${sums.toString("utf8")}`.includes(`\n${sha256(text)}  ${RECORD_FILE}\n`);
+  if (!listed && (hasCrlf(text) || hasCrlf(sums))) return CRLF_PROBLEM;
   return listed ? null : say`run.json does not match SHA256SUMS (see: firedrill report verify ${basename(dir)})`;
 }
 

@@ -6,6 +6,9 @@ import { counted, type Message, say, type Text } from "../text/say.ts";
 import type { Check, Checked } from "./check.ts";
 import { digestFile, filesOf, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } from "./sums.ts";
 
+/** What Explorer leaves in a folder, and a download's mark of origin once it is copied to Linux. */
+const WINDOWS_FILE = /(^|\/)(thumbs\.db|ehthumbs\.db|desktop\.ini)$|[:\uf03a]Zone\.Identifier$/i;
+
 export interface FilesChecked {
   readonly checks: readonly Check[];
   readonly notChecked: readonly Text[];
@@ -38,7 +41,12 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
   const foreign = files.later.filter((name) => isForeign(dir, name, rebuilt));
   // Another version words a translated report differently, and no digest covers it.
   const reworded = versions.ran === versions.now ? [] : foreign.filter((name) => rebuilt?.has(name));
-  const added = [...files.listed.filter((name) => !digests.has(name)), ...files.odd, ...foreign.filter((name) => !reworded.includes(name))];
+  const unlisted = files.listed.filter((name) => !digests.has(name));
+  const added = [
+    ...unlisted.filter((name) => !WINDOWS_FILE.test(name)),
+    ...files.odd,
+    ...foreign.filter((name) => !reworded.includes(name)),
+  ];
   return {
     checks: [
       { name: "complete", ok: problem === null, detail: problem ?? say`SHA256SUMS lists ${counted(digests.size, "file")}` },
@@ -63,6 +71,9 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
     ],
     notChecked: [
       ...reworded.map((name) => say`${name} (another version made the run; regenerate it before you rely on it)`),
+      ...unlisted
+        .filter((name) => WINDOWS_FILE.test(name))
+        .map((name) => say`${name} (Windows leaves such files; it is not part of the run)`),
       ...files.ignored.map((name) => say`${name} (SHA256SUMS leaves out hidden, lock and partial files)`),
     ],
     listed: digests,

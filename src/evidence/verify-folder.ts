@@ -1,11 +1,17 @@
 // Puts together what verifying a run takes: the journal folded and rendered anew, the ledger beside it, the keys that count.
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { CRLF_PROBLEM, hasCrlf, withLf } from "../core/line-ends.ts";
+import { some } from "../text/lists.ts";
+import { say } from "../text/say.ts";
+import { sha256 } from "../util/digest.ts";
 import { version } from "../util/version.ts";
+import { type Check } from "./check.ts";
 import type { KnownKey } from "./known-keys.ts";
 import { ledgerToRead, readLedgerFile } from "./ledger/read.ts";
 import { verifyRedacted } from "./redact/verify.ts";
 import { derivedFiles, REDACTION_FILE } from "./reports.ts";
+import { digestFile, filesOf, parseSums, SUMS_FILE } from "./sums.ts";
 import { type VerifyResult, verifyRun } from "./verify.ts";
 import type { ApprovalRequest } from "./verify-approval.ts";
 import type { LedgerView } from "./verify-ledger.ts";
@@ -22,8 +28,42 @@ export interface VerifyRequest {
 export function verifyFolder(dir: string, { keys, ledger, approval }: VerifyRequest): VerifyResult {
   const file = ledger ?? ledgerToRead(dirname(dir));
   const view = ledger === null && !existsSync(file) ? null : viewOf(file);
-  if (existsSync(join(dir, REDACTION_FILE))) return verifyRedacted(dir, { keys, ledger: view });
-  return verifyRun(dir, { keys, ledger: view, approval, rebuild: derivedFiles, version: version() });
+  const isLedgerConverted = view?.problem === CRLF_PROBLEM;
+  const options = { keys, ledger: isLedgerConverted ? { ...view, problem: null } : view };
+  const result = existsSync(join(dir, REDACTION_FILE))
+    ? verifyRedacted(dir, options)
+    : verifyRun(dir, { ...options, approval, rebuild: derivedFiles, version: version() });
+  if (result.ok) return isLedgerConverted ? unreadable(result, "ledger") : result;
+  const edited = editedBesidesLineEnds(dir);
+  if (edited === null) return result;
+  return edited.length === 0
+    ? unreadable(result, "files unchanged")
+    : { ...result, firstProblem: say`files changed after SHA256SUMS was written: ${some(edited)}` };
+}
+
+function unreadable({ run }: VerifyResult, name: Check["name"]): VerifyResult {
+  const checks = [{ name, ok: false, detail: CRLF_PROBLEM }];
+  return {
+    run,
+    ok: false,
+    unreadable: true,
+    checks,
+    firstProblem: CRLF_PROBLEM,
+    notChecked: [say`everything else (it takes the original bytes)`],
+  };
+}
+
+/** Listed files that are missing, or differ even with their line endings put back. Null where no file was converted. */
+function editedBesidesLineEnds(dir: string): readonly string[] | null {
+  const { listed, later } = filesOf(dir);
+  if (!later.includes(SUMS_FILE)) return null;
+  const sums = readFileSync(join(dir, SUMS_FILE), "utf8");
+  const { digests, problem } = parseSums(withLf(sums));
+  const differing = [...digests.keys()].filter((name) => !listed.includes(name) || digestFile(join(dir, name)) !== digests.get(name));
+  const edited = differing.filter(
+    (name) => !listed.includes(name) || sha256(withLf(readFileSync(join(dir, name), "utf8"))) !== digests.get(name),
+  );
+  return problem === null && (hasCrlf(sums) || edited.length < differing.length) ? edited : null;
 }
 
 function viewOf(file: string): LedgerView {

@@ -45,7 +45,8 @@ function ledgerProblem({ file, problem, lines }: LedgerView, { run, ledgerHead, 
   if (problem !== null) return say`${file}: ${problem}`;
   const mine = lines.filter(({ entry }) => entry.run === run);
   const opened = mine.find(({ entry }) => entry.event === "opened");
-  if (opened === undefined) return say`${file} does not list the start of run ${run ?? UNKNOWN}`;
+  if (opened === undefined)
+    return say`${file} does not list the start of run ${run ?? UNKNOWN}; if it comes from another runner or CI job, join the ledgers with firedrill ledger merge`;
   if (opened.digest !== ledgerHead)
     return say`the journal names ledger line ${ledgerHead ?? UNKNOWN}, but ${file} lists the run's start in line ${opened.digest}`;
   const closed = mine.findLast(({ entry }) => entry.event === "closed");

@@ -30,6 +30,8 @@ export interface VerifyResult {
   /** The run's id; null when no journal says it. */
   readonly run: string | null;
   readonly ok: boolean;
+  /** Changed line endings kept it from being checked; `ok` is false. */
+  readonly unreadable?: true;
   readonly checks: readonly Check[];
   /** Detail of the first check that does not hold. */
   readonly firstProblem: Text | null;

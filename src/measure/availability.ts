@@ -12,6 +12,7 @@ export interface AvailabilityFinding {
   readonly sampled: number;
   readonly notSampled: number;
   readonly lostMs: number;
+  readonly everyMs: number;
 }
 
 /** Share of requests due in [fromMs, untilMs) that succeeded, of each probe, the worst first. */
@@ -29,7 +30,14 @@ export function judgeAvailability(timelines: readonly Timeline[], fromMs: number
       sampled,
       notSampled,
       lostMs: notSampled * series.everyMs,
+      everyMs: series.everyMs,
     };
   });
   return findings.toSorted((a, b) => a.lowShare - b.lowShare);
+}
+
+/** With fewer requests a single one weighs more than the objective allows to fail: 20 for 95 %. 100 % only asks that none fails. */
+export function requestsNeeded(atLeast: number): number {
+  // 1 / (1 - 0.9) is a little more than 10 in floating point.
+  return atLeast >= 1 ? 1 : Math.ceil(Number((1 / (1 - atLeast)).toPrecision(8)));
 }

@@ -27,11 +27,20 @@ export function faultText(fault: Fault): Message {
 
 /** What happened to whom, a sentence without its end; null when the operations have no words for it. */
 export function faultInWords(fault: Fault): Message | null {
-  const described = fault.breaks.flatMap((op) => factsOf(op).fault?.(op) ?? []);
+  const described = describe(fault);
   const hits = described.filter((each) => "harm" in each);
   const sentence = described.find((each) => "say" in each);
   const isProcedure = fault.breaks.map(factsOf).some(({ role, procedure }) => role === "wait" || procedure === true);
   return cutBetweenTwo(hits.flatMap(({ cuts = [] }) => cuts)) ?? sentence ?? (isProcedure ? null : gravestHarm(hits, fault));
+}
+
+function describe({ breaks }: Fault): readonly (Hit | Message)[] {
+  return breaks.flatMap((op) => factsOf(op).fault?.(op) ?? []);
+}
+
+export function destroysAllData(fault: Fault): boolean {
+  const names = describe(fault).flatMap((each) => ("harm" in each && each.harm === "destroyed" ? each.names : []));
+  return names.length > 0 && new Set(names).size === fault.members;
 }
 
 /** Null unless every cut is between the same two. */
@@ -44,13 +53,15 @@ function cutBetweenTwo(cuts: readonly CutPath[]): Message | null {
   return isOneWay ? say`connections from ${from} to ${to} were cut` : say`the network between ${from} and ${to} was cut`;
 }
 
-function gravestHarm(hits: readonly Hit[], { victims, leader, members }: Fault): Message | null {
+function gravestHarm(hits: readonly Hit[], fault: Fault): Message | null {
+  const { victims, leader } = fault;
   const [gravest] = Object.keys(HARMS).flatMap((harm) => hits.filter((hit) => hit.harm === harm));
   if (gravest === undefined) return null;
   const { harm, etcd } = gravest;
   const named = new Set(hits.filter((hit) => hit.harm === harm && hit.etcd === etcd).flatMap((hit) => hit.names));
   const names = named.size === 0 ? victims : [...named];
-  if (harm === "destroyed" && names.length === members) return say`all etcd data was destroyed`;
+  if (destroysAllData(fault)) return say`all etcd data was destroyed`;
+  if (names.length === 1 && gravest.called !== undefined) return HARMS[harm](gravest.called, false);
   return HARMS[harm](etcd === true ? memberNames(names, leader) : joinNames(names), names.length !== 1);
 }
 

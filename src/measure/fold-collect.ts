@@ -7,6 +7,7 @@ import type { Residue, TargetFacts } from "../core/target.ts";
 import { say } from "../text/say.ts";
 import type { Sighting } from "./leaders.ts";
 import type { Observed } from "./recovery.ts";
+import { rewordedEffect, rewordedGuard } from "./reworded.ts";
 import { collectSeries, type Series, type SeriesCollector } from "./series.ts";
 import type { Span } from "./spans.ts";
 
@@ -143,7 +144,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
         single.facts = event.data;
         break;
       case "guard.checked":
-        guards.push(event.data);
+        guards.push(rewordedGuard(event.data));
         break;
       case "approval.used":
         single.approval = event.data;
@@ -263,8 +264,7 @@ function noteStep(step: DraftStep, event: StepEvent): void {
     case "effect.checked":
       step.effect = {
         proved: event.data.proved,
-        // Versions up to 0.1.0 began what kept them from looking with these words.
-        because: event.data.because.replace(/^could not look: /, ""),
+        ...rewordedEffect(event.data.because),
         ...(event.data.failed === true ? { failed: true } : {}),
         before: event.data.before,
         after: event.data.after,

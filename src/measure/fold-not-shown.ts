@@ -27,7 +27,9 @@ export function notShown(
     ...dataLimits(collected),
     ...surroundings(collected),
     say`All durations come from one monotonic clock on the runner; dates and times are those of its wall clock, which was not checked against another.`,
-    say`The operator's name comes from the runner's system and was not verified.`,
+    collected.approval === null
+      ? say`The operator's name comes from the runner's system and was not verified.`
+      : say`Approver and operator are identified by their SSH keys, as the cluster's allowed signers file names them.`,
   ];
 }
 
@@ -53,7 +55,7 @@ function probeLimits(probes: readonly ProbeSummary[], objectives: readonly Objec
     const names = alike.flatMap(([each]) => each?.probe ?? []);
     const { everyMs, deadlineMs } = row;
     limits.push(
-      say`Pauses up to ${formatDuration(outageThresholdMs(everyMs))} without a failed request are not told from noise: asked every ${formatDuration(everyMs)}, waited up to ${formatDuration(deadlineMs)} (${quotedList(names)}).`,
+      say`Every pause between answers is measured, but counts as an interruption only above ${formatDuration(outageThresholdMs(everyMs))} or with a failed request: asked every ${formatDuration(everyMs)}, waited up to ${formatDuration(deadlineMs)} (${quotedList(names)}).`,
     );
   }
   const many = whole

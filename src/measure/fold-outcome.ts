@@ -2,6 +2,7 @@
 
 import type { AssertionChecked } from "../core/event.ts";
 import { rehearsalEvidence } from "../core/operations/backups.ts";
+import { factsOf } from "../core/operations/index.ts";
 import type { Outcome } from "../core/outcome.ts";
 import type { ObjectiveResult } from "../core/record.ts";
 import { checkTitle, recordedProblem, recordedText } from "../core/recorded.ts";
@@ -10,6 +11,7 @@ import { known, reword, sentence } from "../text/layout.ts";
 import { distinct, joinTexts, listNames } from "../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
+import { likelyCauses } from "./causes.ts";
 import { faultInWords } from "./fault-text.ts";
 import type { Collected, StepFacts } from "./fold-collect.ts";
 import { injectedAt, nameOf, undoOf } from "./fold-steps.ts";
@@ -26,6 +28,8 @@ export interface Ending {
   readonly problem: Text | null;
   /** What a drill measured by itself and was run for, of a run that passed; null when there is no such thing. */
   readonly found: Text | null;
+  /** What weakens a run that passed. */
+  readonly caveats: readonly Text[];
   /** Why, most important first, each a sentence. */
   readonly reasons: readonly Text[];
 }
@@ -42,8 +46,10 @@ export interface Closing {
   readonly lost: { readonly ms: number; readonly share: number };
   /** What each step broke. */
   readonly faults: readonly FaultWindow[];
-  /** A sentence for each thing that people need for a repair and could not reach. */
-  readonly lifelines: readonly Text[];
+  /** Told beside the headline, such as what people need for a repair and could not reach. */
+  readonly remarks: readonly Text[];
+  /** Told in the headline of a run that passed. */
+  readonly caveats: readonly Text[];
 }
 
 /** Applies the outcome rules: what events say first, then failed, then inconclusive, then passed. */
@@ -63,15 +69,17 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
       : [
           say`This machine was busy: ${formatDuration(closing.lost.ms)} were not sampled, which may be why something took too long. Close other programs and run it again.`,
         ];
+  const causes = likelyCauses(collected, objectives, closing.faults);
+  const remarks = [...closing.caveats, ...closing.remarks];
   const reasons =
-    outcome === "refused" ? [] : [...failures, ...doubts, ...(outcome === "passed" ? [] : closing.lifelines), ...busy, ...met];
-  const reached = podsReached(collected, closing.faults);
+    outcome === "refused" ? [] : [...failures, ...causes, ...doubts, ...(outcome === "passed" ? [] : remarks), ...busy, ...met];
+  const reached = [...podsReached(collected, closing.faults), ...verifiedSnapshot(collected, closing.faults)];
   const restored = [...restoredBackups(collected), ...reached];
   if (outcome === "passed") reasons.unshift(...restored);
   if (outcome === "passed" && objectives.length === 0 && restored.length === 0)
     reasons.push(say`No objective was set. Every check held, and every fault was shown to work.`);
   // Beside the headline, and never in its place.
-  if (outcome === "passed") reasons.push(...closing.lifelines);
+  if (outcome === "passed") reasons.push(...remarks);
   reasons.push(
     ...(collected.residue ?? []).flatMap(({ harmless, what, message }) =>
       harmless === true ? [sentence(recordedText(what, message))] : [],
@@ -83,9 +91,24 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
     byGuard: ended?.byGuard ?? false,
     problem: closing.problem,
     found: outcome === "passed" ? (reached[0] ?? null) : null,
+    caveats: outcome === "passed" ? closing.caveats : [],
     // What a journal says is worth as much as the journal: whether it is whole comes before everything that is read from it.
     reasons: distinct([...notWhole(closing), ...broken, ...(ended?.reasons ?? []), ...reasons]),
   };
+}
+
+function firstClause(text: Text): Text {
+  return reword(text, (words) => words.split(/; |；/)[0] ?? "");
+}
+
+/** A run that breaks nothing is about its snapshot, and about the check that its method ends with. */
+function verifiedSnapshot(collected: Collected, faults: readonly FaultWindow[]): readonly Text[] {
+  const step = collected.steps.find(({ acts }) => acts.some(({ op, ok }) => ok && factsOf(op).snapshot === "verified"));
+  if (step === undefined || faults.some(({ isFault }) => isFault)) return [];
+  const isDeleted = step.acts.some(({ phase, ok }) => phase === "undo" && ok);
+  const snapshot = isDeleted ? say`A test snapshot was verified, then deleted.` : say`A snapshot was verified.`;
+  const check = checksOf(collected).findLast(({ phase }) => phase === "during");
+  return [check === undefined ? snapshot : say`${snapshot} ${sentence(say`checked: ${firstClause(check.observed)}`)}{@sentences}`];
 }
 
 /** What a rehearsal of a backup is run for. */
@@ -149,7 +172,7 @@ function brokenReasons(collected: Collected, closing: Closing): readonly Text[] 
     const fault = window === undefined ? null : faultInWords(window);
     if (undone?.verified === false && !isSettled(step) && step.intent !== null) {
       // The rest of it, such as a program's last words, stands with the step.
-      const why = reword(recordedText(undone.because, undone.message), (words) => words.split(/; |；/)[0] ?? "");
+      const why = firstClause(recordedText(undone.because, undone.message));
       failed.push(
         sentence(
           fault === null ? say`"${known(nameOf(step, collected))}" was not undone: ${why}` : say`${fault}, and the undo failed: ${why}`,

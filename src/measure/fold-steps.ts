@@ -38,6 +38,7 @@ export function measureRun(collected: Collected): MeasuredRun {
       alarms,
       wholeAtEnd: wholeAtEnd(collected),
       recoveredForMs: run.rules.recoveredForMs,
+      enoughRequests: run.rules.enoughRequests,
       endMs,
     },
     rows,

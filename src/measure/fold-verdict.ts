@@ -2,6 +2,8 @@ import type { ObjectiveResult } from "../core/record.ts";
 import { continued, sentence } from "../text/layout.ts";
 import { counted, messageText, oneOrMany, say, type Text } from "../text/say.ts";
 import type { Ending } from "./fold-outcome.ts";
+import { lossScope } from "./objectives.ts";
+import { type FaultWindow } from "./recovery.ts";
 
 const OUTCOME_WORD = {
   passed: say`Passed`,
@@ -16,7 +18,12 @@ const OUTCOME_WORD = {
  * What happened to the service, with the number that is closest to or furthest beyond what was promised, and what was lost, whatever the outcome. A cluster that is
  * still broken comes before everything; then a journal that is not whole, since all else is only what the rest of it says.
  */
-export function verdictSentence(ending: Ending, objectives: readonly ObjectiveResult<Text>[], lost: number): Text {
+export function verdictSentence(
+  ending: Ending,
+  objectives: readonly ObjectiveResult<Text>[],
+  lost: number,
+  faults: readonly FaultWindow[],
+): Text {
   const { outcome, leftBroken, problem } = ending;
   const first = ending.reasons[problem === null ? 0 : 1] ?? say`no reason was recorded.`;
   const journal = problem === null ? null : sentence(say`the journal is damaged or incomplete: ${problem}`);
@@ -29,14 +36,23 @@ export function verdictSentence(ending: Ending, objectives: readonly ObjectiveRe
   if (journal !== null && outcome === "inconclusive") return say`${word}: ${continued(journal)}`;
   const wanted = outcome === "failed" ? "missed" : outcome === "passed" ? "met" : null;
   const ranked = objectives.filter(({ verdict }) => verdict === wanted).toSorted((a, b) => strain(b) - strain(a));
-  const worst =
-    (outcome === "passed" ? ranked.find(isOutage) : undefined) ?? ranked.find(isService) ?? ranked.find((one) => !isLoss(one)) ?? ranked[0];
+  const scope = lost === 0 ? null : lossScope(faults, lost);
+  const lostTheWrites = (one: ObjectiveResult<Text> | undefined): boolean =>
+    scope !== null && one?.fault !== undefined && !isLoss(one) && messageText(one.fault) === messageText(scope);
+  const outages = outcome === "passed" ? ranked.filter(isOutage) : [];
+  const worst = outages.find(lostTheWrites) ?? outages[0] ?? ranked.find(isService) ?? ranked.find((one) => !isLoss(one)) ?? ranked[0];
   // That clients noticed nothing says less than what the drill itself was run to find out.
   const calm = worst === undefined || !isOutage(worst);
   const headline = (calm ? ending.found : null) ?? worst?.because ?? first;
   const loss = outcome === "refused" ? null : lossIn(objectives, lost);
-  const most =
-    loss === null || messageText(loss) === messageText(headline) ? continued(headline) : say`${continued(headline)} ${loss}{@sentences}`;
+  const more: Text[] = [];
+  // A loss that follows another fault's sentence would read as that fault's.
+  if (loss !== null && messageText(loss) !== messageText(headline))
+    more.push(
+      scope === null || (headline === worst?.because && lostTheWrites(worst)) ? loss : sentence(say`${scope}, ${continued(loss)}{@scope}`),
+    );
+  if (outages[0] !== undefined && outages[0] !== worst) more.push(say`In a separate fault, ${continued(outages[0].because)}`);
+  const most = [...more, ...ending.caveats].reduce((said, next) => say`${said} ${next}{@sentences}`, continued(headline));
   return say`${word}: ${problem === null ? most : say`${say`the journal is damaged or incomplete: ${problem}`}. What is left of it says: ${most}`}`;
 }
 

@@ -270,7 +270,7 @@ test("what a run does not show is said", () => {
     expect.arrayContaining([
       expect.stringContaining("were not checked"),
       expect.stringContaining("on one machine"),
-      expect.stringContaining("Pauses up to 500 ms"),
+      expect.stringContaining("an interruption only above 500 ms"),
     ]),
   );
   expect(printedRun(journal([[0, { type: "run.started", data: runStarted() }]]), WHOLE).notShown.join("\n")).toContain("No probe ran");

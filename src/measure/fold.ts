@@ -4,6 +4,7 @@ import { factsOf } from "../core/operations/index.ts";
 import { exitCode, type Outcome, type Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
 import { messageText, say, type Text } from "../text/say.ts";
+import { caveatsOf, unconfirmedReturn } from "./caveats.ts";
 import { type Collected, collect } from "./fold-collect.ts";
 import { notShown } from "./fold-not-shown.ts";
 import { type Closing, decide } from "./fold-outcome.ts";
@@ -46,9 +47,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
   const ending = decide(collected, objectives, {
     finished,
     problem: journal.problem ?? (finished && !collected.sealed ? say`its seal is missing` : null),
-    lost: lostSinceFault(measured),
-    faults: measured.evidence.windows,
-    lifelines: lifelineReasons(measured.evidence),
+    ...findingsOf(measured, objectives),
   });
   const probes = measured.rows.map(summarizeProbe);
   return {
@@ -66,7 +65,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     leftBroken: ending.leftBroken,
     exitCode: exitCode(ending),
     reasons: ending.reasons,
-    verdict: verdictSentence(ending, objectives, collected.data?.lost ?? 0),
+    verdict: verdictSentence(ending, objectives, collected.data?.lost ?? 0, measured.evidence.windows),
     guards: collected.guards,
     ...(collected.approval === null ? {} : { approval: collected.approval }),
     // Versions up to 0.1.0 stopped the clock before the last look, so a check that passed at once has no known time.
@@ -92,9 +91,7 @@ export function judge(events: Iterable<RunEvent>): Judgement {
   const collected = collect(events);
   const measured = measureRun(collected);
   const objectives = judgeAll(collected, measured);
-  const faults = measured.evidence.windows;
-  const lifelines = lifelineReasons(measured.evidence);
-  const closing = { finished: true, problem: null, lost: lostSinceFault(measured), faults, lifelines };
+  const closing = { finished: true, problem: null, ...findingsOf(measured, objectives) };
   const { outcome, leftBroken, byGuard, reasons } = decide(collected, objectives, closing);
   return {
     outcome,
@@ -113,6 +110,16 @@ function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly Obj
   );
   const sentinel = { check: collected.data, everyMs: collected.sentinel?.everyMs ?? null, proofs };
   return collected.objectives.map((spec) => judgeObjective(spec, evidence, sentinel));
+}
+
+function findingsOf(measured: MeasuredRun, objectives: readonly ObjectiveResult<Text>[]): Omit<Closing, "finished" | "problem"> {
+  const { evidence } = measured;
+  return {
+    lost: lostSinceFault(measured),
+    faults: evidence.windows,
+    remarks: [...unconfirmedReturn(evidence), ...lifelineReasons(evidence)],
+    caveats: caveatsOf(evidence, objectives),
+  };
 }
 
 function lostSinceFault({ evidence }: MeasuredRun): Closing["lost"] {

@@ -30,7 +30,7 @@ export function summarizeProbe(timeline: Timeline): ProbeSummary {
     failedMs: tidy(outages.reduce((sum, gap) => (gap.failedShots > 0 ? sum + Math.max(0, gap.durationMs - gap.notSampledMs) : sum), 0)),
     availability: sampled === 0 ? null : counts.ok / sampled,
     latencyMs: latency(timeline),
-    strip: makeStrip(series),
+    strip: makeStrip(timeline),
   };
 }
 

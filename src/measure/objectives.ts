@@ -9,9 +9,9 @@ import { recordedProblem } from "../core/recorded.ts";
 import { known, sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { judgeAvailability } from "./availability.ts";
+import { judgeAvailability, requestsNeeded } from "./availability.ts";
 import { judgeDetection } from "./detection.ts";
-import { faultText } from "./fault-text.ts";
+import { destroysAllData, faultText } from "./fault-text.ts";
 import { lossSpan, lostWhileProving } from "./loss.ts";
 import { type Evidence, type FaultWindow, findRecovery, noSamplesOf, pickTimelines } from "./recovery.ts";
 import type { Span } from "./spans.ts";
@@ -21,7 +21,7 @@ const RECOVERED_TEXT = {
   writes: say`writes recovered`,
   reads: say`reads recovered`,
   service: say`service recovered`,
-  data: say`data was verified`,
+  data: say`data was checked`,
   redundancy: say`full redundancy was back`,
   normal: say`normal operation was back`,
 };
@@ -76,7 +76,61 @@ export interface SentinelEvidence {
 
 /** Judges one objective. */
 export function judgeObjective(spec: ObjectiveSpec, evidence: Evidence, sentinel: SentinelEvidence): ObjectiveResult<Text> {
-  return { spec, promise: promiseText(spec.promise), ...judgePromise(spec, evidence, sentinel) };
+  const fault = measuredFault(spec, evidence.windows, sentinel.check?.lost ?? 0);
+  return { spec, promise: promiseText(spec.promise), ...judgePromise(spec, evidence, sentinel), ...(fault === null ? {} : { fault }) };
+}
+
+/** Null where the run has only one fault. */
+function measuredFault(spec: ObjectiveSpec, windows: readonly FaultWindow[], lost: number): Text | null {
+  const faults = windows.filter(({ isFault }) => isFault);
+  const window = windowOf(spec, windows);
+  if (faults.length < 2 || window === undefined) return null;
+  if (spec.promise.kind.startsWith("rpo")) return lossScope(windows, lost);
+  return say`after ${spec.promise.kind === "availability" ? faultsFrom(spec, window, windows) : faultText(window)}{@fault}`;
+}
+
+/** Lost writes are counted over the whole run, so they belong to one of several faults only if that one destroyed all data. Null with one fault. */
+export function lossScope(windows: readonly FaultWindow[], lost: number): Text | null {
+  const faults = windows.filter(({ isFault }) => isFault);
+  if (faults.length < 2) return null;
+  const [only, ...others] = faults.filter(destroysAllData);
+  return lost > 0 && only !== undefined && others.length === 0
+    ? say`after ${faultText(only)}{@fault}`
+    : say`over the run's ${faults.length} faults`;
+}
+
+function faultsFrom(spec: ObjectiveSpec, window: FaultWindow, windows: readonly FaultWindow[]): Text {
+  const later = windows.filter(
+    ({ isFault, faultAtMs }) => isFault && faultAtMs > window.faultAtMs && faultAtMs < shareEndMs(spec, window),
+  ).length;
+  return later === 0 ? faultText(window) : say`${faultText(window)}, and ${counted(later, "later fault")}`;
+}
+
+/** Without a step of its own, availability is that of the whole run from the first fault on. */
+function shareEndMs(spec: ObjectiveSpec, window: FaultWindow): number {
+  return spec.step === null ? Number.POSITIVE_INFINITY : window.untilMs;
+}
+
+/**
+ * Null unless an availability has too few requests to show its share. `waitMs` is how much more sampling it takes; 0 where its time is over, or
+ * where a request failed, since more requests would only dilute that.
+ */
+export function tooFewRequests(spec: ObjectiveSpec, evidence: Evidence): { readonly why: Text; readonly waitMs: number } | null {
+  const window = windowOf(spec, evidence.windows);
+  if (spec.promise.kind !== "availability" || window === undefined) return null;
+  const { atLeast } = spec.promise;
+  const needed = requestsNeeded(atLeast);
+  const untilMs = shareEndMs(spec, window);
+  const short = judgeAvailability(pickTimelines(evidence, spec.probes).timelines, window.faultAtMs, untilMs).filter(
+    ({ sampled }) => sampled < needed,
+  );
+  const [first] = short;
+  if (first === undefined) return null;
+  const canWait = window.effectProved && !Number.isFinite(untilMs) && short.every(({ share }) => share === 1);
+  return {
+    why: say`${counted(first.sampled, "request")} of "${first.probe}" can't show ${shareText(atLeast)} availability: that takes at least ${needed}`,
+    waitMs: canWait ? Math.max(...short.map(({ sampled, everyMs }) => (needed - sampled) * everyMs)) : 0,
+  };
 }
 
 /** The fault an objective binds to: the named step's, else the first of the run that took members down, else the first at all. */
@@ -233,15 +287,17 @@ function limitOf(promise: Extract<ObjectiveSpec["promise"], { kind: "rpo-writes"
 function judgeShare(spec: ObjectiveSpec, atLeast: number, window: FaultWindow, evidence: Evidence): Judged {
   const { timelines, absent } = pickTimelines(evidence, spec.probes);
   if (absent.length > 0) return unmeasured(sentence(noSamplesOf(absent)));
-  // Without a step of its own, availability is that of the whole run from the first fault on.
-  const untilMs = spec.step === null ? Number.POSITIVE_INFINITY : window.untilMs;
-  const findings = judgeAvailability(timelines, window.faultAtMs, untilMs);
+  const findings = judgeAvailability(timelines, window.faultAtMs, shareEndMs(spec, window));
   const found = findings.find(({ highShare }) => highShare < atLeast) ?? findings[0];
   if (found === undefined || found.share === null) return unmeasured(say`No request was sampled after the fault.`);
   const limit = say`objective ${shareText(atLeast)}`;
-  const fact = say`${shareText(found.share)} of ${counted(found.sampled, "request")} of "${found.probe}" succeeded after ${faultText(window)} (${limit})`;
+  const fact = say`${shareText(found.share)} of ${counted(found.sampled, "request")} of "${found.probe}" succeeded after ${faultsFrom(spec, window, evidence.windows)} (${limit})`;
   const judged = { measured: shareText(found.share), measuredValue: found.share };
-  if (found.lowShare >= atLeast) return { ...judged, verdict: "met", because: sentence(fact) };
+  if (found.lowShare >= atLeast) {
+    const few = evidence.enoughRequests === true ? tooFewRequests(spec, evidence) : null;
+    if (few === null) return { ...judged, verdict: "met", because: sentence(fact) };
+    return { ...judged, verdict: "inconclusive", because: say`${few.why}. Probe more often, or hold the fault longer.` };
+  }
   if (found.highShare < atLeast) return { ...judged, verdict: "missed", because: sentence(fact) };
   return {
     ...judged,

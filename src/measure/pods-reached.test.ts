@@ -35,9 +35,17 @@ test("it heads the report where clients noticed nothing", () => {
     measuredValue: 5,
     because: "Writes failed.",
   };
-  const ending: Ending = { outcome: "passed", leftBroken: false, byGuard: false, problem: null, found: "Pods are back.", reasons: [] };
+  const ending: Ending = {
+    outcome: "passed",
+    leftBroken: false,
+    byGuard: false,
+    problem: null,
+    found: "Pods are back.",
+    reasons: [],
+    caveats: [],
+  };
   const head = (...objectives: readonly object[]): string =>
-    messageText(verdictSentence(ending, objectives as unknown as readonly ObjectiveResult[], 0));
+    messageText(verdictSentence(ending, objectives as unknown as readonly ObjectiveResult[], 0, []));
   expect(head(calm)).toContain("ods are back.");
   expect(head(calm, outage)).toContain("rites failed.");
 });

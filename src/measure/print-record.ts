@@ -68,10 +68,12 @@ function printFacts({ limitTexts, ...facts }: TargetFacts, language: Language): 
 }
 
 function printObjective(objective: ObjectiveResult<Text>, name: StepName, language: Language): ObjectiveResult {
-  const { spec, promise, measured, because } = objective;
+  const { fault, ...judged } = objective;
+  const { spec, promise, measured, because } = judged;
   const source = isExampleSource(spec.source) ? say`example value, not an agreed limit` : spec.source && known(spec.source);
   return {
-    ...objective,
+    ...judged,
+    ...(fault === undefined ? {} : { fault: messageText(fault, language) }),
     spec: { ...spec, step: spec.step && name(spec.step), source: source && messageText(source, language) },
     promise: messageText(promise, language),
     measured: messageText(measured, language),

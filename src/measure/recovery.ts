@@ -54,6 +54,8 @@ export interface Evidence {
   /** The last check of the data, when it found the data whole. `isAll`: nothing else belongs to verifying it. */
   readonly wholeAtEnd: { readonly atMs: number; readonly acked: number; readonly lost: number; readonly isAll: boolean } | null;
   readonly recoveredForMs: number;
+  /** See `rules` of `run.started`. */
+  readonly enoughRequests?: true | undefined;
   /** End of the run, ms since its start. */
   readonly endMs: number;
 }

@@ -1,29 +1,32 @@
 import { SHOT } from "../core/probe.ts";
 import type { StripSegment, StripState } from "../core/record.ts";
-import { type Series, SPARED } from "./series.ts";
-import { tidy } from "./timeline.ts";
+import { SPARED } from "./series.ts";
+import { firstIndex } from "./spans.ts";
+import { type Timeline, tidy } from "./timeline.ts";
 
 const MAX_SEGMENTS = 2000;
 /** When room is short the worse state swallows the better one, so that a failure is never dropped from the picture. */
-const SEVERITY: Readonly<Record<StripState, number>> = { ok: 0, notSampled: 1, failed: 2 };
+export const SEVERITY: Readonly<Record<StripState, number>> = { ok: 0, late: 1, notSampled: 2, failed: 3 };
 
 /** A row as runs of equal state by intended start; at most 2000, the shortest good ones given up first. */
-export function makeStrip(series: Series): readonly StripSegment[] {
-  let segments = runs(series);
+export function makeStrip(timeline: Timeline): readonly StripSegment[] {
+  const { series } = timeline;
+  let segments = runs(timeline);
   for (let toleranceMs = series.everyMs; segments.length > MAX_SEGMENTS; toleranceMs *= 2) segments = swallow(segments, toleranceMs);
   return segments;
 }
 
-function runs(series: Series): StripSegment[] {
+function runs(timeline: Timeline): StripSegment[] {
+  const { series } = timeline;
   const segments: StripSegment[] = [];
   let start = 0;
-  let state = stateOf(series.codes[0]);
+  let state = stateOf(timeline, 0);
   for (let n = 1; n <= series.count; n++) {
-    // What was spared is as what came before it.
-    if (n < series.count && (series.codes[n] === SPARED || stateOf(series.codes[n]) === state)) continue;
+    // What was spared is as what came before it, but was not held.
+    if (n < series.count && ((series.codes[n] === SPARED && state !== "late") || stateOf(timeline, n) === state)) continue;
     segments.push({ fromMs: tidy(series.t0Ms + start * series.everyMs), toMs: tidy(series.t0Ms + n * series.everyMs), state });
     start = n;
-    state = stateOf(series.codes[n]);
+    state = stateOf(timeline, n);
   }
   return segments;
 }
@@ -45,7 +48,16 @@ function swallow(segments: readonly StripSegment[], toleranceMs: number): StripS
   return joined;
 }
 
-function stateOf(code: number | undefined): StripState {
+function wasHeld({ series, outages }: Timeline, n: number): boolean {
+  if ((series.latenciesMs[n] ?? 0) <= series.everyMs) return false;
+  const dueMs = series.t0Ms + n * series.everyMs;
+  const outage = outages[firstIndex(outages.length, (index) => (outages[index]?.toMs ?? Number.POSITIVE_INFINITY) > dueMs)];
+  return outage !== undefined && outage.fromMs <= dueMs;
+}
+
+function stateOf(timeline: Timeline, n: number): StripState {
+  const code = timeline.series.codes[n];
+  if (code === SHOT.ok && wasHeld(timeline, n)) return "late";
   if (code === SHOT.ok || code === SPARED) return "ok";
   return code === SHOT.notSampled || code === undefined ? "notSampled" : "failed";
 }

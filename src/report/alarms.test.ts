@@ -50,7 +50,7 @@ test("the page begins with it, draws it, and has the lifeline beside the headlin
   expect(head).toContain(MISSED);
   expect(text.slice(0, text.indexOf("What happened"))).toContain(LIFELINE);
   expect(text).toContain("Alarm delivered");
-  expect(text).toContain('+14.00 sAlarm "EtcdDown" fired');
+  expect(text).toContain('+14.00 s Alarm "EtcdDown" fired');
   const chinese = textOf(parseMarkup(renderHtml(undelivered(CHINESE), { language: CHINESE }), true)).replaceAll("\u00a0", " ");
   for (const part of ["告警“EtcdDown”没有送达", "告警送达 ≤ 12 s", "告警“EtcdDown”触发", "故障期间应急通道“registry”不可用"])
     expect(chinese).toContain(part);

@@ -25,7 +25,7 @@ export function renderCheckHtml(report: ReadinessReport, language: Language): st
   const target = checkedTarget(report);
   const { kubernetes, environment } = report.target;
   const body = markup`<header id="top">
-<p class="top"><span>${say`Readiness of ${target}`}</span><span class="tag${environment === "production" && " live"}">${environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment]}</span></p>
+<p class="top"><span>${say`Readiness of ${target}`}</span> <span class="tag${environment === "production" && " live"}">${environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment]}</span></p>
 ${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${kubernetes !== null && ` · Kubernetes ${kubernetes}`}${report.findings.length > 0 && concat` · ${scopeOf(report)}`}</p>
 </header>
 <main id="main">

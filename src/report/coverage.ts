@@ -6,7 +6,7 @@ import type { RunSummary } from "./index-summary.ts";
 
 const PROMISE_TEXT = {
   "rto:serviceRestored": say`time until service restored`,
-  "rto:dataVerified": say`time until data verified`,
+  "rto:dataVerified": say`time until data checked`,
   "rto:redundancyRestored": say`time until redundancy restored`,
   "rto:normalRestored": say`time until normal restored`,
   "rpo-writes": say`acknowledged writes lost`,

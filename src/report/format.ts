@@ -4,7 +4,7 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ProbeSummary, Recovery, RunRecord, StepResult } from "../core/record.ts";
 import { measuredText, shareText } from "../measure/words.ts";
-import { reword, sentence, wordOf } from "../text/layout.ts";
+import { known, reword, sentence, wordOf } from "../text/layout.ts";
 import { joinNames } from "../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -98,7 +98,7 @@ export function environmentWord(target: RunRecord["run"]["target"]): Text {
 export function environmentMeaning(target: RunRecord["run"]["target"]): Text {
   if (target.throwAway) return say`created for this run and deleted after it`;
   if (target.disposable) return say`disposable: no approval needed`;
-  return target.environment === undefined ? say`not marked as disposable` : say`only an approved plan may run here`;
+  return target.environment === undefined ? say`not marked as disposable` : say`runs here need a saved plan`;
 }
 
 /** "etcd-write" or "etcd-write on m1". */
@@ -157,4 +157,16 @@ function bare(words: string): string {
 /** A number stays with its unit, and a sign with its number: "1.24 s" and "± 20 ms" may stand on two lines. */
 export function unbroken(value: Text): Text {
   return reword(value, (words) => words.replace(/(?<=\d) (?=\p{L}|%)|(?<=[±≤≥]) /gu, "\u00a0"));
+}
+
+/** What checking a step's effect showed. A step that breaks nothing, such as a snapshot, has a result and no fault. */
+export function effectWord({ effect, faultAtMs }: StepResult): Text {
+  if (effect?.failed === true) return say`Not accomplished`;
+  if (faultAtMs === null) return effect?.proved === true ? say`Result confirmed` : say`Result not confirmed`;
+  return effect?.proved === true ? say`Fault confirmed` : say`Fault not confirmed`;
+}
+
+/** Journals keep the name that this guard was released with. */
+export function guardName(guard: string): Text {
+  return guard === "approved plan" ? say`saved plan` : known(guard);
 }

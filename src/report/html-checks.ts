@@ -2,10 +2,9 @@
 import type { AssertionChecked } from "../core/event.ts";
 import type { RunRecord } from "../core/record.ts";
 import { formatCount } from "../text/count.ts";
-import { known } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { formatJson, NO_VALUE } from "./format.ts";
+import { formatJson, guardName, NO_VALUE } from "./format.ts";
 import { type Cell, holdsBadge, type Part, table, verdictBadge, withNote } from "./html-parts.ts";
 import { type Markup, markup } from "./markup.ts";
 import { WHEN_TEXT } from "./terms.ts";
@@ -79,6 +78,6 @@ function guardTable(record: RunRecord): Markup {
     caption: say`Guards that could refuse or stop the run`,
     captionHidden: true,
     columns: [{ title: say`Guard` }, { title: say`Result` }, { title: say`Reason` }],
-    rows: record.guards.map((guard) => [known(guard.guard), holdsBadge(guard.ok, say`allowed`, say`refused{@guard}`), guard.detail]),
+    rows: record.guards.map((guard) => [guardName(guard.guard), holdsBadge(guard.ok, say`allowed`, say`refused{@guard}`), guard.detail]),
   })}`;
 }

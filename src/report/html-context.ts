@@ -81,13 +81,11 @@ function approval(record: RunRecord): Text {
     const { approved, approver, operator } = record.approval;
     return say`${approver.name} (${approver.key}) approved this plan for one run until ${formatInstant(approved.notAfter)}; ${operator.name} (${operator.key}) ran it`;
   }
-  const refused = record.guards.find((each) => each.guard === "approval" && !each.ok);
-  if (refused !== undefined) return refused.detail;
+  const unused = record.guards.find((each) => each.guard === "approval");
+  if (unused !== undefined) return unused.detail;
   const guard = record.guards.find((each) => each.guard === "approved plan");
   if (guard !== undefined)
-    return guard.ok
-      ? say`the plan was approved: ${guard.detail}. The journal doesn't say by whom.`
-      : say`another plan was approved: ${guard.detail}. The journal doesn't say by whom.`;
+    return guard.ok ? say`Run from a saved plan. No second person approved it.` : say`The saved plan no longer matched.`;
   return record.run.target.disposable ? say`not needed: the cluster is disposable` : say`none recorded`;
 }
 

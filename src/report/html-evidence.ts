@@ -57,7 +57,7 @@ function digests(record: RunRecord): readonly (readonly [Text, Cell])[] {
     [say`Last line of the journal (SHA-256)`, code(journal.head)],
     [say`Playbook (SHA-256)`, markup`${code(run.playbook.sha256)} ${run.playbook.name}, ${run.playbook.file}`],
     [say`Plan (SHA-256)`, record.planDigest === null ? say`no plan was made` : code(record.planDigest)],
-    ...(run.approvedPlan === undefined ? [] : [[say`Approved plan (SHA-256)`, code(run.approvedPlan)] as const]),
+    ...(run.approvedPlan === undefined ? [] : [[say`Saved plan (SHA-256)`, code(run.approvedPlan)] as const]),
     [say`Ledger before the run (SHA-256)`, code(run.ledgerHead)],
     [say`Cluster fingerprint`, code(run.target.fingerprint)],
     [say`Record`, say`${record.schema}, started ${formatInstant(record.startedAt)}, exit code ${record.exitCode}`],

@@ -7,17 +7,19 @@ import { clip } from "./escape.ts";
 import { environmentWord, formatInstant, furtherReasons, OUTCOME_SIGN, sentenceAlone, unbroken } from "./format.ts";
 import { code, list, paragraph } from "./html-parts.ts";
 import { type Markup, markup, sayMarkup } from "./markup.ts";
+import { nextStep } from "./next-step.ts";
 import { OUTCOME_MEANING_TEXT, OUTCOME_TEXT } from "./terms.ts";
 
 const LONGEST_TITLE = 160;
 
 /** Title, verdict, and when and where it was. */
 export function headSection(record: RunRecord, title: string, language: Language): Markup {
-  const { run } = record;
+  const { approval, run } = record;
+  const operator = approval?.operator.name ?? run.operator;
   return markup`<header id="top">
-<p class="top"><span>${say`Firedrill report`}</span><span class="tag${!run.target.disposable && " live"}">${environmentWord(run.target)}</span><span class="id">${sayMarkup`run ${code(run.run)}`}</span></p>
+<p class="top"><span>${say`Firedrill report`}</span> <span class="tag${!run.target.disposable && " live"}">${environmentWord(run.target)}</span> ${!run.target.throwAway && markup`<strong>${run.target.type}:${run.target.name}</strong> `}<span class="id">${sayMarkup`run ${code(run.run)}`}</span></p>
 <h1>${clip(title, LONGEST_TITLE)}</h1>
-${verdictBox(record, language)}${incomplete(record)}<p class="when">${record.finishedAt === null ? sayMarkup`${formatInstant(record.startedAt)} · recorded for ${formatDuration(record.durationMs)}, never finished · run by ${run.operator} on ${run.host.name}` : sayMarkup`${formatInstant(record.startedAt)} · took ${formatDuration(record.durationMs)} · run by ${run.operator} on ${run.host.name}`}</p>
+${verdictBox(record, language)}${incomplete(record)}<p class="when">${record.finishedAt === null ? sayMarkup`${formatInstant(record.startedAt)} · recorded for ${formatDuration(record.durationMs)}, never finished · run by ${operator} on ${run.host.name}` : sayMarkup`${formatInstant(record.startedAt)} · took ${formatDuration(record.durationMs)} · run by ${operator} on ${run.host.name}`}${approval !== undefined && markup` · ${say`approved by ${approval.approver.name}`}`}</p>
 </header>
 `;
 }
@@ -36,11 +38,12 @@ function verdictBox(record: RunRecord, language: Language): Markup {
   const how = record.complete
     ? sayMarkup`Repair it now: ${command}`
     : sayMarkup`If this drill is no longer running, repair it now: ${command}`;
-  const repair = leftBroken && markup`<span class="repair">${how}</span>`;
+  const repair = leftBroken && markup` <span class="repair">${how}</span>`;
+  const next = nextStep(record);
   // Of these two the objectives right below say more.
   const meaning = !leftBroken && outcome !== "passed" && outcome !== "failed" && OUTCOME_MEANING_TEXT[outcome];
   return markup`<div class="verdict ${leftBroken ? "broken" : outcome}"><span class="sign" aria-hidden="true">${leftBroken ? "✗" : OUTCOME_SIGN[outcome]}</span><div><strong class="word">${leftBroken ? say`Still broken · ${word}` : word}</strong>
-<span class="sentence">${unbroken(sentenceAlone(record, language))}</span>${repair}${meaning !== false && markup`<span class="meaning">${meaning}</span>`}${list(reasons(record, language))}</div></div>
+<span class="sentence">${unbroken(sentenceAlone(record, language))}</span>${repair}${meaning !== false && markup` <span class="meaning">${meaning}</span>`}${list(reasons(record, language))}${next !== null && markup` <span class="meaning">${next}</span>`}</div></div>
 `;
 }
 

@@ -6,9 +6,10 @@ import { counted, oneOrMany, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Json } from "../util/json.ts";
 import { clip } from "./escape.ts";
-import { formatJson, formatMoment } from "./format.ts";
+import { effectWord, formatJson, formatMoment } from "./format.ts";
 import { type Cell, code, holdsBadge, type Part, paragraph, table, unfold } from "./html-parts.ts";
 import { type Markup, markup, sayMarkup } from "./markup.ts";
+import { isUnconfirmed } from "./phases.ts";
 
 const ACT_TEXT = {
   break: say`break`,
@@ -59,7 +60,7 @@ ${step.problem !== null && paragraph(markup`<strong class="missed">✗ ${say`Pro
 }
 
 function proofs(step: StepResult): readonly (Markup | false)[] {
-  return [step.effect !== null && effectPart(step.effect), step.undo !== null && undoPart(step.undo)];
+  return [step.effect !== null && effectPart(step, step.effect), step.undo !== null && undoPart(step.undo)];
 }
 
 function actsTable(step: StepResult): Markup {
@@ -111,13 +112,12 @@ function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-function effectPart(effect: NonNullable<StepResult["effect"]>): Markup {
-  const at = effect.atMs === undefined ? null : formatMoment(effect.atMs);
-  const badge = effect.proved
-    ? holdsBadge(true, at === null ? say`Fault confirmed` : say`Fault confirmed at ${at}`, "")
-    : effect.failed === true
-      ? markup`<span class="badge missed"><span aria-hidden="true">✗</span> ${at === null ? say`Not accomplished` : say`Not accomplished at ${at}`}</span>`
-      : markup`<span class="badge inconclusive"><span aria-hidden="true">?</span> ${at === null ? say`Fault not confirmed` : say`Fault not confirmed at ${at}`}</span>`;
+function effectPart(step: StepResult, effect: NonNullable<StepResult["effect"]>): Markup {
+  const word = effectWord(step);
+  const words = effect.atMs === undefined ? word : say`${word} at ${formatMoment(effect.atMs)}`;
+  const badge = isUnconfirmed(step)
+    ? markup`<span class="badge inconclusive"><span aria-hidden="true">?</span> ${words}</span>`
+    : holdsBadge(effect.proved, words, words);
   const { before, after } = effect;
   const seen = table({
     caption: say`The target before and after the fault`,

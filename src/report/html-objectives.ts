@@ -6,6 +6,7 @@ import { type Language, say, type Text } from "../text/say.ts";
 import { furtherReasons, promiseLimit, unbroken } from "./format.ts";
 import { facts, section, unfold, verdictBadge } from "./html-parts.ts";
 import { type Markup, markup, NOTHING } from "./markup.ts";
+import { paint, VERDICT_PAINT } from "./svg-defs.ts";
 import { RECOVERY_TEXT } from "./terms.ts";
 
 const ALARM_TEXT = {
@@ -28,11 +29,11 @@ export function objectivesSection(record: RunRecord, language: Language): Markup
 }
 
 function card(objective: ObjectiveResult, unsaid: ReadonlySet<string>): Markup {
-  const { because, measured, promise, spec } = objective;
+  const { because, fault, measured, promise, spec } = objective;
   // The number says it all where it is good, and the headline where it is worst.
   const why = objective.verdict !== "met" && unsaid.has(because) && markup`<small class="why">${because}</small>`;
-  return markup`<li><span class="goal">${subject(spec)} <small>${listNames(spec.probes)}</small></span>
-<span><span class="measured">${unbroken(measured)}</span><span class="against">${verdictBadge(objective.verdict)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
+  return markup`<li><span class="goal">${subject(spec)} <small>${listNames(spec.probes)}</small>${fault !== undefined && markup` <small class="fault">${fault}</small>`}</span>
+<span><span class="measured">${unbroken(measured)}</span> <span class="against">${verdictBadge(objective.verdict)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
 `;
 }
 
@@ -51,7 +52,7 @@ function subject({ promise }: ObjectiveSpec): Text {
   }
 }
 
-/** A bar of what was used against what was allowed; of a count of 0 there is nothing to draw. */
+/** A bar of what was used against what was allowed; an empty bar beside "100 %" would read as none. */
 function bullet(objective: ObjectiveResult): Markup {
   const { measuredValue, verdict } = objective;
   const { promise } = objective.spec;
@@ -59,10 +60,10 @@ function bullet(objective: ObjectiveResult): Markup {
   const isShare = promise.kind === "availability";
   const value = isShare ? 1 - measuredValue : measuredValue;
   const limit = isShare ? 1 - promiseLimit(promise) : promiseLimit(promise);
-  if (value <= 0 && limit <= 0) return NOTHING;
+  if (value <= 0 && (isShare || limit <= 0)) return NOTHING;
   const end = Math.max(limit, value) * 1.15;
   const share = (of: number): number => Math.round((Math.max(0, of) / end) * 1000) / 10;
   const look = verdict === "met" ? "b-met" : verdict === "missed" ? "b-missed" : "b-open";
   // Decoration for the eye: the numbers stand beside it.
-  return markup`<svg class="bullet" aria-hidden="true" width="100%" height="10"><rect class="b-room" x="0" y="2" width="100%" height="6"/><rect class="${look}" x="0" y="2" width="${Math.max(0.8, share(value))}%" height="6"/><line class="b-limit" x1="${share(limit)}%" x2="${share(limit)}%" y1="0" y2="10"/></svg>`;
+  return markup`<svg class="bullet" aria-hidden="true" width="100%" height="10"><rect class="b-room" x="0" y="2" width="100%" height="6" ${paint("grey")}/><rect class="${look}" x="0" y="2" width="${Math.max(0.8, share(value))}%" height="6" ${paint(VERDICT_PAINT[verdict])}/><line class="b-limit" x1="${share(limit)}%" x2="${share(limit)}%" y1="0" y2="10" ${paint("line")}/></svg>`;
 }

@@ -9,8 +9,8 @@ import { formatDuration } from "../util/duration.ts";
 import { formatMoment } from "./format.ts";
 import { section, unfold } from "./html-parts.ts";
 import { type Markup, markup } from "./markup.ts";
-import { momentsOf, phasesOf, runSpan } from "./phases.ts";
-import { UNSAMPLED_FILL } from "./svg-defs.ts";
+import { faultBands, isUnconfirmed, momentsOf, phasesOf, runSpan } from "./phases.ts";
+import { paint, UNSAMPLED_FILL } from "./svg-defs.ts";
 import { leaderInWords } from "./svg-leaders.ts";
 import { drawnRows, endpointRows, rowsWhere } from "./svg-rows.ts";
 import type { Span } from "./svg-scale.ts";
@@ -27,12 +27,13 @@ export function pictureSection(record: RunRecord): Markup | null {
   const span = runSpan(record);
   const marks = numbered(record);
   const closeUp = closeUpSpan(record, span);
-  const { leaders } = record;
+  // A lease that stayed with its holder would be a row of hatching; the description has it.
+  const leaders = record.leaders.filter(({ of, spans }) => of === "etcd" || spans.some(({ holder }) => holder !== spans[0]?.holder));
   const each = endpointRows(record);
   const description = inWords(record, marks);
   return section("picture", say`What happened{@picture}`, [
     markup`<figure>${timeline({ record, span, originMs: 0, id: "run-line", title: say`The run on one time axis`, description, marks, leaders, rows })}
-${key(record)}${marksList(marks)}<figcaption>${caption(record, rows.length)}</figcaption></figure>
+${key(record, leaders.length > 0)}${marksList(marks)}<figcaption>${caption(record, rows.length)}</figcaption></figure>
 `,
     each.rows.length > 0 && endpointsFigure(record, span, each),
     closeUp !== null && closeUpFigure(record, closeUp, marks),
@@ -125,22 +126,28 @@ function marksList(marks: readonly NumberedMoment[]): Markup | false {
   if (marks.length === 0) return false;
   return markup`<ol class="marks" role="list">${marks.map(
     (mark) =>
-      markup`<li><b class="m-${mark.kind}">${mark.number}</b><span>${formatMoment(mark.atMs)}</span><span>${mark.text}</span></li>\n`,
+      markup`<li><b class="m-${mark.kind}">${mark.number}</b> <span>${formatMoment(mark.atMs)}</span> <span>${mark.text}</span></li>\n`,
   )}</ol>
 `;
 }
 
-function key(record: RunRecord): Markup | false {
+function key(record: RunRecord, hasLeaders: boolean): Markup | false {
   if (record.probes.length === 0) return false;
   const item = (shape: Markup, words: Text): Markup =>
     markup`<li><svg aria-hidden="true" width="26" height="14">${shape}</svg>${words}</li>`;
   return markup`<ul class="key" role="list">${[
-    item(markup`<rect class="s-ok" x="0" y="4" width="26" height="5"/>`, say`succeeded`),
-    item(markup`<rect class="s-failed" x="0" y="2" width="26" height="10"/>`, say`failed{@call}`),
+    item(markup`<rect class="s-ok" x="0" y="4" width="26" height="5" ${paint("good")}/>`, say`succeeded`),
+    record.probes.some(({ strip }) => strip.some(({ state }) => state === "late")) &&
+      item(markup`<rect class="s-late" x="0" y="3" width="26" height="8" ${paint("late")}/>`, say`held, answered late`),
+    item(markup`<rect class="s-failed" x="0" y="2" width="26" height="10" ${paint("bad")}/>`, say`failed{@call}`),
     item(markup`<rect class="s-none" fill="${UNSAMPLED_FILL}" x="0" y="2" width="26" height="10"/>`, say`not sampled`),
-    item(markup`<path class="gap" d="M1 6h24v1h-24zM1 4h1.4v5h-1.4zM23.6 4h1.4v5h-1.4z"/>`, say`longest times without a success`),
-    ...(record.leaders.length === 0 ? [] : [item(markup`<rect class="leader" x="0" y="1" width="26" height="12"/>`, say`leader`)]),
-    item(markup`<rect class="band" x="0" y="0" width="26" height="14"/>`, say`fault in place`),
+    item(
+      markup`<path class="gap" d="M1 6h24v1h-24zM1 4h1.4v5h-1.4zM23.6 4h1.4v5h-1.4z" ${paint("ink")}/>`,
+      say`longest times without a success`,
+    ),
+    ...(!hasLeaders ? [] : [item(markup`<rect class="leader" x="0" y="1" width="26" height="12" ${paint("box")}/>`, say`leader`)]),
+    faultBands(record).some(({ step }) => !isUnconfirmed(step)) &&
+      item(markup`<rect class="band" x="0" y="0" width="26" height="14" ${paint("tint")}/>`, say`fault in place`),
   ]}</ul>
 `;
 }

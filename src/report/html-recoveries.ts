@@ -9,7 +9,7 @@ import { RECOVERY_TEXT } from "./terms.ts";
 
 const RECOVERY_MEANING_TEXT = {
   serviceRestored: say`clients get answers again`,
-  dataVerified: say`acknowledged writes are present and members agree`,
+  dataVerified: say`lost writes are counted and members agree`,
   redundancyRestored: say`every member votes and has caught up`,
   normalRestored: say`all checks pass again after the settling time`,
 };

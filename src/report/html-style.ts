@@ -13,6 +13,7 @@ const COLOURS: readonly (readonly [string, string, string])[] = [
   ["open", "#855500", "#e8b04a"],
   ["grey", "#4c5661", "#a9b3bd"],
   ["ok", "#4f9d8f", "#3f8f80"],
+  ["late", "#c98a1b", "#e8b04a"],
   ["fail-back", "#fbe3df", "#4a1f1b"],
   ["band", "#b3261e14", "#ff8a7a1c"],
   ["baseline", "#e9e6df", "#2a2f34"],
@@ -71,6 +72,7 @@ li{margin:.15rem 0}
 .goals{list-style:none;margin:0;padding:0;max-width:none;display:grid;grid-template-columns:repeat(auto-fit,minmax(min(13rem,100%),1fr));gap:0 1.6rem}
 .goals li{margin:0 0 .7rem;min-width:0;display:grid;grid-row:span 4;grid-template-rows:subgrid}
 .goal{display:block;font-size:.88rem;color:var(--soft)}
+.goal .fault{display:block}
 .goals .measured{font-size:1.15rem;font-weight:650;margin-right:.7rem}
 .goals .against{font-size:.9rem;overflow-wrap:anywhere}
 .goals .why{display:block;margin-top:.2rem;color:var(--ink)}
@@ -161,6 +163,7 @@ svg text.row{font-size:11.5px;fill:var(--ink)}
 svg text.value{fill:var(--ink)}
 svg text.phase{fill:var(--ink)}
 .s-ok{fill:var(--ok)}
+.s-late{fill:var(--late)}
 .s-failed{fill:var(--missed)}
 .u-back{fill:var(--paper)}.u-line{stroke:var(--grey);stroke-width:1.5}
 .gap{fill:var(--ink)}
@@ -205,6 +208,7 @@ details::details-content{content-visibility:visible;display:block;height:auto}
 summary{list-style:none}
 summary::-webkit-details-marker{display:none}
 td summary{display:none}
+td details>code{display:block;font-size:6pt;line-height:1.15}
 .part{border-top:0}.part>details>summary{padding:.3rem 0;border-bottom:1px solid var(--soft);margin-bottom:.4rem}
 .skip,.contents{display:none}
 figure>svg{zoom:.74}

@@ -177,7 +177,7 @@ describe("what it tells", () => {
 
   test("four recoveries, from the fault and from the repair, and the settings they depend on", () => {
     const root = page(passedRecord());
-    for (const part of ["Service restored", "Data verified", "Redundancy restored", "Back to normal", "before the repair", "5.32 s"])
+    for (const part of ["Service restored", "Data checked", "Redundancy restored", "Back to normal", "before the repair", "5.32 s"])
       expect(sectionText(root, "recoveries")).toContain(part);
     expect(sectionText(root, "context")).toContain("etcd election timeout");
   });
@@ -238,7 +238,7 @@ describe("what it tells", () => {
     const live = { ...base, run: { ...base.run, target: { ...base.run.target, disposable: false } } };
     expect(sectionText(page(live), "run")).toContain("Approvalnone recorded");
     const guards = [{ guard: "approved plan", ok: true, detail: "the live target matches the plan 0123" }];
-    expect(sectionText(page({ ...live, guards }), "run")).toContain("the plan was approved: the live target matches the plan 0123");
+    expect(sectionText(page({ ...live, guards }), "run")).toContain("Run from a saved plan. No second person approved it.");
   });
 
   test("how to check it, with and without Firedrill", () => {

@@ -283,7 +283,7 @@ describe("what was never drilled", () => {
     expect(text).toContain("never drilled: Cut members off");
     expect(text).toContain("drilled: etcd members' processes (etcd-member, 3 runs, last 2026-08-21)");
     expect(text).toMatch(/never drilled: .*API servers/);
-    expect(text).toMatch(/never measured: .*time until data verified/);
+    expect(text).toMatch(/never measured: .*time until data checked/);
   });
 
   test("a drill whose effect was not proved was tried, not drilled", () => {

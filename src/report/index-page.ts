@@ -17,7 +17,7 @@ export function renderIndex(model: IndexModel, language: Language = ENGLISH): st
   const { problems, leftBroken, asOf } = model;
   const histories = model.histories.toSorted((a, b) => urgency(a) - urgency(b));
   const body = markup`<header>
-<div class="top"><span>${say`Firedrill index`}</span><span>${say`as of ${asOf} UTC, from ${say`${counted(model.folders, "folder")} and ${counted(model.attempts, "attempt")} in the ledger`}`}</span></div>
+<div class="top"><span>${say`Firedrill index`}</span> <span>${say`as of ${asOf} UTC, from ${say`${counted(model.folders, "folder")} and ${counted(model.attempts, "attempt")} in the ledger`}`}</span></div>
 <h1>${say`Drills`}</h1>
 <p class="lead">${summary(histories)}</p>
 <p class="source soft">${sayMarkup`Read from each run's ${markup`<code>run.json</code>`} and compared with its SHA256SUMS. To check signatures, run ${markup`<code>firedrill report verify</code>`}.`}</p>

@@ -1,12 +1,14 @@
 // What a check of the ledger found, for a terminal.
 
-import { concat } from "../text/layout.ts";
+import { concat, printLines } from "../text/layout.ts";
 import { counted, ENGLISH, type Language, messageText, say, type Text } from "../text/say.ts";
 import { oneLine } from "./escape.ts";
 
 export interface LedgerChecked {
   readonly schema: "firedrill.dev/ledger-check/v1";
   readonly ok: boolean;
+  /** Nothing is wrong but its line endings. */
+  readonly unreadable?: true;
   readonly lines: number;
   readonly attempts: number;
   /** Run folders that it was held against. */
@@ -23,6 +25,11 @@ export interface LedgerChecked {
 /** Several lines, each ending in a newline. */
 export function renderLedgerCheck(file: string, checked: LedgerChecked, language: Language = ENGLISH): string {
   const { ok, lines, attempts, runs, head, problems, open, notChecked } = checked;
+  if (checked.unreadable === true)
+    return printLines(
+      problems.map((problem) => say`could not check: ${problem}`),
+      language,
+    );
   const scope = say`${counted(lines, "line")}, ${counted(attempts, "attempt")}, held against ${counted(runs, "run folder")}`;
   const out = [
     ok ? say`✓ holds: ${file}: ${scope}` : say`✗ does not hold: ${file}: ${scope}`,

@@ -10,6 +10,7 @@ import { backupFacts, rehearsedIn } from "./backup-facts.ts";
 import { dataFinding } from "./data-finding.ts";
 import { escapeMarkdown, markdownCode } from "./escape.ts";
 import {
+  effectWord,
   environmentWord,
   formatInstant,
   formatMoment,
@@ -22,6 +23,7 @@ import {
   sentenceAlone,
   VERDICT_SIGN,
 } from "./format.ts";
+import { nextStep } from "./next-step.ts";
 import { momentsOf } from "./phases.ts";
 import { ACT_TEXT, OUTCOME_MEANING_TEXT, OUTCOME_TEXT, RECOVERY_TEXT, VERDICT_TEXT, WHEN_TEXT } from "./terms.ts";
 
@@ -71,6 +73,8 @@ function head(record: RunRecord, language: Language): string {
   if (record.aborted !== null) lines.push(concat`> ${say`**Stopped early** by ${record.aborted.by}: ${text(record.aborted.reason)}`}`, "");
   const reasons = bullets(furtherReasons(record, language), 10, 8000);
   if (reasons.length > 0) lines.push(...reasons, "");
+  const next = nextStep(record, markdownCode);
+  if (next !== null) lines.push(next, "");
   return printLines(lines, language);
 }
 
@@ -152,10 +156,10 @@ function proof(step: StepResult): readonly Text[] {
   if (step.effect !== null) {
     const { proved, failed, because } = step.effect;
     const state = proved
-      ? concat`✓ ${say`Fault confirmed`}`
+      ? concat`✓ ${effectWord(step)}`
       : failed === true
-        ? concat`**✗ ${say`Not accomplished`}**`
-        : concat`**? ${say`Fault not confirmed`}**`;
+        ? concat`**✗ ${effectWord(step)}**`
+        : concat`**? ${effectWord(step)}**`;
     lines.push(say`${name}: ${state}: ${text(because)}`);
   }
   if (step.undo !== null)

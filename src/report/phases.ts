@@ -40,6 +40,11 @@ export function runSpan(record: RunRecord): Span {
   return { fromMs, toMs: Math.max(record.durationMs, ...lasts, ...steps, fromMs + 1) };
 }
 
+/** Firedrill looked for the fault and did not find it. */
+export function isUnconfirmed({ effect }: StepResult): boolean {
+  return effect !== null && !effect.proved && effect.failed !== true;
+}
+
 /** One band for every drill step that broke something. */
 export function faultBands(record: RunRecord): readonly FaultBand[] {
   const end = runSpan(record).toMs;
@@ -87,6 +92,8 @@ interface PhaseSource {
 
 function phaseAt(at: PhaseSource): Pick<Phase, "kind" | "label"> {
   if (at.repairing !== undefined) return { kind: "repair", label: repairOf(at.repairing.step) === "undo" ? say`undo` : say`recovery` };
+  if (at.active.length > 0 && at.active.every(({ step }) => isUnconfirmed(step)))
+    return { kind: "between", label: say`fault not confirmed` };
   if (at.active.length > 0) return { kind: "fault", label: at.active.some((band) => band.open) ? say`fault, not undone` : say`fault held` };
   if (at.fromMs < at.firstFault) return { kind: "baseline", label: say`baseline` };
   return at.fromMs < at.lastFault ? { kind: "between", label: say`between` } : { kind: "settle", label: say`settle and soak` };
@@ -141,14 +148,25 @@ function sinceText(now: Text, before: LeaderSpan, { holder }: LeaderSpan): Text 
 function stepMoments(step: StepResult): readonly Moment[] {
   if (step.kind !== "drill" || step.faultAtMs === null) return [];
   const { faultAtMs } = step;
-  const moments: Moment[] = [{ atMs: faultAtMs, kind: "fault", text: say`Fault: ${stepLabel(step)}` }];
+  const moments: Moment[] = [
+    {
+      atMs: faultAtMs,
+      kind: "fault",
+      text: isUnconfirmed(step) ? say`Fault attempted: ${stepLabel(step)}` : say`Fault: ${stepLabel(step)}`,
+    },
+  ];
+  const restored = step.recoveries.find((recovery) => recovery.kind === "serviceRestored");
+  const back = restored?.measured != null && !restored.neverLost ? restoredMoment(faultAtMs, restored, restored.measured) : null;
   const effectAtMs = step.effect?.atMs;
   if (step.effect?.proved === true && effectAtMs !== undefined) {
-    moments.push({ atMs: effectAtMs, kind: "effect", text: say`Fault confirmed` });
+    moments.push({
+      atMs: effectAtMs,
+      kind: "effect",
+      text: back !== null && back.atMs < effectAtMs ? say`Fault confirmed afterwards, by what it changed` : say`Fault confirmed`,
+    });
   }
   if (step.endedEarlyAtMs !== undefined) moments.push({ atMs: step.endedEarlyAtMs, kind: "effect", text: say`Fault ended early` });
-  const restored = step.recoveries.find((recovery) => recovery.kind === "serviceRestored");
-  if (restored?.measured != null && !restored.neverLost) moments.push(restoredMoment(faultAtMs, restored, restored.measured));
+  if (back !== null) moments.push(back);
   const repair = repairOf(step);
   if (step.repairStartedAtMs !== null) {
     moments.push({

@@ -1,3 +1,4 @@
+import { type PlanOrigin } from "../core/approval.ts";
 import type { Need } from "../core/need.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { StandsThere } from "../core/stands-there.ts";
@@ -5,7 +6,8 @@ import type { TargetFacts } from "../core/target.ts";
 import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { shortCommand } from "./columns.ts";
-import { plainText } from "./escape.ts";
+import { oneLine, plainText } from "./escape.ts";
+import { formatInstant } from "./format.ts";
 import { textTable } from "./text-table.ts";
 
 /** A plan for people: every step with its operations, their inverse and what it takes down. Commands are short unless `verbose`. */
@@ -42,17 +44,22 @@ function membersOf({ target: { members } }: Plan): string {
 }
 
 /** What an approval covers: nothing else in a plan's file is part of its digest, and could have been changed. */
-export function renderApprovable(plan: Plan, digest: string): string {
+export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin | null): string {
   const { playbook, target, parameters } = plan;
   return plainText(
     [
-      `Playbook ${playbook.name} on the cluster ${target.fingerprint.slice(0, 12)}${membersOf(plan)}`,
+      `Playbook ${playbook.name} on ${oneLine(origin?.target ?? "an unnamed cluster")}${membersOf(plan)}`,
+      `Cluster fingerprint ${target.fingerprint.slice(0, 12)}`,
+      origin === null
+        ? "This file doesn't say which cluster that is, or who planned it. Ask for a new plan to see both."
+        : `Planned by ${JSON.stringify(origin.plannedBy)} at ${oneLine(formatInstant(origin.plannedAt))} (not verified)`,
       ...Object.entries(parameters).map(([name, value]) => `Parameter ${name} = ${JSON.stringify(value)}`),
       "",
       ...plan.steps.flatMap(({ notes: _notes, stands: _stands, autoUndo: _autoUndo, ...step }, index) =>
         renderStep(step, index, (command) => command),
       ),
       `Plan digest ${digest}`,
+      "An approval signs this digest, the playbook's name, the cluster and a time window. It counts for one run, by another person.",
       "",
     ].join("\n"),
   );

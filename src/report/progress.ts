@@ -11,10 +11,11 @@ import { counted, type Language, messageText, say, type Text } from "../text/say
 import { formatDuration } from "../util/duration.ts";
 import { shortCommand } from "./columns.ts";
 import { plainText } from "./escape.ts";
+import { guardName } from "./format.ts";
 import { ACT_TEXT } from "./terms.ts";
 
 const OBSERVED_TEXT = {
-  dataVerified: (detail: Text) => say`data verified: ${detail}`,
+  dataVerified: (detail: Text) => say`data checked: ${detail}`,
   redundancyRestored: (detail: Text) => say`redundancy restored: ${detail}`,
   normalRestored: (detail: Text) => say`steady state after: ${detail}`,
   redundancyLost: (detail: Text) => say`redundancy lost: ${detail}`,
@@ -56,7 +57,7 @@ function lineOf(event: RunEvent, shorten: Shorten): ProgressLine<Text> | null {
     case "guard.checked":
       return {
         kind: event.data.ok ? "detail" : "bad",
-        text: say`guard ${known(event.data.guard)}: ${recordedText(event.data.detail, event.data.message)}`,
+        text: say`guard ${guardName(event.data.guard)}: ${recordedText(event.data.detail, event.data.message)}`,
       };
     case "assertion.checked":
       return {
@@ -108,7 +109,8 @@ function lineOf(event: RunEvent, shorten: Shorten): ProgressLine<Text> | null {
         : { kind: "bad", text: say`UNDO NOT VERIFIED: ${recordedText(event.data.because, event.data.message)}` };
     case "observed":
       return {
-        kind: event.data.ok ? "good" : "warn",
+        // A finished data check may have found a loss, so it gets no tick.
+        kind: !event.data.ok ? "warn" : event.data.what === "dataVerified" ? "detail" : "good",
         text: OBSERVED_TEXT[event.data.what](recordedText(event.data.detail, event.data.message)),
       };
     case "alarm.seen":

@@ -6,6 +6,7 @@ import { VERDICT_SIGN } from "./format.ts";
 import type { Basis, ObjectiveSummary } from "./index-summary.ts";
 import { type Markup, markup, sayMarkup } from "./markup.ts";
 import { badness, valueText } from "./objective-value.ts";
+import { paint, VERDICT_PAINT } from "./svg-defs.ts";
 import { CHANGED_TEXT } from "./terms.ts";
 
 export interface HistoryPoint {
@@ -55,8 +56,8 @@ export function historyPlot(options: HistoryOptions): Markup | false {
   const limit = points.findLast((point) => point.limit !== null)?.limit ?? null;
   const days = [points[0]?.startedAt ?? "", points.at(-1)?.startedAt ?? ""].map(dayOf);
   return markup`<figure><figcaption>${sayMarkup`${markup`<strong>${options.title}</strong>`}: ${caption(options, points, limit)}`}</figcaption>
-<svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${HEIGHT}"><title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${finding(options, points, measured, limit)}</desc>
-<line class="axis" x1="0" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}"/>${limit !== null && markup`<text x="100%" y="${limitLabel(y(limit), points.at(-1)?.value ?? null, y)}" text-anchor="end">${say`limit ${valueText(kind, limit)}`}</text>`}
+<svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${HEIGHT}" ${paint("text")}><title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${finding(options, points, measured, limit)}</desc>
+<line class="axis" x1="0" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}" ${paint("line")}/>${limit !== null && markup`<text x="100%" y="${limitLabel(y(limit), points.at(-1)?.value ?? null, y)}" text-anchor="end">${say`limit ${valueText(kind, limit)}`}</text>`}
 ${points.map((point, index) => shape(point, span(index, points.length), y))}<text x="0" y="${DAYS}">${days[0] ?? ""}</text><text x="100%" y="${DAYS}" text-anchor="end">${days[1] ?? ""}</text></svg></figure>
 `;
 }
@@ -105,14 +106,15 @@ function span(index: number, count: number): Place {
 
 function shape(point: HistoryPoint, { from, middle, to }: Place, y: (value: number) => number): Markup {
   const { value, low, high, limit, verdict, changed } = point;
-  const cut = changed.length > 0 && markup`<line class="mark-line" x1="${from}%" x2="${from}%" y1="2" y2="${BOTTOM}"/>`;
-  const bound = limit !== null && markup`<line class="limit" x1="${from}%" x2="${to}%" y1="${y(limit)}" y2="${y(limit)}"/>`;
+  const cut = changed.length > 0 && markup`<line class="mark-line" x1="${from}%" x2="${from}%" y1="2" y2="${BOTTOM}" ${paint("line")}/>`;
+  const bound =
+    limit !== null && markup`<line class="limit" x1="${from}%" x2="${to}%" y1="${y(limit)}" y2="${y(limit)}" ${paint("line")}/>`;
   if (value === null || verdict === null) return markup`${cut}${bound}<text x="${middle}%" y="${SIGNS}" text-anchor="middle">–</text>`;
   const at = y(value);
   const range =
     low !== null &&
     high !== null &&
     Math.abs(y(low) - y(high)) > 9 &&
-    markup`<line class="gap" x1="${middle}%" x2="${middle}%" y1="${y(low)}" y2="${y(high)}"/>`;
-  return markup`${cut}${bound}<line class="stem" x1="${middle}%" x2="${middle}%" y1="${BOTTOM}" y2="${at}"/>${range}<circle class="h-${verdict}" cx="${middle}%" cy="${at}" r="4.5"/><text x="${middle}%" y="${SIGNS}" text-anchor="middle">${VERDICT_SIGN[verdict]}</text>`;
+    markup`<line class="gap" x1="${middle}%" x2="${middle}%" y1="${y(low)}" y2="${y(high)}" ${paint("line")}/>`;
+  return markup`${cut}${bound}<line class="stem" x1="${middle}%" x2="${middle}%" y1="${BOTTOM}" y2="${at}" ${paint("line")}/>${range}<circle class="h-${verdict}" cx="${middle}%" cy="${at}" r="4.5" ${paint(VERDICT_PAINT[verdict])}/><text x="${middle}%" y="${SIGNS}" text-anchor="middle">${VERDICT_SIGN[verdict]}</text>`;
 }

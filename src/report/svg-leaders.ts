@@ -4,7 +4,7 @@ import { listNames } from "../text/lists.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatMoment } from "./format.ts";
 import { type Markup, markup } from "./markup.ts";
-import { UNSAMPLED_FILL } from "./svg-defs.ts";
+import { paint, UNSAMPLED_FILL } from "./svg-defs.ts";
 import { labelFit, percent, type Span, width } from "./svg-scale.ts";
 
 export const LEADER_ROW_HEIGHT = 31;
@@ -46,5 +46,5 @@ function block({ holder, fromMs, toMs }: LeaderSpan, span: Span, top: number): M
   const fit = labelFit(name, share);
   const middle = Math.round((x + share / 2) * 1000) / 1000;
   const label = markup`<text class="holder${fit === "wide" && " wide"}" x="${middle}%" y="${top + 11}" text-anchor="middle">${name}</text>`;
-  return markup`<rect class="leader" x="${x}%" width="${share}%" y="${top}" height="${HEIGHT}"/>${fit !== "none" && label}`;
+  return markup`<rect class="leader" x="${x}%" width="${share}%" y="${top}" height="${HEIGHT}" ${paint("box")}/>${fit !== "none" && label}`;
 }

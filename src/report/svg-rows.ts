@@ -27,7 +27,7 @@ export interface DrawnRow {
 /** The rows of a run's picture. */
 export function drawnRows(record: RunRecord): readonly DrawnRow[] {
   const probes = wholes(record);
-  const clients = probes.filter(({ rows }) => rows.some(({ type }) => standsForClients(type)));
+  const clients = probes.filter(({ rows }) => rows.some((row) => standsForClients(row.type) && !neverWorked(row)));
   const [first] = clients;
   if (first === undefined) return probes.map(({ drawn }) => drawn);
   const others = probes.filter((probe) => probe !== first);
@@ -35,6 +35,11 @@ export function drawnRows(record: RunRecord): readonly DrawnRow[] {
   if (clients.length === 1) return [{ ...first.drawn, label: say`clients (${first.probe})` }, ...others.map(({ drawn }) => drawn)];
   const rows = clients.flatMap((probe) => probe.rows);
   return [together(rows, say`clients`), ...probes.map(({ drawn }) => drawn)];
+}
+
+/** Such a row says nothing about what the fault did to clients. */
+function neverWorked({ ok, failed }: ProbeSummary): boolean {
+  return ok === 0 && failed > 0;
 }
 
 interface Whole {
@@ -94,6 +99,7 @@ function single(row: ProbeSummary): DrawnRow {
 
 function keyNumber(row: ProbeSummary): Text {
   if (row.failed + row.ok === 0) return say`nothing sampled`;
+  if (neverWorked(row)) return say`never succeeded`;
   if (row.longestGap === null) return say`${formatShare(row.availability)} ok`;
   const time = formatDuration(row.longestGap.valueMs);
   // Sampling ends some time after the last success, also where all is well.

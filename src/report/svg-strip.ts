@@ -1,10 +1,11 @@
-// One row of the picture as a strip of three looks that differ in height and texture, so that no colour is needed to tell them apart:
-// succeeded is a thin band, failed a full block, and where nobody sampled there are slanted lines.
+// One row of the picture as a strip of four looks that differ in height and texture, so that no colour is needed to tell them apart:
+// succeeded is a thin band, late a taller one, failed a full block, and time without samples has slanted lines.
 import type { StripSegment, StripState } from "../core/record.ts";
+import { SEVERITY } from "../measure/strip.ts";
 import { concat, reword } from "../text/layout.ts";
 import { oneLine } from "./escape.ts";
 import { type Markup, markup, trusted, withWords } from "./markup.ts";
-import { UNSAMPLED_FILL } from "./svg-defs.ts";
+import { paint, UNSAMPLED_FILL } from "./svg-defs.ts";
 import type { DrawnRow } from "./svg-rows.ts";
 import { labelFit, percent, type Span } from "./svg-scale.ts";
 
@@ -25,8 +26,6 @@ const MOST_GAPS = 12;
 /** More stretches without samples than this share one background, which costs nothing. */
 const MOST_HATCHED = 20;
 
-const RANK: Readonly<Record<StripState, number>> = { ok: 0, notSampled: 1, failed: 2 };
-
 interface Run {
   readonly from: number;
   readonly to: number;
@@ -42,7 +41,7 @@ export function stripRow(row: DrawnRow, span: Span, y: number): Markup {
   return markup`<g><text class="row" x="0" y="${y + 10}">${label}</text>
 <text class="value${wide}" x="100%" y="${y + 10}" text-anchor="end">${row.value}</text>
 ${unsampled(runs, y + STRIP_TOP)}<svg aria-hidden="true" width="100%" y="${y + STRIP_TOP}" height="${STRIP_HEIGHT + 5}" viewBox="0 0 ${COLUMNS} ${STRIP_HEIGHT + 5}" preserveAspectRatio="none">
-<path class="s-ok" d="${blocks(runs, "ok", 2.5, STRIP_HEIGHT - 5)}"/><path class="s-failed" d="${blocks(runs, "failed", 0, STRIP_HEIGHT)}"/><path class="gap" d="${gaps.map((gap) => bracket(column(span, gap.fromMs), column(span, gap.toMs ?? span.toMs)))}"/></svg></g>
+<path class="s-ok" d="${blocks(runs, "ok", 2.5, STRIP_HEIGHT - 5)}" ${paint("good")}/>${runs.some(({ state }) => state === "late") && markup`<path class="s-late" d="${blocks(runs, "late", 1, STRIP_HEIGHT - 2)}" ${paint("late")}/>`}<path class="s-failed" d="${blocks(runs, "failed", 0, STRIP_HEIGHT)}" ${paint("bad")}/><path class="gap" d="${gaps.map((gap) => bracket(column(span, gap.fromMs), column(span, gap.toMs ?? span.toMs)))}"/></svg></g>
 `;
 }
 
@@ -60,7 +59,7 @@ function columnsOf(strips: readonly (readonly StripSegment[])[], span: Span): re
     const last = Math.max(first, Math.ceil(column(span, toMs)) - 1);
     for (let at = first; at <= last; at++) {
       const seen = columns[at];
-      if (seen === undefined || RANK[state] > RANK[seen]) columns[at] = state;
+      if (seen === undefined || SEVERITY[state] > SEVERITY[seen]) columns[at] = state;
     }
   }
   return columns;

@@ -3,7 +3,8 @@ import type { LeaderLine, RunRecord } from "../core/record.ts";
 import type { Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { type Markup, markup, trusted, withWords } from "./markup.ts";
-import { type FaultBand, faultBands, type Moment, type Phase, phasesOf } from "./phases.ts";
+import { type FaultBand, faultBands, isUnconfirmed, type Moment, type Phase, phasesOf } from "./phases.ts";
+import { paint } from "./svg-defs.ts";
 import { LEADER_ROW_HEIGHT, leaderRow } from "./svg-leaders.ts";
 import type { DrawnRow } from "./svg-rows.ts";
 import { labelFit, percent, type Span, ticks, width } from "./svg-scale.ts";
@@ -43,9 +44,9 @@ export function timeline(options: TimelineOptions): Markup {
   const rowsTop = leadersTop + options.leaders.length * LEADER_ROW_HEIGHT;
   const axisTop = rowsTop + options.rows.length * ROW_HEIGHT + 2;
   const strips = options.rows.map((_, index) => rowsTop + index * ROW_HEIGHT + STRIP_TOP);
-  const bands = faultBands(record).filter((band) => band.toMs > span.fromMs && band.fromMs < span.toMs);
+  const bands = faultBands(record).filter((band) => !isUnconfirmed(band.step) && band.toMs > span.fromMs && band.fromMs < span.toMs);
   const phases = phasesOf(record).filter((phase) => phase.toMs > span.fromMs && phase.fromMs < span.toMs);
-  return markup`<svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${axisTop + AXIS_HEIGHT}">
+  return markup`<svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${axisTop + AXIS_HEIGHT}" ${paint("text")}>
 <title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${options.description}</desc>
 ${bands.map((band) => bandShape(band, span, phasesTop, axisTop))}${marks.map((mark) => markLine(mark, phasesTop))}
 ${phases.map((phase) => phaseShape(phase, span, phasesTop))}${options.leaders.map((line, index) => leaderRow(line, span, leadersTop + index * LEADER_ROW_HEIGHT))}${options.rows.map((row, index) => stripRow(row, span, rowsTop + index * ROW_HEIGHT))}
@@ -74,23 +75,23 @@ function place(marks: readonly NumberedMoment[], span: Span): readonly PlacedMar
 
 function markSign({ mark, x, lane }: PlacedMark): Markup {
   const y = lane * MARK_LANE + 10;
-  return markup`<circle class="mark m-${mark.kind}" cx="${x}%" cy="${y}" r="8"/><text class="mark-n m-${mark.kind}" x="${x}%" y="${y + 3.5}" text-anchor="middle">${mark.number}</text>`;
+  return markup`<circle class="mark m-${mark.kind}" cx="${x}%" cy="${y}" r="8" ${paint("box")}/><text class="mark-n m-${mark.kind}" x="${x}%" y="${y + 3.5}" text-anchor="middle">${mark.number}</text>`;
 }
 
 /** From the sign to the phases. */
 function markLine({ mark, x, lane }: PlacedMark, phasesTop: number): Markup {
-  return markup`<line class="mark-line m-${mark.kind}" x1="${x}%" x2="${x}%" y1="${lane * MARK_LANE + 18}" y2="${phasesTop}"/>`;
+  return markup`<line class="mark-line m-${mark.kind}" x1="${x}%" x2="${x}%" y1="${lane * MARK_LANE + 18}" y2="${phasesTop}" ${paint("line")}/>`;
 }
 
 /** Across each strip, and never through the words between them. */
 function markTicks({ x }: PlacedMark, strips: readonly number[]): Markup {
   const across = strips.map((top) => `M0 ${top}v${STRIP_HEIGHT}`).join("");
-  return markup`<svg aria-hidden="true" x="${x}%" overflow="visible"><path class="mark-tick" d="${trusted(across)}"/></svg>`;
+  return markup`<svg aria-hidden="true" x="${x}%" overflow="visible"><path class="mark-tick" d="${trusted(across)}" ${paint("line")}/></svg>`;
 }
 
 function bandShape(band: FaultBand, span: Span, top: number, bottom: number): Markup {
   const x = percent(span, band.fromMs);
-  return markup`<rect class="band" x="${x}%" width="${width(span, band.fromMs, band.toMs)}%" y="${top}" height="${bottom - top}"/>`;
+  return markup`<rect class="band" x="${x}%" width="${width(span, band.fromMs, band.toMs)}%" y="${top}" height="${bottom - top}" ${paint("tint")}/>`;
 }
 
 function phaseShape(phase: Phase, span: Span, top: number): Markup {
@@ -105,17 +106,17 @@ function phaseShape(phase: Phase, span: Span, top: number): Markup {
       markup`<text class="phase${fit === "wide" && " wide"}" x="${middle}%" y="${top + 14}" text-anchor="middle">${words}</text>`
     );
   });
-  return markup`<rect class="phase p-${phase.kind}" x="${x}%" width="${share}%" y="${top}" height="${PHASE_HEIGHT}"/>${label}`;
+  return markup`<rect class="phase p-${phase.kind}" x="${x}%" width="${share}%" y="${top}" height="${PHASE_HEIGHT}" ${paint("box")}/>${label}`;
 }
 
 function axis(span: Span, originMs: number, top: number): Markup {
   const at = ticks(span, originMs, 8);
-  return markup`<line class="axis" x1="0" x2="100%" y1="${top}" y2="${top}"/>${at.map((ms, index) => tick(ms, originMs, percent(span, ms), top, index % 2 === 1))}`;
+  return markup`<line class="axis" x1="0" x2="100%" y1="${top}" y2="${top}" ${paint("line")}/>${at.map((ms, index) => tick(ms, originMs, percent(span, ms), top, index % 2 === 1))}`;
 }
 
 function tick(ms: number, originMs: number, x: number, top: number, wide: boolean): Markup {
   // Text that crosses the edge is cut off in print.
   const anchor = x < 4 ? "start" : x > 96 ? "end" : "middle";
   const text = ms === originMs ? "0" : formatDuration(ms - originMs).replace("-", "−");
-  return markup`<line class="axis" x1="${x}%" x2="${x}%" y1="${top}" y2="${top + 4}"/><text class="tick${wide && " wide"}" x="${x}%" y="${top + 17}" text-anchor="${anchor}">${text}</text>`;
+  return markup`<line class="axis" x1="${x}%" x2="${x}%" y1="${top}" y2="${top + 4}" ${paint("line")}/><text class="tick${wide && " wide"}" x="${x}%" y="${top + 17}" text-anchor="${anchor}">${text}</text>`;
 }

@@ -12,7 +12,7 @@ test("a passed run, whole", () => {
   ✓ 1 681 of 1 713 shots between the fault and the end succeeded
 
 Also measured, from the fault
-  Kill the leader and keep it down (m2): data verified 25.4 s, redundancy
+  Kill the leader and keep it down (m2): data checked 25.4 s, redundancy
   restored 21.1 s, back to normal 34.3 s
 
 Limits of the programs on this machine

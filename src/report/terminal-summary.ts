@@ -1,7 +1,7 @@
 // The end of a run in a terminal: verdict, objectives, recoveries, data.
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../core/record.ts";
-import { concat, continued, joinWith } from "../text/layout.ts";
+import { concat, continued, joinWith, sentence } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";
 import { ENGLISH, type Language, messageText, say } from "../text/say.ts";
 import { backupFacts, rehearsedIn } from "./backup-facts.ts";
@@ -9,6 +9,7 @@ import { type Wrap, wrapper } from "./columns.ts";
 import { dataFinding } from "./data-finding.ts";
 import { oneLine } from "./escape.ts";
 import { furtherReasons, OUTCOME_SIGN, sentenceAlone, shortRecovery, stepLabel, VERDICT_SIGN } from "./format.ts";
+import { nextStep } from "./next-step.ts";
 import { OUTCOME_TEXT, RECOVERY_TEXT } from "./terms.ts";
 
 export interface SummaryOptions {
@@ -43,12 +44,14 @@ export function renderSummary(record: RunRecord, options: SummaryOptions): strin
   const wrap = wrapper(options.width, language);
   const escape = String.fromCodePoint(0x1b);
   const paint: Paint = options.color ? (plain, colour) => `${escape}[${COLOUR[colour]}m${plain}${escape}[0m` : (plain) => plain;
+  const next = record.outcome === "failed" ? nextStep(record) : null;
   const blocks = [
     verdict(record, wrap, paint, language),
     backups(record, wrap),
     recoveries(record, wrap, paint, language),
     data(record, wrap),
     limits(record, wrap, language),
+    next === null ? [] : wrap(next, ""),
     advice(record, language).flatMap((reason) => wrap(reason, "").map((line) => paint(line, "yellow"))),
   ];
   return blocks
@@ -85,7 +88,9 @@ function verdict(record: RunRecord, wrap: Wrap, paint: Paint, language: Language
   const judged = record.objectives.map(({ because }) => because);
   const elsewhere = [...judged, ...advice(record, language)];
   const isSaidBelow = elsewhere.some((reason) => headline.includes(reason));
-  const reasons = furtherReasons(record, language).filter((reason) => !elsewhere.includes(reason));
+  const reasons = furtherReasons(isSaidBelow ? { ...record, verdict: "" } : record, language).filter(
+    (reason) => !elsewhere.includes(reason),
+  );
   const colour = record.leftBroken ? "red" : OUTCOME_COLOUR[record.outcome];
   const lines = [paint(paint(word, colour), "bold"), ...(isSaidBelow ? [] : wrap(headline, INDENT))];
   if (record.leftBroken)
@@ -101,8 +106,11 @@ function verdict(record: RunRecord, wrap: Wrap, paint: Paint, language: Language
   return lines;
 }
 
-function result({ verdict: given, because }: ObjectiveResult, wrap: Wrap, paint: Paint): readonly string[] {
-  const [first = "", ...rest] = wrap(because, INDENT, `${VERDICT_SIGN[given]} `);
+function result({ verdict: given, because, fault, spec }: ObjectiveResult, wrap: Wrap, paint: Paint): readonly string[] {
+  // The other sentences name their fault themselves.
+  const line =
+    fault !== undefined && spec.promise.kind.startsWith("rpo") ? sentence(say`${fault}, ${continued(because)}{@scope}`) : because;
+  const [first = "", ...rest] = wrap(line, INDENT, `${VERDICT_SIGN[given]} `);
   const sign = paint(VERDICT_SIGN[given], VERDICT_COLOUR[given]);
   return [`${INDENT}${sign}${first.slice(INDENT.length + VERDICT_SIGN[given].length)}`, ...rest];
 }

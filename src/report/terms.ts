@@ -38,7 +38,7 @@ export const OUTCOME_MEANING_TEXT = {
 
 export const RECOVERY_TEXT = {
   serviceRestored: say`Service restored`,
-  dataVerified: say`Data verified`,
+  dataVerified: say`Data checked`,
   redundancyRestored: say`Redundancy restored`,
   normalRestored: say`Back to normal`,
 };

@@ -1,5 +1,12 @@
 // Two people for a production cluster: somebody else than the operator approved this plan, for this cluster, for now, and for one run.
-import { type Approval, isOnePerson, type KnownSigner, type SignatureProblem, type UsedApproval } from "../core/approval.ts";
+import {
+  type Approval,
+  approvalTarget,
+  isOnePerson,
+  type KnownSigner,
+  type SignatureProblem,
+  type UsedApproval,
+} from "../core/approval.ts";
 import { inOne, recorded } from "../core/recorded.ts";
 import type { Target } from "../core/target.ts";
 import { type Message, say } from "../text/say.ts";
@@ -52,7 +59,8 @@ function isKnown(signer: KnownSigner | SignatureProblem): signer is KnownSigner 
 
 const AGAIN: Message = say`ask for a new one: firedrill approve plan.json`;
 
-function refusalOf({ type, name, fingerprint }: Cluster, approval: Approval | null, facts: ApprovalFacts): Message | null {
+function refusalOf(cluster: Cluster, approval: Approval | null, facts: ApprovalFacts): Message | null {
+  const { type, name, fingerprint } = cluster;
   const where = `${type}:${name}`;
   if (approval === null)
     return say`this run is not approved, and ${where} asks for a second person; ask a colleague to run: firedrill approve plan.json`;
@@ -63,6 +71,8 @@ function refusalOf({ type, name, fingerprint }: Cluster, approval: Approval | nu
   if (isOnePerson(approver, operator))
     return say`${approver.name} approved this plan and runs it; ask a second person to approve or to run it`;
   if (approved.cluster !== fingerprint) return inOne(say`the approval is for another cluster than ${where}`, AGAIN);
+  if (approved.target !== undefined && approved.target !== approvalTarget(cluster))
+    return say`the approval is for "${approved.target}", but this is "${approvalTarget(cluster)}"; make a new plan and have it approved`;
   if (approved.plan !== digest)
     return inOne(say`the approval is for another plan: this one, its playbook or the cluster has changed since`, AGAIN);
   if (usedBy !== null) return inOne(say`the approval was used by run "${usedBy}", and counts once`, AGAIN);

@@ -18,6 +18,7 @@ import { appendIfPossible } from "./acts.ts";
 import { type Announcer, announcer } from "./announce.ts";
 import { concluding } from "./conclude.ts";
 import { noteEarlyEnd } from "./end-early.ts";
+import { awaitEnoughRequests } from "./enough-requests.ts";
 import { checkAfter, cleanUp, lastDataCheck } from "./finish.ts";
 import { createJournal, type Journal, readJournal } from "./journal.ts";
 import { appendLedger } from "./ledger.ts";
@@ -260,7 +261,9 @@ async function runJournaled(
     if (lost !== null && !endedEarly)
       appendIfPossible(journal, { type: "aborted", data: { by: "error", ...recorded("reason", lost.why) } });
     if (lost?.gone !== true) {
+      const settledByMs = journal.nowMs() + playbook.after.recoverWithinMs + playbook.after.soakMs;
       await settleDown({ playbook, watch, live: measure.live, journal, aborted: endedEarly || broken });
+      if (!endedEarly && !broken) await awaitEnoughRequests(playbook.objectives, journal, settledByMs, signal);
       // Before our own checks: etcd answers no write while a member hashes its data, which takes seconds for gigabytes.
       await measure.stop();
       await checkAfter(options, context, journal, broken);

@@ -4,6 +4,7 @@
 import { closeSync, existsSync, fsyncSync, ftruncateSync, mkdirSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/errors.ts";
+import { refuseCrlf } from "../core/line-ends.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
@@ -26,6 +27,7 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
   const file = ledgerFile(reportsDir);
   return withFileLock(`${file}.lock`, () => {
     const before = existsSync(file) ? readFileSync(file, "utf8") : "";
+    refuseCrlf(file, before);
     if (isMerged(before)) {
       throw errorOf(
         "JOURNAL_UNWRITABLE",

@@ -43,6 +43,7 @@ export function runStarted(options: RunOptions, runId: string, journal: Journal,
       recoveredForMs: playbook.after.recoveredForMs,
       recoverWithinMs: playbook.after.recoverWithinMs,
       soakMs: playbook.after.soakMs,
+      enoughRequests: true,
     },
   };
 }

@@ -75,9 +75,9 @@ test("playbooks that name no environment go on running on disposable clusters", 
 test("a cluster that is not disposable is broken only by a plan that somebody has seen", async () => {
   const { result } = await attempt({ environment: "staging" });
   expect(result).toMatchObject({ outcome: "refused", exitCode: 5 });
-  expect(result.reasons[0]).toContain("which only an approved plan may break; write one with: firedrill plan --target memory:memory");
+  expect(result.reasons[0]).toContain("which only a saved plan may break; write one with: firedrill plan --target memory:memory");
   const other = await attempt({ environment: "staging" }, { approvedPlan: "of another cluster" });
-  expect(other.result.reasons[0]).toContain("no longer match the approved plan");
+  expect(other.result.reasons[0]).toContain("no longer match the saved plan");
 });
 
 test("a cluster that is not the one that was added is refused, a disposable one as well", async () => {

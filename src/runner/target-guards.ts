@@ -44,8 +44,8 @@ export function checkConsent(target: Pick<Target, "type" | "name" | "environment
     ...recorded(
       "detail",
       ok
-        ? say`${where} is a ${environment} cluster, and the plan was approved`
-        : say`${where} is a ${environment} cluster, which only an approved plan may break; write one with: firedrill plan --target ${where} --out plan.json PLAYBOOK, read it, then: firedrill run --target ${where} --plan plan.json PLAYBOOK`,
+        ? say`${where} is a ${environment} cluster, and the run follows a saved plan`
+        : say`${where} is a ${environment} cluster, which only a saved plan may break; write one with: firedrill plan --target ${where} --out plan.json PLAYBOOK, read it, then: firedrill run --target ${where} --plan plan.json PLAYBOOK`,
     ),
   };
 }
@@ -56,6 +56,6 @@ export function checkApproved(approvedPlan: string | null, digest: string): read
   const ok = approvedPlan === digest;
   const message: Message = ok
     ? say`the live target matches the plan ${digest.slice(0, 12)}`
-    : say`the live target, the playbook or its parameters no longer match the approved plan; make a new one with: firedrill plan`;
+    : say`the live target, the playbook or its parameters no longer match the saved plan; make a new one with: firedrill plan`;
   return [{ guard: "approved plan", ok, ...recorded("detail", message) }];
 }

@@ -31,6 +31,13 @@ const PAGES: Readonly<Record<string, () => string>> = {
 inChromium((tab) => {
   checkPages(PAGES, tab);
 
+  test.each(runs)("%s has no black blocks where its style sheet is dropped, as on Jenkins", async (dir) => {
+    await using opened = await tab.open(tab.put(renderHtml(recordOf(dir), {}).replace(/<style>.*<\/style>/s, "")), DESK);
+    const black =
+      "[...document.querySelectorAll('rect, circle, .s-ok, .s-late, .s-failed')].filter((each) => getComputedStyle(each).fill === 'rgb(0, 0, 0)').length";
+    expect(await opened.page.evaluate(black)).toBe(0);
+  });
+
   test.each(runs)("%s is at most three screens long until something is unfolded", async (dir) => {
     await using opened = await tab.open(tab.put(renderHtml(recordOf(dir), {})), DESK);
     expect(await opened.page.evaluate("document.documentElement.scrollHeight")).toBeLessThanOrEqual(3 * DESK.height);

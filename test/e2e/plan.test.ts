@@ -29,7 +29,7 @@ test("a plan names victims, exact commands and their inverse; run --plan refuses
 
   const other = await cli.run(["run", "--target", "local:lab", "--plan", out, "--set", "hold=2s", file]);
   expect(other.code, other.stdout + other.stderr).toBe(5);
-  expect(other.stdout).toContain("no longer match the approved plan");
+  expect(other.stdout).toContain("no longer match the saved plan");
   expect(eventsOfType(cli.newestRun(), "act")).toEqual([]);
 
   const edited = join(cli.dir, "edited.json");

@@ -82,7 +82,7 @@ describe("a kind target", needs(missing), () => {
       );
       const run = await lab.cli.run(["run", "--target", lab.target, book], elsewhere);
       expect(run.code, run.stdout + run.stderr).toBe(5);
-      expect(run.stdout + run.stderr).toContain("is a staging cluster, which only an approved plan may break");
+      expect(run.stdout + run.stderr).toContain("is a staging cluster, which only a saved plan may break");
     } finally {
       lab.on(`${lab.name}-control-plane`, "mv", "/root/disposable", "/etc/kubernetes/firedrill/disposable");
     }

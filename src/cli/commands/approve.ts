@@ -51,10 +51,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     import("../../evidence/approval/approval-file.ts"),
     import("../../evidence/approval/two-people.ts"),
   ]);
-  const { digest, plan } = await readPlanFile(io, file);
+  const { digest, plan, origin } = await readPlanFile(io, file);
   const json = options.on("json");
   if (options.on("show")) {
-    io.stdout.write(renderApprovable(plan, digest));
+    io.stdout.write(renderApprovable(plan, digest, origin));
     return EXIT.passed;
   }
   if (plan.target.throwAway)
@@ -64,8 +64,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       say`plan against the cluster itself: firedrill plan --target cluster:NAME --out plan.json PLAYBOOK`,
     );
   const window = windowOf(options.text("from"), options.text("for") ?? USUAL_WINDOW, plan.longestMs ?? 0);
-  if (!json) io.stdout.write(renderApprovable(plan, digest));
-  const approved = { plan: digest, playbook: plan.playbook.name, cluster: plan.target.fingerprint, ...window, nonce: randomHex(16) };
+  if (!json) io.stdout.write(renderApprovable(plan, digest, origin));
+  const approved = {
+    plan: digest,
+    playbook: plan.playbook.name,
+    cluster: plan.target.fingerprint,
+    ...(origin === null ? {} : { target: origin.target }),
+    ...window,
+    nonce: randomHex(16),
+  };
   const tell = (line: string): void => io.stderr.write(`${line}\n`);
   const key = { named: options.text("key"), option: "--key", cwd: io.cwd, env: io.env };
   const signature = await signPlan(approved, "approver", key, tell, io.interrupted);

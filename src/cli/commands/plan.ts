@@ -39,7 +39,7 @@ export const help: CommandHelp = {
   ],
   examples: [
     { line: "firedrill plan leader-crash", what: "see what would happen" },
-    { line: "firedrill plan --target local:lab --out plan.json leader-crash", what: "a plan to have approved" },
+    { line: "firedrill plan --target local:lab --out plan.json leader-crash", what: "save a plan to run later" },
   ],
   exitCodes: [
     [0, "planned, and no guard would refuse it"],
@@ -130,7 +130,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const isAllowed = findings.every(({ ok }) => ok);
     const digest = planDigest(plan);
     const out = options.text("out");
-    if (out !== undefined) (await import("../plan-file.ts")).writePlanFile(io, out, plan, digest);
+    if (out !== undefined) (await import("../plan-file.ts")).writePlanFile(io, out, plan, digest, used.target);
     if (json) io.stdout.write(`${JSON.stringify({ plan, digest, guards: findings })}\n`);
     else {
       const named = options.positionals[0] ?? "";

@@ -25,6 +25,8 @@ export interface Hit {
   readonly harm: keyof typeof HARMS;
   /** Empty: the step's victims. */
   readonly names: readonly string[];
+  /** Plain words for the victim, used where it is the only one. */
+  readonly called?: Text | undefined;
   /** They are etcd members. */
   readonly etcd?: true;
   readonly cuts?: readonly CutPath[];

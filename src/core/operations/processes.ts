@@ -10,6 +10,14 @@ import type { Observed, UndoProblem } from "./undone.ts";
 
 const component = z.string().min(1);
 
+/** By the container of its static pod. */
+const CONTROL_PLANE = new Map([
+  ["kube-apiserver", (on: string) => say`the API server on ${on}`],
+  ["kube-controller-manager", (on: string) => say`the controller manager on ${on}`],
+  ["kube-scheduler", (on: string) => say`the scheduler on ${on}`],
+  ["etcd", (on: string) => say`etcd on ${on}`],
+]);
+
 export const processOperations = [
   operation("member.stop", {
     role: "fault",
@@ -115,7 +123,10 @@ export const processOperations = [
     permissions: null,
     part: "container",
     downs: ({ pod }) => pod.replace(/^etcd-/, ""),
-    fault: (op) => ({ harm: "killed", names: [op.pod === `${op.container}-${op.node}` ? op.pod : `${op.pod}/${op.container}`] }),
+    fault: (op) =>
+      op.pod === `${op.container}-${op.node}`
+        ? { harm: "killed", names: [op.pod], called: CONTROL_PLANE.get(op.container)?.(op.node) }
+        : { harm: "killed", names: [`${op.pod}/${op.container}`] },
   }),
   /** Until each of these API servers says on /readyz that it is ready. */
   operation("wait.apiReady", {

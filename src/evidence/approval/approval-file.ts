@@ -21,6 +21,7 @@ const approved = z.strictObject({
   plan: digest,
   playbook: z.string(),
   cluster: z.string().min(1),
+  target: z.string().optional(),
   notBefore: z.iso.datetime(),
   notAfter: z.iso.datetime(),
   // Also a file's name.

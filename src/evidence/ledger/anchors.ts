@@ -3,6 +3,7 @@
 
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
+import { hasCrlf, withLf } from "../../core/line-ends.ts";
 import { markOf } from "../../core/redaction-mark.ts";
 import type { LedgerEntry } from "../../runner/ledger-chain.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -75,7 +76,7 @@ function endsOf(file: string): { readonly first: string; readonly last: readonly
     const begin = read(0);
     const newline = begin.indexOf(0x0a);
     const end = size <= END_BYTES ? begin : read(size - END_BYTES);
-    const lines = end.toString("utf8").split("\n");
+    const lines = (hasCrlf(begin) ? withLf(end.toString("utf8")) : end.toString("utf8")).split("\n");
     // A journal's last line ends in a newline; without one it is torn, and there is no seal.
     return { first: begin.toString("utf8", 0, Math.max(0, newline)), last: lines.at(-1) === "" ? lines.slice(-3, -1) : [] };
   } finally {
@@ -113,7 +114,7 @@ function compare(anchor: RunAnchor, named: LedgerEntry | undefined, entries: rea
   if (named === undefined)
     return [
       opened === undefined
-        ? say`run ${run} names an entry that is not here: lines were removed, or the run belongs to another ledger`
+        ? say`run ${run} names an entry that is not here: if it comes from another runner or CI job, join the ledgers with firedrill ledger merge; otherwise lines were removed`
         : say`entry ${opened.seq}, which starts run ${run}, was edited: the run names another digest`,
     ];
   if (named.run !== run || named.event !== "opened") return [say`run ${run} names entry ${named.seq}, which does not start it`];

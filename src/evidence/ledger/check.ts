@@ -1,6 +1,7 @@
 // A ledger, its chain, and the runs beside it: everything that `ledger verify` says.
 
 import { basename } from "node:path";
+import { CRLF_PROBLEM } from "../../core/line-ends.ts";
 import type { LedgerChecked } from "../../report/ledger-text.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { notShown } from "../verify-ledger.ts";
@@ -16,6 +17,7 @@ export function checkLedger(file: string, reportsDir: string, head: string | und
   return {
     schema: "firedrill.dev/ledger-check/v1",
     ok: all.length === 0,
+    ...(all.length === 1 && all[0] === CRLF_PROBLEM ? { unreadable: true } : {}),
     lines: ledger.lines.length,
     attempts: new Set(ledger.entries.map(({ run }) => run)).size,
     runs: anchors.runs.length,

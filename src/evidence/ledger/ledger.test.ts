@@ -166,7 +166,9 @@ describe("anchors: what the runs' journals say of the ledger", () => {
   test("a tail that was cut off, which the chain cannot show", () => {
     write(lines().slice(0, 2));
     expect(problems()).toEqual([]);
-    expect(check()).toEqual(["run b names an entry that is not here: lines were removed, or the run belongs to another ledger"]);
+    expect(check()).toEqual([
+      "run b names an entry that is not here: if it comes from another runner or CI job, join the ledgers with firedrill ledger merge; otherwise lines were removed",
+    ]);
   });
 
   test("only the closing line cut off", () => {

@@ -1,6 +1,7 @@
 // A ledger as it is read: the folder's own, one merged from several, or a redacted copy.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
 import { ledgerFile } from "../../runner/ledger.ts";
 import { isMerged, type LedgerEntry, type ReadLine, readChain } from "../../runner/ledger-chain.ts";
 import type { Message } from "../../text/say.ts";
@@ -41,8 +42,11 @@ export function readLedger(reportsDir: string): LedgerRead {
 
 /** The same by the file's path. */
 export function readLedgerFile(file: string): LedgerRead {
-  const text = existsSync(file) ? readFileSync(file, "utf8") : "";
+  const stored = existsSync(file) ? readFileSync(file, "utf8") : "";
+  // Read as it was written, so that a real edit still shows, and comes first.
+  const text = hasCrlf(stored) ? withLf(stored) : stored;
   const redacted = isRedactedLedger(file);
-  const { lines, head, problems, redactedLines } = isMerged(text) ? readMerged(text, redacted) : readChain(text, redacted);
+  const { lines, head, problems: found, redactedLines } = isMerged(text) ? readMerged(text, redacted) : readChain(text, redacted);
+  const problems = text === stored ? found : [...found, CRLF_PROBLEM];
   return { entries: lines.map(({ entry }) => entry), lines, head, problems, problem: problems[0] ?? null, redactedLines };
 }

@@ -92,7 +92,7 @@ const webhook = z
 const target = z.strictObject({
   environment: z.enum(ENVIRONMENTS).default("production").meta({
     description:
-      "What the cluster is for. Playbooks say which environments they may break; anything but disposable also wants an approved plan.",
+      "What the cluster is for. Playbooks say which environments they may break; anything but disposable also wants a saved plan.",
   }),
   kubeconfig: text()
     .optional()

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { errorOf } from "../../../core/errors.ts";
+import { refuseCrlf } from "../../../core/line-ends.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { counted, messageText, say } from "../../../text/say.ts";
@@ -47,6 +48,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw errorOf("USAGE", say`"${out}" exists and is not a merged ledger`, say`name the file to write first, then the ledgers to read`);
   }
   const inputs = names.map((name) => ({ name, text: textOf(io, name) }));
+  for (const { name, text } of [...before, ...inputs]) refuseCrlf(name, text);
   const merged = mergeLedgers([...before, ...inputs]);
   writeFileAtomic(file, merged.text);
   const { sources, lines, problems } = merged;

@@ -41,6 +41,7 @@ export const help: CommandHelp = {
     [0, "all that was checked holds"],
     [1, "something does not hold"],
     [2, "no such ledger"],
+    [3, "could not check: the line endings were changed to CRLF"],
   ],
 };
 
@@ -67,5 +68,6 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const { renderLedgerCheck } = await import("../../../report/ledger-text.ts");
     io.stdout.write(renderLedgerCheck(relative(io.cwd, file), checked, language));
   }
+  if (checked.unreadable === true) return EXIT.inconclusive;
   return checked.ok ? EXIT.passed : EXIT.failed;
 }

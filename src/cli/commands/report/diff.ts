@@ -8,6 +8,7 @@ import { wallNow } from "../../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
+import { checkNestedReports } from "../../nested-reports.ts";
 import { runFolder } from "../../run-folder.ts";
 import { reportsDirOf } from "../../run-many.ts";
 
@@ -107,6 +108,7 @@ async function quarters(io: Io, reportsDir: string, a: string, b: string, langua
     import("../../../report/escape.ts"),
     import("../../../text/say.ts"),
   ]);
+  checkNestedReports(io, reportsDir, language ?? undefined);
   const input = buildIndex(reportsDir, { asOf: wallNow().toISOString().slice(0, 10) });
   for (const problem of input.problems ?? []) io.stderr.write(`✗ ${oneLine(messageText(problem, language ?? undefined))}\n`);
   const diff = diffQuarters(input, a, b);

@@ -30,7 +30,7 @@ export const help: CommandHelp = {
   ],
   exitCodes: [
     [0, "written"],
-    [2, "no such folder"],
+    [2, "no such folder, or its runs lie in subfolders"],
     [3, "not written: the folder cannot be written to"],
   ],
 };
@@ -42,7 +42,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const reportsDir = dir === undefined ? reportsDirOf(io, options.text("reports")) : resolve(io.cwd, dir);
   expectFolder(io, reportsDir);
   const language = await languageFor(io, help, options);
-  const input = await historyInput(io, reportsDir, options);
+  const input = await historyInput(io, reportsDir, options, language);
   if (input === null) return EXIT.usage;
   const { indexFiles, writeIndex } = await import("../../../evidence/reports-index.ts");
   if (options.on("json")) {

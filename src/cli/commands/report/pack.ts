@@ -7,6 +7,7 @@ import { counted, isMessage, say, type Text } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
+import { checkNestedReports } from "../../nested-reports.ts";
 import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
@@ -65,8 +66,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { writePack } = await import("../../../evidence/pack/write.ts");
   const fields = await fieldsOf(options);
   const language = await languageFor(io, help, options);
+  const reportsDir = reportsDirOf(io, options.text("reports"));
+  checkNestedReports(io, reportsDir, language);
   const packed = writePack({
-    reportsDir: reportsDirOf(io, options.text("reports")),
+    reportsDir,
     period,
     out: resolve(io.cwd, options.text("out") ?? `firedrill-${period.fileName}${fields === null ? "" : "-redacted"}.tar.gz`),
     keys: await keysOf(io, options),

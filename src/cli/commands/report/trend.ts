@@ -53,7 +53,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   expectFolder(io, reportsDir);
   const language = await languageFor(io, help, options);
-  const input = await historyInput(io, reportsDir, options);
+  const input = await historyInput(io, reportsDir, options, language);
   if (input === null) return EXIT.usage;
   const { indexModel } = await import("../../../report/index-model.ts");
   const model = indexModel(input);

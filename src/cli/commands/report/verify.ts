@@ -70,6 +70,7 @@ export const help: CommandHelp = {
     [0, "everything that was checked holds"],
     [1, "something does not hold"],
     [2, "no such run, or a key that cannot be used"],
+    [3, "could not check: the line endings were changed to CRLF"],
   ],
 };
 
@@ -88,17 +89,20 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { readSignatures } = await import("../../../evidence/approval/signed-then.ts");
   const { oneLine } = await import("../../../report/escape.ts");
   let failed = 0;
+  let unreadable = 0;
   for (const dir of dirs) {
     const signatures = await readSignatures(dir, allowedSigners && resolve(io.cwd, allowedSigners), io.interrupted);
     const approval = { signatures, allowedSigners };
     const result = verifyFolder(dir, { keys, ledger: ledger === undefined ? null : resolve(io.cwd, ledger), approval });
     const shown = relative(io.cwd, dir) || basename(dir);
-    if (!result.ok) failed += 1;
+    if (result.unreadable === true) unreadable += 1;
+    else if (!result.ok) failed += 1;
     if (options.on("json")) io.stdout.write(`${messageJson({ schema: "firedrill.dev/verify/v1", dir: shown, ...result })}\n`);
     else
       for (const line of linesOf(shown, result, language))
         io.stdout.write(`${line.replace(/^( *)(.*)$/s, (_all, indent: string, rest: string) => indent + oneLine(rest))}\n`);
   }
+  if (failed === 0 && unreadable > 0) return EXIT.inconclusive;
   if (dirs.length > 1 && !options.on("json"))
     io.stdout.write(
       printLines(
@@ -115,8 +119,9 @@ function folderOf(io: Io, name: string, reportsDir: string): string {
   return ["SHA256SUMS", "run.json"].some((file) => existsSync(join(path, file))) ? path : runFolder(io, name, reportsDir);
 }
 
-function linesOf(shown: string, { checks, firstProblem, notChecked }: VerifyResult, language: Language): readonly string[] {
+function linesOf(shown: string, { checks, firstProblem, notChecked, unreadable }: VerifyResult, language: Language): readonly string[] {
   const print = (text: Text): string => messageText(text, language);
+  if (unreadable === true) return [shown, print(say`could not check: ${firstProblem ?? ""}`)];
   const width = Math.max(...checks.map(({ name }) => displayWidth(print(CHECKS_TEXT[name]))));
   const mark = Math.max(displayWidth(print(say`ok`)), displayWidth(print(say`FAIL`)));
   return [

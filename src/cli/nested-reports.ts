@@ -1,0 +1,49 @@
+// CI leaves one reports folder for each job. Downloaded side by side, their runs lie further down than any command reads.
+import { existsSync, readdirSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { errorOf } from "../core/errors.ts";
+import { some } from "../text/lists.ts";
+import { type Language, messageText, say } from "../text/say.ts";
+import { systemCode } from "../util/write-error.ts";
+import type { Io } from "./io.ts";
+
+/** As deep as PIPELINE/JOB/ARTIFACT/reports. */
+const MOST_LEVELS = 4;
+
+/** Warns of runs that lie further down. Throws RUN_UNKNOWN where there is nothing else to read. */
+export function checkNestedReports(io: Io, reportsDir: string, language?: Language, ledger = join(reportsDir, "ledger.jsonl")): void {
+  const nested = reportsBelow(reportsDir, MOST_LEVELS).map((dir) => relative(io.cwd, dir) || ".");
+  if (nested.length === 0) return;
+  const what = say`runs in subfolders are not read: ${some(nested)}`;
+  const cure = say`name one of these folders, or copy all run folders into a new folder ALL and join their ledgers: firedrill ledger merge ALL/ledger.jsonl LEDGER…`;
+  if (!holdsRuns(reportsDir) && !existsSync(resolve(io.cwd, ledger))) throw errorOf("RUN_UNKNOWN", what, cure);
+  io.stderr.write(`${messageText(say`${what}; ${cure}`, language)}\n`);
+}
+
+function reportsBelow(dir: string, levels: number): readonly string[] {
+  if (levels === 0) return [];
+  return subfolders(dir)
+    .filter((folder) => !isRun(folder))
+    .flatMap((folder) => (holdsRuns(folder) ? [folder] : reportsBelow(folder, levels - 1)));
+}
+
+function holdsRuns(dir: string): boolean {
+  return subfolders(dir).some(isRun);
+}
+
+function isRun(dir: string): boolean {
+  return existsSync(join(dir, "events.jsonl"));
+}
+
+function subfolders(dir: string): readonly string[] {
+  try {
+    return readdirSync(dir, { withFileTypes: true })
+      .filter((entry) => !entry.isFile() && !entry.name.startsWith("."))
+      .map(({ name }) => join(dir, name))
+      .toSorted();
+  } catch (error) {
+    // Such as lost+found, which only root may read.
+    if (systemCode(error) === null) throw error;
+    return [];
+  }
+}

@@ -1,0 +1,23 @@
+// git for Windows checks text files out with CRLF. That breaks every digest, and is not an edit.
+import { say } from "../text/say.ts";
+import { errorOf } from "./errors.ts";
+
+const CURE = say`add the line "* -text" to a .gitattributes in the reports folder, commit it and clone again; or clone with: git clone -c core.autocrlf=false`;
+
+export const CRLF_PROBLEM = say`the line endings were changed to CRLF, as git does on Windows; ${CURE}`;
+
+/** Firedrill writes no CRLF, and a conversion changes every line, so the first one tells. */
+export function hasCrlf(content: string | Buffer): boolean {
+  const end = content.indexOf("\n");
+  return end > 0 && (content[end - 1] === "\r" || content[end - 1] === 0x0d);
+}
+
+export function withLf(text: string): string {
+  return text.replaceAll("\r\n", "\n");
+}
+
+/** Throws LINE_ENDINGS_CHANGED, so that nothing is derived from such a file or chained to it. */
+export function refuseCrlf(file: string, content: string | Buffer): void {
+  if (hasCrlf(content))
+    throw errorOf("LINE_ENDINGS_CHANGED", say`the line endings of "${file}" were changed to CRLF, as git does on Windows`, CURE);
+}

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { type Behaviour, crashRun, down, RTO_5S, row } from "../../test/support/synthetic-run.ts";
+import { samplingLeftMs } from "./enough-requests.ts";
+
+function thirtyRequests(atLeast: number, behave: Behaviour = () => 2) {
+  return crashRun({
+    rows: [{ row: row({ everyMs: 1000 }), behave }],
+    started: { objectives: [{ ...RTO_5S, promise: { kind: "availability", atLeast } }] },
+  });
+}
+
+test("sampling goes on for the missing requests, unless they come too late or would dilute a failure", () => {
+  expect(samplingLeftMs(thirtyRequests(0.99), 120_000)).toBe(70_000);
+  expect(samplingLeftMs(thirtyRequests(0.95), 120_000)).toBe(0);
+  expect(samplingLeftMs(thirtyRequests(0.999), 120_000)).toBe(0);
+  expect(samplingLeftMs(thirtyRequests(0.99, down(10_000, 11_000)), 120_000)).toBe(0);
+});

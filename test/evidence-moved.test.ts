@@ -1,0 +1,44 @@
+// Evidence that went through git for Windows, a Windows share, or the artifacts of CI.
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { cliIn } from "./support/run-cli.ts";
+import { signedRun } from "./support/signed-run.ts";
+
+const replaceIn = (file: string, from: string, to: string): void => writeFileSync(file, readFileSync(file, "utf8").replaceAll(from, to));
+
+test.each(["", "report.md", "ledger.jsonl"])("CRLF in *%s could not be checked, and hides no edit", async (ending) => {
+  using run = signedRun();
+  const files = [join(run.root, "reports", "ledger.jsonl"), ...readdirSync(run.dir).map((name) => join(run.dir, name))];
+  for (const file of files.filter((name) => name.endsWith(ending) && !name.endsWith(".sig"))) replaceIn(file, "\n", "\r\n");
+  expect(await cliIn(run.root, "report", "verify", run.dir)).toMatchObject({ code: 3, out: expect.stringContaining("core.autocrlf") });
+  expect((await cliIn(run.root, "ledger", "verify")).code).toBe(ending === "report.md" ? 0 : 3);
+  replaceIn(join(run.dir, "run.json"), "passed", "failed");
+  expect(await cliIn(run.root, "report", "verify", run.dir)).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/NOT HOLD.*: run.json\n/),
+  });
+  replaceIn(files[0] ?? "", "passed", "failed");
+  expect((await cliIn(run.root, "ledger", "verify")).code).toBe(1);
+});
+
+test("no report is made of a converted journal", async () => {
+  using run = signedRun();
+  replaceIn(join(run.dir, "events.jsonl"), "\n", "\r\n");
+  expect(await cliIn(run.root, "report", "render", run.dir)).toMatchObject({ code: 3, err: expect.stringContaining("CRLF") });
+});
+
+test("what Explorer leaves is named, and is not an edit", () => {
+  using run = signedRun();
+  for (const name of ["Thumbs.db", "desktop.ini"]) run.write(name, "");
+  expect(run.verify()).toMatchObject({ ok: true, notChecked: expect.arrayContaining([expect.stringContaining("Thumbs.db")]) });
+});
+
+test.each(["index", "trend", "pack --quarter 2026Q4"])("report %s says where runs lie further down", async (command) => {
+  using run = signedRun();
+  const report = async (dir: string) => await cliIn(run.root, "report", ...command.split(" "), "--reports", dir);
+  cpSync(join(run.root, "reports"), join(run.root, "all/week-47/reports"), { recursive: true });
+  expect(await report("all")).toMatchObject({ code: 2, err: expect.stringMatching(/all\/week-47\/reports.*ledger merge/s) });
+  cpSync(join(run.root, "reports"), join(run.root, "all"), { recursive: true });
+  expect(await report("all")).toMatchObject({ code: 0, err: expect.stringContaining("week-47") });
+});
