@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { commands } from "../src/cli/commands/index.ts";
+import { allHelp } from "../src/cli/commands/index.ts";
 import { cliPage } from "../src/cli/docs-page.ts";
 import { loadRegistry } from "../src/cli/registry.ts";
 import { assertionsPage, type DrillFiles, drillsPage, errorsPage, glossaryPage, playbookPage, probesPage } from "../src/playbook/docs.ts";
@@ -18,7 +18,7 @@ const GENERATED_DIR = "docs/generated";
 /** Every generated file: path from the repository's root, to its text. */
 export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
   const registry = await loadRegistry();
-  const helps = await Promise.all(commands.map(async (entry) => (await entry.load()).help));
+  const helps = await allHelp();
   return new Map([
     ["schema/playbook.schema.json", `${JSON.stringify(playbookJsonSchema(registry), null, 2)}\n`],
     ["schema/config.schema.json", `${JSON.stringify(configJsonSchema(), null, 2)}\n`],

@@ -3,23 +3,29 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { ApprovedPlan, UsedApproval } from "../src/core/approval.ts";
 import type { RunEvent } from "../src/core/event.ts";
 import { signPlan } from "../src/evidence/approval/two-people.ts";
 import { writeReports } from "../src/evidence/reports.ts";
 import { planDigest } from "../src/runner/plan.ts";
 import { sha256 } from "../src/util/digest.ts";
+import { missingPrograms, skipBecause } from "./support/needs.ts";
 import { cliIn } from "./support/run-cli.ts";
 import { type SignedRun, signedRun, type Verified } from "./support/signed-run.ts";
 
 const signal = new AbortController().signal;
 let keys: string;
 let sample: SignedRun;
+const missing = missingPrograms("ssh-keygen");
+beforeEach((context) => {
+  if (missing !== null) skipBecause(context, missing);
+});
 beforeAll(() => {
   keys = mkdtempSync(join(tmpdir(), "fd-approvers-"));
-  for (const name of ["ada", "bob"]) execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", join(keys, name)]);
   sample = signedRun();
+  if (missing !== null) return;
+  for (const name of ["ada", "bob"]) execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", join(keys, name)]);
 });
 afterAll(() => {
   sample[Symbol.dispose]();

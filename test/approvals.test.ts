@@ -16,6 +16,7 @@ import { prepareRun, spendApproval } from "../src/runner/prepare.ts";
 import { useApproval } from "../src/runner/used-approvals.ts";
 import { opened } from "../src/util/opened.ts";
 import { type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
+import { missingPrograms, skipBecause } from "./support/needs.ts";
 import { cliIn, keptIo } from "./support/run-cli.ts";
 import { smallRegistry } from "./support/small-registry.ts";
 
@@ -27,8 +28,13 @@ let dir: string;
 let good: ApprovedPlan;
 let target: MemoryTarget;
 let runs = 0;
+const missing = missingPrograms("ssh-keygen");
+beforeEach((context) => {
+  if (missing !== null) skipBecause(context, missing);
+});
 beforeAll(() => {
   dir = mkdtempSync(join(tmpdir(), "fd-approvals-"));
+  if (missing !== null) return;
   for (const name of ["ada", "bob", "eve", "ada-laptop", "ci"])
     execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", name, "-f", join(dir, name)]);
   const people = ["ada", "bob", "ada-laptop"].map((name) => `${name.slice(0, 3)}@example.com ${publicKey(name)}`);

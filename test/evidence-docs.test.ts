@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { needs } from "./support/needs.ts";
+import { needsPrograms } from "./support/needs.ts";
 import { type SignedRun, signedRun } from "./support/signed-run.ts";
 
 const docs = fileURLToPath(new URL("../docs/", import.meta.url));
@@ -32,8 +32,7 @@ test("every marked block has a test here, and the other way round", () => {
 });
 
 for (const [name, { programs, spoil }] of Object.entries(CASES)) {
-  const missing = programs.filter((program) => spawnSync("sh", ["-c", `command -v ${program}`]).status !== 0);
-  test(`docs/evidence.md: ${name}`, needs(missing.length > 0 ? `${missing.join(", ")} not on PATH` : null), () => {
+  test(`docs/evidence.md: ${name}`, needsPrograms(...programs), () => {
     using copy = run.copy();
     expect(shell(copy, name)).toMatchObject({ status: 0 });
     spoil(copy);
@@ -41,7 +40,7 @@ for (const [name, { programs, spoil }] of Object.entries(CASES)) {
   });
 }
 
-test("verify.py names what does not hold, line by line", () => {
+test("verify.py names what does not hold, line by line", needsPrograms("python3"), () => {
   const told = (change: (run: SignedRun) => void): string => {
     using copy = run.copy();
     change(copy);

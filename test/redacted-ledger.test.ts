@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { mergeLedgers } from "../src/evidence/ledger/merge.ts";
+import { needsPrograms } from "./support/needs.ts";
 import { cliIn, type Ran } from "./support/run-cli.ts";
 import { type SignedRun, signedRun } from "./support/signed-run.ts";
 
@@ -112,16 +113,20 @@ describe("docs/evidence.md", () => {
   const docs = fileURLToPath(new URL("../docs/evidence.md", import.meta.url));
   const blocks = [...readFileSync(docs, "utf8").matchAll(/^```sh redacted=(\w+)\n([\s\S]*?)^```$/gm)];
 
-  test.each(["ledger", "chain"])("the command under redacted=%s takes the pack, and not one with a line changed", (name) => {
-    const code = blocks.find(([, named]) => named === name)?.[2] ?? "exit 99";
-    // Not bin/firedrill.js, which runs what was built last.
-    const main = fileURLToPath(new URL("../src/cli/main.ts", import.meta.url));
-    writeFileSync(join(run.root, "firedrill.mjs"), `import { main } from ${JSON.stringify(main)};\nawait main();\n`);
-    const shell = (): number | null =>
-      spawnSync("bash", ["-e", "-c", `firedrill() { node "${run.root}/firedrill.mjs" "$@"; }\n${code}`], { cwd: pack, encoding: "utf8" })
-        .status;
-    expect(shell()).toBe(0);
-    write(lines().with(1, other(lines()[1], /"line":"..../, '"line":"0000')));
-    expect(shell()).toBe(1);
-  });
+  test.each(["ledger", "chain"])(
+    "the command under redacted=%s takes the pack, and not one with a line changed",
+    needsPrograms("jq"),
+    (name) => {
+      const code = blocks.find(([, named]) => named === name)?.[2] ?? "exit 99";
+      // Not bin/firedrill.js, which runs what was built last.
+      const main = fileURLToPath(new URL("../src/cli/main.ts", import.meta.url));
+      writeFileSync(join(run.root, "firedrill.mjs"), `import { main } from ${JSON.stringify(main)};\nawait main();\n`);
+      const shell = (): number | null =>
+        spawnSync("bash", ["-e", "-c", `firedrill() { node "${run.root}/firedrill.mjs" "$@"; }\n${code}`], { cwd: pack, encoding: "utf8" })
+          .status;
+      expect(shell()).toBe(0);
+      write(lines().with(1, other(lines()[1], /"line":"..../, '"line":"0000')));
+      expect(shell()).toBe(1);
+    },
+  );
 });

@@ -20,7 +20,6 @@ export interface OptionHelp {
 
 export interface CommandHelp {
   readonly name: string;
-  readonly summary: string;
   /** What follows `firedrill <name>`. */
   readonly usage: string;
   /** More than the summary, when there is more to say. */
@@ -29,6 +28,11 @@ export interface CommandHelp {
   readonly examples: readonly { readonly line: string; readonly what: string }[];
   /** Exit codes it can end with, and when. */
   readonly exitCodes: readonly (readonly [code: number, when: string])[];
+}
+
+/** With the summary, which stands in the list of commands. */
+export interface FullHelp extends CommandHelp {
+  readonly summary: string;
 }
 
 /** What a command's module exports. Its imports at the top must be light: heavy clients are imported within `run`. */
@@ -48,7 +52,7 @@ export interface ParsedOptions {
 }
 
 /** Every command has it. */
-const HELP_OPTION: OptionHelp = { flag: "help", short: "h", description: "print this" };
+export const HELP_OPTION: OptionHelp = { flag: "help", short: "h", description: "print this" };
 
 /** Arguments by a command's table; USAGE for anything that is not in it. */
 export function parseOptions(help: CommandHelp, args: readonly string[]): ParsedOptions {
@@ -98,28 +102,6 @@ function unknownOption(help: CommandHelp, rawName: string): FiredrillError {
 
 /** Of every command that takes playbooks. */
 export const SET_OPTION: OptionHelp = { flag: "set", value: "NAME=VALUE", multiple: true, description: "set a parameter of the playbook" };
-
-/** What `--help` prints. */
-export function renderHelp(help: CommandHelp): string {
-  const rows = [...help.options, HELP_OPTION].map(
-    (option) => [optionText(option), `${option.description}${option.default === undefined ? "" : ` (default ${option.default})`}`] as const,
-  );
-  const width = Math.max(...rows.map(([left]) => left.length)) + 2;
-  return [
-    `firedrill ${help.name}: ${help.summary}`,
-    "",
-    `Usage: firedrill ${help.name}${help.usage === "" ? "" : ` ${help.usage}`}`,
-    ...(help.details === undefined ? [] : ["", help.details]),
-    "",
-    "Options:",
-    ...rows.map(([left, right]) => `  ${left.padEnd(width)}${right}`),
-    ...(help.examples.length === 0 ? [] : ["", "Examples:", ...help.examples.flatMap(({ line, what }) => [`  ${line}`, `      ${what}`])]),
-    "",
-    "Exit codes:",
-    ...help.exitCodes.map(([code, when]) => `  ${String(code).padEnd(4)}${when}`),
-    "",
-  ].join("\n");
-}
 
 /** `-o, --out FILE` */
 export function optionText(option: OptionHelp): string {

@@ -1,7 +1,7 @@
-import { type CommandHelp, optionText } from "./command.ts";
+import { type FullHelp, optionText } from "./command.ts";
 
 /** docs/generated/cli.md */
-export function cliPage(commands: readonly CommandHelp[]): string {
+export function cliPage(commands: readonly FullHelp[]): string {
   const cell = (text: string): string => text.replaceAll("|", "\\|").replaceAll("\n", " ");
   const table = [
     "| command | does |",

@@ -6,7 +6,7 @@ import type { CommandHelp } from "./command.ts";
 import { errorLanguage, LANG_OPTION } from "./lang.ts";
 import { renderError } from "./render-error.ts";
 
-const HELP: CommandHelp = { name: "run", summary: "", usage: "", options: [LANG_OPTION], examples: [], exitCodes: [] };
+const HELP: CommandHelp = { name: "run", usage: "", options: [LANG_OPTION], examples: [], exitCodes: [] };
 const inUse = errorOf(
   "LOCKED",
   say`run "${"a"}" (pid ${"7"}) is using this cluster`,

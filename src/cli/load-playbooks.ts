@@ -3,6 +3,7 @@ import type { Playbook, Registry } from "../core/playbook.ts";
 import { type Target } from "../core/target.ts";
 import type { PlaybookTexts } from "../playbook/read.ts";
 import { say, type Text } from "../text/say.ts";
+import { groupBy } from "../util/group-by.ts";
 import { packageFile } from "../util/package-files.ts";
 import type { Io } from "./io.ts";
 
@@ -51,6 +52,7 @@ export async function loadPlaybooks(
     if ("problems" in parsed) problems.push(...parsed.problems);
     else playbooks.push({ ...parsed.playbook, sha256, withValues });
   }
+  noteSameNames(io, playbooks);
   if (problems.length === 0) return playbooks;
   if (json) io.stdout.write(problems.map((problem) => `${JSON.stringify({ type: "problem", ...problem })}\n`).join(""));
   else io.stderr.write(renderProblems(problems, sources, io.color));
@@ -76,4 +78,13 @@ export async function fitToTarget(
   if (fitted == null) return playbook;
   tell(say`found on the cluster: ${pairs.join(" ")}; choose others with --set`);
   return fitted;
+}
+
+/** The ledger, the index and trends know a playbook by its name alone. */
+export function noteSameNames(io: Io, playbooks: readonly Playbook[]): void {
+  for (const [name, same] of groupBy(playbooks, (playbook) => playbook.name)) {
+    if (same.length === 1) continue;
+    const files = same.map(({ file }) => file).join(" and ");
+    io.stderr.write(`note: ${files} have the same name "${name}", so reports count them as one playbook; change metadata.name\n`);
+  }
 }

@@ -1,16 +1,17 @@
 // The process: argv in, exit code out. The only place that makes an Io from the real thing.
 import { setMaxListeners } from "node:events";
 import { fstatSync, writeSync } from "node:fs";
-import { userInfo } from "node:os";
 import { createInterface } from "node:readline/promises";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { messageText, say } from "../text/say.ts";
+import { ownUserName } from "../util/user.ts";
 import { stateFolder, withoutEmpty } from "../util/user-folders.ts";
 import { version } from "../util/version.ts";
 import { systemCode, writeHint } from "../util/write-error.ts";
-import { type Command, type CommandHelp, parseOptions, renderHelp } from "./command.ts";
-import { commands, findCommand, groups, splitCommand, verbsOf } from "./commands/index.ts";
+import { type Command, type CommandHelp, parseOptions } from "./command.ts";
+import { findCommand, groups, splitCommand } from "./commands/index.ts";
+import { commandHelp, groupHelp, overview } from "./help.ts";
 import type { Io, Sink } from "./io.ts";
 import { requirePlatform } from "./platform.ts";
 import { renderError } from "./render-error.ts";
@@ -20,11 +21,24 @@ import { listenForSignals } from "./signals.ts";
 export async function main(): Promise<void> {
   // A cluster's machines and servers are all asked at once, under one signal: Node 20 takes more than ten listeners for a leak, and says so in mid-run.
   setMaxListeners(0);
+  requireWorkingFolder();
   const io = processIo();
   const code = await runCli(process.argv.slice(2), io);
   process.exitCode = code;
   // A worker or a socket that is still open must not keep a finished command alive. A stream tells of its error a moment after it calls back.
   process.stdout.write("", () => setImmediate(() => process.exit(whole(code))));
+}
+
+/** A CI job may wipe the folder that its shell stands in. */
+function requireWorkingFolder(): void {
+  try {
+    process.cwd();
+  } catch {
+    process.stderr.write(
+      "firedrill: the working folder no longer exists\n  next: change to another folder; firedrill recover works from any\n",
+    );
+    process.exit(EXIT.inconclusive);
+  }
 }
 
 /** The first error of standard output. */
@@ -46,7 +60,7 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
   try {
     const [name] = argv;
     if (name === undefined || name === "--help" || name === "-h" || (name === "help" && argv.length === 1)) {
-      io.stdout.write(overview());
+      io.stdout.write(overview(io.stdout.columns));
       return name === undefined ? EXIT.usage : EXIT.passed;
     }
     if (name === "--version" || name === "-V") {
@@ -55,12 +69,12 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
     }
     const { name: called, args } = splitCommand(name === "help" ? argv.slice(1) : argv);
     if (groups.includes(called) && (name === "help" || args.includes("--help") || args.includes("-h"))) {
-      io.stdout.write(groupHelp(called));
+      io.stdout.write(groupHelp(called, io.stdout.columns));
       return EXIT.passed;
     }
     const command = await findCommand(called);
     if (name === "help" || wantsHelp(command, args)) {
-      io.stdout.write(renderHelp(command.help));
+      io.stdout.write(commandHelp(command.help, io.stdout.columns));
       return EXIT.passed;
     }
     asked = { help: command.help, args };
@@ -83,36 +97,6 @@ function wantsHelp(command: Command, args: readonly string[]): boolean {
     if (error instanceof FiredrillError) return true;
     throw error;
   }
-}
-
-function groupHelp(group: string): string {
-  const verbs = verbsOf(group);
-  const width = Math.max(...verbs.map(({ name }) => name.length));
-  return [
-    `Usage: firedrill ${group} COMMAND [options]`,
-    "",
-    "Commands:",
-    ...verbs.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
-    "",
-    `One command: firedrill ${group} COMMAND --help`,
-    "",
-  ].join("\n");
-}
-
-function overview(): string {
-  const width = Math.max(...commands.map(({ name }) => name.length));
-  return [
-    `firedrill ${version()} - drills for etcd and Kubernetes: break it, show that it broke, measure the recovery, put it back, keep the evidence`,
-    "",
-    "Usage: firedrill COMMAND [options]",
-    "",
-    "Commands:",
-    ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
-    "",
-    "Start with:  firedrill demo",
-    "One command: firedrill COMMAND --help",
-    "",
-  ].join("\n");
 }
 
 /** What is a key or opens one. */
@@ -163,7 +147,7 @@ function processIo(): Io {
     isTTY,
     color: isTTY && (env["NO_COLOR"] ?? "") === "",
     home,
-    user: userName(),
+    user: ownUserName(),
     interrupted: listenForSignals((line) => stderr.write(line)),
   };
 }
@@ -175,14 +159,5 @@ function writeOut(text: string): void {
     for (let done = 0; done < bytes.length; ) done += writeSync(process.stdout.fd, bytes, done);
   } catch (error) {
     outputError ??= error;
-  }
-}
-
-function userName(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    // No entry in the password file, as in some containers.
-    return `uid ${process.getuid?.() ?? "unknown"}`;
   }
 }

@@ -1,10 +1,10 @@
-import { ERROR_CODES, FiredrillError } from "../core/errors.ts";
+import { FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { RunAborted } from "../runner/abort.ts";
 import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
 import { redact } from "../util/redact.ts";
-import { FileWriteError } from "../util/write-error.ts";
+import { FileWriteError, isSystemRefusal } from "../util/write-error.ts";
 import { type Io, paint } from "./io.ts";
 
 const USAGE: ReadonlySet<string> = new Set([
@@ -44,6 +44,13 @@ export function renderError(error: unknown, io: Pick<Io, "stderr" | "color" | "e
     print(error.said, error.cure);
     return EXIT.inconclusive;
   }
+  if (isSystemRefusal(error)) {
+    print(
+      error.message,
+      say`check permissions and free space there; FIREDRILL_HOME, FIREDRILL_REPORTS, XDG_CACHE_HOME and TMPDIR choose where Firedrill writes`,
+    );
+    return EXIT.inconclusive;
+  }
   if (error instanceof RunAborted) {
     io.stderr.write(`firedrill: ${error.message}\n`);
     return EXIT.interrupted;
@@ -54,7 +61,7 @@ export function renderError(error: unknown, io: Pick<Io, "stderr" | "color" | "e
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
   io.stderr.write(
-    `${paint(io, "red", "firedrill: this is a bug.")} Please report it with these lines; ${Object.keys(ERROR_CODES).length} kinds of expected errors look different.\n${redact(stack)}\n`,
+    `${paint(io, "red", "firedrill: this is a bug.")} If a drill was running, run firedrill recover. Please report these lines where you got Firedrill.\n${redact(stack)}\n`,
   );
   return EXIT.bug;
 }

@@ -21,6 +21,7 @@ import { judgeApproval } from "./approval-options.ts";
 import type { Io } from "./io.ts";
 import { fitToTarget, type LoadedPlaybook } from "./load-playbooks.ts";
 import { openProgress } from "./progress.ts";
+import { requireReportsFolder } from "./reports-folder.ts";
 import { specFor } from "./target-spec.ts";
 import { type TargetRequest, useTarget } from "./use-target.ts";
 import { webhooksFor } from "./webhooks.ts";
@@ -57,6 +58,8 @@ export interface RunDone {
   /** The same in the language asked for, for people. */
   readonly shown: RunRecord | null;
   readonly seed: number;
+  /** What ended it before it had a verdict. */
+  readonly error?: Text;
 }
 
 /**
@@ -65,6 +68,7 @@ export interface RunDone {
  * other outcome lets the next playbook run.
  */
 export async function runMany(io: Io, options: RunManyOptions): Promise<readonly RunDone[]> {
+  requireReportsFolder(options.reportsDir);
   const done: RunDone[] = [];
   for (const group of groupsOf(options)) {
     done.push(...(await runOnTarget(io, group, options)));
@@ -214,7 +218,19 @@ async function runOnce(
       });
     }
   }
-  return { playbook, exitCode: result.exitCode, dir: result.dir, record, shown: shown ?? record, seed };
+  const { members } = options.wishes;
+  if (result.outcome === "refused" && members !== undefined && members < (playbook.requires.members?.count ?? 0))
+    progress.line({ kind: "bad", text: say`--members ${members} is too few for this playbook: leave out --members` });
+  const error = result.outcome === "error" ? result.why : undefined;
+  return {
+    playbook,
+    exitCode: result.exitCode,
+    dir: result.dir,
+    record,
+    shown: shown ?? record,
+    seed,
+    ...(error !== undefined && { error }),
+  };
 }
 
 /** The worst exit code: 4 beats all, then a bug, an interruption, failed, refused, inconclusive. */

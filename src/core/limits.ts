@@ -23,3 +23,9 @@ export function joinLimits(...all: readonly Partial<Limits>[]): Limits {
 export function recordedLimits({ limits, limitTexts = limits }: Limits): readonly Text[] {
   return limitTexts.length === limits.length ? limits.map((english, index) => recordedText(english, limitTexts[index])) : limits;
 }
+
+/** Without the advice on restoring with an old etcd, for where no data is restored. */
+export function withoutRestoreAdvice(found: Limits): Limits {
+  const keeps = (_limit: Text, index: number): boolean => found.limits[index]?.includes("--bump-revision") !== true;
+  return { limits: found.limits.filter(keeps), ...(found.limitTexts && { limitTexts: found.limitTexts.filter(keeps) }) };
+}

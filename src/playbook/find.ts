@@ -25,6 +25,8 @@ export interface Found {
   readonly files: readonly PlaybookFile[];
   /** Says which one is used where a name stands for two. */
   readonly note: string | null;
+  /** From a folder or a pattern, which may hold other YAML as well. */
+  readonly isListing?: boolean;
 }
 
 /** A name without an ending, as `firedrill list` prints it: leader-crash, kind/node-lost. */
@@ -41,7 +43,7 @@ export async function findPlaybooks(name: string, base: Base, signal: AbortSigna
   signal.throwIfAborted();
   if (stats?.isDirectory() === true) {
     const inside = await globIn("**/*.{yaml,yml}", path, signal);
-    if (inside.length > 0) return found(inside.map((each) => labelled({ file: join(file, each), path: join(path, each) }, base)));
+    if (inside.length > 0) return listing(inside.map((each) => labelled({ file: join(file, each), path: join(path, each) }, base)));
   } else if (stats !== undefined) return found([labelled({ file, path }, base)]);
   const named = await findByName(name, file, base);
   if (named !== null) return named;
@@ -49,7 +51,7 @@ export async function findPlaybooks(name: string, base: Base, signal: AbortSigna
   if (/[*?[{]/.test(name)) {
     const matches = await globIn(name, base.folder, signal);
     return matches.length > 0
-      ? found(
+      ? listing(
           matches.map((each) => ({
             file: isAbsolute(each) || base.label === "" ? each : join(base.label, each),
             path: resolve(base.folder, each),
@@ -82,6 +84,10 @@ async function findByName(name: string, file: string, base: Base): Promise<Found
 
 function found(files: readonly PlaybookFile[]): Found {
   return { files, note: null };
+}
+
+function listing(files: readonly PlaybookFile[]): Found {
+  return { ...found(files), isListing: true };
 }
 
 function shippedFile(name: string, folder: string): PlaybookFile {

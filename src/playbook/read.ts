@@ -5,6 +5,7 @@ import { decodeText } from "../util/decode-text.ts";
 import { sha256 } from "../util/digest.ts";
 import { formatSize } from "../util/size.ts";
 import { type Base, findPlaybooks, type PlaybookFile } from "./find.ts";
+import { isOtherYaml } from "./other-yaml.ts";
 import { MAX_PLAYBOOK_BYTES } from "./parse.ts";
 import { unreadable } from "./problem.ts";
 import { readSuite, type Suite } from "./suite.ts";
@@ -35,7 +36,7 @@ export interface PlaybookTexts {
 export const STDIN_FILE = "<stdin>";
 
 /**
- * Reads files, folders (every *.yaml and *.yml in them), glob patterns, names of playbooks and "-" for standard input; each file once, in the order
+ * Reads files, folders (the playbooks and suites in them), glob patterns, names of playbooks and "-" for standard input; each file once, in the order
  * given. In the place of a suite come its playbooks.
  */
 export async function readPlaybooks(names: readonly string[], places: ReadPlaces, signal: AbortSignal): Promise<PlaybookTexts> {
@@ -44,7 +45,9 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
   const seen = new Set<string>();
   const notes = new Set<string>();
   const shipped = places.shipped ?? null;
-  const readAll = async (found: readonly PlaybookFile[]): Promise<void> => {
+  /** Gives the files that it skipped. */
+  const readAll = async (found: readonly PlaybookFile[], isListing = false): Promise<readonly string[]> => {
+    const skipped: string[] = [];
     for (const one of found) {
       const { file } = one;
       if (seen.has(file)) continue;
@@ -54,11 +57,18 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
         problems.push(read);
         continue;
       }
+      if (isListing && isOtherYaml(read.text)) {
+        skipped.push(file);
+        // It is still read if it is named as well.
+        seen.delete(file);
+        continue;
+      }
       const suite = readSuite(read.text, file);
       if (suite === null) files.set(file, read);
       else if ("problems" in suite) problems.push(...suite.problems);
       else await readSuiteOf(suite, { folder: dirname(one.path), label: dirname(file), shipped });
     }
+    return skipped;
   };
   const readNamed = async (name: string, base: Base, problemOf: (problem: Problem) => Problem): Promise<void> => {
     const found = await findPlaybooks(name, base, signal);
@@ -67,7 +77,10 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
       return;
     }
     if (found.note !== null) notes.add(found.note);
-    await readAll(found.files);
+    const skipped = await readAll(found.files, found.isListing);
+    if (skipped.length === found.files.length)
+      problems.push(problemOf(unreadable(name, "none of its YAML files is a playbook", "name another folder, or run `firedrill init`")));
+    else if (skipped.length > 0) notes.add(`skipped, not a playbook: ${skipped.join(", ")}`);
   };
   const readSuiteOf = async ({ playbooks, problemWith }: Suite, base: Base): Promise<void> => {
     for (const [index, name] of playbooks.entries()) await readNamed(name, base, (problem) => problemWith(index, problem));

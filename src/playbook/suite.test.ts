@@ -37,7 +37,7 @@ test("a path that leads nowhere is a problem at its place in the suite", async (
   const { files, problems } = await read("suites/wrong.yaml");
   expect(files.map(({ file }) => file)).toEqual(["a.yaml"]);
   expect(problems).toEqual([
-    expect.objectContaining({ file: "suites/wrong.yaml", line: 7, code: "unreadable", message: "no such file or folder" }),
+    expect.objectContaining({ file: "suites/wrong.yaml", line: 7, code: "unreadable", message: '"kind/x.yaml": no such file or folder' }),
   ]);
 });
 

@@ -34,7 +34,7 @@ export interface Suite {
   /** As the file gives them: relative to its folder. */
   readonly playbooks: readonly string[];
   /** A problem at the n-th of them. */
-  readonly problemWith: (index: number, problem: Pick<Problem, "message" | "hint">) => Problem;
+  readonly problemWith: (index: number, problem: Pick<Problem, "file" | "message" | "hint">) => Problem;
 }
 
 /** The suite in a file; null when the file is none, which is for the playbook parser to judge. */
@@ -52,7 +52,7 @@ export function readSuite(source: string, file: string): Suite | { readonly prob
   return {
     title: shape.metadata.title,
     playbooks: shape.spec.playbooks,
-    problemWith: (index, { message, hint }) =>
-      place({ code: "unreadable", message, hint: hint ?? undefined, path: ["spec", "playbooks", index] }),
+    problemWith: (index, { file: entry, message, hint }) =>
+      place({ code: "unreadable", message: `"${entry}": ${message}`, hint: hint ?? undefined, path: ["spec", "playbooks", index] }),
   };
 }

@@ -19,17 +19,18 @@ const LONGEST_LINE = 200;
 
 /** One line an event with the time since the run's start: for logs, pipes and CI. `quiet` keeps phases and what is not good; `verbose` cuts nothing. */
 export function plainProgress(sink: Sink, { quiet = false, verbose = false }: PlainOptions, language: Language = ENGLISH): Progress {
-  const write = (at: string, { kind, text: told }: ProgressLine): void => {
+  const write = (at: string, { kind, text: told }: ProgressLine, isWhole = verbose): void => {
     if (quiet && (kind === "detail" || kind === "good")) return;
     const line = `${at.padStart(8)}  ${MARK[kind]} ${told}`;
-    sink.write(`${verbose ? line : cutColumns(line, LONGEST_LINE)}\n`);
+    sink.write(`${isWhole ? line : cutColumns(line, LONGEST_LINE)}\n`);
   };
   return {
     event: (event) => {
       const line = progressLine(event, language, verbose);
       if (line !== null) write(`${(event.atMs / 1000).toFixed(2)}s`, line);
     },
-    line: (line) => write("", { ...line, text: messageText(line.text, language) }),
+    // No report repeats these problems, and their remedy comes last.
+    line: (line) => write("", { ...line, text: messageText(line.text, language) }, verbose || line.kind === "bad"),
     end: async () => undefined,
   };
 }

@@ -1,6 +1,8 @@
 import { errorOf } from "../core/errors.ts";
+import { withoutRestoreAdvice } from "../core/limits.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook } from "../core/playbook.ts";
+import { needsOf } from "../core/playbook-needs.ts";
 import { inOne, recorded } from "../core/recorded.ts";
 import { damageIn, type Target } from "../core/target.ts";
 import { joinTexts } from "../text/lists.ts";
@@ -55,7 +57,8 @@ export async function prepareRun(
   };
   const facts = await options.target.facts(signal);
   const target = withCanaries(options.target, playbook.canaries, facts);
-  journal.append({ type: "target.facts", data: facts });
+  const mayRestore = needsOf(playbook, registry).some(({ needs }) => needs.includes("etcdData") || needs.includes("backup"));
+  journal.append({ type: "target.facts", data: mayRestore ? facts : { ...facts, ...withoutRestoreAdvice(facts) } });
   guard([checkCapabilities(playbook, registry, target)]);
   guard(await checkPermissions(playbook, registry, target, signal));
   guard([...checkTarget(playbook, target), checkConsent(target, options.approvedPlan)]);

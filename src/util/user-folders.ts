@@ -1,5 +1,7 @@
 // Where a user's files go, by the XDG Base Directory Specification: a variable that is empty counts as not set, and one with a relative path is invalid and
 // ignored. Keys of targets are among them, and must never land in whatever folder a command was started in.
+
+import { existsSync } from "node:fs";
 import { homedir, tmpdir, userInfo } from "node:os";
 import { isAbsolute, join, resolve } from "node:path";
 
@@ -12,7 +14,10 @@ export function withoutEmpty(env: Env): Env {
 
 /** For programs that were downloaded. */
 export function cacheFolder(env: Env): string {
-  return join(xdgFolder(env, "XDG_CACHE_HOME", ".cache"), "firedrill");
+  const usual = join(xdgFolder(env, "XDG_CACHE_HOME", ".cache"), "firedrill");
+  const home = env["FIREDRILL_HOME"] ?? "";
+  // Containers give a user without a name HOME=/, which only root may write.
+  return usual === "/.cache/firedrill" && home !== "" && !existsSync(usual) ? resolve(home, "cache") : usual;
 }
 
 /** For Firedrill's own state: FIREDRILL_HOME, which may be relative like any path on a command line, else where state goes. */

@@ -20,6 +20,12 @@ export function writeHint(code: string | null, another = say`another path`): Mes
   return say`check the path, or name ${another}`;
 }
 
+/** Whether the system refused for want of space or permission. */
+export function isSystemRefusal(error: unknown): error is Error {
+  const code = systemCode(error) ?? "";
+  return NO_ROOM.has(code) || NOT_ALLOWED.has(code);
+}
+
 /** Not a bug: the disk, or whoever named the path. Nothing half-written has the name. */
 export class FileWriteError extends Error {
   /** As the system's own errors have it. */

@@ -11,7 +11,6 @@ import { expectPositionals } from "../parse-flags.ts";
 
 export const help: CommandHelp = {
   name: "approve",
-  summary: "approve somebody else's plan for a production cluster with your SSH key",
   usage: "[options] PLAN",
   details:
     "PLAN is a file from `firedrill plan --out`. Prints what it does and signs it with ssh-keygen: your agent, a passphrase and hardware keys work as with git.\n" +

@@ -20,7 +20,6 @@ import { writeText } from "../write-text.ts";
 
 export const help: CommandHelp = {
   name: "check",
-  summary: "find what would make the next failure of a cluster an outage, without touching anything",
   usage: "[options]",
   details:
     "Looks once at etcd, the control plane, nodes, workloads and backups, and judges what it saw by a list of rules. Each finding says what, why it\n" +

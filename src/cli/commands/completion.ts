@@ -10,7 +10,6 @@ import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "completion",
-  summary: "print a completion script for bash, zsh or fish",
   usage: "bash|zsh|fish",
   options: [],
   examples: [
@@ -28,7 +27,7 @@ export const help: CommandHelp = {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
-  const [{ commands }, { rowsOf }, { bashScript }, { zshScript }, { fishScript }, registry] = await Promise.all([
+  const [{ allHelp }, { rowsOf }, { bashScript }, { zshScript }, { fishScript }, registry] = await Promise.all([
     import("./index.ts"),
     import("../completion/table.ts"),
     import("../completion/bash.ts"),
@@ -36,7 +35,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     import("../completion/fish.ts"),
     loadRegistry(),
   ]);
-  const helps = await Promise.all(commands.map(async ({ summary, load }) => ({ ...(await load()).help, summary })));
+  const helps = await allHelp();
   const ids = [...registry.drills, ...registry.assertions, ...registry.probes].map(({ id }) => id).toSorted();
   const shipped = await shippedNames(SHIPPED_PLAYBOOKS);
   const playbooks = { words: shipped, files: true };
@@ -46,7 +45,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     plan: { ...playbooks, words: shipped.filter((name) => !name.startsWith("suites/")) },
     validate: playbooks,
     explain: only([...ids, ...shipped]),
-    list: only(["drills", "assertions", "probes", "targets"]),
+    down: { ...only([]), targets: true },
+    status: { ...only([]), targets: true },
+    list: only(["drills", "assertions", "probes", "targets", "rules"]),
     schema: only(["playbook", "config"]),
     completion: only(["bash", "zsh", "fish"]),
   };

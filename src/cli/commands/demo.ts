@@ -13,7 +13,6 @@ import { conclude } from "./run.ts";
 
 export const help: CommandHelp = {
   name: "demo",
-  summary: "start an etcd cluster, crash its leader, lose and restore all data, and report",
   usage: "[options]",
   details:
     "Finds etcd on this machine or gets it, starts three real members with TLS, kills the leader with SIGKILL and brings it back, takes a snapshot\n" +
@@ -62,8 +61,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     language,
   });
   await conclude(io, done, { json, repeat: 1, language });
-  if (!json && !options.on("quiet")) io.stdout.write(nextSteps(io, language));
-  return worstExit(done.map(({ exitCode }) => exitCode));
+  const exit = worstExit(done.map(({ exitCode }) => exitCode));
+  if (exit === EXIT.passed && !json && !options.on("quiet")) io.stdout.write(nextSteps(io, language));
+  return exit;
 }
 
 /** Commands to go on with, in the way in which this one was started. */

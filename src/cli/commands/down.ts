@@ -12,7 +12,6 @@ import { parseNamed } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "down",
-  summary: "delete a target that Firedrill created",
   usage: "[options] [NAME…]",
   details:
     "local: stops its members and supervisor and removes its folder with all data; works also when the supervisor was killed. kind: deletes the\n" +

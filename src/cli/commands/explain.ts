@@ -12,7 +12,6 @@ import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "explain",
-  summary: "explain a drill, an assertion, a probe, a field of the playbook or a playbook",
   usage: "NAME",
   options: [{ flag: "markdown", description: "print Markdown" }],
   examples: [

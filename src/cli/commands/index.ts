@@ -3,7 +3,7 @@
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
-import type { Command } from "../command.ts";
+import type { Command, FullHelp } from "../command.ts";
 
 export interface CommandEntry {
   /** One word, or two for the verb of a group: "report render". */
@@ -121,10 +121,18 @@ export function splitCommand(argv: readonly string[]): { readonly name: string; 
   return { name: first, args: argv.slice(1) };
 }
 
+/** Loads every command, for docs and completion. */
+export function allHelp(): Promise<readonly FullHelp[]> {
+  return Promise.all(commands.map(async ({ name }) => (await findCommand(name)).help));
+}
+
 /** Loads one command by name. */
-export async function findCommand(name: string): Promise<Command> {
+export async function findCommand(name: string): Promise<Command & { readonly help: FullHelp }> {
   const entry = commands.find((candidate) => candidate.name === name);
-  if (entry !== undefined) return entry.load();
+  if (entry !== undefined) {
+    const { help, run } = await entry.load();
+    return { help: { ...help, summary: entry.summary }, run };
+  }
   const [group = ""] = name.split(" ");
   const verbs = verbsOf(group).map((candidate) => candidate.name);
   if (verbs.length > 0) {

@@ -14,7 +14,6 @@ import { writeText } from "../write-text.ts";
 
 export const help: CommandHelp = {
   name: "init",
-  summary: "write a first playbook to start from",
   usage: "[FOLDER]",
   details:
     "Writes playbooks/first-drill.yaml, which runs as it is, and reports/.gitignore, and nothing else. With --from it is a copy of a playbook that comes\n" +

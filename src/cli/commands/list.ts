@@ -13,7 +13,6 @@ import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "list",
-  summary: "list playbooks, drills, assertions, probes, targets or rules of check",
   usage: "[FOLDER | drills | assertions | probes | targets | rules]",
   details:
     "Without an argument, your playbooks in the folder playbooks/, then the playbooks and suites that come with Firedrill. Commands take them by the\n" +
@@ -28,6 +27,9 @@ export const help: CommandHelp = {
     [2, "no such folder"],
   ],
 };
+
+/** Listed first. */
+const STARTERS: ReadonlySet<string> = new Set(["demo", "leader-crash"]);
 
 type Row = Readonly<Record<string, string>>;
 
@@ -51,7 +53,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
         2,
       )}\n`,
     );
-  else io.stdout.write(listed.map(({ heading, rows }) => `${listed.length > 1 ? `${heading}\n` : ""}${table(rows)}`).join("\n"));
+  else io.stdout.write(listed.map(({ heading, rows }) => `${listed.length > 1 ? `${heading}\n` : ""}${table(rows, io.isTTY)}`).join("\n"));
   return EXIT.passed;
 }
 
@@ -105,12 +107,15 @@ async function rowsIn(folder: string, io: Io, registry: Registry): Promise<reado
 async function shippedRows(registry: Registry, folder: string): Promise<readonly Row[]> {
   const { readShipped } = await import("../../playbook/shipped.ts");
   const all = await readShipped(SHIPPED_PLAYBOOKS, registry);
-  return all.map(({ name, cadence, title }) => ({ name, file: `${folder}${name}.yaml`, cadence, title }));
+  const ordered = all.toSorted((a, b) => Number(STARTERS.has(b.name)) - Number(STARTERS.has(a.name)));
+  return ordered.map(({ name, cadence, title }) => ({ name, file: `${folder}${name}.yaml`, cadence, title }));
 }
 
-function table(rows: readonly Row[]): string {
+/** Heads only on a terminal: scripts read these lines. */
+function table(body: readonly Row[], withHeads: boolean): string {
   // The name is what to type; a file beside it is for programs.
-  const columns = Object.keys(rows[0] ?? {}).filter((column) => column !== "file");
+  const columns = Object.keys(body[0] ?? {}).filter((column) => column !== "file");
+  const rows = withHeads ? [Object.fromEntries(columns.map((column) => [column, column.toUpperCase()])), ...body] : body;
   const widths = columns.map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   const line = (row: Row): string => columns.map((column, index) => (row[column] ?? "").padEnd((widths[index] ?? 0) + 2)).join("");
   return rows.map((row) => `${line(row).trimEnd()}\n`).join("");

@@ -14,7 +14,6 @@ import { targetRequest, useTarget } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "plan",
-  summary: "show what a playbook would do to a target, without doing it",
   usage: "[options] PLAYBOOK",
   details:
     "PLAYBOOK is a name from `firedrill list` or a file.\n" +

@@ -16,7 +16,6 @@ import type { Subject } from "../role-manifest.ts";
 
 export const help: CommandHelp = {
   name: "rbac",
-  summary: "print the least that playbooks, or a check, must be allowed on a cluster of your own",
   usage: "[options] [--check] [PLAYBOOK...]",
   details:
     "Prints the roles that these playbooks need, for `kubectl apply -f -`, each rule with what needs it. Asks no cluster.\n" +

@@ -21,7 +21,6 @@ import { namedTarget, parseTarget } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "recover",
-  summary: "put back what a killed run left broken",
   usage: "[options] [RUN]",
   details:
     "Reads the journal of every run that ended without undoing (or of RUN), restores the recorded state, last fault first, and looks whether it\n" +

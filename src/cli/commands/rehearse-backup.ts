@@ -21,7 +21,6 @@ import { conclude } from "./run.ts";
 
 export const help: CommandHelp = {
   name: "rehearse-backup",
-  summary: "restore a backup of yours on this machine, and report what is in it",
   usage: "[options] BACKUP",
   details:
     "BACKUP is an etcd snapshot, also compressed (gzip, zip, zstd), or a folder, of which the newest snapshot is taken: /var/backups (kubespray),\n" +

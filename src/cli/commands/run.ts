@@ -20,7 +20,6 @@ import { targetRequest } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "run",
-  summary: "run playbooks and write a report of each",
   usage: "[options] PLAYBOOK…",
   details:
     "A PLAYBOOK is a name from `firedrill list`, a file, a folder, a glob or - for standard input; a file of yours comes before a shipped one.\n" +
@@ -123,16 +122,17 @@ export async function conclude(
 ): Promise<void> {
   const { language } = options;
   if (options.json) {
-    for (const { playbook, exitCode, dir, record, seed } of done) {
+    for (const { playbook, exitCode, dir, record, seed, error } of done) {
       io.stdout.write(
-        `${JSON.stringify({ type: "result", playbook: playbook.name, outcome: record?.outcome ?? "refused", exitCode, dir, seed, verdict: record?.verdict ?? null })}\n`,
+        `${JSON.stringify({ type: "result", playbook: playbook.name, outcome: record?.outcome ?? (error === undefined ? "refused" : "error"), exitCode, dir, seed, verdict: record?.verdict ?? null })}\n`,
       );
     }
     return;
   }
   const { renderSummary } = await import("../../report/terminal-summary.ts");
   const { reportPage } = await import("../../evidence/reports.ts");
-  for (const { shown, dir } of done) {
+  for (const { shown, dir, error } of done) {
+    if (error !== undefined) io.stdout.write(printLines(["", say`The drill ended with an error: ${error}`], language));
     if (shown === null || dir === null) continue;
     io.stdout.write(`\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`);
     io.stdout.write(printLines(["", say`Report: ${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}`], language));

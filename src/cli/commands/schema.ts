@@ -8,7 +8,6 @@ import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "schema",
-  summary: "print the JSON Schema of playbooks or of firedrill.config.yaml, for editors",
   usage: "[options] [playbook | config]",
   details: "Editors with YAML support use it when a file begins with: # yaml-language-server: $schema=PATH",
   options: [{ flag: "out", short: "o", value: "FILE", description: "write it to a file instead" }],

@@ -19,7 +19,6 @@ import { parseNamed } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "status",
-  summary: "show targets, open runs and anything left behind",
   usage: "[options] [NAME]",
   details:
     "Looks at every target made from this home and every run that is not closed; any other cluster only when it is named, as\n" +

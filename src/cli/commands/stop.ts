@@ -9,7 +9,6 @@ import { expectPositionals } from "../parse-flags.ts";
 
 export const help: CommandHelp = {
   name: "stop",
-  summary: "end a running drill and have it undo",
   usage: "[options] [RUN]",
   details:
     "The runner notices within a second, undoes what is in under its own deadline, and reports. Without RUN, the only running drill is meant.",

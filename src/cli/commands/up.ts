@@ -15,7 +15,6 @@ import { checkName, parseTarget } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "up",
-  summary: "start a target that stays",
   usage: "[options]",
   details:
     "local: real etcd members with TLS under a supervisor of their own, with a relay on every peer link. kind: a cluster of Docker containers as kind\n" +

@@ -1,17 +1,16 @@
 import { errorOf } from "../../core/errors.ts";
 import { isExampleSource } from "../../core/example-source.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { Problem } from "../../core/playbook.ts";
+import type { Playbook, Problem } from "../../core/playbook.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions, SET_OPTION } from "../command.ts";
 import { type Io, paint } from "../io.ts";
-import { readNamedPlaybooks } from "../load-playbooks.ts";
+import { noteSameNames, readNamedPlaybooks } from "../load-playbooks.ts";
 import { setFlags } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "validate",
-  summary: "check playbooks and list every problem with its place",
   usage: "[FILE|FOLDER|PATTERN|-]... [options]",
   details:
     "Reads nothing but the files and the backups that they name: no cluster, no network. Without arguments, the folder playbooks/. Playbooks that come\n" +
@@ -55,13 +54,16 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     file,
     ok: false,
   }));
+  const playbooks: Playbook[] = [];
   for (const { file, text } of read.files) {
     const parsed = await withFiles(parsePlaybook(text, file, registry, { set }), io.cwd, io.interrupted);
     if ("problems" in parsed) problems.push(...parsed.problems);
+    else playbooks.push(parsed.playbook);
     const examples = "playbook" in parsed ? parsed.playbook.objectives.filter(({ source }) => isExampleSource(source)) : [];
     const hints = examples.map(({ id }) => `objective "${id}" is an example value: set your own, and say in "source" where it was agreed`);
     files.push({ file, ok: "playbook" in parsed, ...(hints.length === 0 ? {} : { hints }) });
   }
+  noteSameNames(io, playbooks);
   const exit = problems.length === 0 ? EXIT.passed : EXIT.usage;
   if (options.on("json")) {
     io.stdout.write(problemsJson(problems, files));

@@ -1,9 +1,10 @@
-import { isFirstWord, quoted, type Row, TARGET_VALUES } from "./table.ts";
+import { EXISTING_TARGETS, isFirstWord, quoted, type Row, TARGET_VALUES } from "./table.ts";
 
 /** For bash 4 and newer. */
 export function bashScript(rows: readonly Row[]): string {
   const first = rows.filter(isFirstWord).map(({ name }) => name);
   const groups = rows.filter(({ verbs }) => verbs.length > 0).map(({ name }) => name);
+  const withTargets = rows.filter(({ targets }) => targets === true).map(({ name }) => `${quoted(`${name} `)}[!-]*`);
   const branches = rows.flatMap((row) => {
     const flags = row.options.map((option) => `--${option.flag}`);
     const valued = row.options
@@ -21,15 +22,12 @@ export function bashScript(rows: readonly Row[]): string {
     "  COMPREPLY=()",
     // A colon ends a word for bash: the line itself says what was typed, and what stands before the colon is there already.
     "  local line=${COMP_LINE-}; line=${line:0:${COMP_POINT-0}}; local typed=${line##* }; line=${line% *}",
-    "  case ${line##* } in --target|-t)",
-    `    mapfile -t COMPREPLY < <(compgen -W "$(${TARGET_VALUES})" -- "$typed")`,
-    '    [[ "$typed" != *:* ]] || COMPREPLY=("${COMPREPLY[@]#"${typed%:*}:"}")',
-    "    return ;;",
-    "  esac",
+    ...targetCase("${line##* }", "--target|-t", TARGET_VALUES),
     '  if [ "$COMP_CWORD" -eq 1 ]; then',
     `    mapfile -t COMPREPLY < <(compgen -W ${quoted(first.join(" "))} -- "$cur")`,
     "    return",
     "  fi",
+    ...targetCase('"$name ${cur:-_}"', withTargets.join("|"), EXISTING_TARGETS),
     // The verb of a group is part of the command's name.
     '  case "$name" in',
     `    ${groups.map(quoted).join("|")}) if [ "$COMP_CWORD" -gt 2 ]; then name+=" \${COMP_WORDS[2]}"; fi ;;`,
@@ -49,4 +47,15 @@ export function bashScript(rows: readonly Row[]): string {
     "complete -o filenames -F _firedrill firedrill",
     "",
   ].join("\n");
+}
+
+/** Completes what `command` prints when `word` matches `pattern`. */
+function targetCase(word: string, pattern: string, command: string): readonly string[] {
+  return [
+    `  case ${word} in ${pattern})`,
+    `    mapfile -t COMPREPLY < <(compgen -W "$(${command})" -- "$typed")`,
+    '    [[ "$typed" != *:* ]] || COMPREPLY=("${COMPREPLY[@]#"${typed%:*}:"}")',
+    "    return ;;",
+    "  esac",
+  ];
 }

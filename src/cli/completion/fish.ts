@@ -1,4 +1,4 @@
-import { isFirstWord, type Row, TARGET_VALUES, takesTarget } from "./table.ts";
+import { EXISTING_TARGETS, isFirstWord, type Row, TARGET_VALUES, takesTarget } from "./table.ts";
 
 /** For fish. Conditions compare the words typed so far with a command's own: "init" is one command and "keys init" another. */
 export function fishScript(rows: readonly Row[]): string {
@@ -32,6 +32,7 @@ export function fishScript(rows: readonly Row[]): string {
         const value = option.value === undefined ? "" : takesTarget(option) ? ` -x -a '(${TARGET_VALUES})'` : " -r";
         return `complete -c firedrill ${when} -l ${option.flag}${short}${value} -d ${text(option.description)}`;
       });
+      if (row.targets === true) return [...options, `complete -c firedrill ${when} -f -a '(${EXISTING_TARGETS})'`];
       if (row.words.length === 0) return options;
       return [...options, `complete -c firedrill ${when}${row.files ? "" : " -f"} -a ${text(row.words.join(" "))}`];
     }),

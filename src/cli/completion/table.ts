@@ -1,8 +1,8 @@
 // What a shell may complete, as one table. Words come from our own tables, but are quoted all the same: a summary may hold an apostrophe.
-import type { CommandHelp, OptionHelp } from "../command.ts";
+import type { FullHelp, OptionHelp } from "../command.ts";
 
 /** Words a command takes, by command; the arguments of the others complete to files. */
-export type CommandWords = Readonly<Record<string, { readonly words: readonly string[]; readonly files: boolean }>>;
+export type CommandWords = Readonly<Record<string, Pick<Row, "words" | "files" | "targets">>>;
 
 /** What may stand behind one or two words of a command line. */
 export interface Row {
@@ -13,6 +13,8 @@ export interface Row {
   readonly words: readonly string[];
   /** Files as well. */
   readonly files: boolean;
+  /** Its arguments are targets that exist. */
+  readonly targets?: boolean;
   /** Of a group: its commands, named by their verbs. */
   readonly verbs: readonly Pick<Row, "name" | "summary">[];
 }
@@ -20,7 +22,7 @@ export interface Row {
 const HELP: OptionHelp = { flag: "help", short: "h", description: "print help" };
 
 /** The one table all three scripts are printed from: every command, and every group before its commands. */
-export function rowsOf(commands: readonly CommandHelp[], words: CommandWords): readonly Row[] {
+export function rowsOf(commands: readonly FullHelp[], words: CommandWords): readonly Row[] {
   const rows = new Map<string, Row>();
   for (const { name, summary, options } of commands) {
     const [group = "", verb] = name.split(" ");
@@ -45,6 +47,8 @@ export function quoted(text: string): string {
 
 /** Options whose value is a target. What there is changes, so the shell asks each time. */
 export const TARGET_VALUES = "firedrill target list --values 2>/dev/null";
+/** Without the bare types, which stand for a target that is still to be made. */
+export const EXISTING_TARGETS: string = `${TARGET_VALUES} | grep :`;
 
 export function takesTarget({ flag, value }: OptionHelp): boolean {
   return flag === "target" && value !== undefined;

@@ -1,4 +1,4 @@
-import { isFirstWord, quoted, type Row, TARGET_VALUES, takesTarget } from "./table.ts";
+import { EXISTING_TARGETS, isFirstWord, quoted, type Row, TARGET_VALUES, takesTarget } from "./table.ts";
 
 /** For zsh, as a function in a folder of $fpath or sourced. */
 export function zshScript(rows: readonly Row[]): string {
@@ -15,7 +15,8 @@ export function zshScript(rows: readonly Row[]): string {
     });
     const words = `(${row.words.join(" ")})`;
     const both = `*:argument:{_alternative "names:name:${words}" "files:file:_files"}`;
-    const rest = quoted(row.words.length === 0 ? "*:file:_files" : row.files ? both : `*:word:${words}`);
+    const wordless = row.targets === true ? "*:target:_firedrill_existing" : "*:file:_files";
+    const rest = quoted(row.words.length === 0 ? wordless : row.files ? both : `*:word:${words}`);
     return `        ${word}) _arguments ${[...options, rest].join(" ")} ;;`;
   };
   // One function a level: `*::` leaves the word before it as the first of those that the next level sees.
@@ -41,6 +42,7 @@ export function zshScript(rows: readonly Row[]): string {
     "#compdef firedrill",
     "# firedrill completion for zsh",
     `_firedrill_targets() { compadd -- $(${TARGET_VALUES}) }`,
+    `_firedrill_existing() { compadd -- $(${EXISTING_TARGETS}) }`,
     ...groups.flatMap((group) =>
       level(
         `_firedrill_${group.name}`,

@@ -23,6 +23,7 @@ import { mark, markerObject } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
 import { checkMachine, nodesIn, requireDocker, thisMachine } from "./preflight.ts";
 import { isOurs, type KindRecord, kindDir, kindKubeconfig, readRecord, writeRecord } from "./record.ts";
+import { remoteDaemon, requireRoute } from "./route.ts";
 
 export interface CreateKindOptions {
   readonly home: string;
@@ -56,7 +57,9 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   }
   await requireDocker(signal);
   await requireFree(home, name, signal);
-  for (const note of checkMachine(nodesIn(config), thisMachine())) onProgress(say`note: ${note}`);
+  const remote = await remoteDaemon(signal);
+  if (remote !== null) onProgress(say`note: Docker runs on another host, "${remote}"; drills need a route from here to its containers`);
+  else for (const note of checkMachine(nodesIn(config), thisMachine())) onProgress(say`note: ${note}`);
   const record: KindRecord = {
     format: 1,
     name,
@@ -157,6 +160,7 @@ async function furnish(
   signal: AbortSignal,
 ): Promise<void> {
   const containers = await kindContainers(name, signal);
+  await requireRoute(frontOf(containers), signal);
   const machines = await kindMachines({ home, name, containers, repair: null }, signal);
   let image = PAUSE_IMAGE;
   try {

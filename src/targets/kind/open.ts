@@ -12,6 +12,7 @@ import { noteDaemon } from "./fate.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
 import { isOurs, kindDir, readRecord } from "./record.ts";
+import { remoteDaemon, requireRoute } from "./route.ts";
 
 export interface OpenKindOptions {
   readonly home: string;
@@ -24,6 +25,7 @@ export interface OpenKindOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** With it, nodes that docker gave other addresses are put back to those they had, and it is told which; without it they are an error. */
   readonly repair?: (mended: string) => void;
+  readonly inAnyState?: boolean;
 }
 
 /**
@@ -35,6 +37,8 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
   const dir = kindDir(home, name);
   const containers = await kindContainers(name, signal);
   if (!containers.some(({ role }) => role === "control-plane")) throw await unknownCluster(name, signal);
+  // Undo goes through docker, and needs no route.
+  if (options.inAnyState !== true && (await remoteDaemon(signal)) !== null) await requireRoute(frontOf(containers), signal);
   const machines = await kindMachines({ home, name, containers, repair }, signal);
   await using opening = opened();
   for (const { access } of machines) opening.use(access);

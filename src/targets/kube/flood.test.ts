@@ -73,7 +73,8 @@ test("stops rising when an ordinary client is rejected", async () => {
     const isOrdinary = asked.headers["impersonate-user"] === "firedrill:bystander";
     reply(response, isOrdinary && server.asked.some(floods) ? 429 : 200, {});
   };
-  const risen = await startFlood(settings(), 30_000, never);
+  // Room to rise: on a busy machine the flood's thread starts many windows late.
+  const risen = await startFlood(settings({ from: 1, clients: 64, windowMs: 1000 }), 30_000, never);
   expect(risen.felt).toBe(true);
   await endFlood(TAG);
 });

@@ -1,19 +1,20 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
-import { userInfo } from "node:os";
 import { dirname } from "node:path";
 import { errorOf, errorText } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
+import { ownUid, ownUserName } from "../../util/user.ts";
+import { systemCode } from "../../util/write-error.ts";
 
 /** Throws DATA_DIR_UNUSABLE unless the folder, or the nearest one above it that exists, is ours and can be written. */
 export function requireOwnFolder(folder: string): void {
   let there = folder;
   while (!existsSync(there) && dirname(there) !== there) there = dirname(there);
   const { uid } = statSync(there);
-  if (uid !== userInfo().uid) {
+  if (uid !== ownUid()) {
     throw errorOf(
       "DATA_DIR_UNUSABLE",
-      say`"${there}" belongs to ${userName(uid)}, not to you (${userInfo().username})`,
-      say`use a folder of your own, or give it to you: chown -R ${userInfo().username} ${there}`,
+      say`"${there}" belongs to ${userName(uid)}, not to you (${ownUserName()})`,
+      say`use a folder of your own, or give it to you: chown -R ${String(ownUid())} ${there}`,
     );
   }
   requireWritable(there);
@@ -47,10 +48,17 @@ function requireWritable(folder: string): void {
   try {
     accessSync(folder, constants.W_OK | constants.X_OK);
   } catch (error) {
+    const isReadOnly = systemCode(error) === "EROFS";
+    if (isReadOnly || statSync(folder).uid === ownUid()) {
+      const cure = isReadOnly
+        ? say`choose another home folder with FIREDRILL_HOME`
+        : say`run chmod u+wx on it, or choose another home folder with FIREDRILL_HOME`;
+      throw errorOf("DATA_DIR_UNUSABLE", say`"${folder}" cannot be written by you: it is read-only`, cure, error);
+    }
     const owner = userName(statSync(folder).uid);
     throw errorOf(
       "DATA_DIR_UNUSABLE",
-      say`"${folder}" cannot be written by you (${userInfo().username}); it belongs to ${owner}`,
+      say`"${folder}" cannot be written by you (${ownUserName()}); it belongs to ${owner}`,
       say`choose another home folder with FIREDRILL_HOME, or have ${owner} give you access`,
       error,
     );

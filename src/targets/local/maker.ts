@@ -1,5 +1,5 @@
 // How local targets are asked for: by a playbook, by the options of `run`, and by `firedrill up`.
-import { joinLimits } from "../../core/limits.ts";
+import { joinLimits, withoutRestoreAdvice } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target-type.ts";
 import { counted, say, type Text } from "../../text/say.ts";
@@ -66,7 +66,7 @@ async function start(host: TargetHost, request: StartRequest, signal: AbortSigna
     kubernetes: request.kubernetes === null ? null : { ...DEFAULT_KUBERNETES, ...request.kubernetes },
   };
   const { tools, kubernetes } = await programsFor(host, spec, signal);
-  const { limits, limitTexts = limits } = joinLimits(tools, kubernetes ?? {});
+  const { limits, limitTexts = limits } = joinLimits(withoutRestoreAdvice(tools), kubernetes ?? {});
   for (const what of limitTexts) host.onProgress(say`note: ${what}`);
   const { createLocal } = await import("./create.ts");
   await createLocal(

@@ -1,16 +1,17 @@
 import { lstatSync, mkdirSync, rmdirSync, rmSync } from "node:fs";
-import { tmpdir, userInfo } from "node:os";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
+import { ownUid } from "../../util/user.ts";
 
 /** A socket's path must fit sun_path of 108 bytes with its final zero (unix(7)). */
 const MAX_PATH_BYTES = 107;
 
 /** Where a target's control socket goes: a short path in a folder of our own, whatever the length of the target's own path. */
 export function socketPath(targetDir: string): string {
-  const name = join(`firedrill-${userInfo().uid}`, `${sha256(targetDir).slice(0, 16)}.sock`);
+  const name = join(`firedrill-${ownUid()}`, `${sha256(targetDir).slice(0, 16)}.sock`);
   const path = join(tmpdir(), name);
   return Buffer.byteLength(path) <= MAX_PATH_BYTES ? path : join("/tmp", name);
 }
@@ -25,7 +26,7 @@ export function makeSocketFolder(socket: string): void {
 export function requirePrivateFolder(socket: string): void {
   const folder = dirname(socket);
   const found = lstatSync(folder);
-  if (found.isDirectory() && found.uid === userInfo().uid && (found.mode & 0o077) === 0) return;
+  if (found.isDirectory() && found.uid === ownUid() && (found.mode & 0o077) === 0) return;
   throw errorOf(
     "DATA_DIR_UNUSABLE",
     say`"${folder}" is not a private folder of yours, so its control sockets are not used`,

@@ -1,10 +1,11 @@
 // From nodes to machines: what ssh is given for each, and the proof that what answers there is that node.
 import { lstatSync, mkdirSync } from "node:fs";
 import { isIPv4 } from "node:net";
-import { tmpdir, userInfo } from "node:os";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
+import { ownUid } from "../../util/user.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { readIdentity, sshNode } from "../access/ssh/node.ts";
 import type { KnownNode } from "./memory.ts";
@@ -121,12 +122,12 @@ async function ownAddresses({ access }: NodeMachine, signal: AbortSignal): Promi
 
 /** For the sockets of open connections: short, because a socket's path may have 107 characters, and nobody else's. */
 function controlFolder(): string {
-  const name = `firedrill-ssh-${userInfo().uid}`;
+  const name = `firedrill-ssh-${ownUid()}`;
   const usual = join(tmpdir(), name);
   const folder = usual.length <= 60 ? usual : join("/tmp", name);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const found = lstatSync(folder);
-  if (found.isDirectory() && found.uid === userInfo().uid && (found.mode & 0o077) === 0) return folder;
+  if (found.isDirectory() && found.uid === ownUid() && (found.mode & 0o077) === 0) return folder;
   throw errorOf(
     "DATA_DIR_UNUSABLE",
     say`"${folder}" is not a private folder of yours, so no connections are kept there`,

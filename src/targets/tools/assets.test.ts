@@ -116,6 +116,7 @@ test("an etcd that does not run is no etcd, and the reasons of every place are t
   expect(error).toMatchObject({ code: "TOOL_MISSING", message: "etcd is not on this machine and could not be fetched" });
   const hint = (error as FiredrillError).hint ?? "";
   expect(hint).toContain("PATH has an etcd that does not run");
+  expect(hint.split("\n")[0]).toMatch(/apt-get install etcd-server etcd-client$/);
   expect(hint).toContain("wrong processor");
   expect(hint).toContain("the upstream release was not asked for: FIREDRILL_OFFLINE is 1");
   expect(hint).toContain("the distribution's packages were not asked for: FIREDRILL_OFFLINE is 1");

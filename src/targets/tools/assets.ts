@@ -5,6 +5,7 @@ import { arch, platform } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Limits } from "../../core/limits.ts";
+import { joinWith } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { fetchFromApt } from "./assets-apt.ts";
@@ -50,7 +51,14 @@ export async function findEtcd(options: FindOptions, signal: AbortSignal): Promi
   throw errorOf(
     "TOOL_MISSING",
     say`etcd is not on this machine and could not be fetched`,
-    say`install etcd 3.5 or newer (with etcdctl and etcdutl), or point FIREDRILL_ASSETS at a folder that has them; tried: ${tried.join("; ")}`,
+    joinWith(
+      [
+        say`install etcd 3.4 or newer; on Debian and Ubuntu: sudo apt-get install etcd-server etcd-client`,
+        say`without root: unpack an etcd release and set FIREDRILL_ASSETS to its folder; behind a proxy: set HTTPS_PROXY`,
+        ...tried.map((place) => `- ${place}`),
+      ],
+      "\n  ",
+    ),
   );
 }
 

@@ -9,6 +9,7 @@ import { DeadlineError } from "../../util/clock.ts";
 import type { FindOptions } from "./assets.ts";
 import { fetchKubeRelease, KUBE_UPSTREAM, type KubeRelease, kubernetesReleaseFor, kwokReleaseFor } from "./kube-assets-download.ts";
 import { probeControlPlane, probeKubectl, probeKwok, type Why } from "./kube-assets-probe.ts";
+import { joinWith } from "../../text/layout.ts";
 
 /** A control plane's programs, of one minor release, each of which has been run. */
 export interface KubeTools extends Limits {
@@ -111,7 +112,7 @@ async function search<T extends object>(wanted: Wanted<T>, options: FindOptions,
   throw errorOf(
     "TOOL_MISSING",
     wanted.missing,
-    say`${wanted.install}, or point FIREDRILL_ASSETS at a folder that has it; tried: ${tried.join("; ")}`,
+    joinWith([say`${wanted.install}, or point FIREDRILL_ASSETS at a folder that has it`, ...tried], "\n  - "),
   );
 }
 

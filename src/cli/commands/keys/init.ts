@@ -5,7 +5,6 @@ import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
   name: "keys init",
-  summary: "make a key to sign runs or reviews with",
   usage: "[options]",
   details:
     "Makes an ECDSA P-256 key, which openssl and cosign verify, and prints its id. Nothing is ever overwritten. With FIREDRILL_KEY_PASSPHRASE\n" +

@@ -6,7 +6,6 @@ import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
   name: "keys show",
-  summary: "print the id and the public half of a key",
   usage: "[options] FILE",
   details:
     "FILE is a private or a public key. Of a private one only the public half is printed; an encrypted one needs FIREDRILL_KEY_PASSPHRASE.",

@@ -12,7 +12,6 @@ import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
   name: "ledger merge",
-  summary: "make one ledger of those of several runners",
   usage: "[options] OUT IN…",
   details:
     "Rewrites OUT: a chain of its own, ordered by time, whose lines carry the lines of each source byte for byte, so that the chain of every\n" +

@@ -11,7 +11,6 @@ import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "ledger verify",
-  summary: "check that no attempt is missing from a ledger, and that no line was changed",
   usage: "[options] [DIR | FILE]",
   details:
     "Follows the chain of ledger.jsonl in a reports folder, or of the file named, a merged one too, and holds it against the runs beside it:\n" +

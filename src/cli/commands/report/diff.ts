@@ -14,7 +14,6 @@ import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report diff",
-  summary: "what changed between two runs, or two quarters",
   usage: "[options] A B",
   details:
     "Holds run B against run A: which objectives became slower or faster, which outcome, versions, constants, probes and steps changed.\n" +

@@ -12,7 +12,6 @@ import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report index",
-  summary: "one page over every run in a reports folder",
   usage: "[options] [DIR]",
   details:
     "Writes index.html and index.json over every run in a reports folder and every attempt in its ledger: what is due and overdue, each\n" +

@@ -12,7 +12,6 @@ import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report pack",
-  summary: "everything of a quarter or another period in one folder or tarball, for an auditor",
   usage: "[options] (--quarter QUARTER | --from DATE --to DATE)",
   details:
     "Packs the runs that started in a quarter, or from one day to another (UTC), with an index, the whole ledger, the record of verifying them, OSCAL assessment results, a mapping to\n" +

@@ -12,7 +12,6 @@ import { KEY_OPTION, sealFolder, signerOf } from "../../signing.ts";
 
 export const help: CommandHelp = {
   name: "report render",
-  summary: "regenerate reports from their journals",
   usage: "[options] RUN…",
   details:
     "Writes run.json, report.html, report.md, junit.xml, ctrf.json and events.digests of a run's folder again from its events.jsonl; the same journal\n" +

@@ -13,7 +13,6 @@ import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report review",
-  summary: "record what a review of a run found and decided, or show it",
   usage: "[options] RUN",
   details:
     "Writes review.json and review.json.sig beside the run; the run's own files do not change. Every change is a new revision, and the ones\n" +

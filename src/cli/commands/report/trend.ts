@@ -13,7 +13,6 @@ import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report trend",
-  summary: "every measured objective over time, for people and dashboards",
   usage: "[options] [PLAYBOOK]",
   details:
     "Prints each run's value of each objective, of all playbooks or of the one named; no averages and no trend line. --json gives one object for\n" +

@@ -38,7 +38,6 @@ const CHECKS_TEXT = {
 
 export const help: CommandHelp = {
   name: "report verify",
-  summary: "check that a run's folder still is what the run left, and who signed it",
   usage: "[options] RUN…",
   details:
     "Checks the digests of every file, the journal's chain and seal, that run.json and the reports are what the journal gives, the ledger's lines\n" +

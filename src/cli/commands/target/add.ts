@@ -12,7 +12,6 @@ import { checkName } from "../../use-target.ts";
 
 export const help: CommandHelp = {
   name: "target add",
-  summary: "look at a cluster of your own and write down how it is reached",
   usage: "[options] NAME",
   details:
     "Asks the API for the nodes, finds each one's host in your ssh configuration, logs in and checks that it is that node. Then writes the target into\n" +

@@ -10,7 +10,6 @@ import { parseNamed } from "../../use-target.ts";
 
 export const help: CommandHelp = {
   name: "target inspect",
-  summary: "show what was found of a cluster of your own, and what can be drilled there",
   usage: "[options] NAME",
   details:
     "Prints how the cluster is laid out, its machines, etcd members and API servers, versions, and every capability: why it is there or not, and what\n" +

@@ -10,7 +10,6 @@ import { CONFIG_OPTION } from "../../target-spec.ts";
 
 export const help: CommandHelp = {
   name: "target list",
-  summary: "list the clusters that firedrill.config.yaml describes",
   usage: "[options]",
   options: [
     CONFIG_OPTION,

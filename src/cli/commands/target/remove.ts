@@ -13,7 +13,6 @@ import { parseNamed } from "../../use-target.ts";
 
 export const help: CommandHelp = {
   name: "target remove",
-  summary: "take a cluster out of firedrill.config.yaml",
   usage: "[options] NAME",
   details:
     "The cluster itself is left alone. Refused while a run on it has not been closed, because recover needs to know how it is reached.",

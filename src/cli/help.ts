@@ -1,0 +1,77 @@
+// What --help prints, wrapped to the terminal.
+import { wrapColumns } from "../report/columns.ts";
+import { version } from "../util/version.ts";
+import { type FullHelp, HELP_OPTION, optionText } from "./command.ts";
+import { type CommandEntry, commands, verbsOf } from "./commands/index.ts";
+
+/** The least room for a text, however narrow the terminal. */
+const NARROWEST = 30;
+/** A longer option gets a line of its own. */
+const WIDEST_LEFT = 26;
+
+export function overview(columns: number): string {
+  const about = "drills for etcd and Kubernetes: break it, show that it broke, measure the recovery, put it back, keep the evidence";
+  return page([
+    hang("", `firedrill ${version()} - ${about}`, columns),
+    ["Usage: firedrill COMMAND [options]"],
+    commandList(commands, columns),
+    ["Start with:  firedrill demo", "One command: firedrill COMMAND --help"],
+  ]);
+}
+
+export function groupHelp(group: string, columns: number): string {
+  return page([
+    [`Usage: firedrill ${group} COMMAND [options]`],
+    commandList(verbsOf(group), columns),
+    [`One command: firedrill ${group} COMMAND --help`],
+  ]);
+}
+
+export function commandHelp(help: FullHelp, columns: number): string {
+  const options = [...help.options, HELP_OPTION].map(
+    (option) => [optionText(option), `${option.description}${option.default === undefined ? "" : ` (default ${option.default})`}`] as const,
+  );
+  // An example stays on one line, to be copied.
+  const examples = help.examples.flatMap(({ line, what }) => [`  ${line}`, ...hang("      ", what, columns)]);
+  return page([
+    hang("", `firedrill ${help.name}: ${help.summary}`, columns),
+    hang("Usage: ", `firedrill ${help.name} ${help.usage}`.trim(), columns),
+    ...(help.details?.split("\n\n") ?? []).map((paragraph) => hang("", paragraph, columns)),
+    ["Options:", ...table(options, columns)],
+    ...(examples.length === 0 ? [] : [["Examples:", ...examples]]),
+    [
+      "Exit codes:",
+      ...table(
+        help.exitCodes.map(([code, when]) => [String(code), when]),
+        columns,
+      ),
+    ],
+  ]);
+}
+
+function commandList(entries: readonly CommandEntry[], columns: number): readonly string[] {
+  return [
+    "Commands:",
+    ...table(
+      entries.map(({ name, summary }) => [name, summary]),
+      columns,
+    ),
+  ];
+}
+
+function table(rows: readonly (readonly [string, string])[], columns: number): readonly string[] {
+  const width = Math.max(...rows.map(([left]) => left.length).filter((length) => length <= WIDEST_LEFT));
+  return rows.flatMap(([left, right]) =>
+    left.length > width ? [`  ${left}`, ...hang(" ".repeat(width + 4), right, columns)] : hang(`  ${left.padEnd(width)}  `, right, columns),
+  );
+}
+
+/** Wraps `text` beside `lead`. */
+function hang(lead: string, text: string, columns: number): readonly string[] {
+  const lines = wrapColumns(text.replaceAll("\n", " "), Math.max(NARROWEST, columns - lead.length));
+  return lines.map((line, index) => `${index === 0 ? lead : " ".repeat(lead.length)}${line}`);
+}
+
+function page(blocks: readonly (readonly string[])[]): string {
+  return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
+}

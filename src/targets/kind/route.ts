@@ -1,0 +1,49 @@
+// Probes connect to the containers' own addresses. Docker on another host, in a VM or without root often has no route to them.
+import { once } from "node:events";
+import { connect } from "node:net";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
+import { deadline } from "../../util/clock.ts";
+import { poll } from "../../util/poll.ts";
+import { docker } from "../access/docker/command.ts";
+import { hostOf } from "../kube/agents.ts";
+
+const CONNECT_MS = 30_000;
+
+/** The host of a daemon that DOCKER_HOST or docker's context reaches over the network; null for a socket on this machine. */
+export async function remoteDaemon(signal: AbortSignal): Promise<string | null> {
+  const { stdout } = await docker(["context", "inspect", "--format", "{{.Endpoints.docker.Host}}"], {}, signal);
+  const host = URL.parse(stdout.trim())?.hostname ?? "";
+  return /^(?:|localhost|127\.[\d.]+|\[::1\])$/.test(host) ? null : host;
+}
+
+/** Throws TARGET_UNREACHABLE unless `front` takes a connection. It is tried, not guessed: some remote daemons do have a route. */
+export async function requireRoute(front: string, signal: AbortSignal, withinMs = CONNECT_MS): Promise<void> {
+  const url = new URL(front);
+  using budget = deadline(say`connecting to ${url.host}`, withinMs, signal);
+  try {
+    await poll((within) => tryConnect(url, within), { everyMs: 500, signal: budget.signal });
+  } catch (error) {
+    if (!budget.expired()) throw error;
+    const host = await remoteDaemon(signal);
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      host === null
+        ? say`this machine cannot reach the kind cluster at ${url.host}; Docker may be rootless, in a VM, or outside this container`
+        : say`this machine cannot reach the kind cluster at ${url.host}: Docker runs on another host, "${host}"`,
+      say`run Firedrill on Docker's own host or in a container with --network host, or use --target local`,
+    );
+  }
+}
+
+async function tryConnect(url: URL, signal: AbortSignal): Promise<true | undefined> {
+  const socket = connect(Number(url.port), hostOf(url));
+  try {
+    await once(socket, "connect", { signal });
+    return true;
+  } catch {
+    return undefined;
+  } finally {
+    socket.destroy();
+  }
+}

@@ -1,0 +1,15 @@
+// Containers often run as a bare user id, for which os.userInfo() throws.
+import { userInfo } from "node:os";
+
+/** -1 where the system has no user ids. */
+export function ownUid(): number {
+  return process.geteuid?.() ?? -1;
+}
+
+export function ownUserName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return `uid ${ownUid()}`;
+  }
+}

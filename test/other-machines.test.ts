@@ -1,0 +1,125 @@
+// What differs on machines that are not a developer's.
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { createServer as createSecureServer } from "node:https";
+import type { AddressInfo, Server } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { commands } from "../src/cli/commands/index.ts";
+import { renderError } from "../src/cli/render-error.ts";
+import { requireRoute } from "../src/targets/kind/route.ts";
+import { requireOwnFolder } from "../src/targets/local/folders.ts";
+import { createPki } from "../src/targets/local/pki.ts";
+import { socketPath } from "../src/targets/local/socket-path.ts";
+import { fetchRelease } from "../src/targets/tools/assets-download.ts";
+import { webRequest } from "../src/targets/tools/web-request.ts";
+import { fakePrograms } from "./support/fake-programs.ts";
+import { cliIn, keptIo } from "./support/run-cli.ts";
+
+vi.mock("node:os", async (original) => ({
+  ...(await original<object>()),
+  userInfo: () => {
+    throw new Error("uv_os_get_passwd returned ENOENT");
+  },
+}));
+
+const signal = new AbortController().signal;
+const PLAYBOOK = readFileSync(new URL("../src/drills/etcd-member-crash/example.yaml", import.meta.url), "utf8");
+let cwd = "";
+beforeEach(() => {
+  cwd = mkdtempSync(join(tmpdir(), "fd-other-"));
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(cwd, { recursive: true });
+});
+
+const write = (name: string, text: string): void => writeFileSync(join(cwd, name), text);
+
+async function listen(server: Server): Promise<string> {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+test("a download goes through HTTPS_PROXY, and trusts a private authority only when told to", async () => {
+  const [certFile, keyFile] = [join(cwd, "mirror.crt"), join(cwd, "mirror.key")];
+  const { caFile } = await createPki(cwd, [], [{ commonName: "mirror", serves: { dns: ["mirror.test"], ips: [] }, certFile, keyFile }]);
+  const mirror = createSecureServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (_request, response) => response.end("not etcd"));
+  const proxy = createServer().on("connect", (_request, socket) => {
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    mirror.emit("connection", socket);
+  });
+  const address = await listen(proxy);
+  vi.stubEnv("HTTPS_PROXY", `http://ada:secret@${address}`);
+  const options = { release: { version: "9", name: "etcd", sha256: "" }, base: "https://mirror.test", cacheDir: cwd, onProgress: () => undefined };
+  await expect(fetchRelease(options, signal)).rejects.toThrow(`(proxy http://${address})`);
+  vi.stubEnv("SSL_CERT_FILE", caFile);
+  await expect(fetchRelease(options, signal)).rejects.toThrow("has SHA-256");
+});
+
+test("a proxy that never answers does not outlast the signal", async () => {
+  const stop = new AbortController();
+  vi.stubEnv("HTTPS_PROXY", await listen(createServer().on("connect", () => stop.abort(new Error("enough")))));
+  await expect(webRequest(new URL("https://mirror.test"), { signal: stop.signal })).rejects.toThrow("enough");
+});
+
+test("a user without a name has folders and sockets", () => {
+  requireOwnFolder(cwd);
+  expect(socketPath(join(cwd, "long".repeat(40)))).toContain(`firedrill-${process.geteuid?.()}`);
+});
+
+test("Docker on another host is named when its containers are out of reach, and only then", async () => {
+  using fake = fakePrograms();
+  fake.add("docker", "echo ssh://ada@builder");
+  const server = createServer();
+  const front = `https://${await listen(server)}`;
+  await requireRoute(front, signal);
+  server.close();
+  await expect(requireRoute(front, signal, 50)).rejects.toThrow('Docker runs on another host, "builder"');
+});
+
+test("a reports folder that cannot be written ends the demo before a cluster starts", async () => {
+  write("reports", "");
+  expect(await cliIn(cwd, "demo")).toEqual({ code: 3, out: "", err: expect.stringContaining("another folder with --reports") });
+});
+
+test.each(["EACCES", "EROFS", "ENOSPC"])("%s is not a bug", (code) => {
+  expect(renderError(Object.assign(new Error(code), { code }), keptIo(cwd).io)).toBe(3);
+});
+
+test("other YAML in a folder is skipped; a damaged playbook or a file given by name never is", async () => {
+  write("values.yaml", "replicas: 3\n");
+  write("firedrill.config.yaml", "apiVersion: firedrill.dev/v1\nkind: Config\n");
+  expect(await cliIn(cwd, "validate", ".")).toMatchObject({ code: 2, err: expect.stringContaining("none of its YAML files") });
+  write("shop.yaml", PLAYBOOK);
+  for (const name of [".", "*.yaml"])
+    expect(await cliIn(cwd, "validate", name)).toMatchObject({ code: 0, err: expect.stringContaining("values.yaml") });
+  expect(await cliIn(cwd, "validate", ".", "values.yaml")).toMatchObject({ code: 2 });
+  for (const damaged of [PLAYBOOK.replace("Playbook", "Playbok"), PLAYBOOK.slice(PLAYBOOK.indexOf("metadata")), `${PLAYBOOK}\t[`]) {
+    write("damaged.yaml", damaged);
+    expect(await cliIn(cwd, "validate", ".")).toMatchObject({ code: 2 });
+  }
+});
+
+test("a copied playbook that kept its name is pointed out", async () => {
+  for (const name of ["a.yaml", "b.yaml"]) write(name, PLAYBOOK);
+  expect((await cliIn(cwd, "validate", ".")).err).toContain("a.yaml and b.yaml have the same name");
+});
+
+test("help fits 80 columns, except for examples", async () => {
+  for (const words of [[], ...commands.map(({ name }) => name.split(" "))]) {
+    const { out } = await cliIn(cwd, ...words, "--help");
+    expect(out.replace(/\nExamples:[^]*?\n\n/, "").split("\n").filter((line) => line.length > 80)).toEqual([]);
+  }
+});
+
+test("down completes to the targets that exist", async () => {
+  const { out } = await cliIn(cwd, "completion", "bash");
+  const typed = 'COMP_WORDS=(firedrill down l) COMP_CWORD=2 COMP_LINE="firedrill down l" COMP_POINT=16; _firedrill; echo "${COMPREPLY[@]}"';
+  const input = `${out}firedrill() { echo local; echo local:lab; }; ${typed}`;
+  expect(execFileSync("bash", { input, encoding: "utf8" })).toBe("local:lab\n");
+});
