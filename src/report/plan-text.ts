@@ -118,6 +118,7 @@ function whoUndoes(autoUndo: NonNullable<PlannedStep["autoUndo"]>): readonly str
   if (autoUndo === "person") return ["NO AUTO-UNDO: a person has to undo it"];
   if (autoUndo === "supervisor") return ["the target's supervisor on this machine undoes it at the deadline"];
   const { nodes, guardian, lacks } = autoUndo;
+  if (nodes.length + guardian.length === 0) return ["nothing to undo on the cluster; a guardian process here removes the step's files"];
   const timers = `a timer on ${nodes.length === 1 ? "" : "each of "}${nodes.join(", ")}`;
   if (guardian.length === 0) return [`${timers} undoes it at the deadline, without this machine`];
   return [

@@ -1,5 +1,5 @@
 import { errorOf } from "../core/errors.ts";
-import { factsOf } from "../core/operations/index.ts";
+import { rewindsEtcd } from "../core/operations/index.ts";
 import type { MethodStep } from "../core/playbook.ts";
 import { recorded } from "../core/recorded.ts";
 import { type Message, say } from "../text/say.ts";
@@ -36,7 +36,7 @@ export async function runMethod(context: StepContext, signal: AbortSignal): Prom
  * and controllers wait for revisions that are long past, and see no change for hours.
  */
 function whyKept({ settled, target }: StepContext, name: string): Message | null {
-  const movesData = settled.some((intent) => intent.name === name && intent.undo.some((op) => factsOf(op).rewindsEtcd === true));
+  const movesData = settled.some((intent) => intent.name === name && rewindsEtcd(intent.undo));
   if (!movesData || target.kube === null) return null;
   return say`"${name}" has completed and stays: with older data below them, API servers, kubelets and controllers would miss changes`;
 }

@@ -73,3 +73,8 @@ export function partOf(op: Op): ClusterPart | null {
 export function subjectOf(op: Op): string {
   return "member" in op ? op.member : "component" in op ? op.component : "node" in op ? op.node : "";
 }
+
+/** Whether these operations take etcd back to older data. */
+export function rewindsEtcd(ops: readonly Op[]): boolean {
+  return ops.some((op) => factsOf(op).rewindsEtcd === true);
+}

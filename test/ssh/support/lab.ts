@@ -53,7 +53,7 @@ export const clusters: readonly Machines[] = (process.env["FIREDRILL_MACHINES"] 
 /** Why these tests cannot run here; null when they can. */
 export const whyNoMachines: string | null = clusters.length > 0 ? null : "FIREDRILL_MACHINES names no cluster that is reached by ssh";
 
-function kubectl(kubeconfig: string, args: readonly string[], input = ""): string {
+export function kubectl(kubeconfig: string, args: readonly string[], input = ""): string {
   const { status, stdout, stderr } = spawnSync("kubectl", ["--kubeconfig", kubeconfig, ...args], { encoding: "utf8", input });
   if (status !== 0) throw new Error(`kubectl ${args.join(" ")}: ${stderr}`);
   return stdout;

@@ -10,7 +10,7 @@ import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
-import { clusterDeadMen, merged } from "./dead-men.ts";
+import { clusterDeadMen, merged, withGuardians } from "./dead-men.ts";
 import { type GuardianLaunch, readGuardian } from "./guardian.ts";
 import { parseDeadMen, unitOf } from "./on-node.ts";
 
@@ -115,6 +115,20 @@ test("a guardian that was killed is told as failed: nobody will do what it holds
   using limit = deadline(say`its end`, 10_000);
   await poll(async () => (isAlive(pid, startTime) ? undefined : true), { everyMs: 10, signal: limit.signal });
   expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "failed", ops: POWER }]);
+});
+
+test("a guardian's failure counts only for what the nodes did not hold", () => {
+  const onNode = { id: "run/1", afterMs: 1, ops: START, state: "fired", detail: "cp-1: done" } as const;
+  const guardian = { ...onNode, state: "failed", detail: "no way in" } as const;
+  expect(withGuardians([onNode], [guardian])).toEqual([onNode]);
+  expect(withGuardians([onNode], [{ ...guardian, ops: POWER }])).toMatchObject([{ state: "failed", ops: POWER }]);
+});
+
+test("a control plane node that cannot be asked is not promised to undo anything", async () => {
+  const ops: readonly Op[] = [{ op: "kube.cordon", node: "w-1", unschedulable: false, tag: "fd-a-1" }];
+  expect(await deadMen().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
+  node.power = "stopped";
+  expect(await deadMen().who(ops, never)).toEqual({ nodes: [], guardian: ["kube.cordon"], lacks: expect.stringContaining("kubectl") });
 });
 
 test("what a node says of its dead-men; one that lies on several nodes is one", () => {

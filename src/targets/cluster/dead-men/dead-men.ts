@@ -1,7 +1,7 @@
-// Who puts things back when nobody else does: the nodes themselves where they can, a guardian where it takes more than one of them.
+// Who puts things back when nobody else does: the nodes themselves where they can, a guardian where they cannot.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
-import { factsOf, type Op } from "../../../core/operations/index.ts";
+import type { Op } from "../../../core/operations/index.ts";
 import type { AutoUndo } from "../../../core/plan.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
@@ -11,7 +11,7 @@ import { setupOf } from "../look/scan.ts";
 import type { ClusterOperations } from "../operations/index.ts";
 import { armGuardian, disarmGuardian, type GuardianLaunch, listGuardians } from "./guardian.ts";
 import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
-import { compileOps } from "./script.ts";
+import { type Shares, shareUndo, whoUndoes } from "./shares.ts";
 
 export interface DeadMen {
   readonly who: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
@@ -30,25 +30,23 @@ export function clusterDeadMen(
 ): DeadMen {
   const { layout, machines, members, dir, machineOf } = context;
 
-  const onNodes = async (deadMan: DeadMan, signal: AbortSignal): Promise<boolean> => {
-    const scripts = compileOps(deadMan.ops, operations);
-    if (scripts === null) return false;
-    try {
-      await Promise.all(
-        [...scripts].map(([node, calls]) => {
-          const machine = machineOf(node);
-          return armOnNode(machine, deadMan, { calls, shell: operations.shell, setup: setupOf(machine, layout, members) }, signal);
-        }),
-      );
-      return true;
-    } catch (error) {
-      // All of them or none: half a dead-man would put back half a fault.
-      await Promise.allSettled([...scripts.keys()].map((node) => disarmOnNode(machineOf(node), deadMan.id, signal)));
-      if (guardian === null || !isUnreachable(error)) throw error;
-      // A guardian waits for nodes that cannot be asked just now, not for what nobody will bring back.
-      if (await anyGone([...scripts.keys()].map(machineOf), signal)) throw error;
-      return false;
-    }
+  const onNodes = async (deadMan: DeadMan, { scripts, anyNode }: Shares, signal: AbortSignal): Promise<boolean> => {
+    const nodes = [...scripts.keys()].map(machineOf);
+    const results = await Promise.allSettled(
+      nodes.map((machine) => {
+        const script = { calls: scripts.get(machine.name) ?? [], shell: operations.shell, setup: setupOf(machine, layout, members) };
+        return armOnNode(machine, deadMan, script, signal);
+      }),
+    );
+    const failure = results.find((result) => result.status === "rejected");
+    if (failure === undefined) return true;
+    const failed = nodes.filter((_machine, index) => results[index]?.status === "rejected");
+    // Unless one is enough, all of them or none: half a dead-man would put back half a fault.
+    await Promise.allSettled((anyNode ? failed : nodes).map((machine) => disarmOnNode(machine, deadMan.id, signal)));
+    if (anyNode && failed.length < nodes.length) return true;
+    // A guardian waits for nodes that cannot be asked just now, not for what nobody will bring back.
+    if (guardian === null || !isUnreachable(failure.reason) || (await anyGone(nodes, signal))) throw failure.reason;
+    return false;
   };
   const disarm = async (id: string, signal: AbortSignal): Promise<boolean> => {
     const took = await Promise.all([
@@ -58,14 +56,12 @@ export function clusterDeadMen(
     return !took.includes(false);
   };
   return {
-    who: async (ops) => {
-      const nodes = [...(compileOps(ops, operations)?.keys() ?? [])];
-      const left = nodes.length > 0 ? [] : ops.filter((op) => factsOf(op).role !== "wait");
-      return { nodes, guardian: [...new Set(left.map(({ op }) => op))] };
-    },
+    who: async (ops, signal) => whoUndoes(await shareUndo(ops, context, operations, { tryApi: true }, signal)),
     arm: async (deadMan, signal) => {
       await disarm(deadMan.id, signal);
-      if (await onNodes(deadMan, signal)) return;
+      const shares = await shareUndo(deadMan.ops, context, operations, { tryApi: false }, signal);
+      const ops = (await onNodes({ ...deadMan, ops: shares.onNodes }, shares, signal)) ? shares.guardian : deadMan.ops;
+      if (ops.length === 0) return;
       if (guardian === null) {
         throw errorOf(
           "TARGET_LACKS_CAPABILITY",
@@ -73,14 +69,26 @@ export function clusterDeadMen(
           say`this is a fault of the target's: nothing was broken`,
         );
       }
-      await armGuardian(dir, guardian, deadMan, signal);
+      await armGuardian(dir, guardian, { ...deadMan, ops }, signal);
     },
     disarm,
     list: async (signal) => {
       const nodes = await Promise.all(machines.map((machine) => whereReached(machine, (each) => listOnNode(each, signal), [], signal)));
-      return [...listGuardians(dir), ...merged(nodes.flat())];
+      return withGuardians(merged(nodes.flat()), listGuardians(dir));
     },
   };
+}
+
+/** Pure: a guardian that died or found no way in is no failure where the nodes hold all that it held. */
+export function withGuardians(onNodes: readonly DeadManState[], guardians: readonly DeadManState[]): readonly DeadManState[] {
+  const isCovered = ({ id, ops }: DeadManState): boolean => onNodes.some((each) => each.id === id && each.ops.length >= ops.length);
+  const named = guardians.map((each) => ({ ...each, detail: each.detail && `guardian on the runner's machine: ${each.detail}` }));
+  // The first of an id gives the operations, so it is the one that holds more.
+  return merged([
+    ...named.filter((each) => !isCovered(each)),
+    ...onNodes,
+    ...named.filter((each) => isCovered(each) && each.state !== "failed"),
+  ]);
 }
 
 /** Pure: one dead-man that lies on several nodes is one: it fires while one of them does, failed where one of them did, and is armed while one of them is. */

@@ -3,6 +3,11 @@
 import type { Layout } from "../../layouts/layout.ts";
 import { SIGNAL_SCRIPT } from "../../layouts/processes.ts";
 import { scanScript } from "../look/scan-script.ts";
+import { API_FUNCTIONS, kubectlFunction } from "./api-functions.ts";
+import { REWIND_FUNCTIONS } from "./rewind-functions.ts";
+
+/** A timer has no login's environment. Flatcar keeps kubectl in /opt/bin. */
+export const SET_PATH = "export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin";
 
 /** Where systemd looks for units that survive a reboot. */
 export const UNITS = "/etc/systemd/system";
@@ -29,16 +34,21 @@ drop_unit() {
  */
 export function deadManFunctions(layout: Layout, families: string): string {
   return `
-PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-export PATH
+${SET_PATH}
 umask 077
 dm_failed=0
 dm_scan() ( ${scanScript(layout)} )
 dm_signal() ( ${SIGNAL_SCRIPT} )
 ${UNIT_FUNCTIONS}
 ${families}
+${kubectlFunction(layout)}
+${API_FUNCTIONS}
+${REWIND_FUNCTIONS}
+dm_began=$(date +%s)
+dm_seconds() { echo $(($(date +%s) - dm_began)); }
 dm_begin() {
-  mv "$fd_dir/armed" "$fd_dir/firing" 2>/dev/null || exit 0
+  # Already firing: a reboot cut it short, since systemd never runs it twice at once. It starts over, or what it stopped would stay down.
+  mv "$fd_dir/armed" "$fd_dir/firing" 2>/dev/null || [ -e "$fd_dir/firing" ] || exit 0
   echo "$$" > "$fd_dir/firing"
   date -u +%Y-%m-%dT%H:%M:%SZ > "$fd_dir/firedAt"
 }

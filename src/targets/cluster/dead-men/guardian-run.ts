@@ -1,10 +1,11 @@
 // What a guardian's process does with its life.
 
 import { errorLine } from "../../../core/errors.ts";
-import { type Op, subjectOf } from "../../../core/operations/index.ts";
+import { rewindsEtcd, subjectOf } from "../../../core/operations/index.ts";
 import type { Target } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
+import { poll } from "../../../util/poll.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
 import { type GuardianRecord, readGuardian, writeGuardian } from "./guardian.ts";
 
@@ -32,12 +33,12 @@ export async function runGuardian(file: string, open: (signal: AbortSignal) => P
   // From here on nobody ends it but its own budgets: half an undo is worse than a late one.
   const firing: GuardianRecord = { ...held, firedAt: wallNow().toISOString() };
   writeGuardian(file, firing);
-  const { failed, did } = await fire(record.ops, open);
+  const { failed, did } = await fire(record, open);
   writeGuardian(file, { ...firing, state: failed ? "failed" : "fired", detail: `${firing.firedAt ?? ""}: ${did.join("; ")}` });
 }
 
 async function fire(
-  ops: readonly Op[],
+  { id, ops }: GuardianRecord,
   open: (signal: AbortSignal) => Promise<Target>,
 ): Promise<{ failed: boolean; did: readonly string[] }> {
   const did: string[] = [];
@@ -54,6 +55,7 @@ async function fire(
       }
       try {
         target ??= await opened(open);
+        if (op === ops[0] && rewindsEtcd(ops)) await afterNodes(target, id);
       } catch (error) {
         return { failed: true, did: [...did, `the target could not be opened: ${errorLine(error)}`] };
       }
@@ -71,6 +73,14 @@ async function fire(
     await target?.[Symbol.asyncDispose]();
   }
   return { failed, did };
+}
+
+/** Nodes that were out of reach when this guardian was armed still have their timers, and two must not move the same data at once. */
+async function afterNodes(target: Target, id: string): Promise<void> {
+  using budget = deadline(id, ROLL_BACK_BUDGET_MS);
+  const isOver = async (signal: AbortSignal): Promise<true | undefined> =>
+    (await target.deadMen(signal)).some((each) => each.id === id && (each.state === "armed" || each.state === "firing")) ? undefined : true;
+  await poll(isOver, { everyMs: OPEN_AGAIN_MS, signal: budget.signal }).catch(() => undefined);
 }
 
 async function opened(open: (signal: AbortSignal) => Promise<Target>): Promise<Target> {

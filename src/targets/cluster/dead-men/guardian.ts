@@ -1,4 +1,4 @@
-// A guardian: a process of its own on the runner's machine that does what no node can do by itself (power, etcd's and the Kubernetes API, several
+// A guardian: a process of its own on the runner's machine that does what no node can do by itself (power, etcd's API, several
 // nodes in an order). It outlives the runner, knows only its record and how to open the target, and does nothing until its time.
 import { spawn } from "node:child_process";
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -142,7 +142,8 @@ function recordsIn(dir: string): readonly string[] {
 export function listGuardians(dir: string): readonly DeadManState[] {
   return recordsIn(dir).flatMap((file): readonly DeadManState[] => {
     const record = readGuardian(file);
-    if (record === null) return [];
+    // A guardian that asks wants to hear of the others.
+    if (record === null || (record.holder?.pid === process.pid && isAlive(process.pid, record.holder.startTime))) return [];
     const { id, afterMs, ops, state, detail, holder, firedAt } = record;
     const held = holder !== null && isAlive(holder.pid, holder.startTime);
     if (state !== "armed") return [{ id, afterMs, ops, state, detail }];

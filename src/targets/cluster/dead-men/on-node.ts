@@ -3,7 +3,7 @@
 
 import { z } from "zod";
 import { errorOf } from "../../../core/errors.ts";
-import { opsSchema } from "../../../core/operations/index.ts";
+import { opsSchema, rewindsEtcd } from "../../../core/operations/index.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
@@ -26,9 +26,13 @@ export function unitOf(id: string): string {
 }
 
 const ARM_SCRIPT = `${UNIT_FUNCTIONS}
-dir=$1 unit=$2 seconds=$3 systemd=$4
+dir=$1 unit=$2 seconds=$3 systemd=$4 together=$5
 : > "$dir/armed" || exit 1
 if [ "$systemd" = yes ]; then
+  # Timers that must fire together keep their time over a reboot, by the node's own clock.
+  if [ "$together" = yes ] && at=$(date -u -d "@$(($(date +%s) + seconds + 2))" '+%Y-%m-%d %H:%M:%S'); then
+    printf '[Timer]\\nOnCalendar=%s UTC\\n' "$at" >> "${UNITS}/$unit.timer"
+  fi
   set_unit "$unit"
 else
   setsid sh -c 'sleep "$1"; exec sh "$2"' firedrill "$seconds" "$dir/run.sh" </dev/null >/dev/null 2>&1 &
@@ -90,7 +94,13 @@ export async function armOnNode(machine: NodeMachine, deadMan: DeadMan, script: 
     await access.writeFile(`${UNITS}/${unit}.service`, serviceUnit(dir), 0o644, signal);
     await access.writeFile(`${UNITS}/${unit}.timer`, timerUnit(afterMs), 0o644, signal);
   }
-  await call(machine, ARM_SCRIPT, [dir, unit, `${Math.ceil(afterMs / 1000)}`, systemd ? "yes" : "no"], ARM_MS, signal);
+  await call(
+    machine,
+    ARM_SCRIPT,
+    [dir, unit, `${Math.ceil(afterMs / 1000)}`, systemd ? "yes" : "no", rewindsEtcd(ops) ? "yes" : "no"],
+    ARM_MS,
+    signal,
+  );
 }
 
 /** Takes it back on one node; null when there is none, false when it had fired there. */

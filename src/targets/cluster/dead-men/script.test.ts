@@ -36,11 +36,11 @@ test("what a node can do by itself becomes a script on that node; waiting is lef
   });
 });
 
-test("what goes through an API or through power, or starts by other arguments, no node can do by itself", () => {
+test("what goes through etcd's API or through power, or starts by other arguments, no node can do by itself", () => {
   const start: Op = { op: "member.start", member: "cp-1" };
   const others: readonly Op[] = [
     { op: "node.power", node: "w-1", how: "start" },
-    { op: "kube.cordon", node: "w-1", unschedulable: false, tag: TAG },
+    { op: "kube.cordon", node: "w-1", unschedulable: true, tag: TAG },
     { op: "etcd.deletePrefix", prefix: "/firedrill/x/" },
     { op: "member.start", member: "cp-1", joining: true },
     { op: "member.pause", member: "cp-1" },
@@ -61,6 +61,16 @@ test("an order is kept on one node, and over several it is not left to nodes tha
     "cp-1": ["dm_stop etcd.yaml etcd kill", `dm_bring_back ${TAG}`, "release_manifest etcd.yaml", "dm_await etcd"],
   });
   expect(compile(...back("cp-1"), ...back("cp-2"))).toBeNull();
+});
+
+test("old data comes back on several nodes only after each has waited for the others to stop", () => {
+  const members = ["cp-1", "cp-2"];
+  const scripts = compile(
+    ...members.map((member): Op => ({ op: "member.stop", member, how: "kill" })),
+    ...members.map((member): Op => ({ op: "data.bringBack", member, tag: TAG })),
+    ...members.map((member): Op => ({ op: "member.start", member })),
+  );
+  expect(scripts?.["cp-1"]).toEqual([`dm_watch_members ${machines[1]?.address}:2380`, "dm_stop etcd.yaml etcd kill", "dm_await_members", `dm_rewind dm_bring_back ${TAG}`, "release_manifest etcd.yaml", "dm_await etcd"]);
 });
 
 test("nothing but names gets into a script", () => {
@@ -97,6 +107,13 @@ test("it fires once, and writes down what it did", () => {
   rmSync(own("log"));
   fire([release]);
   expect(existsSync(own("log"))).toBe(false);
+});
+
+test("one that a reboot cut short starts over", () => {
+  writeFileSync(own("firing"), "1");
+  writeFileSync(join(root, "etc/firedrill/held/etcd.yaml"), "original");
+  fire([release]);
+  expect([existsSync(join(root, "etc/manifests/etcd.yaml")), existsSync(own("fired"))]).toEqual([true, true]);
 });
 
 test("one that was taken back does nothing", () => {

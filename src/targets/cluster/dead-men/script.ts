@@ -1,35 +1,57 @@
-// A dead-man's operations as a shell script for each node they concern: it runs there without us, without the network and without the API.
+// A dead-man's operations as a shell script for each node they concern: it runs there without us.
 
 import { errorOf } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeSetup } from "../look/scan.ts";
-import type { NodeCall } from "../operations/family.ts";
+import type { NodeCall, NodeWork } from "../operations/family.ts";
 import type { ClusterOperations } from "../operations/index.ts";
 import { deadManFunctions } from "./functions.ts";
 
 /**
- * What each node would do. Null when a node cannot do it by itself: it needs the API, power or another node, or depends on an order between nodes,
- * which scripts that know nothing of one another do not keep.
+ * What each node would do. Null when a node cannot do it by itself: it needs etcd's API, power or another node, or depends on an order between nodes,
+ * which scripts that know nothing of one another do not keep. The one order that they do keep is in rewind-functions.ts.
  */
 export function compileOps(
   ops: readonly Op[],
   operations: Pick<ClusterOperations, "deadMan">,
 ): ReadonlyMap<string, readonly NodeCall[]> | null {
-  const calls: NodeCall[] = [];
-  const after: NodeCall[] = [];
-  let inOrder = false;
-  for (const op of ops) {
-    const work = operations.deadMan(op);
-    if (work === null) return null;
-    calls.push(...work.calls);
-    after.push(...(work.waits ?? []));
-    inOrder ||= work.ordered === true;
-  }
-  const nodes = new Map<string, NodeCall[]>();
-  for (const call of [...calls, ...after]) nodes.set(call.node, [...(nodes.get(call.node) ?? []), call]);
-  if (nodes.size === 0 || (inOrder && nodes.size > 1)) return null;
-  return nodes;
+  const works = ops.map(operations.deadMan);
+  if (!works.every((work) => work !== null)) return null;
+  const nodes = [...new Set(works.flatMap(({ calls }) => calls.map(({ node }) => node)))];
+  const calls =
+    nodes.length > 1 && works.some(({ ordered }) => ordered) ? rewindTogether(works, nodes) : works.flatMap((work) => work.calls);
+  if (nodes.length === 0 || calls === null) return null;
+  const all = [...calls, ...works.flatMap(({ waits }) => waits ?? [])];
+  return new Map(nodes.map((node) => [node, all.filter((call) => call.node === node)]));
+}
+
+/** Null unless the order is: stop everything, bring data back, start. */
+function rewindTogether(works: readonly NodeWork[], nodes: readonly string[]): readonly NodeCall[] | null {
+  const first = works.findIndex(({ rewinds }) => rewinds !== undefined);
+  const [stops, rest] = [works.slice(0, first), works.slice(first)];
+  if (first === -1 || stops.some(({ ordered }) => !ordered) || rest.some(({ ordered, rewinds }) => ordered && rewinds === undefined))
+    return null;
+  const members = works.flatMap(({ rewinds }) => rewinds ?? []);
+  const watch = (node: string): NodeCall => {
+    const others = members.filter(({ machine }) => machine.name !== node);
+    // A firewall may open the peer port to members only, and the client port to API servers only.
+    const urls = others.map(({ peerUrl, clientUrl }) => (others.length < members.length ? peerUrl : clientUrl));
+    return { node, what: "watch etcd", argv: ["dm_watch_members", ...urls.map(hostAndPort)] };
+  };
+  return [
+    ...nodes.map(watch),
+    ...stops.flatMap(({ calls }) => calls),
+    ...nodes.map((node) => ({ node, what: "wait for all of etcd to stop", argv: ["dm_await_members"] })),
+    ...rest.flatMap(({ calls, rewinds }) =>
+      rewinds === undefined ? calls : calls.map((call) => ({ ...call, argv: ["dm_rewind", ...call.argv] })),
+    ),
+  ];
+}
+
+function hostAndPort(url: string): string {
+  const { hostname, port, protocol } = new URL(url);
+  return `${hostname.replace(/[[\]]/g, "")}:${port || (protocol === "https:" ? 443 : 80)}`;
 }
 
 export interface NodeScript {

@@ -7,7 +7,7 @@ import type { Json } from "../../../util/json.ts";
 import type { KubeOp } from "../../kube/ops.ts";
 import type { ControlPlaneRole } from "../../layouts/processes.ts";
 import type { OpEntry } from "../../tools/op-table.ts";
-import type { NodeScan } from "../context.ts";
+import type { ClusterContext, ClusterMember, NodeScan } from "../context.ts";
 
 /** The operations of a family of core/operations, without those that only call the Kubernetes API. */
 export type NamesOf<Operations extends readonly { readonly name: Op["op"] }[]> = Exclude<Operations[number]["name"], KubeOp["op"]>;
@@ -26,7 +26,7 @@ export interface Family<K extends Op["op"] = never> {
 }
 
 export interface ClusterEntry<O extends Op> extends OpEntry<O> {
-  /** What nodes do for it without the runner. Null when it takes an API, power or another node. */
+  /** What nodes do for it without the runner. Null when it takes etcd's API, power or another node. */
   readonly deadMan: (op: O) => NodeWork | null;
 }
 
@@ -43,6 +43,16 @@ export interface NodeWork {
   readonly waits?: readonly NodeCall[];
   /** It must keep its place among the operations on other nodes. */
   readonly ordered?: true;
+  /** Each node makes the same call, and one that succeeds is enough. */
+  readonly anyNode?: true;
+  /** The member whose old data it brings back, which has to wait until all such members are down. */
+  readonly rewinds?: ClusterMember;
+}
+
+/** Has each control plane node call one of the functions in dead-men/api-functions.ts. */
+export function byControlPlane({ machines }: Pick<ClusterContext, "machines">, op: Op, argv: readonly string[]): NodeWork {
+  const nodes = machines.filter(({ controlPlane }) => controlPlane);
+  return { calls: nodes.map(({ name }) => ({ node: name, what: op.op, argv: ["dm_api", ...argv] })), anyNode: true };
 }
 
 /** For an operation that no node can do alone. */

@@ -1,15 +1,18 @@
 // Operations that touch no node: they go through etcd's API or Kubernetes', or run beside the runner, as on any target.
 
 import { errorOf } from "../../../core/errors.ts";
+import { floodName } from "../../../core/flood.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
-import { factsOf, type Op } from "../../../core/operations/index.ts";
+import { factsOf, type Op, type OpOf } from "../../../core/operations/index.ts";
+import { deadWebhookName } from "../../../core/webhooks.ts";
 import { say } from "../../../text/say.ts";
 import { etcdOps } from "../../etcd/ops.ts";
 import { kubeOps } from "../../kube/ops.ts";
+import { FLOOD_RESOURCES } from "../../kube/ops-flood.ts";
 import { hatchOps } from "../../tools/hatch-ops.ts";
 import { needsNothing, type OpEntry, type OpTable, wholeFamily } from "../../tools/op-table.ts";
 import { type ClusterContext, kubeOf } from "../context.ts";
-import { byGuardian, type Family, type NodeWork, type Perform, skipped } from "./family.ts";
+import { byControlPlane, byGuardian, type Family, type NodeWork, type Perform, skipped } from "./family.ts";
 
 /** A backup is booted where no cluster is. */
 const elsewhere: OpEntry<Op> = {
@@ -22,7 +25,7 @@ const elsewhere: OpEntry<Op> = {
 
 export function sharedOperations(context: ClusterContext, perform: Perform) {
   const { clients, look, memberOf } = context;
-  return offNode({
+  return offNode(context, {
     ...etcdOps(() => ({ clients, look, peerUrl: (member) => memberOf(member).peerUrl, perform })),
     ...kubeOps(() => ({ kube: kubeOf(context), connection: context.connection().kube })),
     ...hatchOps(context),
@@ -30,9 +33,27 @@ export function sharedOperations(context: ClusterContext, perform: Perform) {
   });
 }
 
-/** A node's dead-man skips the waits among them, and can do none of the others. */
-function offNode<Name extends Op["op"]>(table: Pick<OpTable, Name>): Family<Name>["operations"] {
-  const deadMan = (op: Op): NodeWork | null => (factsOf(op).role === "wait" ? skipped() : byGuardian());
+type ShellCall<O> = (op: O) => readonly string[] | null;
+
+/** The undos that a control plane node does with kubectl. Null for the same operation as a fault. */
+const BY_KUBECTL: { readonly [Name in Op["op"]]?: ShellCall<OpOf<Name>> } = {
+  "kube.cordon": ({ node, unschedulable, tag }) => (unschedulable ? null : ["dm_uncordon", node, tag]),
+  "kube.scale": ({ namespace, resource, name, replicas, tag }) =>
+    tag === null ? ["dm_scale_back", namespace, resource, name, String(replicas)] : null,
+  "kube.labelNode": ({ node, tag, key, value }) =>
+    value === null ? null : ["dm_label_back", node, tag, key, ...(value === "" ? [] : [value])],
+  "kube.removeWebhook": ({ tag }) => ["dm_delete", deadWebhookName(tag), "validatingwebhookconfigurations"],
+  "kube.openWebhooks": ({ resource, name, tag, webhooks }) => ["dm_open_webhooks", resource, name, tag, webhooks.join(" ")],
+  "kube.closeWebhooks": ({ resource, name }) => ["dm_close_webhooks", resource, name],
+  "kube.endFlood": ({ tag }) => ["dm_delete", floodName(tag), ...FLOOD_RESOURCES],
+};
+
+function offNode<Name extends Op["op"]>(context: ClusterContext, table: Pick<OpTable, Name>): Family<Name>["operations"] {
+  const deadMan = (op: Op): NodeWork | null => {
+    if (factsOf(op).role === "wait") return skipped();
+    const argv = (BY_KUBECTL[op.op] as ShellCall<Op> | undefined)?.(op) ?? null;
+    return argv === null ? byGuardian() : byControlPlane(context, op, argv);
+  };
   const entries = Object.entries<object>(table).map(([name, entry]) => [name, { ...entry, deadMan }]);
   return Object.fromEntries(entries) as Family<Name>["operations"];
 }

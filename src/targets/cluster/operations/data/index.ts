@@ -66,7 +66,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
             ["mv", `${aside}/member`, data],
           ]),
         needs: needsNothing,
-        deadMan: (op) => onNode(op, "dm_bring_back"),
+        deadMan: (op) => ({ ...onNode(op, "dm_bring_back"), rewinds: memberOf(op.member) }),
       },
       "data.discardAside": {
         // It doesn't touch the folder in use, and is done when the drill is over and members run again.

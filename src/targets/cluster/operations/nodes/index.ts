@@ -13,7 +13,7 @@ import { poll } from "../../../../util/poll.ts";
 import { retryingCall } from "../../../kube/ops-retry.ts";
 import { needsNothing } from "../../../tools/op-table.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
-import { byGuardian, type Family, type NamesOf } from "../family.ts";
+import { byControlPlane, byGuardian, type Family, type NamesOf } from "../family.ts";
 
 type FenceOp = OpOf<"node.fence" | "node.unfence">;
 
@@ -37,7 +37,7 @@ export function nodeFamily(context: ClusterContext): Family<NamesOf<typeof nodeO
         perform: (op, signal) => unfence(op, kubeOf(context), signal),
         describe: ({ node, tag }) => `PATCH nodes/${node} once it is ready: taint ${OUT_OF_SERVICE}=${tag}:NoExecute removed`,
         needs: needsNothing,
-        deadMan: byGuardian,
+        deadMan: (op) => byControlPlane(context, op, ["dm_unfence", op.node, op.tag]),
       },
     },
   };

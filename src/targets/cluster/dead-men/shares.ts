@@ -1,0 +1,78 @@
+// How an undo is shared between the nodes' timers and the guardian. The plan prints this, and arming follows it.
+
+import { FiredrillError } from "../../../core/errors.ts";
+import { factsOf, type Op, rewindsEtcd } from "../../../core/operations/index.ts";
+import type { AutoUndo } from "../../../core/plan.ts";
+import type { Places } from "../context.ts";
+import type { NodeCall } from "../operations/family.ts";
+import type { ClusterOperations } from "../operations/index.ts";
+import { kubectlFunction } from "./api-functions.ts";
+import { SET_PATH } from "./functions.ts";
+import { compileOps } from "./script.ts";
+
+export interface Shares {
+  readonly scripts: ReadonlyMap<string, readonly NodeCall[]>;
+  /** What the scripts stand for. */
+  readonly onNodes: readonly Op[];
+  readonly guardian: readonly Op[];
+  /** The scripts are all the same, and one is enough. */
+  readonly anyNode: boolean;
+  readonly lacks?: string;
+}
+
+const ASK_MS = 30_000;
+
+/** `tryApi` also tries the nodes' credentials, which only makes sense while no fault is in. */
+export async function shareUndo(
+  ops: readonly Op[],
+  { layout, machineOf }: Places,
+  operations: Pick<ClusterOperations, "deadMan">,
+  { tryApi }: { readonly tryApi: boolean },
+  signal: AbortSignal,
+): Promise<Shares> {
+  const guardianAlone: Shares = { scripts: new Map(), onNodes: [], guardian: ops, anyNode: false };
+  const whereItWorks = async (scripts: Shares["scripts"], check: string): Promise<Shares["scripts"]> => {
+    const works = async (node: string): Promise<boolean> => {
+      try {
+        return (
+          (await machineOf(node).access.script(`(${SET_PATH}\n${check}) >/dev/null`, [], { timeoutMs: ASK_MS }, signal)).exitCode === 0
+        );
+      } catch (error) {
+        if (signal.aborted || !(error instanceof FiredrillError)) throw error;
+        return false;
+      }
+    };
+    const answers = await Promise.all([...scripts.keys()].map(works));
+    return new Map([...scripts].filter((_script, index) => answers[index]));
+  };
+
+  const byApi = ops.filter((op) => operations.deadMan(op)?.anyNode === true);
+  if (byApi.length > 0) {
+    const [kubeconfig] = layout.paths.adminKubeconfigs;
+    const check = tryApi
+      ? `${kubectlFunction(layout)}\ndm_kubectl get --raw '/api/v1/nodes?limit=1'`
+      : `command -v kubectl && [ -r ${kubeconfig} ]`;
+    const scripts = await whereItWorks(compileOps(byApi, operations) ?? new Map(), check);
+    if (scripts.size === 0) return { ...guardianAlone, lacks: `SSH access, kubectl and a working ${kubeconfig} on the control plane` };
+    return { scripts, onNodes: byApi, guardian: ops, anyNode: true };
+  }
+
+  const scripts = compileOps(
+    ops.filter((op) => !isOffline(op)),
+    operations,
+  );
+  if (scripts === null) return guardianAlone;
+  if (scripts.size > 1 && rewindsEtcd(ops) && (await whereItWorks(scripts, "timeout 20 bash -c :")).size < scripts.size)
+    return { ...guardianAlone, lacks: "to be reachable, and to have bash and timeout" };
+  return { scripts, onNodes: ops, guardian: ops.filter(isOffline), anyNode: false };
+}
+
+export function whoUndoes({ scripts, onNodes, guardian, lacks }: Shares): AutoUndo {
+  const left = guardian.filter((op) => !onNodes.includes(op) && !isOffline(op) && factsOf(op).role !== "wait");
+  return { nodes: [...scripts.keys()], guardian: [...new Set(left.map(({ op }) => op))], ...(lacks === undefined ? {} : { lacks }) };
+}
+
+/** It only touches files on the runner's machine. */
+function isOffline(op: Op): boolean {
+  return factsOf(op).role === "offline";
+}

@@ -1,0 +1,103 @@
+// Who undoes each drill on a cluster of machines when the runner is gone. docs/real-clusters.md has the same list for users.
+import { expect, test } from "vitest";
+import type { AutoUndo, Plan, PlannedStep } from "../src/core/plan.ts";
+import { renderPlan } from "../src/report/plan-text.ts";
+import { planDigest } from "../src/runner/plan.ts";
+import { clusterDeadMen } from "../src/targets/cluster/dead-men/dead-men.ts";
+import { kubeadmPlaces, operationsOn } from "./support/cluster-places.ts";
+import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";
+import { fakeNode } from "./support/fake-node.ts";
+import { lookAt, memoryTarget } from "./support/memory-target.ts";
+
+const never = new AbortController().signal;
+
+async function whoUndoes({ drill, params }: ContractCase): Promise<string> {
+  const target = memoryTarget({ kubernetes: "kubeadm" });
+  const data = [...target.cluster.members.values()][0]?.data;
+  if (data != null) target.cluster.files.set("/fake/given.db", data);
+  const bound = drill.bind(params);
+  const { undo } = bound.plan(await bound.prepare(lookAt(target)));
+  const machines = ((await target.look(never)).machines ?? []).map(({ name, controlPlane }) => fakeNode(name, { controlPlane }));
+  const { nodes, guardian } = await clusterDeadMen({ ...kubeadmPlaces(machines), dir: "" }, operationsOn(machines), null).who(undo, never);
+  if (guardian.length === 0) return nodes.length === 0 ? "nothing to undo on the cluster" : "nodes";
+  return nodes.length === 0 ? "not the nodes" : "nodes in part";
+}
+
+test("who undoes each drill", async () => {
+  const found: Record<string, string[]> = {};
+  for (const [, each] of CONTRACT_CASES.filter(([, { kubernetes, before }]) => kubernetes === "kubeadm" && before.length === 0)) {
+    const who = await whoUndoes(each);
+    found[who] = [...new Set([...(found[who] ?? []), each.drill.id])];
+  }
+  expect(found).toMatchInlineSnapshot(`
+    {
+      "nodes": [
+        "api-overload",
+        "apiserver-kill",
+        "apiserver-pause",
+        "certificate-expiry",
+        "certificate-renewal",
+        "controller-manager-failover",
+        "coredns-outage",
+        "etcd-delay",
+        "etcd-force-new-cluster",
+        "etcd-member-crash",
+        "etcd-member-pause",
+        "etcd-member-stop",
+        "etcd-partition",
+        "etcd-quorum-loss",
+        "etcd-snapshot-restore",
+        "kubelet-stop",
+        "network-partition",
+        "network-service-restart",
+        "node-drain",
+        "node-label-remove",
+        "node-offline",
+        "scheduler-failover",
+        "webhook-outage",
+      ],
+      "nodes in part": [
+        "node-lost-with-volumes",
+        "upgrade-rehearsal",
+      ],
+      "not the nodes": [
+        "cold-start",
+        "command",
+        "etcd-corrupt-member",
+        "etcd-member-replace",
+        "etcd-nospace",
+        "manual",
+        "namespace-delete",
+        "node-lost-with-volumes",
+        "node-offline",
+        "node-reboot",
+      ],
+      "nothing to undo on the cluster": [
+        "backup-rehearsal",
+        "container-kill",
+        "etcd-compact",
+        "etcd-defrag",
+        "etcd-leader-move",
+        "etcd-snapshot",
+        "pod-kill",
+      ],
+    }
+  `);
+});
+
+function planWith(autoUndo?: AutoUndo): Plan {
+  const step: PlannedStep = {
+    id: "s1", name: "a", kind: "drill", drill: "a", with: null, victims: [], holdMs: 0, deadlineMs: 1000, breaks: [], recovers: [], undo: ["back"], undoes: null, blastRadius: "none",
+    ...(autoUndo && { autoUndo }),
+  };
+  const target = { type: "cluster", fingerprint: "f", throwAway: false, members: [] };
+  return { playbook: { name: "a", sha256: "" }, parameters: {}, target, seed: 1, steps: [step] };
+}
+
+test("the plan says so, outside its digest", async () => {
+  const facts = await memoryTarget().facts(never);
+  const [byNodes, byGuardian] = [planWith({ nodes: ["cp-1"], guardian: [] }), planWith({ nodes: [], guardian: ["node.power"] })];
+  expect(renderPlan(byNodes, "", [], facts)).toContain("a timer on cp-1 undoes it at the deadline, without this machine");
+  expect(renderPlan(byGuardian, "", [], facts)).toContain("NEEDS THIS MACHINE: a guardian process here runs node.power");
+  expect(planDigest(byNodes)).toBe(planDigest(planWith()));
+});
