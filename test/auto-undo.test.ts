@@ -58,7 +58,6 @@ test("who undoes each drill", async () => {
       ],
       "nodes in part": [
         "node-lost-with-volumes",
-        "upgrade-rehearsal",
       ],
       "not the nodes": [
         "cold-start",
@@ -71,6 +70,7 @@ test("who undoes each drill", async () => {
         "node-lost-with-volumes",
         "node-offline",
         "node-reboot",
+        "upgrade-rehearsal",
       ],
       "nothing to undo on the cluster": [
         "backup-rehearsal",
@@ -87,7 +87,19 @@ test("who undoes each drill", async () => {
 
 function planWith(autoUndo?: AutoUndo): Plan {
   const step: PlannedStep = {
-    id: "s1", name: "a", kind: "drill", drill: "a", with: null, victims: [], holdMs: 0, deadlineMs: 1000, breaks: [], recovers: [], undo: ["back"], undoes: null, blastRadius: "none",
+    id: "s1",
+    name: "a",
+    kind: "drill",
+    drill: "a",
+    with: null,
+    victims: [],
+    holdMs: 0,
+    deadlineMs: 1000,
+    breaks: [],
+    recovers: [],
+    undo: ["back"],
+    undoes: null,
+    blastRadius: "none",
     ...(autoUndo && { autoUndo }),
   };
   const target = { type: "cluster", fingerprint: "f", throwAway: false, members: [] };

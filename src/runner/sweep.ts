@@ -4,6 +4,7 @@ import { errorOf, errorText } from "../core/errors.ts";
 import type { RunEvent } from "../core/event.ts";
 import type { Webhook } from "../core/notice.ts";
 import type { Op } from "../core/operations/index.ts";
+import { rewindsEtcd } from "../core/operations/index.ts";
 import { damageIn, type Residue, type Target } from "../core/target.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
@@ -50,6 +51,10 @@ export async function sweepTarget(target: Target, run: string | null, options: R
   // Before anything is put back through the API, in vain.
   await mending.apiServers();
   for (const deadMan of (await target.deadMen(budget.signal)).toReversed()) {
+    if (deadMan.state === "armed" && rewindsEtcd(deadMan.ops)) {
+      // Postponed, or the nodes could move etcd's data while this process does.
+      await target.armDeadMan({ id: deadMan.id, ops: deadMan.ops, afterMs: SWEEP_BUDGET_MS }, budget.signal).catch(() => undefined);
+    }
     // One that fires just now is waited for by taking it back; what it leaves undone is found by looking.
     if (deadMan.state === "armed" || deadMan.state === "failed") await mending.perform(say`recorded undo of ${deadMan.id}`, deadMan.ops);
     await target.disarmDeadMan(deadMan.id, budget.signal);

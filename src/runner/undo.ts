@@ -3,7 +3,7 @@
 
 import { errorText } from "../core/errors.ts";
 import type { RunEvent, StepIntent } from "../core/event.ts";
-import { factsOf, type Op, subjectOf } from "../core/operations/index.ts";
+import { factsOf, type Op, rewindsEtcd, subjectOf } from "../core/operations/index.ts";
 import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../core/operations/undone.ts";
 import { type FromMessage, recorded } from "../core/recorded.ts";
 import type { DeadManState, Residue } from "../core/target.ts";
@@ -12,6 +12,7 @@ import { joinTexts } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { type ActContext, appendIfPossible, performOpsStubbornly } from "./acts.ts";
+import { readJournal } from "./journal.ts";
 
 /** Undo's own time where its drill says nothing, ms: it never inherits the deadline or the signal that may be the reason for undoing. */
 export const UNDO_BUDGET_MS = 180_000;
@@ -53,8 +54,25 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
       ? { verified: true, ...recorded("because", say`looked: everything recorded is as it was`) }
       : { verified: false, ...recorded("because", joinTexts(problems, ";")) };
   appendIfPossible(context.journal, { type: "step.undone", data: { step: intent.step, ...undone, startedAtMs } });
+  warnOfStaleWatchers(context, intent);
   if (undone.verified) await disarm(context, run, intent.step, fired, budget.signal);
   return undone;
+}
+
+/** The undo restarts the control plane. Whatever else has seen the newer revisions waits for still newer ones, and no plan covers restarting it. */
+function warnOfStaleWatchers({ target, journal }: ActContext, { step, name, undo }: StepIntent): void {
+  if (target.kube === null || !rewindsEtcd(undo) || !recoveryBegan(journal.file, step)) return;
+  const text = say`undoing "${name}" took etcd back to older data, so clients that saw the newer data may miss changes. Restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`;
+  appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...recorded("text", text) } });
+}
+
+/** True also when the journal cannot tell. */
+function recoveryBegan(file: string, step: string): boolean {
+  try {
+    return readJournal(file).events.some((event) => event.type === "act" && event.data.step === step && event.data.phase === "recover");
+  } catch {
+    return true;
+  }
 }
 
 /** The timer must not fire into the middle of an undo, but stay in case this process dies now. Gives whether it had fired. */

@@ -70,7 +70,14 @@ test("old data comes back on several nodes only after each has waited for the ot
     ...members.map((member): Op => ({ op: "data.bringBack", member, tag: TAG })),
     ...members.map((member): Op => ({ op: "member.start", member })),
   );
-  expect(scripts?.["cp-1"]).toEqual([`dm_watch_members ${machines[1]?.address}:2380`, "dm_stop etcd.yaml etcd kill", "dm_await_members", `dm_rewind dm_bring_back ${TAG}`, "release_manifest etcd.yaml", "dm_await etcd"]);
+  expect(scripts?.["cp-1"]).toEqual([
+    `dm_watch_members ${machines[1]?.address}:2380`,
+    "dm_stop etcd.yaml etcd kill",
+    "dm_await_members",
+    `dm_rewind dm_bring_back ${TAG}`,
+    "release_manifest etcd.yaml",
+    "dm_await etcd",
+  ]);
 });
 
 test("nothing but names gets into a script", () => {

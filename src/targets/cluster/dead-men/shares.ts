@@ -48,6 +48,9 @@ export async function shareUndo(
 
   const byApi = ops.filter((op) => operations.deadMan(op)?.anyNode === true);
   if (byApi.length > 0) {
+    // A machine that stays off gets no pods, but one that is half upgraded must stay cordoned.
+    const rest = ops.filter((op) => !byApi.includes(op)).map(factsOf);
+    if (rest.some(({ role, undone }) => role !== "wait" && undone?.place !== "power")) return guardianAlone;
     const [kubeconfig] = layout.paths.adminKubeconfigs;
     const check = tryApi
       ? `${kubectlFunction(layout)}\ndm_kubectl get --raw '/api/v1/nodes?limit=1'`
