@@ -22,8 +22,8 @@ const RULES: Readonly<Record<string, Rule>> = {
   text: { folders: [], packages: [], node: false },
   measure: { folders: ["core", "text", "util"], packages: [], node: false },
   probes: { folders: ["core", "text", "util", "targets/etcd", "targets/kube"], packages: ["zod"], node: true },
-  "targets/tools": { folders: ["core", "text", "util"], packages: ["execa", "hpagent", "socks-proxy-agent", "zod"], node: true },
-  "targets/backups": { folders: ["core", "text", "util", "targets/tools", "targets/kube"], packages: [], node: true },
+  "targets/tools": { folders: ["core", "text", "util"], packages: ["execa", "tar", "hpagent", "socks-proxy-agent", "zod"], node: true },
+  "targets/backups": { folders: ["core", "text", "util", "targets/tools", "targets/etcd", "targets/kube"], packages: [], node: true },
   "targets/etcd": { folders: ["core", "text", "util", "targets/tools"], packages: ["etcd3", "cockatiel", "@grpc/grpc-js"], node: true },
   "targets/kube": {
     folders: ["core", "text", "util", "targets/tools"],
@@ -54,10 +54,10 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   targets: { folders: ["core", "text", "targets/local", "targets/kind", "targets/profile", "targets/cluster"], packages: [], node: true },
   report: { folders: ["core", "text", "util", "measure"], packages: ["listr2"], node: true },
-  alarms: { folders: ["core", "report", "text", "util"], packages: ["zod"], node: true },
+  alarms: { folders: ["core", "report", "text", "util"], packages: ["yaml", "zod"], node: true },
   runner: { folders: ["alarms", "core", "text", "util", "measure", "probes"], packages: [], node: true },
   readiness: { folders: ["core", "playbook", "text", "util"], packages: ["zod"], node: false },
-  evidence: { folders: ["core", "text", "util", "measure", "report", "runner", "targets/tools"], packages: ["zod", "tar"], node: true },
+  evidence: { folders: ["core", "text", "util", "measure", "report", "runner", "targets/tools"], packages: ["zod"], node: true },
   cli: {
     folders: [
       "core",
@@ -89,7 +89,7 @@ const SOLE: Readonly<Record<string, string>> = {
   listr2: "report/progress-tty.ts",
   execa: "targets/tools/exec.ts",
   "ical.js": "targets/profile/calendar.ts",
-  tar: "evidence/pack/tarball.ts",
+  tar: "targets/tools/tar.ts",
   "@kubernetes/client-node": "targets/kube/auth-provider.ts",
   "js-yaml": "targets/kube/kubeconfig-files.ts",
 };

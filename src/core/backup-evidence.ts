@@ -33,6 +33,8 @@ export type BackupContents = z.output<typeof contents>;
 const schema = z.object({
   /** What was read: a file's whole path, or an object's address. */
   source: z.string(),
+  /** Newer files at its place that were not taken. */
+  skipped: z.array(z.string()).default([]),
   /** When the file was last written, RFC 3339; null when it was not found. */
   takenAt: z.string().nullable(),
   /** Of the snapshot, unpacked. */

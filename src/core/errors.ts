@@ -29,7 +29,8 @@ export const ERROR_CODES = {
   LINE_ENDINGS_CHANGED: "A journal or ledger was converted to CRLF, so its digests cannot be checked.",
   LEFT_BROKEN: "Something a drill broke could not be put back.",
   SNAPSHOT_INVALID: "A snapshot fails a step of the verify ladder.",
-  BACKUP_UNREACHABLE: "A bucket or volume claim that should hold a backup refuses, does not answer, or cannot be read.",
+  BACKUP_UNREACHABLE:
+    "Firedrill could not look into a backup: it is encrypted or unreadable, or its bucket or volume claim refuses or does not answer.",
   ETCD_CALL_FAILED: "An etcd API call failed.",
   KUBE_CALL_FAILED: "A Kubernetes API call failed.",
   KUBE_FORBIDDEN: "The Kubernetes API refused a call for want of a permission (RBAC).",

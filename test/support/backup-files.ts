@@ -1,6 +1,8 @@
 // Small files as backup jobs leave them. The "database" is a first page that says it is one, and nothing behind it that etcd would read.
+
 import { createHash } from "node:crypto";
 import * as zlib from "node:zlib";
+import { Header } from "tar";
 
 /** A database file with its pages, without the checksum of a snapshot. */
 export function databaseFile(pages = 8): Buffer {
@@ -42,4 +44,13 @@ export function zipOf(files: Readonly<Record<string, Buffer>>, { stored = false 
   end.writeUInt32LE(Buffer.concat(directory).length, 8);
   end.writeUInt32LE(at, 12);
   return Buffer.concat([...parts, ...directory, Buffer.from("PK\x05\x06", "latin1"), end]);
+}
+
+export function tarOf(files: Readonly<Record<string, Buffer>>): Buffer {
+  const blocks = Object.entries(files).flatMap(([path, content]) => {
+    const header = Buffer.alloc(512);
+    new Header({ path, size: content.length, type: "File", mode: 0o600 }).encode(header);
+    return [header, content, Buffer.alloc((512 - (content.length % 512)) % 512)];
+  });
+  return Buffer.concat([...blocks, Buffer.alloc(1024)]);
 }

@@ -23,7 +23,7 @@ export const help: CommandHelp = {
   name: "rehearse-backup",
   usage: "[options] BACKUP",
   details:
-    "BACKUP is an etcd snapshot, also compressed (gzip, zip, zstd), or a folder, of which the newest snapshot is taken: /var/backups (kubespray),\n" +
+    "BACKUP is an etcd snapshot, also packed (gzip, zip, zstd, tar), or a folder, of which the newest snapshot is taken: /var/backups (kubespray),\n" +
     "/var/lib/rancher/k3s/server/db/snapshots (k3s), /var/lib/rancher/rke2/server/db/snapshots (RKE2). Or s3://BUCKET/KEY, or s3://BUCKET/PREFIX/\n" +
     "for the newest there, with the AWS_… variables and files that other clients read. Or pvc://NAMESPACE/CLAIM/PATH, in a PersistentVolumeClaim.\n" +
     "It is only read. A copy boots alone on 127.0.0.1, with no way to the cluster it came from, and is deleted after. Leaves a report and a line in\n" +
@@ -75,7 +75,7 @@ export const help: CommandHelp = {
     [0, "the backup restores"],
     [1, "it does not, or not in time; the report says why"],
     [2, "there is no such backup, or the command line is wrong"],
-    [3, "it could not be told: Secrets without their key, a bucket that refuses, no etcd"],
+    [3, "it could not be told: an encrypted or unreadable file, Secrets without their key, a bucket that refuses, no etcd"],
     [5, "refused before anything was copied: no room, no kube-apiserver"],
     [130, "interrupted; the copy is deleted"],
   ],
@@ -129,7 +129,7 @@ async function backupNamed(io: Io, name: string): Promise<string> {
     await findBackup(backup, io.env, io.interrupted);
     return backup;
   } catch (error) {
-    if (!(error instanceof FiredrillError)) throw error;
+    if (!(error instanceof FiredrillError) || error.code !== "SNAPSHOT_INVALID") throw error;
     throw errorAs("USAGE", error);
   }
 }

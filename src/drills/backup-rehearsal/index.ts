@@ -28,7 +28,7 @@ export const backupRehearsal = defineDrill({
       })
       .meta({ examples: ["/var/backups/etcd"] })
       .describe(
-        "The backup by its whole path: a file, also compressed (gzip, zip, zstd), or a folder, of which the newest snapshot is taken. Or s3://BUCKET/KEY, or s3://BUCKET/PREFIX/ for the newest there. Or pvc://NAMESPACE/CLAIM/PATH, in a PersistentVolumeClaim.",
+        "The backup by its whole path: a file, also compressed (gzip, zip, zstd) or in a tar or zip archive, or a folder, of which the newest snapshot is taken. Or s3://BUCKET/KEY, or s3://BUCKET/PREFIX/ for the newest there. Or pvc://NAMESPACE/CLAIM/PATH, in a PersistentVolumeClaim.",
       ),
     volume: volumeAccess.optional().describe("How a PersistentVolumeClaim is read; for pvc:// alone."),
     apiServer: z

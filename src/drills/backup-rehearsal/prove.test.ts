@@ -16,6 +16,7 @@ const contents: BackupContents = {
 };
 const found: BackupEvidence = {
   source: "/b.db",
+  skipped: [],
   takenAt: null,
   sizeBytes: 1,
   sha256: "a",

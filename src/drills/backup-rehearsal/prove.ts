@@ -1,7 +1,9 @@
 // What a rehearsal shows: that the backup restores, that it does not, or that nobody can tell yet.
+
 import { type BackupContents, type BackupEvidence, type Comparison, differences } from "../../core/backup-evidence.ts";
 import type { Proof } from "../../core/drill.ts";
 import { inOne, recorded } from "../../core/recorded.ts";
+import { some } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -25,7 +27,8 @@ export function proveRestored(found: BackupEvidence, wanted: Wanted): Proof {
     return failed(say`the backup restores, but is served after ${time}, and the limit is ${formatDuration(wanted.within)}`, null);
   const server: Text = kubernetes === null ? "etcd" : say`an API server`;
   const restores: Message = say`the backup restores: ${keys ?? 0} keys at revision ${revision ?? 0}, served by ${server} after ${time}`;
-  return { proved: true, ...recorded("because", restores) };
+  const skipped = say`skipped newer files that show no snapshot: ${some(found.skipped)}`;
+  return { proved: true, ...recorded("because", found.skipped.length === 0 ? restores : inOne(restores, skipped)) };
 }
 
 /** A webhook that converts objects ran in the cluster, and does not in a rehearsal. */

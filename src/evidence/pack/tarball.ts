@@ -1,6 +1,6 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
-import { create } from "tar";
+import { createTarball } from "../../targets/tools/tar.ts";
 import { filesBelow } from "./files.ts";
 
 /**
@@ -11,18 +11,5 @@ export function writeTarball(folder: string, file: string, top: string, mtime: D
   const files = [...filesBelow(folder)];
   // A journal is its owner's alone where it was written; in a pack it is for whoever gets the pack. The folder is our own copy.
   for (const name of files) chmodSync(join(folder, name), 0o644);
-  create(
-    {
-      file,
-      cwd: folder,
-      sync: true,
-      prefix: top,
-      portable: true,
-      noDirRecurse: true,
-      strict: true,
-      mtime,
-      gzip: { level: 9, portable: true },
-    },
-    files,
-  );
+  createTarball({ file, cwd: folder, prefix: top, mtime }, files);
 }

@@ -14,6 +14,10 @@ export interface BucketAccess {
   readonly region: string;
   /** Null: Amazon's. */
   readonly endpoint: string | null;
+  /** "virtual", "path" or "auto". */
+  readonly addressingStyle: string;
+  /** Null: this machine's certificate authorities. */
+  readonly ca: Buffer | null;
 }
 
 type Section = Readonly<Record<string, string>>;
@@ -24,12 +28,21 @@ export function bucketAccess(env: Env): BucketAccess {
   const home = said("HOME") ?? "";
   const profile = said("AWS_PROFILE") ?? "default";
   const shared = sectionOf(said("AWS_SHARED_CREDENTIALS_FILE") ?? join(home, ".aws", "credentials"), [profile]);
-  const config = sectionOf(said("AWS_CONFIG_FILE") ?? join(home, ".aws", "config"), [`profile ${profile}`, profile]);
+  const configFile = said("AWS_CONFIG_FILE") ?? join(home, ".aws", "config");
+  const config = sectionOf(configFile, [`profile ${profile}`, profile]);
   const settings = { ...config, ...shared };
+  const services = sectionOf(configFile, [`services ${settings["services"] ?? ""}`]);
+  const caFile = said("AWS_CA_BUNDLE") ?? settings["ca_bundle"];
   const [id, secret] = [said("AWS_ACCESS_KEY_ID"), said("AWS_SECRET_ACCESS_KEY")];
   const ofEnv = id === undefined || secret === undefined ? null : credentialsOf(id, secret, said("AWS_SESSION_TOKEN"));
-  const endpoint = said("AWS_ENDPOINT_URL_S3") ?? said("AWS_ENDPOINT_URL") ?? settings["endpoint_url"] ?? null;
-  if (endpoint !== null && !/^https?:\/\/[^/]/.test(endpoint)) {
+  const endpoint =
+    said("AWS_ENDPOINT_URL_S3") ??
+    said("AWS_ENDPOINT_URL") ??
+    services["s3.endpoint_url"] ??
+    settings["s3.endpoint_url"] ??
+    settings["endpoint_url"] ??
+    null;
+  if (endpoint !== null && !(/^https?:\/\/[^/]/.test(endpoint) && URL.canParse(endpoint))) {
     throw errorOf(
       "BACKUP_UNREACHABLE",
       say`"${endpoint}" is not the address of an S3 server`,
@@ -40,7 +53,22 @@ export function bucketAccess(env: Env): BucketAccess {
     credentials: ofEnv ?? credentialsIn(settings, profile),
     region: said("AWS_REGION") ?? said("AWS_DEFAULT_REGION") ?? settings["region"] ?? "us-east-1",
     endpoint,
+    addressingStyle: settings["s3.addressing_style"] ?? "auto",
+    ca: caFile ? readAuthorities(caFile) : null,
   };
+}
+
+function readAuthorities(file: string): Buffer {
+  try {
+    return readFileSync(file);
+  } catch (error) {
+    throw errorOf(
+      "BACKUP_UNREACHABLE",
+      say`"${file}" cannot be read: ${errorText(error)}`,
+      say`check AWS_CA_BUNDLE, or ca_bundle in your AWS profile`,
+      error,
+    );
+  }
 }
 
 function credentialsOf(accessKeyId: string, secretAccessKey: string, sessionToken: string | undefined): Credentials {
@@ -60,18 +88,26 @@ function credentialsIn(settings: Section, profile: string): Credentials | null {
   );
 }
 
-/** The first of these sections in an INI file; empty without the file. */
+/** The first of these sections in an INI file; empty without the file. An indented setting below "s3 =" is called "s3.NAME". */
 function sectionOf(file: string, names: readonly string[]): Section {
   const sections = new Map<string, Record<string, string>>();
   let current: Record<string, string> = {};
+  let parent: { readonly key: string; readonly indent: number } | null = null;
   for (const line of linesOf(file)) {
     const title = /^\[\s*(.+?)\s*\]/.exec(line)?.[1];
     if (title !== undefined) {
       current = {};
+      parent = null;
       sections.set(title.replace(/\s+/g, " "), current);
     }
-    const [, name, value] = /^([A-Za-z_][\w-]*)\s*=\s*(.*?)\s*$/.exec(line) ?? [];
-    if (name !== undefined && value !== undefined) current[name.toLowerCase()] = value;
+    const [, name, value] = /^\s*([A-Za-z_][\w-]*)\s*=\s*(.*?)\s*$/.exec(line) ?? [];
+    if (name === undefined || value === undefined) continue;
+    const [key, indent] = [name.toLowerCase(), line.search(/\S/)];
+    if (parent !== null && indent > parent.indent) current[`${parent.key}.${key}`] = value;
+    else {
+      current[key] = value;
+      parent = value === "" ? { key, indent } : null;
+    }
   }
   return names.map((name) => sections.get(name)).find((section) => section !== undefined) ?? {};
 }

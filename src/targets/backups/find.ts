@@ -1,20 +1,30 @@
 // Which backup somebody means: a file, an object in a bucket, or the newest in a folder of either that a backup job fills.
+
 import type { Dirent } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { join, normalize } from "node:path";
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { Env } from "./aws-settings.ts";
+import { peekFile } from "./content.ts";
 import type { FoundBackup } from "./found.ts";
-import { DEEPEST, isBeside, newestOf } from "./newest.ts";
-import { bucketPlace, fetchObject, objectsAt } from "./s3.ts";
+import { type Chosen, DEEPEST, isBeside, newestOf } from "./newest.ts";
+import { bucketPlace, fetchObject, objectsAt, peekObject } from "./s3.ts";
 
 export { bucketPlace } from "./s3.ts";
 
-/** Throws SNAPSHOT_INVALID when nothing is there, or nothing that may be read; BACKUP_UNREACHABLE when a bucket does not tell. */
-export async function findBackup(from: string, env: Env, signal: AbortSignal): Promise<FoundBackup> {
+/** Throws SNAPSHOT_INVALID when no backup is there, BACKUP_UNREACHABLE when the place cannot be read. */
+export async function findBackup(from: string, env: Env, signal: AbortSignal): Promise<Chosen<FoundBackup>> {
   const place = bucketPlace(from);
-  const newest = place === null ? await newestAt(from) : newestOf(await objectsAt(place, env, signal), from);
+  const newest =
+    place === null
+      ? await newestOf(await filesAt(normalize(from)), normalize(from), ({ file }) => peekFile(file), signal)
+      : await newestOf(
+          await objectsAt(place, env, signal),
+          from,
+          ({ file }) => peekObject(bucketPlace(file) ?? place, env, signal),
+          signal,
+        );
   if (newest !== undefined) return newest;
   throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot in "${from}"`, say`check the path, and whether the backup job ran`);
 }
@@ -28,11 +38,11 @@ export async function fetchBackup({ file, sizeBytes }: FoundBackup, folder: stri
   return fetched;
 }
 
-async function newestAt(from: string): Promise<FoundBackup | undefined> {
+async function filesAt(from: string): Promise<readonly FoundBackup[]> {
   try {
     const info = await stat(from);
-    if (!info.isDirectory()) return { file: from, sizeBytes: info.size, takenAt: info.mtime };
-    return newestOf(await filesIn(from, DEEPEST), from);
+    if (!info.isDirectory()) return [{ file: from, sizeBytes: info.size, takenAt: info.mtime }];
+    return await filesIn(from, DEEPEST);
   } catch (error) {
     throw unfindable(from, error);
   }
@@ -62,7 +72,7 @@ function unfindable(from: string, error: unknown): FiredrillError {
       error,
     );
   return errorOf(
-    "SNAPSHOT_INVALID",
+    "BACKUP_UNREACHABLE",
     say`"${from}" cannot be read: ${errorText(error)}`,
     say`run Firedrill as a user that may read it`,
     error,

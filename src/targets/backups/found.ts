@@ -5,4 +5,6 @@ export interface FoundBackup {
   readonly sizeBytes: number;
   /** When it was last written. */
   readonly takenAt: Date;
+  /** Newer files at its place that were not taken. */
+  readonly skipped?: readonly string[];
 }

@@ -4,7 +4,11 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { databaseFile } from "../../../test/support/backup-files.ts";
+import { fakeApiServer, testPki } from "../../../test/support/fake-apiserver.ts";
+import { bucketAccess } from "./aws-settings.ts";
 import { fetchBackup, findBackup } from "./find.ts";
+import { addressOf } from "./s3.ts";
 import { signedHeaders } from "./sign-v4.ts";
 
 const never = new AbortController().signal;
@@ -73,6 +77,8 @@ test("the newest backup below a prefix, from a bucket that answers in pages", as
     file: "s3://backups/etcd/b c&d.db",
     sizeBytes: 5,
     takenAt: new Date("2026-11-21T03:00:00Z"),
+    content: { kind: "other" },
+    skipped: [],
   });
   answer = (_url, _request, response) => response.end(listing([["etcd-of-others", 1]]));
   await expect(findBackup("s3://backups/etcd", env, never)).rejects.toThrow('there is no snapshot in "s3://backups/etcd"');
@@ -123,3 +129,42 @@ test("credentials come from a profile's files, as other clients read them", asyn
   expect(authorization).toBe("none");
   await expect(findBackup("s3://backups/a.db", of("sso"), never)).rejects.toThrow(/gets its credentials by sso_session/);
 });
+
+test("the newest object that is a snapshot is taken, and what only may be listed is not called one", async () => {
+  const list = listing([
+    ["k/on-demand-1", 1],
+    ["k/.metadata/on-demand-1", 2],
+    ["k/inventory", 3],
+  ]);
+  answer = ({ search, pathname }, _request, response) =>
+    response.end(search ? list : pathname === "/backups/k/on-demand-1" ? databaseFile() : "{}");
+  expect((await findBackup("s3://backups/k/", env, never)).file).toBe("s3://backups/k/on-demand-1");
+  answer = ({ search }, _request, response) => response.writeHead(search ? 200 : 403).end(list);
+  expect((await findBackup("s3://backups/k/", env, never)).content.kind).toBe("opaque");
+});
+
+test.each([
+  ["region = cn-north-1", "https://b.s3.cn-north-1.amazonaws.com.cn/k"],
+  ["endpoint_url = https://oss-cn-hangzhou.aliyuncs.com", "https://b.oss-cn-hangzhou.aliyuncs.com/k"],
+  ["endpoint_url = https://b.cos.ap-beijing.myqcloud.com", "https://b.cos.ap-beijing.myqcloud.com/k"],
+  ["endpoint_url = https://b.example", "https://b.example/b/k"],
+  ["endpoint_url = https://s3.example\ns3 =\n  addressing_style = virtual", "https://b.s3.example/k"],
+  [
+    "services = own\n[services own]\ns3 =\n  endpoint_url = https://s3.example\nsts =\n  endpoint_url = https://sts.example",
+    "https://s3.example/b/k",
+  ],
+])("the address of an object with %j", (settings, address) => {
+  writeFileSync(join(dir, "config"), `[default]\n${settings}\n`);
+  expect(addressOf({ bucket: "b", key: "k" }, bucketAccess({ HOME: dir, AWS_CONFIG_FILE: join(dir, "config") })).href).toBe(address);
+});
+
+test("a private certificate authority comes from AWS_CA_BUNDLE", async () => {
+  using pki = await testPki();
+  await using secure = await fakeApiServer(pki);
+  secure.answer = (_request, response) => void response.end(listing([["a.db", 1]]));
+  const own = { ...env, AWS_ENDPOINT_URL: secure.url };
+  await expect(findBackup("s3://backups/a.db", own, never)).rejects.toMatchObject({
+    hint: expect.stringContaining("AWS_CA_BUNDLE") as string,
+  });
+  expect((await findBackup("s3://backups/a.db", { ...own, AWS_CA_BUNDLE: pki.file("ca.crt") }, never)).sizeBytes).toBe(5);
+}, 60_000);

@@ -1,9 +1,12 @@
 // Backups in a bucket: found page by page, and fetched into a file.
 
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { isIP } from "node:net";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../util/clock.ts";
+import { webRequest } from "../tools/web-request.ts";
 import { type BucketAccess, bucketAccess, type Env } from "./aws-settings.ts";
+import { firstBytes, type Peek } from "./content.ts";
 import { download, isFinal, PAUSE_MS, reasonOf, TRIES } from "./download.ts";
 import type { FoundBackup } from "./found.ts";
 import { encodePart, signedHeaders } from "./sign-v4.ts";
@@ -60,6 +63,14 @@ export async function fetchObject(place: BucketPlace, sizeBytes: number, file: s
   await download({ name: `s3://${place.bucket}/${place.key}`, sizeBytes, read, cure: REACH }, file, signal);
 }
 
+export function peekObject(place: BucketPlace, env: Env, signal: AbortSignal): Peek {
+  return (sizeBytes) =>
+    patiently(async (inner) => {
+      const { body } = await ask(place, {}, { range: `bytes=0-${sizeBytes - 1}` }, bucketAccess(env), inner);
+      return firstBytes((body ?? []) as AsyncIterable<Uint8Array>, sizeBytes);
+    }, signal);
+}
+
 async function patiently<T>(attempt: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
   for (let failures = 1; ; failures++) {
     using limit = deadline(say`an answer of the bucket`, ANSWER_MS, signal);
@@ -74,6 +85,7 @@ async function patiently<T>(attempt: (signal: AbortSignal) => Promise<T>, signal
   }
 }
 
+const UNTRUSTED = /self.signed certificate|issuer certificate|verify the first certificate/;
 const REACH = say`check AWS_ENDPOINT_URL, and that this machine reaches it`;
 
 async function ask(
@@ -89,20 +101,36 @@ async function ask(
     .map(([name, value]) => `${encodePart(name)}=${encodePart(value)}`)
     .join("&");
   const signed = credentials === null ? headers : signedHeaders({ method: "GET", url, headers, region, at: wallNow() }, credentials);
-  const response = await fetch(url, { headers: signed, signal, redirect: "manual" });
+  const response = await webRequest(url, { headers: signed, signal, ca: access.ca ?? undefined }).catch((error: unknown) => {
+    if (!UNTRUSTED.test(String(error))) throw error;
+    throw errorOf(
+      "BACKUP_UNREACHABLE",
+      say`the certificate of "${url.host}" is not trusted: ${errorText(error)}`,
+      say`set AWS_CA_BUNDLE to the file with its certificate authority`,
+      error,
+    );
+  });
   if (response.ok) return response;
   // Busy, or in trouble: asked again.
   if (response.status >= 500 || response.status === 429) throw errorOf("DOWNLOAD_FAILED", say`status ${`${response.status}`}`);
   throw refused(place, response, await response.text(), access);
 }
 
-/** Amazon's buckets have a host name each, where the name can be part of one; elsewhere they are the first part of the path. */
-function addressOf({ bucket, key }: BucketPlace, { endpoint, region }: BucketAccess): URL {
+/** Alibaba OSS, Tencent COS, Huawei OBS and Volcengine TOS take buckets only as host names. */
+const VIRTUAL_ONLY = /\.(aliyuncs|myqcloud|myhuaweicloud|volces)\.com$/;
+
+/** The bucket is part of the host name where settings or the provider want that, else the first part of the path. */
+export function addressOf({ bucket, key }: BucketPlace, { endpoint, region, addressingStyle }: BucketAccess): URL {
   const path = key.split("/").map(encodePart).join("/");
-  const host = `s3.${region}.amazonaws.com`;
-  if (endpoint === null && /^[a-z0-9-]+$/.test(bucket)) return new URL(`https://${bucket}.${host}/${path}`);
-  return new URL(`${(endpoint ?? `https://${host}`).replace(/\/+$/, "")}/${encodePart(bucket)}/${path}`);
+  const server = new URL(endpoint ?? `https://s3.${region}.amazonaws.com${region.startsWith("cn-") ? ".cn" : ""}`);
+  const isUsual = (endpoint === null || VIRTUAL_ONLY.test(server.hostname)) && !bucket.includes(".");
+  const isWanted = addressingStyle === "virtual" || (addressingStyle !== "path" && isUsual);
+  const isVirtual = isWanted && /^[a-z0-9.-]+$/.test(bucket) && isIP(server.hostname.replace(/[[\]]/g, "")) === 0;
+  if (isVirtual && !server.hostname.startsWith(`${bucket}.`)) server.hostname = `${bucket}.${server.hostname}`;
+  return new URL(`${server.href.replace(/\/+$/, "")}/${isVirtual ? "" : `${encodePart(bucket)}/`}${path}`);
 }
+
+const USE_VIRTUAL = say`run: aws configure set s3.addressing_style virtual`;
 
 /** What to do about refusals that say what is wrong. */
 const CURES: Readonly<Record<string, Message>> = {
@@ -110,6 +138,8 @@ const CURES: Readonly<Record<string, Message>> = {
   InvalidAccessKeyId: say`check AWS_ACCESS_KEY_ID, or the key in your AWS profile, and that AWS_ENDPOINT_URL is the server that it is for`,
   ExpiredToken: say`these credentials have expired: get new ones`,
   RequestTimeTooSkewed: say`set the clock of this machine`,
+  SecondLevelDomainForbidden: USE_VIRTUAL,
+  PathStyleDomainForbidden: USE_VIRTUAL,
   NoSuchBucket: say`check the name of the bucket, and AWS_ENDPOINT_URL`,
 };
 

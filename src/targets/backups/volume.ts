@@ -1,7 +1,9 @@
 // Backups in a PersistentVolumeClaim: read through a pod of ours, and compared with what is there.
+
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { join, posix } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
 import { type VolumeAccess, type VolumePlace, volumePlace } from "../../core/volume-access.ts";
@@ -10,6 +12,7 @@ import { openKube } from "../kube/client.ts";
 import { PodCommandError } from "../kube/pod-exec.ts";
 import { requireSpace } from "../tools/free-space.ts";
 import type { Env } from "./aws-settings.ts";
+import type { Peek } from "./content.ts";
 import { download } from "./download.ts";
 import type { FoundBackup } from "./found.ts";
 import { DEEPEST, isBeside, newestOf } from "./newest.ts";
@@ -34,7 +37,7 @@ interface Entry extends FoundBackup {
 }
 
 /** Small images have all tools in one program, and no names for them. */
-const TOOLS = `for tool in find sha256sum stat tail; do command -v $tool >/dev/null || eval "$tool() { busybox $tool \\"\\$@\\"; }"; done\n`;
+const TOOLS = `for tool in find head sha256sum stat tail; do command -v $tool >/dev/null || eval "$tool() { busybox $tool \\"\\$@\\"; }"; done\n`;
 /** What a line says: folder or file, readable or not, owner, bytes, when it was written, path. */
 const LIST = `${TOOLS}find -L "$1" -maxdepth "$2" | while IFS= read -r file; do
   kind=f; may=-
@@ -42,6 +45,7 @@ const LIST = `${TOOLS}find -L "$1" -maxdepth "$2" | while IFS= read -r file; do
   echo "$kind $may $(stat -L -c '%u %s %Y' "$file") $file"
 done`;
 const READ = `${TOOLS}if [ "$2" = 0 ]; then cat "$1"; else tail -c "+$(($2 + 1))" "$1"; fi`;
+const PEEK = `${TOOLS}head -c "$2" "$1"`;
 const DIGEST = `${TOOLS}sha256sum "$1"`;
 
 /** Fetches the backup that `from` stands for. Throws SNAPSHOT_INVALID when there is none, BACKUP_UNREACHABLE when it cannot be read. */
@@ -95,12 +99,18 @@ async function newestIn(reader: Reader, place: VolumePlace, from: string, signal
   const listed = await textOf(reader, LIST, [`${MOUNT}${path}`, `${DEEPEST + 1}`], signal);
   const entries = listed.split("\n").flatMap((line) => entryIn(line, place, path));
   const closed = entries.find(({ isFolder, isReadable }) => isFolder && !isReadable);
+  const peek =
+    (entry: Entry): Peek =>
+    async (sizeBytes) =>
+      buffer(await reader(PEEK, [pathOf(entry), `${sizeBytes}`], signal));
   const newest =
     closed ??
-    newestOf(
+    (await newestOf(
       entries.filter(({ isFolder }) => !isFolder),
       addressOf(place, path),
-    );
+      peek,
+      signal,
+    ));
   if (newest !== undefined) return newest;
   throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot in "${from}"`, say`check the path, and whether the backup job ran`);
 }
@@ -142,9 +152,7 @@ async function digestOf(file: string, signal: AbortSignal): Promise<string> {
 
 async function textOf(reader: Reader, script: string, args: readonly string[], signal: AbortSignal): Promise<string> {
   try {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of await reader(script, args, signal)) pieces.push(piece);
-    return Buffer.concat(pieces).toString("utf8");
+    return (await buffer(await reader(script, args, signal))).toString("utf8");
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof PodCommandError)) throw error;

@@ -11,9 +11,9 @@ import { beginsLikeDatabase, DATABASE_HEAD_BYTES } from "./database.ts";
 import { trailerTally } from "./snapshot-trailer.ts";
 
 /** Twice what etcd's guide recommends as the largest database: what unpacks to more is a mistake, or a trap. */
-const MAX_UNPACKED_BYTES: number = 16 * 1024 ** 3;
+export const MAX_UNPACKED_BYTES: number = 16 * 1024 ** 3;
 
-const NAME_ANOTHER = say`name another backup, and look at the job that wrote this one`;
+export const NAME_ANOTHER: Message = say`name another backup, and look at the job that wrote this one`;
 
 export interface ReadOptions {
   /** Gets the snapshot piece by piece, unpacked; without it nothing is kept. */
@@ -114,11 +114,28 @@ const OTHERS: readonly (readonly [magic: string, at: number, kind: Message])[] =
   ["\x04\x22\x4d\x18", 0, say`compressed with ${"lz4"}`],
   ["Salted__", 0, say`encrypted with ${"openssl"}`],
   ["age-encryption.org", 0, say`encrypted with ${"age"}`],
+  ["-----BEGIN AGE", 0, say`encrypted with ${"age"}`],
+  ["-----BEGIN PGP MESSAGE", 0, say`encrypted with ${"gpg"}`],
+  ["U2FsdGVkX1", 0, say`encrypted with ${"openssl"}`],
+  ["RCLONE\0\0", 0, say`encrypted with ${"rclone"}`],
+  ["$ANSIBLE_VAULT", 0, say`encrypted with ${"ansible-vault"}`],
+  ["7z\xbc\xaf", 0, say`compressed with ${"7z"}`],
+  ["\x89LZO", 0, say`compressed with ${"lzop"}`],
+  ["\x78\x9c", 0, say`compressed with ${"zlib"}`],
 ];
 
+/** OpenPGP has no magic: it starts with the tag, length and version of a session key packet (RFC 9580, 5.1 and 5.3). In hex. */
+const OPENPGP = /^((8c|c3)..0[456]|(84|c1)..0[36]|(85|c1)....0[36])/;
+
+/** The format of a file that begins like this, as in "it is …". */
+export function otherFormatOf(head: Buffer): Message | undefined {
+  if (OPENPGP.test(head.toString("hex", 0, 4))) return say`encrypted with ${"gpg"}`;
+  const text = head.toString("latin1", 0, HEAD_BYTES);
+  return OTHERS.find(([magic, at]) => text.startsWith(magic, at))?.[2];
+}
+
 function foreign(file: string, packing: Packing | null, head: Buffer): FiredrillError {
-  const text = head.toString("latin1");
-  const kind = OTHERS.find(([magic, at]) => text.startsWith(magic, at))?.[2];
+  const kind = otherFormatOf(head);
   const where: Message = packing === null ? say`"${file}"` : say`what "${file}" (${packing}) holds`;
   if (kind === undefined)
     return unusable(say`${where} is not a snapshot of etcd`, say`name a file that was written by: etcdctl snapshot save FILE`);

@@ -1,13 +1,15 @@
 // Boots a backup alone on this machine: one etcd on loopback with a new cluster token and no peers, in a folder that goes when it was looked at.
+
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { BackupContents, BackupEvidence } from "../../core/backup-evidence.ts";
-import { errorWhat, FiredrillError } from "../../core/errors.ts";
+import { errorOf, errorWhat, FiredrillError } from "../../core/errors.ts";
 import type { Op, OpOf } from "../../core/operations/index.ts";
 import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Env } from "../backups/aws-settings.ts";
+import { extractSnapshot } from "../backups/extract.ts";
 import { fetchBackup, findBackup } from "../backups/find.ts";
 import type { FoundBackup } from "../backups/found.ts";
 import { fetchFromVolume } from "../backups/volume.ts";
@@ -33,7 +35,7 @@ export interface RehearsalContext {
   readonly env: Env;
 }
 
-/** A backup that does not restore is a finding, told in what it gives. Throws when the backup is not to blame: no room, no program, aborted. */
+/** A backup that does not restore is a finding, told in what it gives. Throws when the backup is not to blame: no room, no program, no key, aborted. */
 export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, signal: AbortSignal): Promise<BackupEvidence> {
   const { tools, scratchDir } = context;
   const startedMs = monoMs();
@@ -50,7 +52,7 @@ export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, 
   try {
     const here = await backupHere(op, context, signal);
     found = here.found;
-    const snapshot = await plainSnapshot(here.file, scratchDir, signal);
+    const snapshot = await plainSnapshot(await extractSnapshot(found, here.file, scratchDir, signal), scratchDir, signal);
     const report = await verifySnapshot(snapshot, { tools, scratchDir, sentinelPrefix: null, whileServed }, signal);
     return {
       ...about(found, op.from),
@@ -95,8 +97,13 @@ export function readerNote(folder: string): string {
   return `${folder}.pod.json`;
 }
 
-function about(found: FoundBackup | null, from: string): Pick<BackupEvidence, "source" | "takenAt" | "sizeBytes"> {
-  return { source: found?.file ?? from, takenAt: found?.takenAt.toISOString() ?? null, sizeBytes: found?.sizeBytes ?? 0 };
+function about(found: FoundBackup | null, from: string): Pick<BackupEvidence, "source" | "takenAt" | "sizeBytes" | "skipped"> {
+  return {
+    source: found?.file ?? from,
+    takenAt: found?.takenAt.toISOString() ?? null,
+    sizeBytes: found?.sizeBytes ?? 0,
+    skipped: [...(found?.skipped ?? [])],
+  };
 }
 
 /** The snapshot itself: the file, or what is packed in it. Throws SNAPSHOT_INVALID with what is wrong with it. */
@@ -118,7 +125,8 @@ async function problemOf(report: SnapshotReport, snapshot: string, tools: EtcdTo
   }
   const wrote = await writtenBy(snapshot);
   if (wrote !== null && wrote.localeCompare(minorOf(tools.version), "en", { numeric: true }) > 0) {
-    return problemFrom(
+    throw errorOf(
+      "TOOL_MISSING",
       say`etcd ${wrote} wrote it, and this machine has etcd ${tools.version}`,
       say`put etcd ${wrote} on PATH, or point FIREDRILL_ASSETS at its folder`,
     );

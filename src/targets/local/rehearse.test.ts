@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { databaseFile, snapshotOf } from "../../../test/support/backup-files.ts";
+import { databaseFile, snapshotOf, tarOf, zipOf } from "../../../test/support/backup-files.ts";
 import { backupEvidence } from "../../core/backup-evidence.ts";
 import { backupEntry } from "./rehearse.ts";
 import type { RehearseOp } from "./rehearse-backup.ts";
@@ -46,6 +46,14 @@ test.each([
   ["changed", Buffer.concat([good.subarray(0, 9000), Buffer.from("!"), good.subarray(9001)]), /changed or cut/],
   ["a member's database", databaseFile(), /is a member's database/],
   ["another file", Buffer.from("hello ".repeat(100)), /is not a snapshot of etcd/],
+  [
+    "cut, in a tar.gz",
+    gzipSync(tarOf({ "ca.crt": Buffer.from("x"), "member/snap/db": databaseFile(), data: good.subarray(0, -1000) })),
+    /is damaged/,
+  ],
+  ["cut, in a zip", zipOf({ state: Buffer.from("{}"), data: good.subarray(0, -1000) }), /is damaged/],
+  ["empty, in a tar", tarOf({ "snapshot.db": Buffer.alloc(0) }), /is empty/],
+  ["in a tar that is cut", tarOf({ data: good }).subarray(0, 9000), /cannot be unpacked/],
   ["compressed and cut", gzipSync(good).subarray(0, 60), /cannot be unpacked/],
 ])("a backup that is %s is a finding with a cure, and leaves nothing", async (_what, bytes, why) => {
   const from = join(dir, "backup.db");
@@ -76,4 +84,21 @@ test("a disk that is too small is known before: a packed backup takes its room t
     return (await check.measure(never)).neededBytes - 128 * 1024 ** 2;
   };
   expect([await needed("a.db", good), await needed("a.db.gz", gzipSync(good))]).toEqual([good.length, 2 * good.length]);
+});
+
+test.each([
+  [Buffer.from("Salted__12345678"), /encrypted with openssl/],
+  [gzipSync("age-encryption.org/v1"), /encrypted with age/],
+  [Buffer.from("8c0d04090302aabb", "hex"), /encrypted with gpg/],
+  [Buffer.from("\xfd7zXZ\0", "latin1"), /compressed with xz/],
+  [tarOf({ "snapshot.db.enc": Buffer.from("Salted__12345678") }), /encrypted with openssl/],
+  [tarOf({ main: good, events: good }), /more than one snapshot/],
+])("a backup that cannot be opened is not called broken (%#)", async (bytes, why) => {
+  const from = join(dir, "backup");
+  writeFileSync(from, bytes);
+  const entry = backupEntry({ tools, rehearsal, scratchDir: join(dir, "scratch") });
+  await expect(entry.perform(rehearse(from), never)).rejects.toMatchObject({
+    code: "BACKUP_UNREACHABLE",
+    message: expect.stringMatching(why) as string,
+  });
 });

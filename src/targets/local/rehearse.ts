@@ -91,9 +91,10 @@ async function neededBytes(from: string, env: Env, signal: AbortSignal): Promise
   // How large it is shows when the claim is mounted.
   if (volumePlace(from) !== null) return SCRATCH_LOG_BYTES;
   try {
-    const { file, sizeBytes } = await findBackup(from, env, signal);
+    const { file, sizeBytes, content } = await findBackup(from, env, signal);
     if (bucketPlace(from) !== null) return SCRATCH_LOG_BYTES + 2 * sizeBytes;
     const packing = await packingAt(file);
+    if (packing === null && content.archive !== undefined) return SCRATCH_LOG_BYTES + 2 * sizeBytes;
     return SCRATCH_LOG_BYTES + (packing === null ? sizeBytes : 2 * (await unpackedBytes(file, packing)));
   } catch (error) {
     if (error instanceof FiredrillError && error.code === "SNAPSHOT_INVALID") return SCRATCH_LOG_BYTES;

@@ -2,7 +2,7 @@
 import { createReadStream } from "node:fs";
 import { open } from "node:fs/promises";
 import type { Transform } from "node:stream";
-import { pipeline } from "node:stream";
+import { pipeline, Readable } from "node:stream";
 import * as zlib from "node:zlib";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
@@ -20,7 +20,18 @@ export function packingOf(head: Buffer): Packing | null {
 /** The content of a packed file, piece by piece. Throws SNAPSHOT_INVALID for one that holds several files, or that this Node cannot unpack. */
 export async function openPacked(file: string, packing: Packing, signal: AbortSignal): Promise<AsyncIterable<Buffer>> {
   if (packing === "zip") return openZip(file, signal);
-  return through(file, 0, packing === "gzip" ? zlib.createGunzip({ chunkSize: CHUNK_BYTES }) : zstd(file), signal);
+  return through(file, 0, unpackerFor(file, packing), signal);
+}
+
+/** What the first bytes of a packed file unpack to; of a zip, its first entry. Throws where they end. */
+export function unpackHead(file: string, head: Buffer, packing: Packing): AsyncIterable<Buffer> | Iterable<Buffer> {
+  if (packing !== "zip") return unpackerFor(file, packing).end(head);
+  const data = head.subarray(dataOffset(head));
+  return head.readUInt16LE(8) === STORED ? [data] : zlib.createInflateRaw().end(data);
+}
+
+function unpackerFor(file: string, packing: Exclude<Packing, "zip">): Transform {
+  return packing === "gzip" ? zlib.createGunzip({ chunkSize: CHUNK_BYTES }) : zstd(file);
 }
 
 const CHUNK_BYTES = 256 * 1024;
@@ -52,30 +63,70 @@ const DEFLATED = 8;
 /** Bit 0 of an entry's flags: encrypted. */
 const ENCRYPTED = 1;
 
-/** A zip with one entry, as k3s writes it. Its size stands behind the data there, so the deflate stream says where it ends. */
+const DIRECTORY_ENTRY_BYTES = 46;
+/** In place of a size or an offset: the real one is in a ZIP64 record. */
+const ZIP64 = 0xffffffff;
+
+export interface ZipEntry {
+  readonly name: string;
+  /** Throws SNAPSHOT_INVALID for an entry that is encrypted, or packed by another method. */
+  readonly open: () => AsyncIterable<Buffer> | Iterable<Buffer>;
+}
+
+/** A zip with one entry, as k3s writes it. */
 async function openZip(file: string, signal: AbortSignal): Promise<AsyncIterable<Buffer>> {
-  const refuse = (why: Message): FiredrillError =>
-    errorOf("SNAPSHOT_INVALID", say`the zip file "${file}" ${why}`, say`unpack it, and name the snapshot that was in it`);
+  const entries = await zipEntries(file, signal);
+  const [only] = entries;
+  if (only === undefined || entries.length > 1) throw zipError(file, say`holds ${entries.length} files, not one snapshot`);
+  return Readable.from(only.open());
+}
+
+/** Throws SNAPSHOT_INVALID for a zip that is cut short. */
+export async function zipEntries(file: string, signal: AbortSignal): Promise<readonly ZipEntry[]> {
   await using handle = await open(file, "r");
   const { size } = await handle.stat();
   const read = async (at: number, length: number): Promise<Buffer> => {
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(length), 0, length, at);
-    return buffer.subarray(0, bytesRead);
+    if (bytesRead < length) throw zipError(file, say`is cut short`);
+    return buffer;
+  };
+  const entryAt = async (at: number, listedBytes: number): Promise<ZipEntry> => {
+    const header = await read(at, LOCAL_HEADER_BYTES);
+    const name = (await read(at + LOCAL_HEADER_BYTES, header.readUInt16LE(26))).toString("utf8");
+    const [method, start, stored] = [header.readUInt16LE(8), at + dataOffset(header), header.readUInt32LE(18) || listedBytes];
+    return {
+      name,
+      open: () => {
+        if ((header.readUInt16LE(6) & ENCRYPTED) !== 0) throw zipError(file, say`is encrypted`);
+        // Go writes sizes behind the data, so the deflate stream says where it ends.
+        if (method === DEFLATED) return through(file, start, zlib.createInflateRaw({ chunkSize: CHUNK_BYTES }), signal);
+        if (method !== STORED || stored === ZIP64)
+          throw zipError(file, say`is packed in a way that is not read here (method ${`${method}`})`);
+        return stored === 0 ? [] : createReadStream(file, { start, end: start + stored - 1, highWaterMark: CHUNK_BYTES, signal });
+      },
+    };
   };
   const tailBytes = Math.min(size, END_BYTES + LONGEST_COMMENT);
   const tail = await read(size - tailBytes, tailBytes);
   const end = tail.lastIndexOf(Buffer.from([0x50, 0x4b, 0x05, 0x06]));
-  if (end < 0 || tail.length < end + END_BYTES) throw refuse(say`is cut short`);
-  const entries = tail.readUInt16LE(end + 10);
-  if (entries !== 1) throw refuse(say`holds ${entries} files, not one snapshot`);
-  const header = await read(0, LOCAL_HEADER_BYTES);
-  if (header.length < LOCAL_HEADER_BYTES || header.readUInt32LE(0) !== LOCAL_FILE) throw refuse(say`does not begin with its only file`);
-  const method = header.readUInt16LE(8);
-  if ((header.readUInt16LE(6) & ENCRYPTED) !== 0) throw refuse(say`is encrypted`);
-  const start = LOCAL_HEADER_BYTES + header.readUInt16LE(26) + header.readUInt16LE(28);
-  if (method === DEFLATED) return through(file, start, zlib.createInflateRaw({ chunkSize: CHUNK_BYTES }), signal);
-  const stored = header.readUInt32LE(18);
-  if (method !== STORED || stored === 0 || stored === 0xffffffff)
-    throw refuse(say`is packed in a way that is not read here (method ${`${method}`})`);
-  return createReadStream(file, { start, end: start + stored - 1, highWaterMark: CHUNK_BYTES, signal });
+  if (end < 0 || tail.length < end + END_BYTES) throw zipError(file, say`is cut short`);
+  let at = tail.readUInt32LE(end + 16);
+  // Only the first entry can be found without the directory.
+  if (at === ZIP64) return [await entryAt(0, ZIP64)];
+  const entries: ZipEntry[] = [];
+  while (entries.length < tail.readUInt16LE(end + 10)) {
+    const listed = await read(at, DIRECTORY_ENTRY_BYTES);
+    const offset = listed.readUInt32LE(42);
+    entries.push(await entryAt(offset === ZIP64 && entries.length === 0 ? 0 : offset, listed.readUInt32LE(20)));
+    at += DIRECTORY_ENTRY_BYTES + listed.readUInt16LE(28) + listed.readUInt16LE(30) + listed.readUInt16LE(32);
+  }
+  return entries;
+}
+
+function dataOffset(header: Buffer): number {
+  return LOCAL_HEADER_BYTES + header.readUInt16LE(26) + header.readUInt16LE(28);
+}
+
+function zipError(file: string, why: Message): FiredrillError {
+  return errorOf("SNAPSHOT_INVALID", say`the zip file "${file}" ${why}`, say`unpack it, and name the snapshot that was in it`);
 }

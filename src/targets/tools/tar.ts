@@ -1,0 +1,50 @@
+// Writes and reads tar archives. Sole importer of tar.
+import { create, Parser, type ReadEntry } from "tar";
+
+export interface EntryPiece {
+  readonly name: string;
+  readonly bytes: Buffer;
+  /** An entry's first piece is long enough to tell its format, or is all of it. */
+  readonly isFirst: boolean;
+}
+
+const BLOCK_BYTES = 512;
+
+export function beginsLikeTar(head: Buffer): boolean {
+  return head.toString("latin1", 257, 262) === "ustar";
+}
+
+/** The files of an archive, piece by piece; nothing is written to the paths that it names. Throws when the archive is damaged or cut short. */
+export async function* tarPieces(source: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncGenerator<EntryPiece, void, void> {
+  const ready: EntryPiece[] = [];
+  const onReadEntry = (entry: ReadEntry): void => {
+    const name = entry.path;
+    let head: Buffer | null = Buffer.alloc(0);
+    if (entry.size === 0 && entry.type === "File") ready.push({ name, bytes: head, isFirst: true });
+    entry.on("data", (bytes: Buffer) => {
+      if (head === null) ready.push({ name, bytes, isFirst: false });
+      else {
+        head = Buffer.concat([head, bytes]);
+        if (head.length < Math.min(BLOCK_BYTES, entry.size)) return;
+        ready.push({ name, bytes: head, isFirst: true });
+        head = null;
+      }
+    });
+  };
+  // The parser calls back, and throws, within write() and end().
+  const parser = new Parser({ strict: true, onReadEntry });
+  for await (const piece of source) {
+    parser.write(piece);
+    yield* ready.splice(0);
+  }
+  parser.end();
+  yield* ready;
+}
+
+/** Packs `names` of the folder `cwd` below `prefix`, gzipped, without anything that depends on this machine. */
+export function createTarball(
+  options: { readonly file: string; readonly cwd: string; readonly prefix: string; readonly mtime: Date },
+  names: readonly string[],
+): void {
+  create({ ...options, sync: true, portable: true, noDirRecurse: true, strict: true, gzip: { level: 9, portable: true } }, [...names]);
+}
