@@ -160,3 +160,29 @@ test("a message about an alarm that is over does not stand for the next one", ()
     ["received", 25],
   ]);
 });
+
+test.each([
+  ["prod", "firing"],
+  ["lab", "quiet"],
+])("the external label cluster=%s counts as the alert's own", async (cluster, stage) => {
+  answers.set("/prom/api/v1/status/config", { data: { yaml: `global:\n  external_labels:\n    cluster: ${cluster}\n` } });
+  prometheusSays(rule("EtcdDown", ["firing", {}]));
+  await using alarms = await follow();
+  expect(alarms.now(ALERT)).toBe(stage);
+});
+
+test("a label that the rules API cannot show does not cancel a delivery", async () => {
+  prometheusSays(rule("EtcdDown", ["firing", {}]));
+  await using alarms = await follow();
+  expect(alarms.seen()).toMatchObject([{ stage: "unread", why: expect.stringContaining('"cluster"') as string }]);
+  await post(alarms.url ?? "", webhook("firing", LABELS));
+  const looks = asked.length;
+  await vi.waitFor(() => expect(asked.length).toBeGreaterThan(looks + 2), { timeout: 5000 });
+  expect((await post(`${alarms.url}acknowledge`, new URLSearchParams({ alert: ALERT, by: "ada" }).toString())).status).toBe(303);
+});
+
+test("a server without any rules is the wrong one to ask", async () => {
+  answers.set("/prom/api/v1/rules", { status: "success", data: { groups: [] } });
+  await using alarms = await follow();
+  expect(alarms.seen()).toMatchObject([{ stage: "unread", why: expect.stringContaining("vmalert") as string }]);
+});

@@ -3,7 +3,7 @@ import { type AlarmSeen, type AlarmSelector, type Alerting, parseAlarm } from ".
 import { every } from "../util/clock.ts";
 import { opened } from "../util/opened.ts";
 import { silencedBy } from "./alertmanager.ts";
-import { readRules, stageIn } from "./prometheus.ts";
+import { type Labelling, readLabelling, readRules, stageIn } from "./prometheus.ts";
 import { type Arrived, openReceiver } from "./receiver.ts";
 import { alarmSightings, type Look } from "./sightings.ts";
 
@@ -53,17 +53,19 @@ export async function followAlarms(options: FollowOptions, signal: AbortSignal):
               ),
           }),
         );
+  let labelling: Labelling | undefined;
   let beforeMs = nowMs();
   const look = async (within: AbortSignal): Promise<void> => {
     const fromMs = nowMs();
     const names = [...selectors.values()].map(({ name }) => name);
     const rules = await readRules(alerting, names, within);
+    labelling ??= await readLabelling(alerting, within);
     for (const [alert, selector] of selectors) {
-      const found: Look = typeof rules === "string" ? { stage: "unread", why: rules } : { stage: stageIn(rules, selector) };
+      const found: Look = typeof rules === "string" ? { stage: "unread", why: rules } : stageIn(rules, selector, labelling);
       sightings.look(alert, found, fromMs, nowMs());
       const stage = sightings.now(alert);
-      const by = stage === "firing" || stage === "received" ? await silencedBy(alerting, selector, within) : null;
-      if (by !== null) sightings.acknowledged(alert, by, nowMs(), nowMs() - beforeMs);
+      const by = stage === "firing" || stage === "received" || stage === "unread" ? await silencedBy(alerting, selector, within) : null;
+      if (by !== null) sightings.silenced(alert, by, nowMs(), nowMs() - beforeMs);
     }
     beforeMs = fromMs;
   };

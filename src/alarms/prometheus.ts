@@ -1,9 +1,11 @@
-// Asks Prometheus how its alerting rules are doing: /api/v1/rules, which Thanos, Mimir and VictoriaMetrics answer as well.
+// Asks Prometheus how its alerting rules are doing: /api/v1/rules, which Thanos, Mimir and vmalert answer as well.
+import { parse } from "yaml";
 import { z } from "zod";
 import type { AlarmSelector, Alerting } from "../core/alarm.ts";
 import { errorLine } from "../core/errors.ts";
 import { getText } from "../util/http-page.ts";
 import { parseJson } from "../util/json.ts";
+import type { Look } from "./sightings.ts";
 
 const DEADLINE_MS = 10_000;
 
@@ -20,14 +22,17 @@ type Rule = z.output<typeof rule>;
 
 /** The alerting rules of these names. A string says why there is no answer. */
 export async function readRules(alerting: Alerting, names: readonly string[], signal: AbortSignal): Promise<readonly Rule[] | string> {
-  const url = new URL(`${alerting.prometheus.replace(/\/+$/, "")}/api/v1/rules`);
-  url.searchParams.set("type", "alert");
-  // Versions that do not know this one send every rule.
-  for (const name of new Set(names)) url.searchParams.append("rule_name[]", name);
+  // Versions that do not know rule_name send every rule.
+  const query = new URLSearchParams({ type: "alert" });
+  for (const name of new Set(names)) query.append("rule_name[]", name);
   try {
-    const { tokenFile, caFile } = alerting;
-    const answer = reply.safeParse(parseJson(await getText({ url, tokenFile, caFile, deadlineMs: DEADLINE_MS }, signal)));
+    const answer = reply.safeParse(await ask(alerting, `rules?${query.toString()}`, signal));
     if (!answer.success) return "what answers there is not Prometheus";
+    if (!answer.data.data.groups?.length) {
+      const all = reply.safeParse(await ask(alerting, "rules?group_limit=1&exclude_alerts=true", signal));
+      if (all.success && !all.data.data.groups?.length)
+        return "it has no rules at all; set alerting.prometheus to the server that evaluates them, such as vmalert or Thanos Ruler";
+    }
     const rules = (answer.data.data.groups ?? []).flatMap((group) => group.rules);
     return rules.filter(({ name, type }) => type !== "recording" && names.includes(name));
   } catch (error) {
@@ -36,12 +41,55 @@ export async function readRules(alerting: Alerting, names: readonly string[], si
   }
 }
 
+/** What happens to an alert's labels on its way to Alertmanager. The rules API shows them before that. */
+export interface Labelling {
+  readonly external: Readonly<Record<string, string>>;
+  /** No other label is added. */
+  readonly isComplete: boolean;
+}
+
+const configReply = z.object({ data: z.object({ yaml: z.string() }) });
+const config = z.object({
+  global: z.object({ external_labels: z.record(z.string(), z.string()).default({}) }),
+});
+
+export async function readLabelling(alerting: Alerting, signal: AbortSignal): Promise<Labelling> {
+  try {
+    const { yaml } = configReply.parse(await ask(alerting, "status/config", signal)).data;
+    const { global } = config.parse(parse(yaml, { schema: "failsafe" }));
+    return { external: global.external_labels, isComplete: !yaml.includes("alert_relabel_configs") };
+  } catch {
+    // Only Prometheus itself serves its configuration, and not to everybody.
+    signal.throwIfAborted();
+    return { external: {}, isComplete: false };
+  }
+}
+
 /** How far the alerts are that a selector means: the one that is furthest counts. */
-export function stageIn(rules: readonly Rule[], { name, matches }: AlarmSelector): "noRule" | "quiet" | "pending" | "firing" {
+export function stageIn(rules: readonly Rule[], { name, matchers }: AlarmSelector, { external, isComplete }: Labelling): Look {
   const own = rules.filter((each) => each.name === name);
-  if (own.length === 0) return "noRule";
-  const alerts = own.flatMap((each) => each.alerts ?? []).filter(({ labels }) => matches({ alertname: name, ...labels }));
-  const isAny = (wanted: string): boolean => alerts.some(({ state }) => state === wanted);
-  if (isAny("firing")) return "firing";
-  return isAny("pending") ? "pending" : "quiet";
+  if (own.length === 0) return { stage: "noRule" };
+  const alerts = own
+    .flatMap((each) => each.alerts ?? [])
+    .map(({ state, labels: shown }) => {
+      const labels: Readonly<Record<string, string>> = { ...external, alertname: name, ...shown };
+      const unmatched = matchers.filter(({ label, matches }) => !matches(labels[label] ?? "")).map(({ label }) => label);
+      return { state, unmatched, mayMatch: !isComplete && unmatched.every((label) => labels[label] === undefined) };
+    });
+  for (const stage of ["firing", "pending"] as const) {
+    const raised = alerts.filter(({ state }) => state === stage);
+    if (raised.some(({ unmatched }) => unmatched.length === 0)) return { stage };
+    const label = raised.find(({ mayMatch }) => mayMatch)?.unmatched[0];
+    if (label !== undefined)
+      return {
+        stage: "unread",
+        why: `${name} is raised, but the rules API does not show its label "${label}"; remove that label from the objective`,
+      };
+  }
+  return { stage: "quiet" };
+}
+
+async function ask({ prometheus, tokenFile, caFile }: Alerting, path: string, signal: AbortSignal): Promise<unknown> {
+  const url = new URL(`${prometheus.replace(/\/+$/, "")}/api/v1/${path}`);
+  return parseJson(await getText({ url, tokenFile, caFile, deadlineMs: DEADLINE_MS }, signal));
 }

@@ -10,7 +10,9 @@ export interface Sightings {
   /** Prometheus was asked from `fromMs` to `toMs`. */
   readonly look: (alert: string, look: Look, fromMs: number, toMs: number) => void;
   /** False: it had not been raised, so nobody can have heard of it. */
-  readonly acknowledged: (alert: string, by: string, atMs: number, resolutionMs?: number) => boolean;
+  readonly acknowledged: (alert: string, by: string, atMs: number) => boolean;
+  /** Alertmanager has the alarm, whatever Prometheus shows. */
+  readonly silenced: (alert: string, by: string, atMs: number, resolutionMs: number) => void;
   readonly received: (alert: string, atMs: number) => void;
   readonly now: (alert: string) => AlarmSeen["stage"];
   readonly end: (atMs: number) => void;
@@ -32,6 +34,12 @@ export function alarmSightings(alerts: readonly string[], tell: (seen: AlarmSeen
     return found;
   };
   const now = (alert: string): AlarmSeen["stage"] => of(alert).told ?? of(alert).rule?.stage ?? "unread";
+  const answer: Sightings["silenced"] = (alert, by, atMs, resolutionMs) => {
+    const alarm = of(alert);
+    if (alarm.told !== "acknowledged") tell({ alert, stage: "acknowledged", atMs, resolutionMs, by });
+    if (alarm.told === null) alarm.toldMs = atMs;
+    alarm.told = "acknowledged";
+  };
   return {
     now,
     look: (alert, look, fromMs, toMs) => {
@@ -53,12 +61,11 @@ export function alarmSightings(alerts: readonly string[], tell: (seen: AlarmSeen
       alarm.toldMs = atMs;
       tell({ alert, stage: "received", atMs, resolutionMs: 0 });
     },
-    acknowledged: (alert, by, atMs, resolutionMs = 0) => {
+    silenced: answer,
+    acknowledged: (alert, by, atMs) => {
       const alarm = of(alert);
       if (alarm.told === null && alarm.rule?.stage !== "firing") return false;
-      if (alarm.told !== "acknowledged") tell({ alert, stage: "acknowledged", atMs, resolutionMs, by });
-      if (alarm.told === null) alarm.toldMs = atMs;
-      alarm.told = "acknowledged";
+      answer(alert, by, atMs, 0);
       return true;
     },
     end: (atMs) => {

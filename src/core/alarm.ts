@@ -1,11 +1,11 @@
 // The way of an alarm: from the rule that notices an outage to the person who answers it.
-import { parseSelector } from "../util/metrics/selector.ts";
+import { parseSelector, type Selector } from "../util/metrics/selector.ts";
 
 /** In the order in which an alarm passes them. */
 export const ALARM_STAGES = ["pending", "firing", "received", "acknowledged"] as const;
 export type AlarmStage = (typeof ALARM_STAGES)[number];
 
-/** "noRule": Prometheus has no such rule. "quiet": it has, and nothing is wrong. "unread": Prometheus could not be asked. */
+/** "noRule": Prometheus has no such rule. "quiet": it has, and nothing is wrong. "unread": Prometheus could not be asked, or cannot show the alarm's labels. */
 export type AlarmSight = AlarmStage | "noRule" | "quiet" | "unread";
 
 /** Where an alarm was, as a look or a message showed it. Written at the first look, at each change, and when looking ends. */
@@ -39,6 +39,7 @@ export interface Alerting {
 export interface AlarmSelector {
   /** The rule's name. */
   readonly name: string;
+  readonly matchers: Selector["matchers"];
   readonly matches: (labels: Readonly<Record<string, string>>) => boolean;
 }
 
@@ -52,6 +53,7 @@ export function parseAlarm(text: string): AlarmSelector | string {
   if (typeof selector === "string") return selector;
   return {
     name,
+    matchers: selector.matchers,
     matches: (labels) => labels["alertname"] === name && selector.matchers.every(({ label, matches }) => matches(labels[label] ?? "")),
   };
 }

@@ -42,6 +42,13 @@ test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; ve
     says: "it was firing after 4 s",
   },
   {
+    name: "could not be seen while the fault was in",
+    objective: told(10_000, "firing"),
+    sights: [QUIET, [13, "unread", { why: "no such label" }], [40, "quiet"]],
+    verdict: "inconclusive",
+    says: "no such label",
+  },
+  {
     name: "delivered too late",
     objective: told(5000),
     sights: [QUIET, [17, "firing"], [18, "received"], [40, "quiet"]],

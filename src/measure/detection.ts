@@ -55,6 +55,8 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
     measuredValue: null,
     because: sentence(because),
   });
+  const unread = ({ why }: AlarmSeen): Judged =>
+    open(say`Prometheus did not say how alarm ${alarm} was doing: ${why ?? say`no reason given`}`);
   const seen = withoutOld(evidence.alarms.filter((one) => one.alert === alert).toSorted((a, b) => a.atMs - b.atMs));
   const last = seen.at(-1);
   if (last === undefined || last.atMs < window.faultAtMs) return open(say`nothing followed alarm ${alarm} after the fault`);
@@ -66,6 +68,10 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
   const limit = formatDuration(limitMs);
   const after = seen.filter(({ atMs }) => atMs > window.faultAtMs && atMs < window.untilMs);
   const reached = after.find(({ stage }) => rank(stage) >= rank(of));
+  const atLimit = after.findLast(({ atMs }) => atMs <= window.faultAtMs + limitMs);
+  // Neither a late message nor a later quiet look shows when the rule fired.
+  const isUnseen = reached === undefined || (rank(reached.stage) >= rank("received") && reached.atMs > window.faultAtMs + limitMs);
+  if (atLimit?.stage === "unread" && rank(of) < rank("received") && isUnseen) return unread(atLimit);
   if (reached !== undefined)
     return timed(reached, window.faultAtMs, limitMs, (time) => {
       const what =
@@ -93,8 +99,7 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
   const heldMs = (window.repairsAtMs[0] ?? Number.POSITIVE_INFINITY) - window.faultAtMs;
   if (!wasTold && heldMs < limitMs)
     return open(say`${missing}, but the fault was in for only ${formatDuration(heldMs)}: hold it for at least ${limit}`);
-  if (last.stage === "unread" && rank(of) < rank("received"))
-    return open(say`Prometheus did not say how alarm ${alarm} was doing: ${last.why ?? say`no reason given`}`);
+  if (last.stage === "unread" && rank(of) < rank("received")) return unread(last);
   const fact = say`${missing} within ${limit} after ${fault}`;
   const told =
     furthest === undefined
