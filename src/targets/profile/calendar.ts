@@ -1,28 +1,79 @@
 // The events of an iCalendar text (RFC 5545) that touch a span of time. Sole importer of ical.js.
+
 import ICAL from "ical.js";
 import type { FreezeWindow } from "../../core/approval.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
 
 /** Daily for 27 years; what repeats more often is no freeze. */
 const MAX_REPETITIONS = 10_000;
 const TIMES: ReadonlySet<string> = new Set(["dtstart", "dtend", "recurrence-id", "exdate", "rdate"]);
 
-/** All-day events, and times without a zone, are in this machine's time zone. `file` is for messages. Throws USAGE for what is not a calendar. */
+/** All-day events, and times without a zone, are in the calendar's time zone. `file` is for messages. Throws USAGE for what is not a calendar. */
 export function eventsBetween(text: string, file: string, from: Date, until: Date): readonly FreezeWindow[] {
   return calendarsOf(text, file)
-    .flatMap((calendar) => calendar.getAllSubcomponents("vevent"))
-    .filter((event) => String(event.getFirstPropertyValue("status") ?? "").toUpperCase() !== "CANCELLED")
-    .flatMap((event) => windowsOf(event, file, until))
+    .flatMap((calendar) => {
+      const events = calendar.getAllSubcomponents("vevent");
+      const exceptions = groupBy(
+        events.filter((event) => event.hasProperty("recurrence-id")),
+        uidOf,
+      );
+      const reading = { file, until, dateOf: clockOf(calendar, file) };
+      return events
+        .filter((event) => !isCancelled(event))
+        .flatMap((event) => windowsOf(event, exceptions.get(uidOf(event)) ?? [], reading));
+    })
     .filter((window) => window.from < until && window.until > from);
 }
 
-function windowsOf(component: ICAL.Component, file: string, until: Date): readonly FreezeWindow[] {
+interface Reading {
+  readonly file: string;
+  readonly until: Date;
+  readonly dateOf: (time: ICAL.Time) => Date;
+}
+
+const uidOf = (event: ICAL.Component): string => String(event.getFirstPropertyValue("uid") ?? "");
+const isCancelled = (event: ICAL.Component): boolean => String(event.getFirstPropertyValue("status") ?? "").toUpperCase() === "CANCELLED";
+
+/** Reads times without a zone in the one that the calendar names, else in the only one that it describes, else in this machine's. */
+function clockOf(calendar: ICAL.Component, file: string): Reading["dateOf"] {
+  const described = calendar.getAllSubcomponents("vtimezone").map((zone) => String(zone.getFirstPropertyValue("tzid")));
+  const name = String(calendar.getFirstPropertyValue("x-wr-timezone") ?? (described.length === 1 ? described[0] : "")).trim();
+  let format: Intl.DateTimeFormat | undefined;
+  return (time) => {
+    if (name === "" || (!time.isDate && time.zone !== ICAL.Timezone.localTimezone)) return time.toJSDate();
+    const { year, month, day, hour, minute, second } = time;
+    if (described.includes(name))
+      return new ICAL.Time({ year, month, day, hour, minute, second, isDate: false }, calendar.getTimeZoneByID(name)).toJSDate();
+    format ??= offsetFormat(name, file);
+    const wallMs = Date.UTC(year, month - 1, day, hour, minute, second);
+    // Asked twice, because daylight saving time may change between the guess and the instant.
+    return new Date(wallMs - offsetMs(format, wallMs - offsetMs(format, wallMs)));
+  };
+}
+
+function offsetFormat(timeZone: string, file: string): Intl.DateTimeFormat {
+  try {
+    return new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" });
+  } catch {
+    throw unknownZone(timeZone, file);
+  }
+}
+
+function offsetMs(format: Intl.DateTimeFormat, atMs: number): number {
+  const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d+):(\d+)/.exec(format.format(atMs)) ?? [];
+  return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+}
+
+function windowsOf(component: ICAL.Component, exceptions: readonly ICAL.Component[], reading: Reading): readonly FreezeWindow[] {
+  const { file } = reading;
   try {
     refuseUnknownZone(component, file);
-    const event = new ICAL.Event(component);
+    // Left to itself, ical.js applies the exceptions of every series to each one.
+    const event = new ICAL.Event(component, { exceptions: component.hasProperty("recurrence-id") ? [] : [...exceptions] });
     const reason = event.summary || "freeze";
-    return spansOf(event, file, until).map((span) => ({ ...span, reason }));
+    return spansOf(event, reading).map((span) => ({ ...span, reason }));
   } catch (error) {
     if (error instanceof FiredrillError) throw error;
     const name = String(component.getFirstPropertyValue("summary") ?? "");
@@ -54,14 +105,16 @@ function notOne(file: string, cause?: unknown): FiredrillError {
 }
 
 /** An exception to a repeated event is an event of its own here: it may have been moved to where the series would not be looked at. */
-function spansOf(event: ICAL.Event, file: string, until: Date): readonly Omit<FreezeWindow, "reason">[] {
-  if (!event.isRecurring()) return [{ from: event.startDate.toJSDate(), until: event.endDate.toJSDate() }];
+function spansOf(event: ICAL.Event, { file, until, dateOf }: Reading): readonly Omit<FreezeWindow, "reason">[] {
+  if (!event.isRecurring()) return [{ from: dateOf(event.startDate), until: dateOf(event.endDate) }];
   const spans: Omit<FreezeWindow, "reason">[] = [];
+  let count = 0;
   const repetitions = event.iterator();
-  for (let next = repetitions.next(); next && next.toJSDate() < until; next = repetitions.next()) {
-    const { startDate, endDate } = event.getOccurrenceDetails(next);
-    spans.push({ from: startDate.toJSDate(), until: endDate.toJSDate() });
-    if (spans.length > MAX_REPETITIONS) {
+  for (let next = repetitions.next(); next && dateOf(next) < until; next = repetitions.next()) {
+    const { startDate, endDate, item } = event.getOccurrenceDetails(next);
+    if (!isCancelled(item.component)) spans.push({ from: dateOf(startDate), until: dateOf(endDate) });
+    count += 1;
+    if (count > MAX_REPETITIONS) {
       const what = say`"${event.summary}" in the calendar "${file}" repeats more than ${MAX_REPETITIONS} times`;
       throw errorOf("USAGE", what, say`let it begin later, or repeat less often`);
     }
@@ -73,10 +126,13 @@ function spansOf(event: ICAL.Event, file: string, until: Date): readonly Omit<Fr
 function refuseUnknownZone(event: ICAL.Component, file: string): void {
   const zones = event.getAllProperties().flatMap((property) => (TIMES.has(property.name) ? [property.getFirstParameter("tzid")] : []));
   const unknown = zones.find((zone) => zone !== undefined && zone !== "" && event.getTimeZoneByID(zone) === null);
-  if (unknown === undefined) return;
-  throw errorOf(
+  if (unknown !== undefined) throw unknownZone(unknown, file);
+}
+
+function unknownZone(zone: string, file: string): FiredrillError {
+  return errorOf(
     "USAGE",
-    say`the calendar "${file}" uses the time zone "${unknown}" without describing it`,
+    say`the calendar "${file}" uses the time zone "${zone}" without describing it`,
     say`export it with its time zones (VTIMEZONE), or give times in UTC`,
   );
 }

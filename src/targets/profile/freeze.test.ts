@@ -107,3 +107,26 @@ test.each<readonly [string, string, string]>([
   expect(refused).toContain("the freeze windows cannot be read: ");
   expect(refused).toContain(told);
 });
+
+const event = (...lines: readonly string[]): string => ["BEGIN:VEVENT", ...lines, "END:VEVENT"].join("\n");
+const FRIDAYS = event("UID:f", "SUMMARY:Fridays", "DTSTART;VALUE=DATE:20260102", "RRULE:FREQ=WEEKLY");
+
+test("an exception changes only its own series", () => {
+  const payday = event("UID:p", "DTSTART;VALUE=DATE:20260125", "RRULE:FREQ=MONTHLY");
+  const moved = event("UID:p", "RECURRENCE-ID;VALUE=DATE:20261225", "DTSTART;VALUE=DATE:20261222");
+  expect(refusal(calendar("X-WR-TIMEZONE:UTC", FRIDAYS, payday, moved), "2026-12-25T12:00:00Z")).toContain("(Fridays)");
+});
+
+test("a cancelled occurrence is not a freeze", () => {
+  const cancelled = event("UID:f", "RECURRENCE-ID;VALUE=DATE:20261225", "DTSTART;VALUE=DATE:20261225", "STATUS:CANCELLED");
+  expect(refusal(calendar(FRIDAYS, cancelled), "2026-12-25T12:00:00Z")).toBeNull();
+});
+
+test.each([
+  ["X-WR-TIMEZONE:Asia/Shanghai", "2026-12-24T17:00:00Z", "until 2026-12-25T16:00:00.000Z"],
+  ["X-WR-TIMEZONE:America/Los_Angeles", "2026-07-11T05:00:00Z", "until 2026-07-11T07:00:00.000Z"],
+  [BERLIN, "2026-07-09T22:10:00Z", "until 2026-07-10T22:00:00.000Z"],
+  ["X-WR-TIMEZONE:Nowhere", "2026-07-08T12:00:00Z", 'uses the time zone "Nowhere"'],
+])("all-day events are in the calendar's time zone (%#)", (zone, now, told) => {
+  expect(refusal(calendar(zone, FRIDAYS), now)).toContain(told);
+});
