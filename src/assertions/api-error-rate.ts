@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion, type Finding, remembered } from "../core/assertion.ts";
+import { BALANCED_SERVER, isComparable, OTHER_SERVER, readSeveral } from "../core/balanced-metrics.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
 import { recorded } from "../core/recorded.ts";
@@ -61,6 +62,13 @@ async function byMetrics(
   }
   const before = countsByServer.safeParse(remembered(baseline, ID, params));
   if (!before.success) return { ok: false, ...recorded("observed", say`the counters were not read when the run began`) };
+  const first = before.data[BALANCED_SERVER];
+  const fits = (now: RequestCounts | undefined): boolean => first !== undefined && isComparable(first, now?.startedAt);
+  if (counts.has(BALANCED_SERVER) && !fits(counts.get(BALANCED_SERVER))) {
+    const same = (await readSeveral(async () => (await countAll(kube, signal)).counts.get(BALANCED_SERVER))).find(fits);
+    if (same === undefined) return { ok: false, unclear: true, ...recorded("observed", say`${OTHER_SERVER}; use from: shots`) };
+    counts.set(BALANCED_SERVER, same);
+  }
   const since = [...counts].map(([name, now]) => ({ name, ...countedSince(before.data[name], now) }));
   const sum = {
     total: since.reduce((total, each) => total + each.total, 0),
@@ -89,7 +97,7 @@ function judge(
 async function countAll(
   kube: KubeClient,
   signal: AbortSignal,
-): Promise<{ readonly counts: ReadonlyMap<string, RequestCounts>; readonly silent: readonly Text[] }> {
+): Promise<{ readonly counts: Map<string, RequestCounts>; readonly silent: readonly Text[] }> {
   const counts = new Map<string, RequestCounts>();
   const silent: Text[] = [];
   const read = async (server: string): Promise<void> => {

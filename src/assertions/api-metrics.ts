@@ -1,13 +1,17 @@
 // The API server's own count of what it answered (apiserver_request_total), and how much of it was new between two looks.
+
 import { z } from "zod";
 import type { KubeClient } from "../core/kube.ts";
+import { wallNow } from "../util/clock.ts";
 import { sumOf } from "../util/metrics/increase.ts";
 import { PROCESS_START, parseMetrics, valueOf } from "../util/metrics/text.ts";
 
 /** Two counters of one API server process. */
 export const requestCounts = z.strictObject({
-  /** process_start_time_seconds: another one is another process, which counts from 0. */
+  /** process_start_time_seconds: another one is another process. */
   startedAt: z.number(),
+  /** Unix time of the read. */
+  readAt: z.number(),
   total: z.number(),
   /** Answered with a 5xx. */
   failed: z.number(),
@@ -30,7 +34,7 @@ function parseCounts(text: string): RequestCounts | null {
   const samples = page.samples.get(REQUESTS);
   if (startedAt === undefined || samples === undefined) return null;
   const failed = samples.filter(({ labels }) => /^5\d\d$/.test(labels.get("code") ?? ""));
-  return { startedAt, total: sumOf(samples), failed: sumOf(failed) };
+  return { startedAt, readAt: wallNow().getTime() / 1000, total: sumOf(samples), failed: sumOf(failed) };
 }
 
 /** What was counted since `before`; a process that was started since counts from 0. */

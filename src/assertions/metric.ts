@@ -1,12 +1,15 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion, type Finding, type Following } from "../core/assertion.ts";
+import { OTHER_SERVER, readSeveral } from "../core/balanced-metrics.ts";
 import { METRIC_PERMISSIONS } from "../core/metrics.ts";
+import { recorded } from "../core/recorded.ts";
 import { every, monoMs } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
-import { type Figures, figures, type Unread, withLook } from "./metric-figures.ts";
+import { figures } from "./metric-figures.ts";
 import { judgeMetric, judgeQuery } from "./metric-judge.ts";
+import { addLooks, type Looks } from "./metric-looks.ts";
 import { isProblems, type MetricQuestion, metricParams, metricStops, questionOf } from "./metric-question.ts";
-import { lookAtMetrics, queryPrometheus } from "./metric-read.ts";
+import { type Looked, lookAtMetrics, queryPrometheus } from "./metric-read.ts";
 
 /** As often as Prometheus asks by default in most clusters; more often for a short window. */
 const LOOK_EVERY_MS = 15_000;
@@ -16,7 +19,6 @@ const LOOKS = 5;
 
 /** What was counted by each process since the run began. */
 const followedLooks = z.strictObject({ startedMs: z.number(), looks: z.record(z.string(), z.array(figures)) });
-type Looks = Map<string, readonly Figures[]>;
 
 /** Metrics say so. */
 export const metric = defineAssertion({
@@ -37,7 +39,7 @@ export const metric = defineAssertion({
     const looks: Looks = new Map();
     const ending = new AbortController();
     const lookAgain = async (within: AbortSignal): Promise<void> => {
-      for (const [process, found] of await lookAtMetrics(target, question, within)) add(looks, process, found, question.overMs);
+      addLooks(looks, await lookAtMetrics(target, question, within), question);
     };
     let looking: Promise<void> | null = null;
     let ticking: Disposable | null = null;
@@ -77,8 +79,12 @@ async function look(question: MetricQuestion, context: CheckContext): Promise<Fi
     return judgeQuery(question, source.query, await queryPrometheus(source, seconds ?? 60, signal), seconds, stopping);
   }
   const looks: Looks = new Map(followed.success ? Object.entries(followed.data.looks) : []);
-  const now = await lookAtMetrics(target, question, signal);
-  for (const [process, found] of now) add(looks, process, found, question.overMs);
+  const read = (): Promise<Looked> => lookAtMetrics(target, question, signal);
+  const isPaired = (looked: Looked): boolean => addLooks(new Map(looks), looked, question);
+  const first = await read();
+  const now = isPaired(first) ? first : (await readSeveral(read)).find(isPaired);
+  if (now === undefined) return { ok: false, unclear: true, ...recorded("observed", OTHER_SERVER) };
+  addLooks(looks, now, question);
   return judgeMetric(question, looks, now, { inRun: followed.success, stopping });
 }
 
@@ -86,8 +92,4 @@ function questionFrom(params: z.output<typeof metricParams>): MetricQuestion {
   const question = questionOf(params);
   if (isProblems(question)) throw new Error(question.map(([key, message]) => `${key}: ${message}`).join("; "));
   return question;
-}
-
-function add(looks: Looks, process: string, found: Figures | Unread, overMs: number | null): void {
-  if (!("why" in found)) looks.set(process, withLook(looks.get(process) ?? [], found, overMs));
 }

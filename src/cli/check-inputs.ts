@@ -52,11 +52,13 @@ export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, pat
     throw errorOf("USAGE", say`there is no file or folder "${path}"`, say`name where backups of etcd are kept`);
   const { findBackup } = await import("../targets/backups/find.ts");
   try {
-    const { file, takenAt } = await findBackup(from, io.env, io.interrupted);
-    return [{ where: file, newestAt: takenAt.toISOString(), offCluster: null }];
+    const { file, takenAt, content } = await findBackup(from, io.env, io.interrupted);
+    const backup = { where: file, newestAt: takenAt.toISOString(), offCluster: null };
+    if (content.kind === "opaque") return [{ ...backup, unverified: content.why }];
+    return [content.kind === "snapshot" ? backup : { ...backup, problem: say`The newest backup is not an etcd snapshot: ${file}.` }];
   } catch (error) {
     if (!(error instanceof FiredrillError) || error.code !== "SNAPSHOT_INVALID") throw error;
-    return [{ where: path, newestAt: null, offCluster: null }];
+    return [{ where: path, newestAt: null, offCluster: null, problem: say`There is no etcd snapshot in ${path}.` }];
   }
 }
 

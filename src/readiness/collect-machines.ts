@@ -17,15 +17,15 @@ export function isControlPlane({ metadata: { labels = {} } }: Node): boolean {
 }
 
 /** Nodes of the control plane; on a local target, whose nodes are none of its own, its API servers. */
-export function planesOf({ kube, machines, members }: ClusterView, nodes: Read<readonly Node[]>): Read<Planes> {
+export function planesOf({ kube, machines, members }: ClusterView, nodes: Read<readonly Node[]>, datastoreApart: boolean): Read<Planes> {
   if (machines === undefined) {
     const servers = (kube?.components ?? []).filter(({ role }) => role === "apiserver");
     const all = (servers.length > 0 ? servers : members).map(({ name }) => ({ name, zone: null }));
-    return { value: { all, oneMachine: true } };
+    return { value: { all, oneMachine: true, datastoreApart: false } };
   }
   if ("missing" in nodes) return nodes;
   const all = nodes.value.filter(isControlPlane).map(({ metadata }) => ({ name: metadata.name, zone: metadata.labels?.[ZONE] ?? null }));
-  return { value: { all, oneMachine: false } };
+  return { value: { all, oneMachine: false, datastoreApart } };
 }
 
 /** etcd as it answers; where nobody gets to it, as its pods show it. */

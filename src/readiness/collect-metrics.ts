@@ -1,12 +1,13 @@
 // Two looks at what the components count, some seconds apart.
+import { BALANCED_SERVER, isComparable, readSeveral } from "../core/balanced-metrics.ts";
 import { errorLine } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube.ts";
 import type { Node } from "../core/kube-objects.ts";
 import type { MetricComponent, MetricsPage } from "../core/metrics.ts";
 import type { Target } from "../core/target.ts";
-import { monoMs, sleep } from "../util/clock.ts";
+import { monoMs, sleep, wallNow } from "../util/clock.ts";
 import { otherNames } from "../util/metrics/names.ts";
-import { MetricsTextError, PROCESS_START, parseMetrics, type Scrape } from "../util/metrics/text.ts";
+import { MetricsTextError, PROCESS_START, parseMetrics, type Scrape, valueOf } from "../util/metrics/text.ts";
 import type { Component } from "./counted.ts";
 import { missing } from "./read-list.ts";
 import type { Read } from "./seen.ts";
@@ -51,6 +52,7 @@ export async function startSampling(target: Target, kubelets: readonly Node[], s
   };
   const none = { etcd: skipped, apiserver: skipped, "controller-manager": skipped, scheduler: skipped, kubelet: skipped };
   if (sampleMs === 0) return { finish: async () => none };
+  const readAt = wallNow().getTime() / 1000;
   const before = await look(signal);
   return {
     finish: async (within) => {
@@ -59,13 +61,28 @@ export async function startSampling(target: Target, kubelets: readonly Node[], s
       const held = (component: MetricComponent): Read<Component> => together(before[component], after[component]);
       return {
         etcd: held("etcd"),
-        apiserver: held("apiserver"),
+        apiserver: await apiServersTogether(target, { before: before.apiserver, after: after.apiserver, readAt }, within),
         "controller-manager": held("controller-manager"),
         scheduler: held("scheduler"),
         kubelet: held("kubelet"),
       };
     },
   };
+}
+
+async function apiServersTogether(
+  target: Target,
+  { before, after, readAt }: { readonly before: Pages; readonly after: Pages; readonly readAt: number },
+  signal: AbortSignal,
+): Promise<Read<Component>> {
+  const first = before.get(BALANCED_SERVER);
+  if (typeof first !== "object" || typeof after.get(BALANCED_SERVER) !== "object") return together(before, after);
+  const fits = (pages: Pages): boolean => {
+    const page = pages.get(BALANCED_SERVER);
+    return typeof page === "object" && isComparable({ startedAt: valueOf(first, PROCESS_START), readAt }, valueOf(page, PROCESS_START));
+  };
+  const same = fits(after) ? after : (await readSeveral(async () => pagesOf(await target.metrics("apiserver", null, signal)))).find(fits);
+  return same === undefined ? missing("otherServer") : together(before, same);
 }
 
 const skipped = missing("notSampled");

@@ -1,9 +1,11 @@
 // The one look at a cluster that all rules share. Reads, and changes nothing.
+import type { Conventions } from "../core/distributions.ts";
 import type { Lease, PodDisruptionBudget } from "../core/kube-objects.ts";
 import type { Circumstances } from "../core/precautions.ts";
 import type { Target } from "../core/target.ts";
 import type { ClusterView } from "../core/view.ts";
 import { backupsInCluster } from "./collect-backups.ts";
+import { conventionsIn, datastoreOf, isEtcdApart } from "./collect-distribution.ts";
 import { askedNodes, certificatesOf, etcdOf, kubeletsOf, planesOf } from "./collect-machines.ts";
 import { memoryOf } from "./collect-memory.ts";
 import { startSampling } from "./collect-metrics.ts";
@@ -35,19 +37,25 @@ export async function collect({ target, view, outside, sampleMs }: CollectOption
   const all = "value" in nodes ? nodes.value : [];
   const asked = askedNodes(all);
   const sampling = await startSampling(target, asked, sampleMs, signal);
-  const [objects, pods] = await Promise.all([objectsOf(kube, list, signal), list("/api/v1/pods", keepPod)]);
+  const conventions = await conventionsIn(kube, all, signal);
+  const datastore = datastoreOf(conventions, view, all);
+  const [objects, pods] = await Promise.all([objectsOf(kube, list, conventions, signal), list("/api/v1/pods", keepPod)]);
   const [etcd, certificates, kubelets, memory, circumstances, backups] = await Promise.all([
     etcdOf(target, view, pods, signal),
     certificatesOf(target, view, signal),
     then(nodes, () => kubeletsOf(kube, asked, signal)),
     then(nodes, () => memoryOf(kube, all, asked, signal)),
     circumstancesOf(target, signal),
-    backupsInCluster(kube, signal),
+    backupsInCluster(kube, datastore, signal),
   ]);
   const counts = await sampling.finish(signal);
+  // Several k3s servers without etcd share an external database.
+  const isExternal = datastore === "other" && conventions.datastore === "etcd-if-labelled";
   return {
     ...objects,
-    planes: planesOf(view, nodes),
+    conventions: { value: conventions },
+    datastore: { value: datastore },
+    planes: planesOf(view, nodes, isExternal || isEtcdApart(view, all, "value" in pods ? pods.value : [])),
     etcd,
     nodes,
     pods,
@@ -71,7 +79,7 @@ export async function collect({ target, view, outside, sampleMs }: CollectOption
 type Lister = <T>(path: string, keep: (object: Readonly<Record<string, unknown>>) => T) => Promise<Read<readonly T[]>>;
 type Objects = Pick<Look, "version" | "workloads" | "budgets" | "services" | "webhooks" | "aggregated" | "leases">;
 
-async function objectsOf(kube: Target["kube"], list: Lister, signal: AbortSignal): Promise<Objects> {
+async function objectsOf(kube: Target["kube"], list: Lister, conventions: Conventions, signal: AbortSignal): Promise<Objects> {
   const admission = "/apis/admissionregistration.k8s.io/v1";
   const [version, deployments, sets, budgets, services, validating, mutating, aggregated, leases] = await Promise.all([
     readOne(kube, "/version", signal),
@@ -82,7 +90,7 @@ async function objectsOf(kube: Target["kube"], list: Lister, signal: AbortSignal
     list(`${admission}/validatingwebhookconfigurations`, keepWebhooks),
     list(`${admission}/mutatingwebhookconfigurations`, keepWebhooks),
     list("/apis/apiregistration.k8s.io/v1/apiservices", keepAggregated),
-    list("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases", keepWhole<Lease>),
+    leasesOf(list, conventions),
   ]);
   return {
     version: await then(version, (found) =>
@@ -95,6 +103,15 @@ async function objectsOf(kube: Target["kube"], list: Lister, signal: AbortSignal
     aggregated,
     leases,
   };
+}
+
+/** The leader leases, each from the namespace where this distribution keeps it. */
+async function leasesOf(list: Lister, { leases }: Conventions): Promise<Read<readonly Lease[]>> {
+  const read = async ({ namespace, name }: Conventions["leases"]["scheduler"]): Promise<Read<readonly Lease[]>> =>
+    then(await list(`/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`, keepWhole<Lease>), (all) => ({
+      value: all.filter(({ metadata }) => metadata.name === name),
+    }));
+  return both(await read(leases["controller-manager"]), await read(leases.scheduler));
 }
 
 /** Who would step in, and whose clocks differ. Where nobody but this runner is at work there is nobody to step in. */

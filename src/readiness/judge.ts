@@ -1,4 +1,5 @@
 // From what was seen to the report: every rule once, accepted findings apart, and what nothing can be said about with the reason.
+import { OTHER_SERVER } from "../core/balanced-metrics.ts";
 import { type Acceptance, type ReadinessFinding, type ReadinessReport, SEVERITIES } from "../core/readiness.ts";
 import { distinct } from "../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../text/say.ts";
@@ -14,6 +15,7 @@ const MISSING_TEXT = {
   forbidden: (resource: Text) => say`not allowed to read ${resource}: allow it by a ClusterRole`,
   failed: (why: Text) => why,
   notServed: (what: Text) => say`the cluster does not serve ${what}`,
+  otherServer: () => OTHER_SERVER,
   notSampled: () => say`metrics were not looked at: leave out --sample 0s`,
   disposable: () => say`a disposable cluster needs no backup`,
 };

@@ -35,10 +35,16 @@ export function keepWhole<T>(object: AnyObject): T {
 export function keepNode(object: AnyObject): Node {
   const { spec, status, ...rest } = keepWhole<Node>(object);
   const { conditions, nodeInfo, capacity } = status ?? {};
+  const addresses = objectsAt(status, "addresses").map((each) => ({ type: textAt(each, "type"), address: textAt(each, "address") }));
   return {
     ...rest,
     ...(spec && { spec }),
-    status: { ...(conditions && { conditions }), ...(nodeInfo && { nodeInfo }), ...(capacity && { capacity }) },
+    status: {
+      ...(conditions && { conditions }),
+      ...(nodeInfo && { nodeInfo }),
+      ...(capacity && { capacity }),
+      ...(addresses.length > 0 && { addresses }),
+    },
   };
 }
 

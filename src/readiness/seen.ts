@@ -1,8 +1,10 @@
 // Everything that rules judge, read once for all of them. An item that could not be read says why, and only the rules that need it are left out.
+import type { Conventions } from "../core/distributions.ts";
 import type { Lease, Node, PodDisruptionBudget, Service, Workload } from "../core/kube-objects.ts";
 import type { ClockOffset, Healer } from "../core/precautions.ts";
 import type { NodeCertificate } from "../core/target.ts";
 import { type MemberView, type StrayMember } from "../core/view.ts";
+import type { Text } from "../text/say.ts";
 import type { Component } from "./counted.ts";
 
 /** One place where the control plane runs. */
@@ -16,6 +18,8 @@ export interface Planes {
   readonly all: readonly Plane[];
   /** They are processes on the runner's own machine: nothing there is apart. */
   readonly oneMachine: boolean;
+  /** The datastore is known to run on other machines. */
+  readonly datastoreApart: boolean;
 }
 
 export interface EtcdMember {
@@ -95,6 +99,10 @@ export interface SeenBackup {
   readonly newestAt: string | null;
   /** Null where that cannot be told. */
   readonly offCluster: boolean | null;
+  /** Why only its age is known. */
+  readonly unverified?: Text;
+  /** Why it is not a backup. */
+  readonly problem?: Text;
 }
 
 /** A drill that restored a backup of this cluster and passed. */
@@ -112,7 +120,12 @@ export interface NodeMemory {
   readonly capacityBytes: number;
 }
 
+/** "other": SQLite, dqlite or an external database. */
+export type Datastore = "etcd" | "provider" | "other";
+
 export interface Seen {
+  readonly conventions: Conventions;
+  readonly datastore: Datastore;
   /** gitVersion of the API server that answered. */
   readonly version: string;
   readonly planes: Planes;
@@ -150,6 +163,7 @@ export interface Missing {
     | "noEtcdAccess"
     | "forbidden"
     | "failed"
+    | "otherServer"
     | "notServed"
     | "disposable"
     | "notSampled";

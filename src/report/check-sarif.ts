@@ -9,6 +9,7 @@ const LEVEL: Readonly<Record<Severity, string>> = { high: "error", medium: "warn
 export function renderCheckSarif(report: ReadinessReport): string {
   const indexes = new Map(report.rules.map(({ id }, index) => [id, index]));
   const target = checkedTarget(report);
+  const fingerprint = ({ id }: ReadinessFinding): string => `${report.target.fingerprint}:${id}`;
   const result = (finding: ReadinessFinding): object => ({
     ruleId: finding.rule,
     ruleIndex: indexes.get(finding.rule),
@@ -21,7 +22,8 @@ export function renderCheckSarif(report: ReadinessReport): string {
         logicalLocations: [{ fullyQualifiedName: plainText(finding.subject === "" ? target : finding.subject), kind: "resource" }],
       },
     ],
-    partialFingerprints: { "firedrillFinding/v1": `${report.target.fingerprint}:${finding.id}` },
+    // GitHub reads only the second one.
+    partialFingerprints: { "firedrillFinding/v1": fingerprint(finding), primaryLocationLineHash: fingerprint(finding) },
   });
   const sarif = {
     $schema: "https://json.schemastore.org/sarif-2.1.0.json",

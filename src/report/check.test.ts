@@ -127,6 +127,7 @@ test("SARIF knows a finding again, whatever the language and the day", async () 
   for (const { ruleId, ruleIndex, locations, partialFingerprints } of run.results) {
     expect(run.tool.driver.rules[ruleIndex].id).toBe(ruleId);
     expect(() => new URL(locations[0].physicalLocation.artifactLocation.uri, "file:///")).not.toThrow();
-    expect(Object.values(partialFingerprints)).toEqual([expect.stringMatching(/^f1:/)]);
+    const id = expect.stringMatching(/^f1:/);
+    expect(partialFingerprints).toEqual({ "firedrillFinding/v1": id, primaryLocationLineHash: id });
   }
 });

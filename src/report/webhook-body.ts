@@ -15,7 +15,14 @@ export function webhookBody(notice: Notice, format: WebhookFormat, language: Lan
 const BODIES: Readonly<Record<WebhookFormat, (said: string, notice: Notice) => object>> = {
   json: (said, notice) => ({ firedrill: "notice/v1", ...notice, text: said }),
   // https://api.slack.com/reference/surfaces/formatting#escaping; Mattermost and Rocket.Chat take the same.
-  slack: (said) => ({ text: said.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;") }),
+  // These two also notify on a plain @name, which a zero-width space prevents.
+  slack: (said) => ({
+    text: said
+      .replaceAll("&", "&amp;")
+      .replaceAll("<", "&lt;")
+      .replaceAll(">", "&gt;")
+      .replace(/(?<![a-z0-9])@/gi, "@\u200b"),
+  }),
   // An adaptive card, as Teams' workflows take it. Its texts are Markdown.
   teams: (said) => ({
     type: "message",

@@ -1,8 +1,10 @@
 // The command on an API server of its own: files, exit codes, and what is refused.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { databaseFile, snapshotOf } from "../../../test/support/backup-files.ts";
 import { type FakeApiServer, fakeApiServer, type TestPki, testPki } from "../../../test/support/fake-apiserver.ts";
 import { kubeOf, type ReadyCluster, readyCluster } from "../../../test/support/ready-cluster.ts";
 import { keptIo, type Ran } from "../../../test/support/run-cli.ts";
@@ -41,7 +43,7 @@ async function check(...args: readonly string[]): Promise<Ran> {
 }
 
 test("a kubeconfig alone is enough, and a baseline lets what was accepted pass", async () => {
-  writeFileSync(join(dir, "etcd.db"), "a backup");
+  writeFileSync(join(dir, "etcd.db"), snapshotOf(databaseFile()));
   const found = await check(
     "--backups",
     "etcd.db",
@@ -59,7 +61,18 @@ test("a kubeconfig alone is enough, and a baseline lets what was accepted pass",
   expect(target).toMatchObject({ type: "cluster", name: "test", environment: "production", kubernetes: "v1.34.4" });
   expect(readFileSync(join(dir, "check.xml"), "utf8")).toContain("<failure");
   expect(JSON.parse(readFileSync(join(dir, "check.sarif"), "utf8"))).toMatchObject({ version: "2.1.0" });
-  const accepted = await check("--backups", "etcd.db", "--baseline", "accepted.yaml", "--html", "check.html");
+  const accepted = await check(
+    "--backups",
+    "etcd.db",
+    "--baseline",
+    "accepted.yaml",
+    "--html",
+    "check.html",
+    "--sarif",
+    "open.sarif",
+    "--sarif-skip-accepted",
+  );
+  expect(JSON.parse(readFileSync(join(dir, "open.sarif"), "utf8"))).toMatchObject({ runs: [{ results: [] }] });
   expect(accepted.code, accepted.err).toBe(0);
   expect(accepted.out).toContain("Accepted by the baseline");
   expect(readFileSync(join(dir, "check.html"), "utf8")).toContain("Readiness of cluster:test");
@@ -93,4 +106,14 @@ test("a cluster that does not answer is not ready: exit code 3", async () => {
   await server.kill();
   expect(await check()).toMatchObject({ code: 3, out: "" });
   await server.start();
+});
+
+test.each([
+  ["", "findings"],
+  ["upload failed", "findings"],
+  ["Salted__12345678", "notChecked"],
+] as const)("a fresh file that holds %j does not pass as a backup", async (content, list) => {
+  writeFileSync(join(dir, "fresh.db"), content);
+  const report = JSON.parse((await check("--backups", "fresh.db", "--json")).out) as ReadinessReport;
+  expect(report[list].map(({ rule }) => rule)).toContain("backup-age");
 });

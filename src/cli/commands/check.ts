@@ -54,6 +54,7 @@ export const help: CommandHelp = {
     { flag: "json", description: "print the report as JSON" },
     { flag: "html", value: "FILE", description: "also write a page" },
     { flag: "sarif", value: "FILE", description: "also write SARIF 2.1.0" },
+    { flag: "sarif-skip-accepted", description: "leave accepted findings out of the SARIF file: GitHub shows them as open" },
     { flag: "junit", value: "FILE", description: "also write JUnit XML" },
     LANG_OPTION,
   ],
@@ -137,7 +138,10 @@ interface Written {
 async function writeFiles(io: Io, options: ParsedOptions, { report, spoken, language, failOn }: Written): Promise<void> {
   const formats: Readonly<Record<string, () => Promise<string>>> = {
     html: async () => (await import("../../report/check-html.ts")).renderCheckHtml(spoken, language),
-    sarif: async () => (await import("../../report/check-sarif.ts")).renderCheckSarif(report),
+    sarif: async () =>
+      (await import("../../report/check-sarif.ts")).renderCheckSarif(
+        options.on("sarif-skip-accepted") ? { ...report, accepted: [] } : report,
+      ),
     junit: async () => (await import("../../report/check-junit.ts")).renderCheckJunit(report, failOn),
     "write-baseline": async () => (await import("../../readiness/baseline.ts")).baselineOf(report, io.user),
   };

@@ -1,10 +1,15 @@
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { defineRule, type Found } from "../rule.ts";
+import { defineRule, type Found, type Unchecked } from "../rule.ts";
 
 const HOUR_MS = 3_600_000;
 /** A daily job, and the time that it takes. */
 const OLD_MS = 26 * HOUR_MS;
+
+const WITHOUT_ETCD = {
+  provider: say`your provider runs etcd, and no Velero backup covers the whole cluster: check your provider's backup service`,
+  other: say`this cluster has no embedded etcd: check the backups of its datastore yourself`,
+};
 
 export const backupAge = defineRule({
   id: "backup-age",
@@ -12,29 +17,35 @@ export const backupAge = defineRule({
   why: say`Everything written since the last backup is lost with etcd, and a backup on the cluster's own disks is lost with them.`,
   fix: say`Take a snapshot every day or more often, and copy it off the cluster.`,
   severity: "high",
-  needs: ["backups"],
+  needs: ["backups", "datastore", "conventions"],
   source: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster",
-  judge: ({ backups }, nowMs) => {
+  judge: ({ backups, datastore, conventions }, nowMs) => {
+    if (datastore !== "etcd" && backups.every(({ problem }) => problem !== undefined)) return [{ unchecked: WITHOUT_ETCD[datastore] }];
     if (backups.length === 0)
       return [
         {
           subject: "",
-          what: say`No backup shows in the API, and no folder was named.`,
-          fix: say`Name the folder where backups are kept: firedrill check --backups PATH. Without backups, take one now: etcdctl snapshot save.`,
+          what: say`No etcd backup shows in the API, and no folder was named.`,
+          fix: say`Name the folder where backups are kept: firedrill check --backups PATH. Without backups, take one now: ${conventions.snapshotCommand}.`,
         },
       ];
     const byAge = backups.toSorted((a, b) => (b.newestAt ?? "").localeCompare(a.newestAt ?? ""));
     const [newest] = byAge;
+    if (newest?.problem !== undefined) return [{ subject: "", what: newest.problem }];
     if (newest === undefined || newest.newestAt === null) return [{ subject: "", what: say`${newest?.where ?? ""} has never succeeded.` }];
-    const found: Found[] = [];
+    const found: (Found | Unchecked)[] = [];
     const ageMs = nowMs - Date.parse(newest.newestAt);
     if (ageMs > OLD_MS)
       found.push({
         subject: "",
         what: say`The newest backup is ${formatDuration(ageMs)} old: ${newest.where}.`,
         evidence: [newest.newestAt],
+        ...(datastore !== "etcd" && { fix: say`Back up the whole cluster every day or more often.` }),
       });
-    if (newest.offCluster === false && !backups.some(({ offCluster }) => offCluster !== false))
+    const recent = ageMs > OLD_MS ? backups : backups.filter(({ newestAt }) => nowMs - Date.parse(newestAt ?? "") <= OLD_MS);
+    if (newest.unverified !== undefined && recent.every(({ unverified }) => unverified !== undefined))
+      found.push({ unchecked: say`only the backup's age was checked: ${newest.unverified}` });
+    if (newest.offCluster === false && !recent.some(({ offCluster }) => offCluster !== false))
       found.push({ subject: "on-cluster", severity: "medium", what: say`The newest backup lies on the cluster itself: ${newest.where}.` });
     return found;
   },

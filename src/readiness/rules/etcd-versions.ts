@@ -3,10 +3,16 @@ import { capped } from "../../util/capped.ts";
 import { defineRule, type Found } from "../rule.ts";
 import { isOlder, parseVersion } from "../versions.ts";
 
-/** Oldest etcd that kubeadm takes, from this minor version of Kubernetes on: cmd/kubeadm/app/constants, MinExternalEtcdVersion. */
+/** Oldest etcd that kubeadm takes, from this release of Kubernetes on: cmd/kubeadm/app/constants, MinExternalEtcdVersion. */
 const WANTED = [
-  { kubernetesMinor: 36, etcd: "3.5.24" },
-  { kubernetesMinor: 31, etcd: "3.5.11" },
+  { since: "1.34.2", etcd: "3.5.24" },
+  { since: "1.34.0", etcd: "3.5.21" },
+  { since: "1.33.6", etcd: "3.5.24" },
+  { since: "1.33.0", etcd: "3.5.11" },
+  { since: "1.32.10", etcd: "3.5.24" },
+  { since: "1.32.0", etcd: "3.5.11" },
+  { since: "1.31.14", etcd: "3.5.24" },
+  { since: "1.31.0", etcd: "3.5.11" },
 ] as const;
 
 /** First patch release from which the next minor version is safe to go to: etcd.io, upgrade_3_6 and upgrade_3_7. */
@@ -42,8 +48,7 @@ export const etcdVersions = defineRule({
         what: say`${names}: etcd ${corrupting[0]?.version ?? ""} can corrupt data when it is killed.`,
       });
     }
-    const minor = parseVersion(kubernetes)?.minor ?? 0;
-    const wanted = WANTED.find(({ kubernetesMinor }) => minor >= kubernetesMinor);
+    const wanted = parseVersion(kubernetes) === null ? undefined : WANTED.find(({ since }) => !isOlder(kubernetes, since));
     if (wanted !== undefined && isOlder(oldest, wanted.etcd))
       found.push({ subject: "too-old", what: say`etcd ${oldest} is older than Kubernetes ${kubernetes} wants (${wanted.etcd}).` });
     const trap = TRAPS.find(({ minor: at, first }) => parseVersion(oldest)?.minor === at && isOlder(oldest, first));

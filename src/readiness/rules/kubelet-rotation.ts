@@ -1,16 +1,24 @@
 import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
 
+const RENEWED_OTHERWISE = {
+  none: say`these kubelets log in with tokens and have no client certificates`,
+  restart: say`this distribution renews certificates when its service starts: restart it on each node in the 90 days before they expire`,
+  replacement: say`this distribution renews certificates by replacing nodes: roll them at least once a year`,
+  manual: say`this distribution does not rotate certificates: renew them with its own command before they expire`,
+};
+
 export const kubeletRotation = defineRule({
   id: "kubelet-rotation",
   title: say`Kubelets rotate their certificates`,
   why: say`A kubelet that does not is cut off when its client certificate expires, and its node goes NotReady.`,
   fix: say`Set rotateCertificates: true in the kubelet's configuration and restart it.`,
   severity: "medium",
-  needs: ["kubelets"],
+  needs: ["kubelets", "conventions"],
   source: "https://kubernetes.io/docs/tasks/tls/certificate-rotation/",
-  judge: ({ kubelets }) =>
-    kubelets
-      .filter(({ rotatesCertificates }) => !rotatesCertificates)
-      .map(({ node }) => ({ subject: node, what: say`The kubelet of ${node} does not rotate its certificate.` })),
+  judge: ({ kubelets, conventions: { kubeletRenewal } }) => {
+    const fixed = kubelets.filter(({ rotatesCertificates }) => !rotatesCertificates);
+    if (fixed.length > 0 && kubeletRenewal !== "rotation") return [{ unchecked: RENEWED_OTHERWISE[kubeletRenewal] }];
+    return fixed.map(({ node }) => ({ subject: node, what: say`The kubelet of ${node} does not rotate its certificate.` }));
+  },
 });

@@ -1,7 +1,6 @@
 import { say } from "../../text/say.ts";
-import { defineRule, type Found } from "../rule.ts";
+import { defineRule, type Found, type Unchecked } from "../rule.ts";
 
-const LEASES = ["kube-controller-manager", "kube-scheduler"] as const;
 /** Four times the lease's default of 15 s: clocks may differ, and a takeover takes up to 22 s. */
 const STALE_MS = 60_000;
 
@@ -11,18 +10,21 @@ export const leaderElection = defineRule({
   why: say`Without a leader nothing is scheduled, replaced or cleaned up; without election a second instance cannot take over.`,
   fix: say`Start every instance with --leader-elect=true, and see the log of the one that should lead.`,
   severity: "high",
-  needs: ["leases", "pods"],
+  needs: ["leases", "pods", "planes", "conventions", "datastore"],
   source: "https://kubernetes.io/docs/concepts/architecture/leases/",
-  judge: ({ leases, pods }, nowMs) => {
+  judge: ({ leases, pods, planes, conventions, datastore }, nowMs) => {
+    if (leases.length === 0 && !conventions.electsAlone && planes.all.length <= 1)
+      return [{ unchecked: say`a single server of this distribution runs without leader election` }];
     const off = pods.filter(({ isStatic, args }) => isStatic && args.some((arg) => /^--leader-elect=false$/.test(arg)));
     const withoutElection = new Set(off.map(({ labels }) => labels["component"]));
-    const held = LEASES.flatMap((name): readonly Found[] => {
+    const held = Object.values(conventions.leases).flatMap(({ name }): readonly (Found | Unchecked)[] => {
       if (withoutElection.has(name)) return [];
       const spec = leases.find(({ metadata }) => metadata.name === name)?.spec;
-      const { holderIdentity = "", renewTime = "" } = spec ?? {};
+      if (spec === undefined && datastore === "provider") return [{ unchecked: say`your provider does not show the lease ${name}` }];
+      const { holderIdentity = "", renewTime = "", leaseDurationSeconds = 0 } = spec ?? {};
       if (holderIdentity === "") return [{ subject: name, what: say`The lease ${name} has no holder.` }];
       const ageMs = nowMs - Date.parse(renewTime);
-      return ageMs > STALE_MS
+      return ageMs > Math.max(STALE_MS, 2 * leaseDurationSeconds * 1000)
         ? [
             {
               subject: name,

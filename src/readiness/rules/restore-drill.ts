@@ -10,9 +10,11 @@ export const restoreDrill = defineRule({
   why: say`Only a restore shows that a backup works, and how long it takes.`,
   fix: say`Rehearse the newest one on this machine: firedrill rehearse-backup PATH, then check with --backups PATH.`,
   severity: "medium",
-  needs: ["restores"],
+  needs: ["restores", "datastore"],
   source: "https://docs.aws.amazon.com/wellarchitected/latest/reliability-pillar/rel_backing_up_data_periodic_recovery_testing_data.html",
-  judge: ({ restores }, nowMs) => {
+  judge: ({ restores, datastore }, nowMs) => {
+    if (datastore !== "etcd" && restores.length === 0)
+      return [{ unchecked: say`Firedrill restores etcd snapshots, and this cluster has no etcd that you run` }];
     const last = restores.toSorted((a, b) => b.at.localeCompare(a.at))[0];
     if (last === undefined) return [{ subject: "", what: say`No passed drill in this reports folder restored a backup of this cluster.` }];
     const days = Math.floor((nowMs - Date.parse(last.at)) / DAY_MS);

@@ -2,14 +2,15 @@
 import { formatDuration, parseDuration } from "../duration.ts";
 import { formatSize, parseSize } from "../size.ts";
 
-/** "any": whatever a query answers with. */
-export type MetricUnit = "seconds" | "milliseconds" | "bytes" | "share" | "number" | "any";
+/** "share": 0 to 1. "percent": 0 to 100. "any": whatever a query answers with. */
+export type MetricUnit = "seconds" | "milliseconds" | "bytes" | "share" | "percent" | "number" | "any";
 
 /** The unit in a metric's name, as Prometheus' naming rules put it. */
 export function unitOf(name: string): MetricUnit {
   const base = name.replace(/_(total|sum|count|bucket)$/, "");
   const unit = /_(seconds|milliseconds|bytes)$/.exec(base)?.[1] as MetricUnit | undefined;
-  return unit ?? (/_(ratio|percent)$/.test(base) ? "share" : "number");
+  if (/_percent(age)?$/.test(base)) return "percent";
+  return unit ?? (base.endsWith("_ratio") ? "share" : "number");
 }
 
 const SHOULD_BE: Readonly<Record<MetricUnit, string>> = {
@@ -17,6 +18,7 @@ const SHOULD_BE: Readonly<Record<MetricUnit, string>> = {
   milliseconds: 'a time such as "10ms"',
   bytes: 'a size such as "2GiB"',
   share: 'a share such as "1%"',
+  percent: 'a share such as "1%"',
   number: "a plain number",
   any: 'a number, or "10ms", "2GiB", "1%"',
 };
@@ -31,12 +33,13 @@ export function parseLimit(given: string | number, unit: MetricUnit): number | s
   const wrong = `"${text}" is not ${SHOULD_BE[unit]}`;
   if (Number.isFinite(plain)) {
     // 0 is the same in every unit.
-    const fits = unit === "number" || unit === "any" || plain === 0 || (unit === "share" && plain <= 1);
+    const fits = unit === "number" || unit === "percent" || unit === "any" || plain === 0 || (unit === "share" && plain <= 1);
     return fits ? plain : wrong;
   }
   if (ms !== undefined && (unit === "seconds" || unit === "any")) return ms / 1000;
   if (ms !== undefined && unit === "milliseconds") return ms;
   if (bytes !== undefined && (unit === "bytes" || unit === "any")) return bytes;
+  if (percent !== undefined && unit === "percent") return Number(percent);
   if (percent !== undefined && (unit === "share" || unit === "any")) return Number(percent) / 100;
   return wrong;
 }
@@ -46,6 +49,7 @@ export function formatMetric(value: number, unit: MetricUnit): string {
   if (unit === "seconds") return value < 1 ? `${digits(value * 1000)} ms` : formatDuration(value * 1000);
   if (unit === "milliseconds") return formatMetric(value / 1000, "seconds");
   if (unit === "bytes") return formatSize(Math.round(value));
+  if (unit === "percent") return `${digits(value)} %`;
   return unit === "share" ? `${digits(value * 100)} %` : digits(value);
 }
 

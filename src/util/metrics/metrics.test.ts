@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { increaseOf, sumOf } from "./increase.ts";
+import { formatMetric, parseLimit, unitOf } from "./limits.ts";
 import { otherNames } from "./names.ts";
 import { bucketsOf, quantileOf } from "./quantile.ts";
 import { parseSelector, type Selector, selectSamples } from "./selector.ts";
@@ -112,4 +113,9 @@ test("knows a metric by its names in other versions", () => {
     "etcd_object_counts",
   ]);
   expect(otherNames("up")).toEqual(["up"]);
+});
+
+test("a metric in percent holds 0 to 100", () => {
+  const unit = unitOf("elasticsearch_os_cpu_percent");
+  expect([parseLimit("80%", unit), parseLimit(80, unit), formatMetric(45, unit)]).toEqual([80, 80, "45 %"]);
 });

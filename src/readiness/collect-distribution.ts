@@ -1,0 +1,45 @@
+// Which conventions a cluster follows, who runs its datastore, and where.
+import { type Conventions, conventionsOf, recognise } from "../core/distributions.ts";
+import type { Node } from "../core/kube-objects.ts";
+import type { ClusterView } from "../core/view.ts";
+import { isControlPlane } from "./collect-machines.ts";
+import { objectsAt, textAt } from "./keep.ts";
+import { type RawKube, readOne } from "./read-list.ts";
+import type { Datastore, SeenPod } from "./seen.ts";
+
+/** Goes by what can be read; kubeadm's conventions where nothing can. */
+export async function conventionsIn(kube: RawKube | null, nodes: readonly Node[], signal: AbortSignal): Promise<Conventions> {
+  const [version, apis] = await Promise.all([readOne(kube, "/version", signal), readOne(kube, "/apis", signal)]);
+  const groups = new Map(objectsAt(apis, "value", "groups").map((group) => [textAt(group, "name"), ""]));
+  return conventionsOf(
+    recognise({ gitVersion: textAt(version, "value", "gitVersion"), groups, nodes: nodes.map((node) => ({ ...node })) }),
+  );
+}
+
+export function datastoreOf({ datastore }: Conventions, { members }: ClusterView, nodes: readonly Node[]): Datastore {
+  if (datastore === "etcd" || members.length > 0 || nodes.some(hasEtcdRole)) return "etcd";
+  // EKS Anywhere and Google Distributed Cloud run a provider's build on the user's machines.
+  if (datastore === "provider") return nodes.some(isControlPlane) ? "etcd" : "provider";
+  return datastore === "etcd-if-labelled" && nodes.length === 0 ? "etcd" : "other";
+}
+
+/** Whether no control plane node runs etcd: by members' machines, else by node roles, else by the API servers' flags. */
+export function isEtcdApart({ members }: ClusterView, nodes: readonly Node[], pods: readonly SeenPod[]): boolean {
+  const planes = nodes.filter(isControlPlane);
+  const own = new Set(
+    planes.flatMap((node) => [node.metadata.name, ...objectsAt(node, "status", "addresses").map((each) => textAt(each, "address"))]),
+  );
+  const machines = members.flatMap(({ machine }) => machine ?? []);
+  if (machines.length > 0) return !machines.some((machine) => own.has(machine));
+  if (nodes.some(hasEtcdRole)) return !planes.some(hasEtcdRole);
+  const hosts = pods
+    .filter(({ isStatic }) => isStatic)
+    .flatMap(({ args }) => /--etcd-servers[= ](\S+)/.exec(args.join(" "))?.[1]?.split(",") ?? [])
+    .map((url) => url.replace(/^\w+:\/\/|:\d+\/?$|[[\]]/g, ""));
+  const isOwn = (host: string): boolean => own.has(host) || own.has(host.split(".")[0] ?? "") || /^(127\.|localhost$|::1$)/.test(host);
+  return hosts.length > 0 && !hosts.some(isOwn);
+}
+
+function hasEtcdRole({ metadata }: Node): boolean {
+  return metadata.labels?.["node-role.kubernetes.io/etcd"] !== undefined;
+}
