@@ -41,7 +41,7 @@ export function likelyCauses(
 function election(collected: Collected, window: FaultWindow): readonly Wait[] {
   const ms = settingMs(collected, "etcd election timeout");
   if (ms === undefined || !leaderChanged(collected, "etcd", window)) return [];
-  const cause = say`Likely cause: etcd's election timeout is ${formatDuration(ms)}, so a new leader takes up to ${formatDuration(2 * ms)}. Lower --election-timeout, or raise the limit.`;
+  const cause = say`Likely cause: etcd's election timeout is ${formatDuration(ms)}, so a new leader usually takes up to ${formatDuration(2 * ms)}. Lower --election-timeout, or raise the limit.`;
   return [{ leastMs: ms, mostMs: 2 * ms, cause }];
 }
 

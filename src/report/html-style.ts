@@ -74,7 +74,7 @@ li{margin:.15rem 0}
 .goal{display:block;font-size:.88rem;color:var(--soft)}
 .goal .fault{display:block}
 .goals .measured{font-size:1.15rem;font-weight:650;margin-right:.7rem}
-.goals .against{font-size:.9rem;overflow-wrap:anywhere}
+.goals .against{display:inline-block;font-size:.9rem;overflow-wrap:anywhere}
 .goals .why{display:block;margin-top:.2rem;color:var(--ink)}
 .contents{display:none}
 main>.part:first-child{margin-top:1rem}

@@ -10,7 +10,6 @@ export function textures(): Markup {
 `;
 }
 
-const GREY = 'fill="#8883"';
 const LINE = 'stroke="currentColor"';
 const PAINTS = {
   text: 'fill="currentColor" font-size="11" font-family="sans-serif"',
@@ -19,9 +18,9 @@ const PAINTS = {
   late: 'fill="#c98a1b"',
   bad: 'fill="#d33a2c"',
   tint: 'fill="#d33a2c22"',
-  grey: GREY,
+  grey: 'fill="#8883"',
   line: LINE,
-  box: `${GREY} ${LINE}`,
+  box: `fill="Canvas" ${LINE}`,
 };
 
 export const VERDICT_PAINT = { met: "good", missed: "bad", inconclusive: "late" } as const;

@@ -15,3 +15,11 @@ test("sampling goes on for the missing requests, unless they come too late or wo
   expect(samplingLeftMs(thirtyRequests(0.999), 120_000)).toBe(0);
   expect(samplingLeftMs(thirtyRequests(0.99, down(10_000, 11_000)), 120_000)).toBe(0);
 });
+
+test("sampling does not delay a return to normal that has a limit", () => {
+  const promises = [
+    { kind: "availability", atLeast: 0.9999 },
+    { kind: "rto", of: "normalRestored", limitMs: 30_000 },
+  ] as const;
+  expect(samplingLeftMs(crashRun({ started: { objectives: promises.map((promise) => ({ ...RTO_5S, promise })) } }), 600_000)).toBe(0);
+});

@@ -33,6 +33,8 @@ export async function awaitEnoughRequests(
 /** Requests are counted by the code that judges them. */
 export function samplingLeftMs(events: readonly RunEvent[], withinMs: number): number {
   const collected = collect(events);
+  // "Back to normal" is checked when sampling has ended, so waiting would count against its limit.
+  if (collected.objectives.some(({ promise }) => promise.kind === "rto" && promise.of === "normalRestored")) return 0;
   const { evidence } = measureRun(collected);
   const waits = collected.objectives.map((spec) => tooFewRequests(spec, evidence)?.waitMs ?? 0);
   return Math.max(0, ...waits.filter((waitMs) => waitMs <= withinMs));
