@@ -10,6 +10,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { commands } from "../src/cli/commands/index.ts";
 import { renderError } from "../src/cli/render-error.ts";
+import { createJournal, readJournal } from "../src/runner/journal.ts";
 import { requireRoute } from "../src/targets/kind/route.ts";
 import { requireOwnFolder } from "../src/targets/local/folders.ts";
 import { createPki } from "../src/targets/local/pki.ts";
@@ -18,6 +19,7 @@ import { fetchRelease } from "../src/targets/tools/assets-download.ts";
 import { webRequest } from "../src/targets/tools/web-request.ts";
 import { fakePrograms } from "./support/fake-programs.ts";
 import { cliIn, keptIo } from "./support/run-cli.ts";
+import { runStarted } from "./support/synthetic-run.ts";
 
 vi.mock("node:os", async (original) => ({
   ...(await original<object>()),
@@ -48,14 +50,21 @@ async function listen(server: Server): Promise<string> {
 test("a download goes through HTTPS_PROXY, and trusts a private authority only when told to", async () => {
   const [certFile, keyFile] = [join(cwd, "mirror.crt"), join(cwd, "mirror.key")];
   const { caFile } = await createPki(cwd, [], [{ commonName: "mirror", serves: { dns: ["mirror.test"], ips: [] }, certFile, keyFile }]);
-  const mirror = createSecureServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (_request, response) => response.end("not etcd"));
+  const mirror = createSecureServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (_request, response) =>
+    response.end("not etcd"),
+  );
   const proxy = createServer().on("connect", (_request, socket) => {
     socket.write("HTTP/1.1 200 OK\r\n\r\n");
     mirror.emit("connection", socket);
   });
   const address = await listen(proxy);
   vi.stubEnv("HTTPS_PROXY", `http://ada:secret@${address}`);
-  const options = { release: { version: "9", name: "etcd", sha256: "" }, base: "https://mirror.test", cacheDir: cwd, onProgress: () => undefined };
+  const options = {
+    release: { version: "9", name: "etcd", sha256: "" },
+    base: "https://mirror.test",
+    cacheDir: cwd,
+    onProgress: () => undefined,
+  };
   await expect(fetchRelease(options, signal)).rejects.toThrow(`(proxy http://${address})`);
   vi.stubEnv("SSL_CERT_FILE", caFile);
   await expect(fetchRelease(options, signal)).rejects.toThrow("has SHA-256");
@@ -113,7 +122,12 @@ test("a copied playbook that kept its name is pointed out", async () => {
 test("help fits 80 columns, except for examples", async () => {
   for (const words of [[], ...commands.map(({ name }) => name.split(" "))]) {
     const { out } = await cliIn(cwd, ...words, "--help");
-    expect(out.replace(/\nExamples:[^]*?\n\n/, "").split("\n").filter((line) => line.length > 80)).toEqual([]);
+    expect(
+      out
+        .replace(/\nExamples:[^]*?\n\n/, "")
+        .split("\n")
+        .filter((line) => line.length > 80),
+    ).toEqual([]);
   }
 });
 
@@ -122,4 +136,13 @@ test("down completes to the targets that exist", async () => {
   const typed = 'COMP_WORDS=(firedrill down l) COMP_CWORD=2 COMP_LINE="firedrill down l" COMP_POINT=16; _firedrill; echo "${COMPREPLY[@]}"';
   const input = `${out}firedrill() { echo local; echo local:lab; }; ${typed}`;
   expect(execFileSync("bash", { input, encoding: "utf8" })).toBe("local:lab\n");
+});
+
+test("a journal outlives a workspace that is wiped in mid-run", () => {
+  const journal = createJournal(join(cwd, "events.jsonl"), 0, () => undefined);
+  journal.append({ type: "run.started", data: runStarted() });
+  rmSync(cwd, { recursive: true });
+  journal.append({ type: "residue.scanned", data: { found: [] } });
+  journal.close();
+  expect(readJournal(journal.file)).toMatchObject({ problem: null, events: [{ type: "run.started" }, { type: "residue.scanned" }] });
 });

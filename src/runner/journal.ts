@@ -17,10 +17,11 @@ import { dirname, join } from "node:path";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import type { EventBody, RunEvent } from "../core/event.ts";
 import { type Message, say } from "../text/say.ts";
-import { fsyncFolder } from "../util/atomic-file.ts";
+import { fsyncFolder, writeFileAtomic } from "../util/atomic-file.ts";
 import { monoMs, wallNow } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
+import { makeFolder } from "../util/make-folder.ts";
 import { randomHex } from "../util/random.ts";
 import { redactDeep } from "../util/redact.ts";
 
@@ -88,6 +89,22 @@ export function continueJournal(file: string, anchorMs: number, onEvent: (event:
   return open({ file, anchorMs, seq: read.events.length, head: read.head, size: read.wholeBytes }, "r+", onEvent);
 }
 
+/** A CI job may wipe the workspace in mid-run, but the open handle still has every line. Gives the handle to go on with. */
+function restoreIfDeleted(handle: number, file: string): number {
+  if (existsSync(file)) return handle;
+  try {
+    const lines = readFileSync(`/proc/self/fd/${handle}`);
+    makeFolder(dirname(file), 0o700);
+    writeFileAtomic(file, lines);
+    const restored = openSync(file, "r+");
+    closeSync(handle);
+    return restored;
+  } catch {
+    // The undo must go on without it.
+    return handle;
+  }
+}
+
 function reserveOf(file: string): string {
   return join(dirname(file), ".reserve");
 }
@@ -115,6 +132,8 @@ function open(start: JournalState, flags: "ax" | "r+", onEvent: (event: RunEvent
     count: () => seq,
     diskFull: () => full,
     append: (body) => {
+      // The scan for leftovers is the last event before the run is judged from this file.
+      if (DURABLE.has(body.type) || body.type === "residue.scanned") handle = restoreIfDeleted(handle, start.file);
       const event: RunEvent = { seq, ts: wallNow().toISOString(), atMs: nowMs(), prev: head, salt: randomHex(8), ...redactDeep(body) };
       const text = JSON.stringify(event);
       const line = Buffer.from(`${text}\n`);

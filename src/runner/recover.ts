@@ -57,6 +57,7 @@ export async function recoverRun(run: ActiveRun, target: Target, options: Recove
     options.onProgress(say`run ${run.run} left no journal; searching the target for leftovers instead`);
     const swept = await sweepTarget(target, run.run, options);
     if (swept.left.length === 0) closeActive(options.home, run.run);
+    if (swept.left.length + swept.restored.length === 0) options.onProgress(say`nothing left behind`);
     return { ...swept, run: run.run };
   }
   const holder = thisProcess(run.run);

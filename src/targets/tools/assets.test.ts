@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { FiredrillError } from "../../core/errors.ts";
+import { withoutRestoreAdvice } from "../../core/limits.ts";
 import { messageText, type Text } from "../../text/say.ts";
 import { type FindOptions, findEtcd, snapshotTool } from "./assets.ts";
 import { fetchRelease, releaseFor } from "./assets-download.ts";
@@ -80,6 +81,7 @@ test("FIREDRILL_ASSETS may name the folder or the one above bin", async () => {
   const found = await findEtcd(options({ FIREDRILL_ASSETS: join(dir, "assets") }), never);
   expect(found).toMatchObject({ source: `FIREDRILL_ASSETS: ${dir}/assets/bin/etcd`, can: { bumpRevision: false } });
   expect(found.limits).toEqual([expect.stringContaining("etcd 3.5.9 has no --bump-revision") as string]);
+  expect(withoutRestoreAdvice(found).limits).toEqual([]);
 });
 
 test("whether a tool can bump is asked of the tool that restores, not read from its version", async () => {

@@ -5,9 +5,10 @@ import { rewindsEtcd, subjectOf } from "../../../core/operations/index.ts";
 import type { Target } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
+import { takeLock } from "../../../util/kernel-lock.ts";
 import { poll } from "../../../util/poll.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
-import { type GuardianRecord, readGuardian, writeGuardian } from "./guardian.ts";
+import { type GuardianRecord, guardianLock, readGuardian, writeGuardian } from "./guardian.ts";
 
 /** Longest time one operation may take, ms: a node that never comes back must not keep the others from being put back. */
 const OP_BUDGET_MS = 240_000;
@@ -22,14 +23,15 @@ export async function runGuardian(file: string, open: (signal: AbortSignal) => P
   const record = readGuardian(file);
   if (record === null || record.state !== "armed") return;
   const held = { ...record, holder: { pid: process.pid, startTime: processStartTime(process.pid) ?? "?" } };
+  using _alive = takeLock(guardianLock(file, held.holder));
   writeGuardian(file, held);
   try {
     await sleep(record.afterMs, stop);
   } catch {
     return;
   }
-  // Its target was taken down, and its record with it.
-  if (readGuardian(file) === null) return;
+  // Its target was taken down, or a container that cannot signal this process has replaced it.
+  if (readGuardian(file)?.armedAt !== record.armedAt) return;
   // From here on nobody ends it but its own budgets: half an undo is worse than a late one.
   const firing: GuardianRecord = { ...held, firedAt: wallNow().toISOString() };
   writeGuardian(file, firing);
