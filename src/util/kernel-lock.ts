@@ -2,6 +2,7 @@
 // Node has no flock(2), so flock(1) locks a descriptor that it inherits; the lock stays with our copy of it.
 import { spawnSync } from "node:child_process";
 import { closeSync, existsSync, fstatSync, openSync, rmSync, statSync } from "node:fs";
+import { isAlive, processStartTime } from "./process-identity.ts";
 
 const RETRY_MS = 10;
 
@@ -41,6 +42,11 @@ export function isLocked(file: string): boolean {
   } finally {
     closeSync(handle);
   }
+}
+
+/** Whether a process lives, in whichever container. /proc comes first: a killed process keeps its lock until its last thread has ended. */
+export function livesAnywhere({ pid, startTime }: { readonly pid: number; readonly startTime: string }, lockFile: string): boolean {
+  return processStartTime(pid) === startTime ? isAlive(pid, startTime) : isLocked(lockFile);
 }
 
 /** The pause between two attempts at a lock. */

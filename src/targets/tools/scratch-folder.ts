@@ -1,8 +1,8 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { pid } from "node:process";
-import { isLocked, takeLock } from "../../util/kernel-lock.ts";
-import { isAlive, processStartTime } from "../../util/process-identity.ts";
+import { livesAnywhere, takeLock } from "../../util/kernel-lock.ts";
+import { processStartTime } from "../../util/process-identity.ts";
 import { randomHex } from "../../util/random.ts";
 
 export interface ScratchFolder extends AsyncDisposable {
@@ -31,7 +31,7 @@ export async function openScratchFolder(parent: string): Promise<ScratchFolder> 
 async function sweep(parent: string): Promise<void> {
   for (const name of await readdir(parent)) {
     const match = NAME.exec(name);
-    if (match === null || isAlive(Number(match[1]), match[2] ?? "") || isLocked(join(parent, `${match[0]}.lock`))) continue;
+    if (match === null || livesAnywhere({ pid: Number(match[1]), startTime: match[2] ?? "" }, join(parent, `${match[0]}.lock`))) continue;
     await rm(join(parent, name), { recursive: true, force: true });
   }
 }

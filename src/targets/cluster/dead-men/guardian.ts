@@ -12,7 +12,7 @@ import { type Message, say, type Text } from "../../../text/say.ts";
 import { writeFileAtomic } from "../../../util/atomic-file.ts";
 import { deadline, wallNow } from "../../../util/clock.ts";
 import { parseJson } from "../../../util/json.ts";
-import { isLocked } from "../../../util/kernel-lock.ts";
+import { livesAnywhere } from "../../../util/kernel-lock.ts";
 import { poll } from "../../../util/poll.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
 import { unitOf } from "./on-node.ts";
@@ -152,7 +152,7 @@ export function listGuardians(dir: string): readonly DeadManState[] {
     // A guardian that asks wants to hear of the others.
     if (record === null || (record.holder?.pid === process.pid && isAlive(process.pid, record.holder.startTime))) return [];
     const { id, afterMs, ops, state, detail, holder, firedAt } = record;
-    const held = holder !== null && (isAlive(holder.pid, holder.startTime) || isLocked(guardianLock(file, holder)));
+    const held = holder !== null && livesAnywhere(holder, guardianLock(file, holder));
     if (state !== "armed") return [{ id, afterMs, ops, state, detail }];
     if (held) return [{ id, afterMs, ops, state: firedAt === null ? "armed" : "firing", detail: "" }];
     return [{ id, afterMs, ops, state: "failed", detail: "the process that held it has ended (a restart of this machine ends it, too)" }];
