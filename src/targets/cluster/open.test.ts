@@ -106,7 +106,7 @@ test("a change of power by an operation is seen by the very next look", async ()
 
 test("letting go takes the keys away and lets go of every machine", async () => {
   const target = await open();
-  expect(readdirSync(join(dir, "target", "keys"))).toHaveLength(1);
+  expect(readdirSync(join(dir, "target", "keys")).filter((name) => !name.endsWith(".lock"))).toHaveLength(1);
   await target[Symbol.asyncDispose]();
   expect(readdirSync(join(dir, "target", "keys"))).toEqual([]);
   expect(nodes.map(({ disposed }) => disposed)).toEqual([true, true, true]);
