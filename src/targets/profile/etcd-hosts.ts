@@ -32,8 +32,8 @@ export async function findEtcdHosts(profile: Profile, known: readonly Proved[], 
     signal,
   );
   const aliasOf = (address: string): string => aliases[address] ?? address;
-  const configured = configuredHosts(profile.ssh, home).filter((host) => !known.some((each) => each.host === host));
-  const hosts = addresses.map(aliasOf).filter((host) => configured.includes(host));
+  const configured = new Set(configuredHosts(profile.ssh, home).filter((host) => !known.some((each) => each.host === host)));
+  const hosts = addresses.map(aliasOf).filter((host) => configured.has(host));
   const tried = { ...profile, etcdHosts: Object.fromEntries(hosts.map((host) => [host, host])) };
   const proved = await proveMachines(tried, expectedMachines(tried, [], []), signal);
   // The address may be a load balancer's.
