@@ -16,8 +16,12 @@ export function takeLock(file: string, attempts = 20): Disposable | null {
     // Its last holder may have removed the file since we opened it.
     const isCurrent = (): boolean => statSync(file, { throwIfNoEntry: false })?.ino === fstatSync(handle).ino;
     if (flock(handle, "-x") !== "busy" && isCurrent()) {
+      let held = true;
       return {
         [Symbol.dispose]: () => {
+          // After the first time, the handle may be another file's.
+          if (!held) return;
+          held = false;
           if (isCurrent()) rmSync(file, { force: true });
           closeSync(handle);
         },
