@@ -1,12 +1,12 @@
-import { relative, resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { messageText, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
+import { SHIPPED_PREFIX } from "../../util/package-files.ts";
 import { freshSeed } from "../../util/random.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
-import { fitToTarget, loadPlaybooks, SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";
+import { fitToTarget, loadPlaybooks } from "../load-playbooks.ts";
 import { expectPositionals, numberFlag, setFlags } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
 import { specFor, targetWishes, WHERE_OPTIONS, WISH_OPTIONS } from "../target-spec.ts";
@@ -135,7 +135,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       const named = options.positionals[0] ?? "";
       const words = [...Object.entries(setFlags(options)).flatMap(([name, value]) => ["--set", `${name}=${value}`]), named];
       const again = words.map((word) => (/^[\w=./,:-]+$/.test(word) ? word : quote(word))).join(" ");
-      const next = isAllowed ? nextAfterPlan(used.target, out, again) : nextAfterRefusal(resolve(io.cwd, playbook.file));
+      const next = isAllowed ? nextAfterPlan(used.target, out, again) : nextAfterRefusal(playbook.file);
       io.stdout.write(renderPlan(plan, digest, findings, facts, options.on("verbose")) + next.map((line) => `${line}\n`).join(""));
     }
     return isAllowed ? EXIT.passed : EXIT.refused;
@@ -146,6 +146,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 
 function nextAfterRefusal(file: string): readonly string[] {
   const next = "Next: fix what is refused above, then plan again.";
-  const shipped = relative(SHIPPED_PLAYBOOKS, file).replace(/\.yaml$/, "");
-  return shipped.startsWith("..") ? [next] : [next, `To change the playbook, copy it: firedrill init --from ${shipped}`];
+  if (!file.startsWith(SHIPPED_PREFIX)) return [next];
+  const shipped = file.slice(SHIPPED_PREFIX.length).replace(/\.yaml$/, "");
+  return [next, `To change the playbook, copy it: firedrill init --from ${shipped}`];
 }
