@@ -42,7 +42,7 @@ export function commandHelp(help: FullHelp, columns: number): string {
     [
       "Exit codes:",
       ...table(
-        help.exitCodes.map(([code, when]) => [String(code), when]),
+        help.exitCodes.map(([code, when]) => [String(code).padEnd(2), when]),
         columns,
       ),
     ],
