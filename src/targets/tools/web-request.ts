@@ -49,7 +49,7 @@ async function send(url: URL, { signal, method = "GET", headers = {}, body, ca }
   return new Promise((resolve, reject) => {
     const sent = (isSecure ? requestHttps : requestHttp)(url, { method, headers, signal, ...route }, resolve);
     // A request that still waits for its proxy has no socket, and reports no abort.
-    const aborting = addAbortListener(signal, () => reject(signal.reason));
+    const aborting = addAbortListener(signal, () => reject(signal.reason as Error));
     sent.on("close", () => aborting[Symbol.dispose]());
     sent.on("error", (error: NodeJS.ErrnoException) => {
       // A name with several addresses fails with an AggregateError, which has no message.
