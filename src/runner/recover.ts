@@ -82,6 +82,7 @@ export async function recoverRun(run: ActiveRun, target: Target, options: Recove
     }
     options.onProgress(say`undoing "${intent.name}" (${drillText(intent)})`);
     const undone = await undoStep(context, run.run, intent);
+    if (undone.warning !== undefined) options.onProgress(undone.warning);
     if (undone.verified) restored.push(say`"${intent.name}" undone`);
     else left.push(say`"${intent.name}" could not be undone: ${undone.message ?? undone.because}`);
   }

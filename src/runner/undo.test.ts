@@ -184,3 +184,15 @@ test("an undo to older etcd data names what to restart, where there is Kubernete
   expect(await journaled(memoryTarget({ kubernetes: "own" }))).toContain("Restart every kubelet");
   expect(await journaled(memoryTarget())).not.toContain("Restart every kubelet");
 });
+
+test.each([
+  ["fired", 0],
+  ["failed", 1],
+] as const)("after a timer that %s, old etcd data is brought back %i more times", async (state, times) => {
+  const undo: Op[] = [{ op: "data.bringBack", member: "m1", tag: "fd-a-1" }];
+  const perform = vi.fn(async () => null);
+  const target = { ...memoryTarget(), perform, deadMen: async () => [{ id: "run/s1", afterMs: 1, ops: undo, state, detail: "" }] };
+  const context = { target, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
+  expect(await undoStep(context, "run", intent("s1", "x", { undo }))).toMatchObject({ verified: true });
+  expect(perform).toHaveBeenCalledTimes(times);
+});

@@ -30,6 +30,8 @@ const TIMER_STATE = { fired: say`fired`, firing: say`firing{@timer}`, failed: sa
 export interface Undone extends FromMessage {
   readonly verified: boolean;
   readonly because: string;
+  /** What a person still has to do. */
+  readonly warning?: Message;
 }
 
 /** The id of a step's dead-man timer on the target. */
@@ -42,9 +44,9 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
   const startedAtMs = context.journal.nowMs();
   const id = deadManId(run, intent.step);
   const withinMs = intent.undoWithinMs ?? UNDO_BUDGET_MS;
-  const fired = await settleTimer(context, intent, id, withinMs);
+  const { fired, left } = await settleTimer(context, intent, id, withinMs);
   using budget = deadline(say`undoing "${intent.name}"`, withinMs);
-  const failures = await performOpsStubbornly(context, intent.step, "undo", intent.undo, budget.signal);
+  const failures = await performOpsStubbornly(context, intent.step, "undo", left, budget.signal);
   const problems = [
     ...failures,
     ...(await verifyUndone(context, intent.undo, failures.length === 0 ? VERIFY_BUDGET_MS : VERIFY_FAILED_MS, budget.signal)),
@@ -54,16 +56,17 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
       ? { verified: true, ...recorded("because", say`looked: everything recorded is as it was`) }
       : { verified: false, ...recorded("because", joinTexts(problems, ";")) };
   appendIfPossible(context.journal, { type: "step.undone", data: { step: intent.step, ...undone, startedAtMs } });
-  warnOfStaleWatchers(context, intent);
+  const warning = warnOfStaleWatchers(context, intent);
   if (undone.verified) await disarm(context, run, intent.step, fired, budget.signal);
-  return undone;
+  return warning === null ? undone : { ...undone, warning };
 }
 
 /** The undo restarts the control plane. Whatever else has seen the newer revisions waits for still newer ones, and no plan covers restarting it. */
-function warnOfStaleWatchers({ target, journal }: ActContext, { step, name, undo }: StepIntent): void {
-  if (target.kube === null || !rewindsEtcd(undo) || !recoveryBegan(journal.file, step)) return;
+function warnOfStaleWatchers({ target, journal }: ActContext, { step, name, undo }: StepIntent): Message | null {
+  if (target.kube === null || !rewindsEtcd(undo) || !recoveryBegan(journal.file, step)) return null;
   const text = say`undoing "${name}" took etcd back to older data, so clients that saw the newer data may miss changes. Restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`;
   appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...recorded("text", text) } });
+  return text;
 }
 
 /** True also when the journal cannot tell. */
@@ -75,13 +78,21 @@ function recoveryBegan(file: string, step: string): boolean {
   }
 }
 
-/** The timer must not fire into the middle of an undo, but stay in case this process dies now. Gives whether it had fired. */
-async function settleTimer(context: ActContext, { name, undo }: StepIntent, id: string, withinMs: number): Promise<boolean> {
+/** The timer must not fire into the middle of an undo, but stay in case this process dies now. Gives whether it had fired, and what is left to do. */
+async function settleTimer(
+  context: ActContext,
+  { name, undo }: StepIntent,
+  id: string,
+  withinMs: number,
+): Promise<{ readonly fired: boolean; readonly left: readonly Op[] }> {
   using looking = deadline(say`the auto-undo timer of "${name}"`, withinMs);
-  const fired = await noteIfFired(context, name, id, looking.signal);
+  const state = await noteIfFired(context, name, id, looking.signal);
+  // Repeating this undo would take a working control plane down a second time.
+  if (state === "fired" && rewindsEtcd(undo) && (await verifyUndone(context, undo, VERIFY_BUDGET_MS, looking.signal)).length === 0)
+    return { fired: true, left: undo.filter((op) => factsOf(op).role === "offline") };
   using arming = deadline(say`arming the auto-undo timer of "${name}"`, ARM_MS);
   await context.target.armDeadMan({ id, afterMs: withinMs + ARM_MS, ops: undo }, arming.signal).catch(() => undefined);
-  return fired;
+  return { fired: state !== null, left: undo };
 }
 
 /** Takes a step's timer back and journals whether it had fired, by now or (`firedBefore`) before it was armed anew. */
@@ -92,7 +103,7 @@ export async function disarm(context: ActContext, run: string, step: string, fir
 }
 
 /** Nobody came in time and the target put itself back: journals what the timer did, which only the target knows. Waits for one that is at it. */
-async function noteIfFired(context: ActContext, name: string, id: string, signal: AbortSignal): Promise<boolean> {
+async function noteIfFired(context: ActContext, name: string, id: string, signal: AbortSignal): Promise<DeadManState["state"] | null> {
   const find = async (): Promise<DeadManState | undefined> =>
     (await context.target.deadMen(signal).catch(() => [])).find((deadMan) => deadMan.id === id);
   let fired = await find();
@@ -100,7 +111,7 @@ async function noteIfFired(context: ActContext, name: string, id: string, signal
     await sleep(250, signal).catch(() => undefined);
     fired = await find();
   }
-  if (fired === undefined || fired.state === "armed") return false;
+  if (fired === undefined || fired.state === "armed") return null;
   appendIfPossible(context.journal, {
     type: "note",
     data: {
@@ -111,7 +122,7 @@ async function noteIfFired(context: ActContext, name: string, id: string, signal
       ),
     },
   });
-  return true;
+  return fired.state;
 }
 
 async function verifyUndone(context: ActContext, ops: readonly Op[], budgetMs: number, signal: AbortSignal): Promise<readonly Message[]> {

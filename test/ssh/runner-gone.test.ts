@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { readGuardian } from "../../src/targets/cluster/dead-men/guardian.ts";
 import { signalExactly } from "../../src/util/process-identity.ts";
+import { eventsOfType } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
 import { playbookOf } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
@@ -32,9 +33,9 @@ describe("the runner's machine is gone", needs(whyNoMachines), () => {
       expect(replicas()).toBe("0");
       await expect.poll(replicas, { timeout: 180_000, interval: 2000 }).toBe(before);
     } finally {
-      const { stdout, stderr } = await lab.cli.run(["recover"]);
-      expect.soft(stdout + stderr).toContain("(fired)");
+      await lab.cli.run(["recover"]);
     }
+    expect(JSON.stringify(eventsOfType(lab.cli.newestRun(), "note"))).toContain("kube.scale: done");
     await lab.whole();
   });
 });
