@@ -25,8 +25,8 @@ export function kubectlFunction({ paths }: Layout): string {
 /** `dm_api FUNCTION ARGUMENTS` repeats one of the others until it works. Those that read print nothing for an object that is gone or lacks the mark. */
 export const API_FUNCTIONS: string = `
 dm_api() {
-  until "$@"; do
-    [ "$(dm_seconds)" -lt ${RETRY_S} ] || return 1
+  until said=$("$@" 2>&1); do
+    [ "$(dm_seconds)" -lt ${RETRY_S} ] || { echo "$said"; return 1; }
     sleep 2
   done
 }

@@ -1,9 +1,9 @@
 // Dead-men on nodes: a systemd timer there, or a process that sleeps where there is no systemd. Its unit is a file, so that a reboot of the node does
-// not forget it: the time then counts again from the boot.
+// not forget it: if the node was off at the deadline, the time counts again from the boot.
 
 import { z } from "zod";
 import { errorOf } from "../../../core/errors.ts";
-import { opsSchema, rewindsEtcd } from "../../../core/operations/index.ts";
+import { opsSchema } from "../../../core/operations/index.ts";
 import type { DeadMan, DeadManState } from "../../../core/target.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
@@ -26,11 +26,11 @@ export function unitOf(id: string): string {
 }
 
 const ARM_SCRIPT = `${UNIT_FUNCTIONS}
-dir=$1 unit=$2 seconds=$3 systemd=$4 together=$5
+dir=$1 unit=$2 seconds=$3 systemd=$4
 : > "$dir/armed" || exit 1
 if [ "$systemd" = yes ]; then
-  # Timers that must fire together keep their time over a reboot, by the node's own clock.
-  if [ "$together" = yes ] && at=$(date -u -d "@$(($(date +%s) + seconds + 2))" '+%Y-%m-%d %H:%M:%S'); then
+  # Every daemon-reload and boot starts OnActiveSec over, so the deadline is also set by the node's own clock.
+  if at=$(date -u -d "@$(($(date +%s) + seconds + 2))" '+%Y-%m-%d %H:%M:%S'); then
     printf '[Timer]\\nOnCalendar=%s UTC\\n' "$at" >> "${UNITS}/$unit.timer"
   fi
   set_unit "$unit"
@@ -94,13 +94,7 @@ export async function armOnNode(machine: NodeMachine, deadMan: DeadMan, script: 
     await access.writeFile(`${UNITS}/${unit}.service`, serviceUnit(dir), 0o644, signal);
     await access.writeFile(`${UNITS}/${unit}.timer`, timerUnit(afterMs), 0o644, signal);
   }
-  await call(
-    machine,
-    ARM_SCRIPT,
-    [dir, unit, `${Math.ceil(afterMs / 1000)}`, systemd ? "yes" : "no", rewindsEtcd(ops) ? "yes" : "no"],
-    ARM_MS,
-    signal,
-  );
+  await call(machine, ARM_SCRIPT, [dir, unit, `${Math.ceil(afterMs / 1000)}`, systemd ? "yes" : "no"], ARM_MS, signal);
 }
 
 /** Takes it back on one node; null when there is none, false when it had fired there. */
