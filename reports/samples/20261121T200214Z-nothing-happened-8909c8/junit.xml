@@ -13,7 +13,7 @@
       <property name="firedrill.journal.head" value="ced75bd1eadb9d89cbcbb063b4fcd4e837fa525d57c3eedaf710bfbded66ac02"/>
     </properties>
     <testcase classname="nothing-happened.run" name="the run itself" time="26.159">
-      <error type="inconclusive" message="Inconclusive: &quot;Do it&quot; had no confirmed effect: proving the effect took longer than 20 s.">Inconclusive: &quot;Do it&quot; had no confirmed effect: proving the effect took longer than 20 s.&#10;&quot;Do it&quot; had no confirmed effect: proving the effect took longer than 20 s.</error>
+      <error type="inconclusive" message="Inconclusive: &quot;Do it&quot; had no confirmed effect: no change was seen within 20 s.">Inconclusive: &quot;Do it&quot; had no confirmed effect: no change was seen within 20 s.&#10;&quot;Do it&quot; had no confirmed effect: no change was seen within 20 s.</error>
     </testcase>
   </testsuite>
 </testsuites>

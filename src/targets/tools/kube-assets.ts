@@ -4,12 +4,12 @@ import { arch, platform } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import { joinLimits, type Limits } from "../../core/limits.ts";
+import { joinWith } from "../../text/layout.ts";
 import { type Message, say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import type { FindOptions } from "./assets.ts";
 import { fetchKubeRelease, KUBE_UPSTREAM, type KubeRelease, kubernetesReleaseFor, kwokReleaseFor } from "./kube-assets-download.ts";
 import { probeControlPlane, probeKubectl, probeKwok, type Why } from "./kube-assets-probe.ts";
-import { joinWith } from "../../text/layout.ts";
 
 /** A control plane's programs, of one minor release, each of which has been run. */
 export interface KubeTools extends Limits {
