@@ -107,7 +107,7 @@ test.each(COMMANDS.filter(({ name }) => /verify|diff|trend$|review/.test(name)))
   },
 );
 
-test("a language there is no catalogue of is refused before anything is written", async () => {
+test("a language without a dictionary is refused before anything is written", async () => {
   const args = ["report", "review", second, "--file", "review.yaml", "--key", "review.key", "--lang", "xx"];
   expect(await said(run.root, args, {})).toContain('there is no language "xx"');
   expect(await said(run.root, ["report", "review", second], {})).toContain("not reviewed");

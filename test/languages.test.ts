@@ -155,7 +155,7 @@ test.each([
   ["the locale", [], { LANG: "zh_CN.UTF-8" }, true],
   ["LC_ALL before LANG", [], { LC_ALL: "C.UTF-8", LANG: "zh_CN.UTF-8" }, false],
   ["LC_MESSAGES before LANG", [], { LC_ALL: "", LC_MESSAGES: "zh_CN", LANG: "de_DE.UTF-8" }, true],
-  ["a locale without a catalogue", [], { LANG: "zh_TW.UTF-8" }, false],
+  ["a locale without a dictionary", [], { LANG: "zh_TW.UTF-8" }, false],
   ["nothing", [], {}, false],
 ] as const)("the language comes from %s", async (_, args, env, isChinese) => {
   const shown = await ran(render, [...args, "--format", "md", join(samples, sampleRuns[0] ?? "")], samples, env);
@@ -167,7 +167,7 @@ test("recover speaks it, too", async () => {
   expect(await ran(recover, ["--lang", "zh-CN"], run.root, {})).toBe("没有需要恢复的内容\n");
 });
 
-test("a language there is no catalogue of is an error of usage", async () => {
+test("a language without a dictionary is an error of usage", async () => {
   const args = ["--lang", "xx", "--format", "md", join(samples, sampleRuns[0] ?? "")];
   await expect(ran(render, args, samples, {})).rejects.toMatchObject({
     code: "USAGE",

@@ -1,7 +1,7 @@
 // What the objects in a backup are compared with: a cluster that runs, or the last rehearsal.
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type Comparison } from "../core/backup-evidence.ts";
+import type { Comparison } from "../core/backup-evidence.ts";
 import { errorOf } from "../core/errors.ts";
 import type { RunRecord } from "../core/record.ts";
 import { rehearsedIn } from "../report/backup-facts.ts";

@@ -1,7 +1,7 @@
 // What `report index` and `report trend` have in common: which runs, as of when, and what could have been drilled.
 import { resolve } from "node:path";
 import type { IndexInput } from "../report/index-model.ts";
-import { type Language } from "../text/say.ts";
+import type { Language } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
 import type { Io } from "./io.ts";

@@ -1,6 +1,6 @@
 import { errorText } from "../core/errors.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import { type Target } from "../core/target.ts";
+import type { Target } from "../core/target.ts";
 import type { PlaybookTexts } from "../playbook/read.ts";
 import { say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";

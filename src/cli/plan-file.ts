@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { approvalTarget, type PlanOrigin } from "../core/approval.ts";
 import { errorOf } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
-import { type Target } from "../core/target.ts";
+import type { Target } from "../core/target.ts";
 import { planDigest } from "../runner/plan.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/atomic-file.ts";

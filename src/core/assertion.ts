@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { Text } from "../text/say.ts";
 import { isObject, type Json, stableStringify } from "../util/json.ts";
-import { type FindObstacle } from "./obstacles.ts";
+import type { FindObstacle } from "./obstacles.ts";
 import type { Permission } from "./permission.ts";
 import type { FromMessage } from "./recorded.ts";
 import type { Capability, Target } from "./target.ts";

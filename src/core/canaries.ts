@@ -1,7 +1,7 @@
 // What Firedrill itself creates in a cluster to see whether it works: where that lives and what it looks like. By default it complies with the
 // Pod Security Standard "restricted" and has limits; a playbook adds what the cluster's policies ask for.
 import { type KubeClient, RUN_LABEL, runLabel, runNamespace } from "./kube.ts";
-import { type KubeMeta, type Toleration } from "./kube-objects.ts";
+import type { KubeMeta, Toleration } from "./kube-objects.ts";
 
 type Texts = Readonly<Record<string, string>>;
 

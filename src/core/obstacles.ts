@@ -3,8 +3,8 @@
 import { some } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { canariesOf } from "./canaries.ts";
-import { type KubeClient } from "./kube.ts";
-import { type Node, type Taint, type Toleration } from "./kube-objects.ts";
+import type { KubeClient } from "./kube.ts";
+import type { Node, Taint, Toleration } from "./kube-objects.ts";
 import { listWorkloads, type WorkloadQuery } from "./workload-standing.ts";
 
 /** Gives the reason with its cure; null when nothing stands in the way. */

@@ -5,7 +5,7 @@ import type { Assertion } from "./assertion.ts";
 import type { CanarySpec } from "./canaries.ts";
 import type { Drill } from "./drill.ts";
 import type { Environment } from "./environment.ts";
-import { type Lookup } from "./findable.ts";
+import type { Lookup } from "./findable.ts";
 import type { ObjectiveSpec } from "./objective.ts";
 import type { ProbeKind, ProbeSpec } from "./probe.ts";
 

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { type FindObstacle } from "./obstacles.ts";
+import type { FindObstacle } from "./obstacles.ts";
 import type { Permission } from "./permission.ts";
 import type { Capability } from "./target.ts";
 

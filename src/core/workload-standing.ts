@@ -3,7 +3,7 @@
 import { say } from "../text/say.ts";
 import { type KubeClient, REPLICAS_ANNOTATION } from "./kube.ts";
 import { type DaemonSet, type KubeObject, type LabelSelector, selectorFits, type Workload } from "./kube-objects.ts";
-import { type Permission } from "./permission.ts";
+import type { Permission } from "./permission.ts";
 import { isOurs } from "./run-namespace.ts";
 
 export const WORKLOAD_KINDS = ["deployments", "statefulsets", "daemonsets"] as const;

@@ -6,7 +6,7 @@ import { some } from "../text/lists.ts";
 import { say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { version } from "../util/version.ts";
-import { type Check } from "./check.ts";
+import type { Check } from "./check.ts";
 import type { KnownKey } from "./known-keys.ts";
 import { ledgerToRead, readLedgerFile } from "./ledger/read.ts";
 import { verifyRedacted } from "./redact/verify.ts";

@@ -3,7 +3,7 @@ import { continued, sentence } from "../text/layout.ts";
 import { counted, messageText, oneOrMany, say, type Text } from "../text/say.ts";
 import type { Ending } from "./fold-outcome.ts";
 import { lossScope } from "./objectives.ts";
-import { type FaultWindow } from "./recovery.ts";
+import type { FaultWindow } from "./recovery.ts";
 
 const OUTCOME_WORD = {
   passed: say`Passed`,

@@ -55,7 +55,7 @@ export function promiseText(promise: ObjectiveSpec["promise"]): Text {
 
 type Subject = "writes" | "reads" | "service" | "data" | "redundancy" | "normal";
 
-/** What came back, as the catalogues name it: writes, reads, or service where a probe of another kind looked. */
+/** What came back: writes, reads, or service where a probe of another kind looked. */
 export function subjectOf(kind: RecoveryKind, probeTypes: readonly string[]): Subject {
   switch (kind) {
     case "serviceRestored": {

@@ -3,7 +3,7 @@ import type { Conventions } from "../core/distributions.ts";
 import type { Lease, Node, PodDisruptionBudget, Service, Workload } from "../core/kube-objects.ts";
 import type { ClockOffset, Healer } from "../core/precautions.ts";
 import type { NodeCertificate } from "../core/target.ts";
-import { type MemberView, type StrayMember } from "../core/view.ts";
+import type { MemberView, StrayMember } from "../core/view.ts";
 import type { Text } from "../text/say.ts";
 import type { Component } from "./counted.ts";
 
@@ -153,7 +153,7 @@ export interface Seen {
 }
 export type Item = keyof Seen;
 
-/** Why an item is missing: `kind` is a sentence of the catalogue. */
+/** Why an item is missing. */
 export interface Missing {
   readonly kind:
     | "noKube"

@@ -40,7 +40,7 @@ export function backupFacts({ found, comparedWith }: Rehearsed): readonly (reado
     [say`Backup{@file}`, found.source],
     [say`Written`, takenAt === null ? null : formatInstant(takenAt)],
     [say`Size`, found.sizeBytes === 0 ? null : formatSize(found.sizeBytes)],
-    [say`Keys`, keys === null || revision === null ? null : say`${formatCount(keys)} at revision ${`${revision}`}`],
+    [say`Keys`, keys === null || revision === null ? null : say`${formatCount(keys)} at revision ${revision}`],
     [say`etcd served it after`, servedInMs === null ? null : formatDuration(servedInMs)],
     ...(kubernetes === null ? [] : kubernetesFacts(kubernetes, comparedWith)),
   ];
@@ -64,7 +64,7 @@ function kubernetesFacts(
         : say`encrypted (${encryptedWith}), and decrypted with the key given`;
   return [
     [say`API server ${contents.apiServer} served it after`, formatDuration(servedInMs)],
-    [say`Objects`, say`${formatCount(all)} of ${`${counts.filter((count) => count > 0).length}`} kinds`],
+    [say`Objects`, say`${formatCount(all)} of ${counts.filter((count) => count > 0).length} kinds`],
     [say`Secrets`, secrets],
     [say`Certificates`, certificates === null ? null : say`${certificates.expired.length} of ${certificates.checked} expired`],
     [say`Leases`, leases === null ? null : say`${leases.outOfDate} of ${leases.count} out of date`],

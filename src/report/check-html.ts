@@ -29,7 +29,7 @@ export function renderCheckHtml(report: ReadinessReport, language: Language): st
 ${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${kubernetes !== null && ` · Kubernetes ${kubernetes}`}${report.findings.length > 0 && concat` · ${scopeOf(report)}`}</p>
 </header>
 <main id="main">
-${groupFindings(report).map((group) => groupSection(group))}${rest(report)}</main>
+${groupFindings(report).map(groupSection)}${rest(report)}</main>
 `;
   return htmlPage(say`Readiness of ${target}`, body, language);
 }
@@ -51,7 +51,7 @@ function groupSection(group: FindingGroup): Markup {
     caption: title,
     captionHidden: true,
     columns: [{ title: say`Finding{@rule}` }, { title: say`Id` }],
-    rows: findings.map((finding) => rowOf(finding)),
+    rows: findings.map(rowOf),
   });
   return section(rule.id, title, [
     markup`<p><span class="badge ${CLASS[severity]}"><span aria-hidden="true">${SIGN[severity]}</span> ${SEVERITY_TEXT[severity]}</span> <span class="soft">${SEVERITY_MEANING_TEXT[severity]}</span></p>\n`,

@@ -73,7 +73,7 @@ export function renderQuarterDiff({ a, b, playbooks }: QuarterDiff, language: La
           [`  ${a}`, countsText(left)],
           [`  ${b}`, countsText(right)],
         ]),
-        textTable(objectives.map((objective) => quarterRow(objective))),
+        textTable(objectives.map(quarterRow)),
         textTable(
           differences.map(({ what, name, a: one, b: other }) => [
             concat`  ${wordOf(KIND_TEXT, what)}`,

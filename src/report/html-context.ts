@@ -105,7 +105,7 @@ export function residuePart(record: RunRecord): Part | null {
     isOpen: isDamaged,
     body: [
       list(deviations),
-      found.length > 0 && markup`<h3>${say`Left on the target:`}</h3>${list(found.map((each) => leftover(each)))}`,
+      found.length > 0 && markup`<h3>${say`Left on the target:`}</h3>${list(found.map(leftover))}`,
       other.length > 0 && markup`<h3>${say`Notes`}</h3>${list(other)}`,
     ],
   };

@@ -47,7 +47,7 @@ export function methodPart({ steps }: RunRecord): Part | null {
         ? say`${counted(steps.filter(({ faultAtMs }) => faultAtMs !== null).length, "fault")}`
         : holdsBadge(isUndone, say`Undone and verified`, say`Undo not verified`),
     isOpen: !isUndone || steps.some(({ problem }) => problem !== null),
-    body: shown.map((step) => stepPart(step)),
+    body: shown.map(stepPart),
   };
 }
 

@@ -111,7 +111,7 @@ function numbered(record: RunRecord): readonly NumberedMoment[] {
 function inWords(record: RunRecord, marks: readonly NumberedMoment[]): Text {
   const phases = phasesOf(record).map((phase) => say`${phase.label} from ${formatMoment(phase.fromMs)} to ${formatMoment(phase.toMs)}`);
   const moments = marks.map((mark) => say`${mark.text} at ${formatMoment(mark.atMs)}`);
-  const rows = [...record.leaders.map((line) => leaderInWords(line)), ...drawnRows(record).map(({ words }) => words)];
+  const rows = [...record.leaders.map(leaderInWords), ...drawnRows(record).map(({ words }) => words)];
   return joinWith(
     [
       say`${record.verdict} Phases: ${joinTexts(phases, ";")}.`,

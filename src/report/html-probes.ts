@@ -51,7 +51,7 @@ function probeTable(record: RunRecord): Markup {
       { title: say`Availability`, numeric: true },
       { title: say`p50 / p99 / max`, numeric: true },
     ],
-    rows: rows.slice(0, MOST_ROWS).map((row) => probeRow(row)),
+    rows: rows.slice(0, MOST_ROWS).map(probeRow),
   })}${more > 0 && paragraph(sayMarkup`${counted(more, "more row")} with fewer failures ${oneOrMany(more, "is", "are")} in ${code("run.json")}.`)}`;
 }
 

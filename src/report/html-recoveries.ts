@@ -23,7 +23,7 @@ export function recoveriesPart(record: RunRecord): Part | null {
     title: say`Recovery times`,
     finding: say`${counted(faults.length, "fault")}`,
     body: [
-      ...faults.map((step) => stepTable(step)),
+      ...faults.map(stepTable),
       paragraph(
         say`Recovered means working for ${formatDuration(rules.recoveredForMs)} without a break; the time is when that stretch began. Firedrill waits up to ${formatDuration(rules.recoverWithinMs)} for it. Limits are compared with the measured time plus its error.`,
       ),
@@ -40,7 +40,7 @@ function stepTable(step: StepResult): Markup {
       { title: say`After the repair began`, numeric: true },
       { title: say`How it was measured` },
     ],
-    rows: step.recoveries.map((recovery) => recoveryRow(recovery)),
+    rows: step.recoveries.map(recoveryRow),
   });
 }
 

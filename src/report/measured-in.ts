@@ -1,5 +1,4 @@
-// What a run measured and promised, in another language than the record's. A summary has the English words and the numbers, and no journal to fold
-// anew: numbers are written again, and a sentence is recognised by the text of the English catalogue that made it.
+// Values of run.json, which holds English words only, as messages for the index.
 import { ALARM_STAGES } from "../core/alarm.ts";
 import { RECOVERY_KINDS } from "../core/fields.ts";
 import { recordedText } from "../core/recorded.ts";

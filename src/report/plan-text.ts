@@ -1,4 +1,4 @@
-import { type PlanOrigin } from "../core/approval.ts";
+import type { PlanOrigin } from "../core/approval.ts";
 import type { Need } from "../core/need.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { StandsThere } from "../core/stands-there.ts";

@@ -64,15 +64,12 @@ export function endpointRows(record: RunRecord): { readonly rows: readonly Drawn
     .filter((rows) => rows.length > 1)
     .flatMap((rows) => rows.filter(({ endpoint }) => endpoint !== "any"));
   const worst = new Set(members.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled).slice(0, MOST_ENDPOINTS));
-  return { rows: members.filter((row) => worst.has(row)).map((row) => single(row)), left: members.length - worst.size };
+  return { rows: members.filter((row) => worst.has(row)).map(single), left: members.length - worst.size };
 }
 
 /** Only single rows, those that `chosen` picks; for a second, closer look. */
 export function rowsWhere(record: RunRecord, chosen: (row: ProbeSummary) => boolean): readonly DrawnRow[] {
-  return record.probes
-    .filter(chosen)
-    .slice(0, MOST_ROWS)
-    .map((row) => single(row));
+  return record.probes.filter(chosen).slice(0, MOST_ROWS).map(single);
 }
 
 /** Several rows as one, which shows the worst of them at every moment: no failure is left out. */

@@ -16,7 +16,7 @@ export interface SummaryOptions {
   readonly color: boolean;
   /** Columns of the terminal. */
   readonly width: number;
-  /** The record has to be folded in the same language. English without it. */
+  /** The record has to be printed in the same language. English without it. */
   readonly language?: Language;
 }
 

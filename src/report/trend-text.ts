@@ -17,7 +17,7 @@ export function renderTrend({ points, problems }: Trend, language: Language = EN
   const blocks = [...groups.values()].map((members) => {
     const [first] = members;
     const title = oneLine(say`${first?.playbook ?? ""}: ${first?.objective ?? ""}`, 200);
-    return concat`${title}\n${textTable(members.map((point) => rowOf(point)))}`;
+    return concat`${title}\n${textTable(members.map(rowOf))}`;
   });
   const none = points.length === 0 ? [concat`${say`No run in this folder has an objective.`}\n`] : [];
   const found = joinWith(

@@ -1,8 +1,8 @@
 // Finds values for a playbook's `find` parameters. The choice depends on names and specs only, so that a run finds what its plan found.
 
 import { type Conventions, readConventions } from "../core/distributions.ts";
-import { type Findable, type Lookup } from "../core/findable.ts";
-import { type KubeClient } from "../core/kube.ts";
+import type { Findable, Lookup } from "../core/findable.ts";
+import type { KubeClient } from "../core/kube.ts";
 import { objectName } from "../core/kube-objects.ts";
 import { type FoundWorkload, type Labels, listWorkloads, WORKLOAD_KINDS } from "../core/workload-standing.ts";
 

@@ -1,15 +1,15 @@
 // Whether a playbook can measure what it promises on this target, as far as reading tells.
 
 import { FiredrillError } from "../core/errors.ts";
-import { type KubeClient } from "../core/kube.ts";
-import { type Expectation, type Playbook, type Registry } from "../core/playbook.ts";
+import type { KubeClient } from "../core/kube.ts";
+import type { Expectation, Playbook, Registry } from "../core/playbook.ts";
 import { recorded } from "../core/recorded.ts";
-import { type Target } from "../core/target.ts";
+import type { Target } from "../core/target.ts";
 import { standsForClients } from "../measure/recovery.ts";
 import { type Message, messageText, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { stableStringify } from "../util/json.ts";
-import { type GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./guards.ts";
 import { drillOf } from "./plan.ts";
 
 /** Problems only. The playbook has the intervals that it will be measured with. */

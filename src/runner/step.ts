@@ -19,7 +19,7 @@ import { bindStep, deadlineOf, drillOf, EFFECT_WITHIN_MS, lookContext, stepIds }
 import { proveEffect } from "./prove-effect.ts";
 import { deadManId, disarm } from "./undo.ts";
 import type { Watch } from "./watch.ts";
-import { type FaultWatch } from "./watch-faults.ts";
+import type { FaultWatch } from "./watch-faults.ts";
 
 export interface StepContext extends ActContext {
   readonly runId: string;

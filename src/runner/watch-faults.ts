@@ -1,16 +1,16 @@
 // Autoscalers, GitOps and people put back what a drill took away. While the runner waits, this looks whether each fault is still in.
 
-import { type StepIntent } from "../core/event.ts";
-import { type KubeClient } from "../core/kube.ts";
+import type { StepIntent } from "../core/event.ts";
+import type { KubeClient } from "../core/kube.ts";
 import { factsOf, type Op } from "../core/operations/index.ts";
-import { type EndCheck } from "../core/operations/lasting.ts";
+import type { EndCheck } from "../core/operations/lasting.ts";
 import { recorded } from "../core/recorded.ts";
-import { type ClusterView } from "../core/view.ts";
+import type { ClusterView } from "../core/view.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline, every, sleep } from "../util/clock.ts";
 import { appendIfPossible } from "./acts.ts";
-import { type Journal } from "./journal.ts";
-import { type Watch } from "./watch.ts";
+import type { Journal } from "./journal.ts";
+import type { Watch } from "./watch.ts";
 
 const LOOK_EVERY_MS = 1000;
 /** Views come from the run's own watch, so comparing them costs the cluster nothing. */

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from "vitest";
 import { clock, resetClock } from "../../test/support/waiting-clock.ts";
-import { type EventBody } from "../core/event.ts";
-import { type Journal } from "./journal.ts";
+import type { EventBody } from "../core/event.ts";
+import type { Journal } from "./journal.ts";
 import { liveProbes } from "./live.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
 

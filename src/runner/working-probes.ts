@@ -1,14 +1,14 @@
 // An outage that can't be measured is an outage for nothing, so every probe has to work before the first fault.
 
-import { type Playbook } from "../core/playbook.ts";
-import { type ProbeSpec } from "../core/probe.ts";
+import type { Playbook } from "../core/playbook.ts";
+import type { ProbeSpec } from "../core/probe.ts";
 import { recorded } from "../core/recorded.ts";
 import { say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { refuse } from "./guards.ts";
-import { type Journal } from "./journal.ts";
-import { type Live } from "./live.ts";
+import type { Journal } from "./journal.ts";
+import type { Live } from "./live.ts";
 
 /** Long enough for a slow cluster's first answer. */
 const PATIENCE_MS = 15_000;

@@ -13,7 +13,7 @@ test.each(["en", "en_GB.UTF-8", "en-US"])("%s is English", (text) => {
 });
 
 test.each(["", "C", "POSIX", "C.UTF-8", "de_DE.UTF-8", "xx", "zhuang", "zh-TW", "zh_HK.UTF-8", "zh-Hant"])(
-  "of %s there is no catalogue",
+  "%s has no dictionary",
   (text) => {
     expect(parseLang(text)).toBeUndefined();
   },

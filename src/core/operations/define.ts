@@ -4,7 +4,7 @@ import type { Message } from "../../text/say.ts";
 import type { Permission } from "../permission.ts";
 import type { RunSurroundings, Surroundings } from "../surroundings.ts";
 import type { Hit } from "./harms.ts";
-import { type EndCheck } from "./lasting.ts";
+import type { EndCheck } from "./lasting.ts";
 import type { UndoCheck } from "./undone.ts";
 
 /** An etcd member, by name. */

@@ -2,7 +2,7 @@
 import { canaryMeta, canaryNamespace, restrictedPod } from "../../core/canaries.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube.ts";
-import { type KubeEvent, type KubeObject, type Toleration } from "../../core/kube-objects.ts";
+import type { KubeEvent, KubeObject, Toleration } from "../../core/kube-objects.ts";
 import { SHOT } from "../../core/probe.ts";
 import { namespaceForPods, refusedByRules } from "../../core/run-namespace.ts";
 import { followLedger, LEDGER, LEDGER_FILE, LEDGER_MOUNT, LEDGER_SYNCED } from "../../core/volume-ledger.ts";

@@ -1,5 +1,5 @@
 // Which workloads have what they should have.
-import { type KubeClient } from "../../core/kube.ts";
+import type { KubeClient } from "../../core/kube.ts";
 import { isPodHealthy, type Pod, type Workload } from "../../core/kube-objects.ts";
 import { isOurs } from "../../core/run-namespace.ts";
 import {
