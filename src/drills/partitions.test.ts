@@ -1,9 +1,12 @@
 // Networks that are cut between nodes, and between members of etcd. The rest is in test/drills.contract.test.ts.
+
 import { describe, expect, test } from "vitest";
-import { bound, kill, kubernetes, perform, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
+import { bound, kill, kubernetes, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
+import { pod } from "../../test/support/fake-components.ts";
 import { lookAt, type MemoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Op } from "../core/operations/index.ts";
+import type { MachineReader } from "../core/target.ts";
 import type { Json } from "../util/json.ts";
 
 const machines = (): MemoryTarget => kubernetes("kubeadm");
@@ -98,8 +101,9 @@ describe("a partition between nodes", () => {
     expect(why(blind)).toContain("nothing was reachable both ways between w-1 and the others before");
   });
 
-  test("a cut from all nodes is not proved while their pods are left out", async () => {
+  test("a cut from all nodes is not proved while their pods are left out, or still answer", async () => {
     const target = machines();
+    for (const node of ["w-1", "w-2"]) plane(target).kube.put("pods", pod("shop", `cart-${node}`, {}, null, "", node));
     const drill = bound("network-partition", { isolate: "w-1", from: "all" });
     const state = await drill.prepare(lookAt(target));
     const before = await drill.fingerprint(lookAt(target), state);
@@ -107,6 +111,9 @@ describe("a partition between nodes", () => {
     const after = await drill.fingerprint(lookAt(target), state);
     expect(drill.prove(before, after, state, evidence).proved).toBe(true);
     expect(why(drill.prove(before, after, state, [{ nodes: [{ node: "w-1", podsUncut: "tooMany" }] }]))).toContain("too many pods");
+    const reachesPods: MachineReader["reachesPods"] = async (_from, pods) => pods.map(({ address }) => address);
+    const bypassed = lookAt({ ...target, machines: target.machines && { ...target.machines, reachesPods } });
+    expect(why(drill.prove(before, await drill.fingerprint(bypassed, state), state, evidence))).toContain("eBPF");
   });
 
   test("a leader that goes on, or nobody who takes over, is no partition of etcd", () => {

@@ -80,6 +80,7 @@ export const containerKill = defineDrill({
     undo: [],
     cleanup: [],
     ...downWith(node, members, victim),
+    podsDown: { pods: [`${victim.namespace}/${victim.pod}`], namespace: victim.namespace },
     output: { node, container: `${victim.namespace}/${victim.pod}/${victim.container}` },
   }),
   fingerprint: async (context: LookContext, { node, victim }): Promise<Seen> => {

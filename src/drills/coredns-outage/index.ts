@@ -52,8 +52,10 @@ export const corednsOutage = defineDrill({
     const up = deployments.filter(({ replicas }) => replicas > 0);
     if (up.length > 0) {
       const neighbours = await kubeOf(context).list<Workload>("deployments", { namespace }, context.signal);
+      const pods = await kubeOf(context).list<Pod>("pods", query, context.signal);
       return {
         deployments: up,
+        pods: pods.items.map(objectName),
         tag: context.tag,
         notes: autoscalerWarnings(
           neighbours.items,
@@ -69,7 +71,7 @@ export const corednsOutage = defineDrill({
       say`name the namespace and the selector of your DNS deployment in the step's with`,
     );
   },
-  plan: ({ deployments, tag, notes }, { namespace }) => {
+  plan: ({ deployments, pods, tag, notes }, { namespace }) => {
     const scale = (name: string, replicas: number, mark: string | null): Op => ({
       op: "kube.scale",
       resource: "deployments",
@@ -84,6 +86,7 @@ export const corednsOutage = defineDrill({
       undo: deployments.map(({ name, replicas }) => scale(name, replicas, null)),
       cleanup: [],
       membersDown: [],
+      podsDown: { pods, namespace },
       notes,
       output: { deployments },
     };

@@ -16,8 +16,8 @@ import { OPENED, type Opened } from "../shared/links.ts";
 import { machineOf, machinesOf, PICK_NODE, readyNodes } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
 import { isUp } from "../shared/pick.ts";
+import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/pod-cut.ts";
 import { leaderlessText, namesOf, waitFor } from "../shared/processes.ts";
-import { findUncutPods } from "../shared/uncut-pods.ts";
 import { unproved } from "../shared/unproved.ts";
 import { findWatchedNodes } from "../shared/watched.ts";
 import { isCutWay, isDeaf, membersParted, PORT_NAMES, pickSides, resolvePorts, type Way, waysBetween } from "./sides.ts";
@@ -32,6 +32,8 @@ type Seen = {
   readonly led: readonly string[];
   /** Those among them that know no leader. */
   readonly leaderless: readonly string[];
+  /** By isolated node, while everything is cut. */
+  readonly pods?: { readonly [node: string]: PodsTried | null };
 };
 
 const REACH_WITHIN_MS = 1_000;
@@ -118,6 +120,7 @@ export const networkPartition = defineDrill({
       ...sides,
       ports,
       ways,
+      ...(cutsEverything({ from, ports }) && !context.ahead && { podPaths: await findPodPaths(context, sides.isolated, sides.peers) }),
       losing,
       parted,
       membersApart,
@@ -160,7 +163,7 @@ export const networkPartition = defineDrill({
     nodesDown: state.lostNodes,
     nodesState: "cut off",
   }),
-  fingerprint: async (context: LookContext, { tag, isolated, ways, losing, parted }, { direction }): Promise<Seen> => {
+  fingerprint: async (context: LookContext, { tag, isolated, ways, losing, parted, podPaths }, { direction }): Promise<Seen> => {
     const machines = machinesOf(context);
     const reached = await Promise.all(
       ways.map(async (way) => {
@@ -172,7 +175,9 @@ export const networkPartition = defineDrill({
     const view = await context.target.look(context.signal);
     const dropped = (node: string): number => machineOf(view, node)?.cuts.find((cut) => cut.tag === tag)?.packets ?? -1;
     const believes = Object.fromEntries(losing.map((name) => [name, memberOf(view, name)?.believesLeader ?? null]));
+    const isCut = isolated.every((node) => dropped(node) >= 0);
     return {
+      ...(isCut && podPaths !== undefined && { pods: await tryAllPodPaths(context, podPaths) }),
       reached: Object.fromEntries(reached),
       packets: Object.fromEntries(isolated.map((node) => [node, dropped(node)])),
       leader: view.leader,
@@ -180,14 +185,14 @@ export const networkPartition = defineDrill({
       leaderless: losing.filter((name) => believes[name] === null),
     };
   },
-  prove: (before, after, { isolated, ways, losing, someKeep }, evidence, params) => {
-    const { direction } = params;
+  prove: (before, after, { isolated, ways, losing, someKeep, podPaths }, evidence, { direction }) => {
     const was = own<Seen>(before);
     const is = own<Seen>(after);
     const bare = isolated.filter((node) => (is.packets[node] ?? -1) < 0);
     if (bare.length > 0) return unproved(say`no rule with this step's tag on ${some(bare, 5)}`);
-    const uncut = cutsEverything(params) ? findUncutPods(isolated, evidence) : null;
-    if (uncut !== null) return uncut;
+    const pods = Object.entries(podPaths ?? {}).map(([node, paths]) => provePodsCut(node, paths, is.pods?.[node] ?? null, evidence));
+    const uncut = pods.find(({ proved }) => !proved);
+    if (uncut !== undefined) return uncut;
     const idle = isolated.filter((node) => (is.packets[node] ?? 0) <= Math.max(0, was.packets[node] ?? 0));
     if (idle.length > 0) return unproved(say`the rules on ${some(idle, 5)} have dropped no packet`);
     const usable = ways.filter((way) => was.reached[wayName(way)] === true);

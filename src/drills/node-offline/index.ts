@@ -21,12 +21,12 @@ import {
   waitAllBack,
 } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
+import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/pod-cut.ts";
 import { podLosses } from "../shared/pod-losses.ts";
 import { provePower } from "../shared/power.ts";
 import { NOTICED_WITHIN_MS, type NodeSaid, proveUnheard, SEE_NODE, seeNode } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
 import { planCut, prepareCut } from "./cut.ts";
-import { findPodPaths, type PodsTried, provePodsCut, tryPodPaths } from "./pod-cut.ts";
 import { objectsThere, SEE_STANDS, standsOn } from "./stands.ts";
 import { toleratedFor } from "./tolerations.ts";
 
@@ -144,12 +144,12 @@ export const nodeOffline = defineDrill({
       },
     ]);
     // The proof waits for the nodes' silence anyway, and each try takes seconds.
-    const toTry = said.every(({ ready }) => ready !== "True") ? Object.entries(podPaths ?? {}) : [];
-    const tried = await Promise.all(toTry.map(async ([node, paths]) => [node, await tryPodPaths(context, node, paths)] as const));
+    const isSilent = said.every(({ ready }) => ready !== "True");
+    const pods = isSilent && podPaths !== undefined ? await tryAllPodPaths(context, podPaths) : null;
     return {
       components: await seeComponents(context, kubelets),
       nodes: Object.fromEntries(seen) as Seen["nodes"],
-      ...(tried.length > 0 && { pods: Object.fromEntries(tried) }),
+      ...(pods !== null && { pods }),
     };
   },
   prove: (before, after, { nodes, kubelets, machines, tolerated, podPaths }, evidence, { how }) => {

@@ -7,7 +7,7 @@ import { errorOf } from "../../core/errors.ts";
 import type { Pod } from "../../core/kube-objects.ts";
 import type { MachineReader } from "../../core/target.ts";
 import { say } from "../../text/say.ts";
-import { provePodsCut } from "./pod-cut.ts";
+import { provePodsCut } from "../shared/pod-cut.ts";
 
 type Dial = MachineReader["reachesPods"];
 type Trouble = { readonly before?: Dial; readonly during?: Dial; readonly podsUncut?: string; readonly isMeshed?: boolean };

@@ -9,11 +9,10 @@ import { isDnsPod } from "../../core/reach.ts";
 import { recorded } from "../../core/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
-import type { Json } from "../../util/json.ts";
-import { podsOn } from "../shared/kube.ts";
-import { machinesOf } from "../shared/nodes.ts";
-import { findUncutPods } from "../shared/uncut-pods.ts";
-import { unproved } from "../shared/unproved.ts";
+import { isObject, type Json } from "../../util/json.ts";
+import { podsOn } from "./kube.ts";
+import { machinesOf } from "./nodes.ts";
+import { unproved } from "./unproved.ts";
 
 type PodEnd = { readonly namespace: string; readonly pod: string; readonly address: string; readonly port: number };
 /** A pod on a cut node, and the pods on other nodes that answered it before the cut. */
@@ -44,8 +43,16 @@ export async function findPodPaths(
   return Object.fromEntries(await Promise.all(nodes.map(async (node) => [node, await pathsFrom(context, node, targets)] as const)));
 }
 
+export async function tryAllPodPaths(
+  context: LookContext,
+  paths: { readonly [node: string]: PodPaths },
+): Promise<{ readonly [node: string]: PodsTried | null }> {
+  const tries = Object.entries(paths).map(async ([node, own]) => [node, await tryPodPaths(context, node, own)] as const);
+  return Object.fromEntries(await Promise.all(tries));
+}
+
 /** Tries the first path whose pod still runs. Null when there is none. */
-export async function tryPodPaths(context: LookContext, node: string, paths: PodPaths): Promise<PodsTried | null> {
+async function tryPodPaths(context: LookContext, node: string, paths: PodPaths): Promise<PodsTried | null> {
   for (const { from, to } of typeof paths === "string" ? [] : paths) {
     let answering = await dial(context, node, from, to);
     // One silence may be a busy machine's.
@@ -67,6 +74,19 @@ export function provePodsCut(node: string, paths: PodPaths, seen: PodsTried | nu
   const bypass = say`its packets bypass the cut's rules, as with eBPF host routing`;
   if (answering.length > 0) return unproved(say`pod ${from} on ${node} still reaches ${some(answering, 3)}: ${bypass}`);
   return { proved: true, ...recorded("because", say`pod ${from} on ${node} no longer reaches ${counted(tried, "pod")} on other nodes`) };
+}
+
+/** Null unless `network.cut` set no rules for the peers' pods on one of these nodes. Where a gateway routes pods, those keep talking. */
+function findUncutPods(nodes: readonly string[], evidence: readonly Json[]): Proof | null {
+  const cuts = evidence.flatMap((each): readonly Json[] => (isObject(each) && Array.isArray(each["nodes"]) ? each["nodes"] : []));
+  for (const node of nodes) {
+    const [reason] = cuts.flatMap((each) => (isObject(each) && each["node"] === node ? [each["podsUncut"]] : []));
+    if (reason === undefined) continue;
+    const why =
+      reason === "tooMany" ? say`the other nodes have too many pods to cut one by one` : say`the API did not list the pods to cut`;
+    return unproved(say`pods on ${node} may still reach other nodes' pods: ${why}`);
+  }
+  return null;
 }
 
 async function pathsFrom(context: LookContext, node: string, targets: readonly PodEnd[]): Promise<PodPaths> {
