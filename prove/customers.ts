@@ -16,12 +16,16 @@ const QUIET_MS = 5000;
 const MAX_POINTS = 5;
 const MAX_CPU_PERCENT = 5;
 
-/** Containers share this machine's monotonic clock, so the witness needs no offset. */
+/**
+ * Containers share this machine's monotonic clock, so the witness needs no offset. It never reuses a source port within two minutes: the node would send
+ * that connection to the pod that an unanswered one went to.
+ */
 const WITNESS = `
+let sent = 0;
 for (const name of ["one", "half"]) setInterval(() => {
   const sentMs = Number(process.hrtime.bigint()) / 1e6;
   new Promise((done) => {
-    const options = { agent: false, family: 4, signal: AbortSignal.timeout(1000) };
+    const options = { agent: false, family: 4, localPort: 10000 + (sent++ % 20000), signal: AbortSignal.timeout(1000) };
     require("http").get("http://" + name + ".shop.svc.cluster.local./healthz", options, (page) => done(page.resume().statusCode === 200)).on("error", () => done(false));
   }).then((ok) => console.log(name, sentMs.toFixed(0), ok));
 }, 50);`;
@@ -131,28 +135,15 @@ function compare(name: string, record: RunRecord, log: string): Result {
   return { figures: [figure], failures: agrees ? [] : [figure] };
 }
 
-/** Like the report, this counts failures apart that come long before or after the others. */
-function worstStretch(failed: readonly Request[]): readonly Request[] {
-  const stretches: Request[][] = [];
-  for (const [index, request] of failed.entries()) {
-    if (request.sentMs - (failed[index - 1]?.sentMs ?? Number.NEGATIVE_INFINITY) >= QUIET_MS) stretches.push([]);
-    stretches.at(-1)?.push(request);
-  }
-  return stretches.toSorted((a, b) => b.length - a.length)[0] ?? [];
-}
-
 function differ(
   view: CustomerView | undefined,
   requests: readonly Request[],
   everyMs: number,
 ): { text: string; intervals: number; points: number } {
   const [outage] = view?.outages ?? [];
-  const failed = worstStretch(requests.filter(({ ok }) => !ok));
-  const strays = [
-    (view?.buckets.flatMap(({ failuresBy }) => Object.values(failuresBy)).reduce((sum, count) => sum + count, 0) ?? 0) -
-      (outage?.failed ?? 0),
-    requests.filter(({ ok }) => !ok).length - failed.length,
-  ];
+  const failed = requests.filter(({ ok }) => !ok);
+  const allFailed = view?.buckets.flatMap(({ failuresBy }) => Object.values(failuresBy)).reduce((sum, count) => sum + count, 0) ?? 0;
+  const strays = allFailed - (outage?.failed ?? 0);
   const [fromMs, toMs] = [failed[0]?.sentMs, failed.at(-1)?.sentMs];
   if (outage === undefined || fromMs === undefined || toMs === undefined) {
     const count = (of: "ok" | "notSampled"): number => view?.buckets.reduce((sum, bucket) => sum + bucket[of], 0) ?? 0;
@@ -169,7 +160,7 @@ function differ(
   const [start, end] = [(outage.fromMs - fromMs) / everyMs, (outage.toMs - everyMs - toMs) / everyMs];
   const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
   return {
-    text: `${reported.toFixed(0)} % for ${seconds(outage.toMs - outage.fromMs)} against the client's ${share.toFixed(0)} % for ${seconds(toMs - fromMs)}, start and end ${start.toFixed(1)} and ${end.toFixed(1)} intervals later${strays.some((count) => count > 0) ? `; at other times ${strays.join(" and ")} failed` : ""}`,
+    text: `${reported.toFixed(0)} % for ${seconds(outage.toMs - outage.fromMs)} against the client's ${share.toFixed(0)} % for ${seconds(toMs - fromMs)}, start and end ${start.toFixed(1)} and ${end.toFixed(1)} intervals later${strays > 0 ? `; ${strays} more failed at other times` : ""}`,
     intervals: Math.max(Math.abs(start), Math.abs(end)),
     points: Math.abs(reported - share),
   };

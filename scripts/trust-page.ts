@@ -40,7 +40,7 @@ const CLAIMS: readonly Claim[] = [
     title: "Reports say what a client saw",
     how: "On kind with Kubernetes' default timers, a pod that shares no code with Firedrill asks two Services 20 times a second. One has its only pod on the victim, and Firedrill asks it every 100 ms. The other has one of two pods there, and is asked every 50 ms. The goals: the share within 5 points, and for the first Service, start and end within two intervals.",
     notCovered:
-      "Where half of the requests fail, two clients meet their first and last failure by chance, so those edges are shown and not judged. This run shared its two cores with other tests, and both clients had stray timeouts. Meshes, network policies and kept connections.",
+      "Where half of the requests fail, two clients meet their first and last failure by chance, so those edges are shown and not judged. Clients that reuse source ports: both take theirs in turn. Meshes, network policies and kept connections.",
   },
   {
     results: { "": "fuzz" },

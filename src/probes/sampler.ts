@@ -51,7 +51,7 @@ const KEPT_STALLS = 1000;
 type Rests = (row: number, n: number, nowMs: number) => boolean;
 
 /** An open loop over rows of their own rates. `nowMs` is the time of the call: what is due before it is not made up for. */
-export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: Rests = () => false): Sampler {
+export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: Rests = () => false, maxTickMs = TICK_MS): Sampler {
   const rows = schedules.map(({ t0Ms, everyMs }) => ({
     t0Ms,
     everyMs,
@@ -62,7 +62,7 @@ export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: R
   const stalls: (Stall & { readonly lateMs: number })[] = [];
   let lastMs = nowMs;
   const plan = (): number => {
-    let [tickMs, nextMs] = [TICK_MS, Number.POSITIVE_INFINITY];
+    let [tickMs, nextMs] = [maxTickMs, Number.POSITIVE_INFINITY];
     for (const [index, row] of rows.entries()) {
       if (rests(index, row.next, lastMs)) tickMs = RESTING_TICK_MS;
       else nextMs = Math.min(nextMs, row.t0Ms + row.next * row.everyMs);

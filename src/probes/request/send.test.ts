@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:https";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, createServer as createTcpServer, type LookupFunction } from "node:net";
 import { expect, test } from "vitest";
 import { testPki } from "../../../test/support/fake-apiserver.ts";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
@@ -41,32 +41,45 @@ test("silence, a closed port and a name that doesn't resolve each have their own
   expect(await send({ url: `http://${server.host}` }, 50)).toBe(SHOT.deadline);
   expect(await send({ url: `tcp://${server.host}` })).toBe(SHOT.ok);
   expect(await send({ url: "tcp://127.0.0.1:1" })).toBe(SHOT.refused);
-  const unanswered = openSender(await buildRequest({ url: "http://web.test" }, NO_SOURCES, signal), 50, () => undefined);
+  const unanswered = openSender(await buildRequest({ url: "http://web.test" }, NO_SOURCES, signal), 50, { lookup: () => undefined });
   expect((await unanswered.send()).code).toBe(SHOT.dns);
 });
 
 test("a page that stalls or breaks off after its headers fails, and a stream of events doesn't", async () => {
   using server = await webServer((request, response) => {
-    response.writeHead(200, { "content-type": request.url === "/events" ? "text/event-stream" : "text/plain" });
+    response.writeHead(200, { "content-type": request.url?.split("?")[1] ?? "text/plain" });
     response.write("in stock", () => request.url === "/cut" && request.socket.destroy());
   });
   expect(await send({ url: `http://${server.host}/stall`, expectText: "in stock" }, 200)).toBe(SHOT.deadline);
   expect(await send({ url: `http://${server.host}/cut` })).toBe(SHOT.reset);
-  expect(await send({ url: `http://${server.host}/events` })).toBe(SHOT.ok);
+  for (const type of ["text/event-stream", "application/x-ndjson", "application/json;stream=watch", "multipart/x-mixed-replace"])
+    expect(await send({ url: `http://${server.host}/events?${type}` })).toBe(SHOT.ok);
 });
 
 test("kept connections are used in turn", async () => {
   const ports: (number | undefined)[] = [];
   using server = await webServer((request, response) => void (ports.push(request.socket.remotePort) && response.end()));
-  const sender = openSender(
-    await buildRequest({ url: `http://${server.host}`, connection: "kept" }, NO_SOURCES, signal),
-    10_000,
-    undefined,
-    2,
-  );
+  const sender = openSender(await buildRequest({ url: `http://${server.host}`, connection: "kept" }, NO_SOURCES, signal), 10_000, {
+    connections: 2,
+  });
   for (let count = 0; count < 4; count++) await sender.send();
   sender.close();
   expect(ports.map((port) => ports.indexOf(port))).toEqual([0, 1, 0, 1]);
+});
+
+test.each(["http", "tcp"])("a new %s connection comes from the port that the caller picks", async (scheme) => {
+  const server = createTcpServer((socket) => socket.on("error", () => undefined).end("HTTP/1.1 204 No Content\r\n\r\n"));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const spare = createTcpServer();
+  await once(spare.listen(0), "listening");
+  const { port } = spare.address() as AddressInfo;
+  await once(spare.close(), "close");
+  const request = await buildRequest({ url: `${scheme}://web.test:${(server.address() as AddressInfo).port}` }, NO_SOURCES, signal);
+  const lookup: LookupFunction = (_host, _options, done) => done(null, [{ address: "127.0.0.1", family: 4 }]);
+  const seen = new Promise((resolve) => server.once("connection", ({ remotePort }) => resolve(remotePort)));
+  expect((await openSender(request, 10_000, { lookup, nextPort: () => port }).send()).code).toBe(SHOT.ok);
+  expect(await seen).toBe(port);
+  server.close();
 });
 
 test("a kept connection stays open past a deadline, and later requests hang behind it", async () => {

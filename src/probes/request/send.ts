@@ -35,7 +35,16 @@ export interface Sender {
   readonly close: () => void;
 }
 
+interface SenderOptions {
+  readonly lookup?: LookupFunction | undefined;
+  /** Picks a new connection's source port instead of the kernel. */
+  readonly nextPort?: (() => number) | undefined;
+  /** How many connections are kept and used in turn, where the request keeps any. */
+  readonly connections?: number;
+}
+
 interface Attempt {
+  readonly source: { readonly localPort?: number };
   readonly settle: (code: ShotCode, detail?: string) => void;
   readonly isSettled: () => boolean;
   readonly lookup: LookupFunction;
@@ -44,12 +53,13 @@ interface Attempt {
 }
 
 const MAX_BODY_BYTES = 1024 ** 2;
+const ENDLESS_TYPES = /stream=|event-stream|stream\+json|ndjson|jsonl|json-seq|x-mixed-replace/;
 const REFUSED = /^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH)$/;
 const RESET = /^(ECONNRESET|EPIPE)$/;
 const TLS = /CERT|TLS|SSL|EPROTO|UNABLE_TO_/;
 
-/** `connections`: how many are kept and used in turn, where the request keeps any. */
-export function openSender(request: Request, deadlineMs: number, resolve: LookupFunction = systemLookup, connections = 1): Sender {
+export function openSender(request: Request, deadlineMs: number, options: SenderOptions = {}): Sender {
+  const { lookup: resolve = systemLookup as LookupFunction, nextPort, connections = 1 } = options;
   const url = new URL(request.url);
   const pool = Array.from({ length: request.connection === "kept" ? connections : 0 }, () => keepConnection(request, url));
   let sent = 0;
@@ -62,6 +72,7 @@ export function openSender(request: Request, deadlineMs: number, resolve: Lookup
         let [isResolving, isSettled] = [false, false];
         const timer = setTimeout(() => attempt.settle(isResolving ? SHOT.dns : SHOT.deadline), deadlineMs);
         const attempt: Attempt = {
+          source: nextPort === undefined ? {} : { localPort: nextPort() },
           isSettled: () => isSettled,
           release: () => undefined,
           settle: (code, detail = "") => {
@@ -71,9 +82,9 @@ export function openSender(request: Request, deadlineMs: number, resolve: Lookup
             attempt.release();
             answer({ code, detail });
           },
-          lookup: (host, options, done) => {
+          lookup: (host, wanted, done) => {
             isResolving = true;
-            resolve(host, options, (error, address, family) => {
+            resolve(host, wanted, (error, address, family) => {
               isResolving = false;
               if (error !== null) attempt.settle(SHOT.dns, error.code);
               done(error, address, family);
@@ -96,7 +107,7 @@ function hostName(url: URL): string {
 }
 
 function openConnection(url: URL, attempt: Attempt): void {
-  const socket = connect({ host: hostName(url), port: Number(url.port), lookup: attempt.lookup });
+  const socket = connect({ host: hostName(url), port: Number(url.port), lookup: attempt.lookup, ...attempt.source });
   attempt.release = () => socket.destroy();
   socket.on("connect", () => attempt.settle(SHOT.ok)).on("error", (error) => fail(attempt, error));
 }
@@ -143,8 +154,16 @@ function keepConnection(request: Request, url: URL): { readonly enqueue: (attemp
 function exchange(request: Request, url: URL, agent: http.Agent | false, attempt: Attempt): http.ClientRequest {
   const { method, headers, body, status, expectText, tls } = request;
   const name = headers["host"]?.replace(/:\d+$/, "") ?? hostName(url);
-  const options = { method, headers, agent, lookup: attempt.lookup, ...tls, ...(isIP(name) === 0 && { servername: name }) };
-  const call = (url.protocol === "https:" ? https : http).request(url, options, (response) => {
+  const settings = {
+    method,
+    headers,
+    agent,
+    lookup: attempt.lookup,
+    ...attempt.source,
+    ...tls,
+    ...(isIP(name) === 0 && { servername: name }),
+  };
+  const call = (url.protocol === "https:" ? https : http).request(url, settings, (response) => {
     const { statusCode: given = 0 } = response;
     response.on("error", (error) => fail(attempt, error)).resume();
     if (status === null ? given < 200 || given >= 400 : given !== status) return attempt.settle(statusCode(given), String(given));
@@ -154,8 +173,8 @@ function exchange(request: Request, url: URL, agent: http.Agent | false, attempt
       judge();
       call.destroy();
     };
-    // A page that stalls or breaks off after its headers has failed, but a stream of events never ends.
-    const isEndless = response.headers["content-type"]?.startsWith("text/event-stream") === true;
+    // A page that stalls or breaks off after its headers has failed, but a stream never ends.
+    const isEndless = ENDLESS_TYPES.test(response.headers["content-type"] ?? "");
     response.on("end", judge).on("data", (chunk: Buffer) => {
       bytes += chunk.length;
       if (expectText !== undefined && !hasText) {

@@ -10,7 +10,14 @@ const silence = setTimeout(() => process.exit(0), Number(silenceMs));
 // Process 1 of a container ignores signals that it doesn't handle.
 process.on("SIGTERM", () => process.exit(0));
 
-createAgent({ tokenDigest, lookup: (deadlineMs) => clusterLookup(resolvConf, deadlineMs), onContact: () => silence.refresh() }).listen(
-  AGENT_PORT,
-  "127.0.0.1",
-);
+// The node remembers an unanswered connection for two minutes, and sends the next one from that port to the same dead pod. Taking ports in turn
+// keeps one failed request from failing a later one. The range lies above meshes' listeners and below the kernel's ephemeral ports.
+const [FIRST_PORT, PORTS] = [16_384, 16_384];
+let connections = 0;
+
+createAgent({
+  tokenDigest,
+  lookup: (deadlineMs) => clusterLookup(resolvConf, deadlineMs),
+  nextPort: () => FIRST_PORT + (connections++ % PORTS),
+  onContact: () => silence.refresh(),
+}).listen(AGENT_PORT, "127.0.0.1");

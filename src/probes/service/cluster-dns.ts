@@ -2,6 +2,8 @@
 import { Resolver } from "node:dns/promises";
 import type { LookupFunction } from "node:net";
 
+type AddressResolver = Readonly<Record<"resolve4" | "resolve6", (name: string) => Promise<readonly string[]>>>;
+
 const NO_SUCH_NAME = new Set(["ENOTFOUND", "ENODATA"]);
 
 /** The names to try for a host, in the order of resolv.conf(5). */
@@ -14,12 +16,16 @@ export function searchNames(host: string, resolvConf: string): readonly string[]
 }
 
 /** Once a name has answered, other names of the cluster's own domain are skipped to save queries. Those that go upstream can fail, and stay. */
-export function clusterLookup(resolvConf: string, timeoutMs: number): LookupFunction {
+export function clusterLookup(
+  resolvConf: string,
+  timeoutMs: number,
+  // A resolver of its own has a new source port; connection tracking would keep sending an old one to a DNS pod that is gone.
+  newResolver = (): AddressResolver => new Resolver({ timeout: timeoutMs, tries: 1 }),
+): LookupFunction {
   const clusterDomain = /^search\s.*?\ssvc(\.\S+)/m.exec(resolvConf)?.[1];
   let known: readonly (readonly [name: string, family: 4 | 6])[] | null = null;
   const resolve = async (host: string): Promise<readonly [string, number]> => {
-    // A resolver of its own has a new source port; connection tracking would keep sending an old one to a DNS pod that is gone.
-    const resolver = new Resolver({ timeout: timeoutMs, tries: 1 });
+    const resolver = newResolver();
     const tries = known ?? ([4, 6] as const).flatMap((family) => searchNames(host, resolvConf).map((name) => [name, family] as const));
     for (const [name, family] of tries) {
       const addresses = await (family === 4 ? resolver.resolve4(name) : resolver.resolve6(name)).catch((error: NodeJS.ErrnoException) => {

@@ -95,7 +95,7 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
   }
 }
 
-async function tryRequest(link: AgentLink, request: Request, deadlineMs: number, signal: AbortSignal): Promise<Trial> {
+export async function tryRequest(link: Pick<AgentLink, "ask">, request: Request, deadlineMs: number, signal: AbortSignal): Promise<Trial> {
   let successes: readonly string[] = [];
   for (let failures = 0; successes.length < SUCCESSES_IN_A_ROW; ) {
     const { answer } = await link.ask({ op: "try", request, deadlineMs }, signal);

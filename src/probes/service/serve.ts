@@ -13,6 +13,7 @@ import type { Question, Reply } from "./protocol.ts";
 export interface AgentOptions {
   readonly tokenDigest: string;
   readonly lookup: (deadlineMs: number) => LookupFunction | undefined;
+  readonly nextPort?: () => number;
   readonly onContact: () => void;
   readonly maxBuffered?: number;
 }
@@ -24,6 +25,8 @@ const MAX_REPLY_SHOTS = 5000;
 const MAX_KEPT = 10;
 /** Servers close connections that are idle for longer, which would make them new ones. */
 const MAX_IDLE_MS = 2000;
+/** Waking every 10 ms, as the runner does to find its own stalls, would cost a pod more CPU than its requests. */
+const MAX_TICK_MS = 50;
 
 type Job = (from: number, stop: boolean) => Omit<Reply, "nowMs">;
 
@@ -34,7 +37,10 @@ export function createAgent(options: AgentOptions): Server {
       case "clock":
         return {};
       case "try": {
-        const sender = openSender(question.request, question.deadlineMs, options.lookup(question.deadlineMs));
+        const sender = openSender(question.request, question.deadlineMs, {
+          lookup: options.lookup(question.deadlineMs),
+          nextPort: options.nextPort,
+        });
         return { answer: await sender.send().finally(sender.close) };
       }
       case "start":
@@ -63,8 +69,8 @@ export function createAgent(options: AgentOptions): Server {
 function startJob({ request, deadlineMs, t0Ms, everyMs }: Extract<Question, { op: "start" }>, options: AgentOptions): Job {
   const { maxBuffered = MAX_BUFFERED } = options;
   const connections = Math.min(MAX_KEPT, Math.ceil(MAX_IDLE_MS / everyMs));
-  const sender = openSender(request, deadlineMs, options.lookup(deadlineMs), connections);
-  const sampler = openLoop([{ t0Ms, everyMs }], monoMs());
+  const sender = openSender(request, deadlineMs, { lookup: options.lookup(deadlineMs), nextPort: options.nextPort, connections });
+  const sampler = openLoop([{ t0Ms, everyMs }], monoMs(), undefined, MAX_TICK_MS);
   const buffer: Shot[] = [];
   let [first, inFlight] = [0, 0];
   let lastFailure: Answer | undefined;

@@ -1,0 +1,56 @@
+import { promisify } from "node:util";
+import { expect, test } from "vitest";
+import { fakeKube } from "../../../test/support/fake-kube.ts";
+import type { Pod } from "../../core/kube-objects.ts";
+import { KubeError } from "../../core/kube-status.ts";
+import { SHOT } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
+import { serviceParams } from "../kinds/service.ts";
+import { buildRequest } from "../request/build.ts";
+import { clusterLookup } from "./cluster-dns.ts";
+import { tryRequest } from "./place.ts";
+import { createPod } from "./pod.ts";
+
+const { signal } = new AbortController();
+
+test.each([
+  [["200", "200", "200", "200", "200"], 200],
+  [["302", "302", "302", "302", "302"], 302],
+  [["200", "200", "204", "200", "200"], undefined],
+])("after the statuses %j, the probe expects %s", async (statuses, expected) => {
+  const request = await buildRequest({ url: "http://web.test" }, { kube: null, shell: undefined }, signal);
+  const left = [...statuses];
+  const ask = async () => ({ nowMs: 0, answer: { code: SHOT.ok, detail: left.shift() ?? "" } });
+  expect((await tryRequest({ ask } as never, request, 1000, signal)).status).toBe(expected);
+});
+
+test("later lookups skip the cluster's other domains, but still ask those that go upstream", async () => {
+  const asked: string[] = [];
+  const resolve = async (name: string): Promise<string[]> => (asked.push(name) && name === "db.example.test" ? ["10.0.0.9"] : []);
+  const conf = "search shop.svc.cluster.local svc.cluster.local cluster.local corp.test\noptions ndots:5\n";
+  const lookup = promisify(clusterLookup(conf, 1000, () => ({ resolve4: resolve, resolve6: resolve })));
+  expect(await lookup("db.example.test", {})).toBe("10.0.0.9");
+  expect(asked.splice(0)).toHaveLength(5);
+  await lookup("db.example.test", {});
+  expect(asked).toEqual(["db.example.test.corp.test", "db.example.test"]);
+});
+
+test("the probing pod leaves its user to a cluster that refuses ours, as OpenShift does", async () => {
+  const kube = fakeKube();
+  kube.put("serviceaccounts", { metadata: { namespace: "firedrill-probes", name: "default" } });
+  const users: unknown[] = [];
+  const create = async (_resource: string, pod: Pod & { spec: { securityContext: { runAsUser?: number } } }) => {
+    users.push(pod.spec.securityContext.runAsUser);
+    if (users.length === 1)
+      throw new KubeError("KUBE_FORBIDDEN", say`no`, {
+        code: 403,
+        reason: "Forbidden",
+        message: "runAsUser: Invalid value",
+        retryAfterS: null,
+        causes: [],
+      });
+  };
+  const request = { runId: "run", params: serviceParams.parse({}), place: { zone: null, nodes: ["a"] }, silenceMs: 1000 };
+  await createPod({ ...kube, create } as never, request, signal);
+  expect(users).toEqual([expect.any(Number), undefined]);
+});
