@@ -1,5 +1,5 @@
 // One rehearsal in a process of its own, so that the peak of its memory is that rehearsal's.
-import { restoreDatabase } from "../src/targets/database/restore.ts";
+import { restoreDatabase } from "../src/backups/database/restore.ts";
 import { monoMs } from "../src/util/clock.ts";
 
 const [from = "", note = ""] = process.argv.slice(2);

@@ -1,9 +1,9 @@
 // Drains nodes as the product does, in a process of its own so that its memory can be told: node bench/drain-child.ts CONNECTION.json NODE…
 import { readFileSync } from "node:fs";
-import type { KubeConnection } from "../src/core/kube.ts";
-import { openKube } from "../src/targets/kube/client.ts";
-import { drainNodes } from "../src/targets/kube/drain.ts";
-import { performKubeOp } from "../src/targets/kube/ops.ts";
+import { openKube } from "../src/clients/kube/client.ts";
+import type { KubeConnection } from "../src/core/kube/client.ts";
+import { drainNodes } from "../src/operations/kube/drain/drain.ts";
+import { performKubeOp } from "../src/operations/kube/ops.ts";
 import { monoMs } from "../src/util/clock.ts";
 
 const [file = "", ...nodes] = process.argv.slice(2);

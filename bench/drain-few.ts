@@ -1,5 +1,5 @@
 // One node with a tight or a wide budget: what a drain costs in waiting for budgets.
-import type { KubeObject, PodDisruptionBudget, Workload } from "../src/core/kube-objects.ts";
+import type { KubeObject, PodDisruptionBudget, Workload } from "../src/core/kube/objects.ts";
 import { poll } from "../src/util/poll.ts";
 import { compare, type Group, type Point, type Result } from "./compare.ts";
 import { type Bed, openBed, unableToDrain } from "./drain.ts";

@@ -1,5 +1,5 @@
 // Fifty nodes of a thousand: what a drain costs in work, its own memory included.
-import type { KubeObject, Pod, PodDisruptionBudget, Workload } from "../src/core/kube-objects.ts";
+import type { KubeObject, Pod, PodDisruptionBudget, Workload } from "../src/core/kube/objects.ts";
 import { poll } from "../src/util/poll.ts";
 import { compare, type Group } from "./compare.ts";
 import { type Bed, openBed, unableToDrain } from "./drain.ts";

@@ -1,7 +1,7 @@
 // The page over a fleet with a year of weekly drills, against fetching the same records with nothing else done.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { openBucket } from "../src/targets/bucket/bucket.ts";
+import { openBucket } from "../src/clients/s3/bucket.ts";
 import { mapAtOnce } from "../src/util/at-once.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { attempt } from "../test/support/attempts.ts";

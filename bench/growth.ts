@@ -1,7 +1,7 @@
 // The same work at ten times the usual size, against itself: a ratio above 10 grows faster than the job.
-import { foldRun } from "../src/measure/fold.ts";
-import { printRecord } from "../src/measure/print-record.ts";
-import { renderHtml } from "../src/report/html.ts";
+import { foldRun } from "../src/measure/fold/fold.ts";
+import { printRecord } from "../src/measure/fold/print-record.ts";
+import { renderHtml } from "../src/report/run/html/page.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
 import { checkReady, pod, type ReadyCluster, readyCluster } from "../test/support/ready-cluster.ts";

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { RunRecord } from "../src/core/record.ts";
+import type { RunRecord } from "../src/core/records/record.ts";
 import { drills } from "../src/drills/index.ts";
 import { buildIndex, writeIndex } from "../src/evidence/reports-index.ts";
 import { messageText } from "../src/text/say.ts";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { errorLine } from "../src/core/errors.ts";
-import { findEtcd } from "../src/targets/tools/assets.ts";
+import { findEtcd } from "../src/system/assets/etcd.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { processArguments } from "../src/util/process-identity.ts";
 import { at, type Group, type Result } from "./compare.ts";

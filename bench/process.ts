@@ -4,7 +4,7 @@ import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { foldRun } from "../src/measure/fold.ts";
+import { foldRun } from "../src/measure/fold/fold.ts";
 import { crashRun, held, row } from "../test/support/synthetic-run.ts";
 import { compare, type Group, timed } from "./compare.ts";
 

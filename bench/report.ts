@@ -1,7 +1,7 @@
 // From a journal of a million samples to the page: folding and rendering, against merely parsing the same lines.
-import { foldRun } from "../src/measure/fold.ts";
-import { printRecord } from "../src/measure/print-record.ts";
-import { renderHtml } from "../src/report/html.ts";
+import { foldRun } from "../src/measure/fold/fold.ts";
+import { printRecord } from "../src/measure/fold/print-record.ts";
+import { renderHtml } from "../src/report/run/html/page.ts";
 import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, row } from "../test/support/synthetic-run.ts";
 import { compare, type Group, timed } from "./compare.ts";
 

@@ -2,11 +2,11 @@
 import { randomBytes } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { connectEtcd } from "../src/clients/etcd/client.ts";
 import { errorLine } from "../src/core/errors.ts";
-import { connectEtcd } from "../src/targets/etcd/client.ts";
-import { performSnapshotOp } from "../src/targets/etcd/snapshot.ts";
-import { runTool } from "../src/targets/tools/exec.ts";
-import { etcdToolEnv } from "../src/targets/tools/tool-env.ts";
+import { performSnapshotOp } from "../src/operations/etcd/snapshot/snapshot.ts";
+import { runTool } from "../src/system/exec.ts";
+import { etcdToolEnv } from "../src/system/tool-env.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { startOneEtcd, toolsOnPath } from "../test/support/one-etcd.ts";
 import { compare, type Group, type Point } from "./compare.ts";

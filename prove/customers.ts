@@ -1,6 +1,6 @@
 // The customers' view of real faults on kind, against a client pod that shares no code with Firedrill.
 import { execFileSync } from "node:child_process";
-import type { CustomerView, RunRecord } from "../src/core/record.ts";
+import type { CustomerView, RunRecord } from "../src/core/records/record.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { pause } from "../test/e2e/support/cli.ts";
 import { image, type KindLab, startKindLab } from "../test/kind/support/lab.ts";

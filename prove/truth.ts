@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import type { Measured } from "../src/core/record.ts";
+import type { Measured } from "../src/core/records/record.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { pause, tempCli } from "../test/e2e/support/cli.ts";
 import { customers } from "./customers.ts";

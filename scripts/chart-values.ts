@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { duration } from "../src/core/fields.ts";
 import { FLEET_VALUES } from "../src/fleet/settings.ts";
-import { schemaOf } from "../src/playbook/json-schema.ts";
+import { schemaOf } from "../src/playbook/schema/json-schema.ts";
 
 const text = z.string();
 const strings = z.record(text, text);

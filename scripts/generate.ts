@@ -5,12 +5,20 @@ import { fileURLToPath } from "node:url";
 import { allHelp } from "../src/cli/commands/index.ts";
 import { cliPage } from "../src/cli/docs-page.ts";
 import { loadRegistry } from "../src/cli/registry.ts";
-import { assertionsPage, type DrillFiles, drillsPage, errorsPage, glossaryPage, playbookPage, probesPage } from "../src/playbook/docs.ts";
-import { playbookJsonSchema, suiteJsonSchema } from "../src/playbook/json-schema.ts";
+import {
+  assertionsPage,
+  type DrillFiles,
+  drillsPage,
+  errorsPage,
+  glossaryPage,
+  playbookPage,
+  probesPage,
+} from "../src/playbook/reference/docs.ts";
+import { playbookJsonSchema, suiteJsonSchema } from "../src/playbook/schema/json-schema.ts";
 import { rulesPage } from "../src/readiness/docs.ts";
 import { rules } from "../src/readiness/rules/index.ts";
-import { clausesDoc } from "../src/report/clauses/docs.ts";
-import { controlsDoc } from "../src/report/controls-page.ts";
+import { clausesDoc } from "../src/report/controls/clauses/docs.ts";
+import { controlsDoc } from "../src/report/controls/page.ts";
 import { configJsonSchema } from "../src/targets/profile/json-schema.ts";
 import { chartValuesSchema } from "./chart-values.ts";
 import { trustPage } from "./trust-page.ts";

@@ -31,7 +31,7 @@ const PROGRAMS = [
   { name: "probes/worker", whole: true },
   { name: "probes/service/agent", whole: true },
   { name: "targets/guardian", whole: true },
-  { name: "targets/kube/flood", whole: true },
+  { name: "targets/kube/flood", source: "operations/kube/flood/main", whole: true },
   { name: "targets/local/supervisor", whole: true },
 ];
 
@@ -73,10 +73,10 @@ async function build() {
   const { rolldown } = await import("rolldown");
   rmSync(at("dist"), { recursive: true, force: true });
   const modules = new Set();
-  for (const { name, whole } of PROGRAMS) {
+  for (const { name, source = name, whole } of PROGRAMS) {
     const bundle = await rolldown({
       cwd: root,
-      input: { [name]: `src/${name}.ts` },
+      input: { [name]: `src/${source}.ts` },
       platform: "node",
       // Optional parts of `ws` and `pg`, which do without.
       external: ["bufferutil", "utf-8-validate", "pg-native", "cloudflare:sockets"],

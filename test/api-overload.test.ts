@@ -1,11 +1,11 @@
 // Whom the drill refuses, and what is left of a flood when nobody took it away.
 import { expect, test } from "vitest";
-import { floodName } from "../src/core/flood.ts";
-import { STEP_LABEL } from "../src/core/kube.ts";
+import { STEP_LABEL } from "../src/core/kube/client.ts";
+import { floodName } from "../src/core/kube/flood.ts";
 import { apiOverload } from "../src/drills/api-overload/index.ts";
-import { undoProblems } from "../src/runner/undo.ts";
-import { type KubeOp, performKubeOp } from "../src/targets/kube/ops.ts";
-import { findKubeResidue } from "../src/targets/kube/residue.ts";
+import { type KubeOp, performKubeOp } from "../src/operations/kube/ops.ts";
+import { findKubeResidue } from "../src/operations/kube/residue/residue.ts";
+import { undoProblems } from "../src/runner/undo/undo.ts";
 import { say } from "../src/text/say.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { lookAt, memoryTarget } from "./support/memory-target.ts";

@@ -13,120 +13,91 @@ interface Rule {
   readonly node: boolean;
 }
 
+const BASE = ["core", "text", "util"];
+
 const RULES: Readonly<Record<string, Rule>> = {
+  text: { folders: [], packages: [], node: false },
   util: { folders: ["text"], packages: ["fastest-levenshtein", "croner"], node: true },
   core: { folders: ["text", "util"], packages: ["zod"], node: false },
-  playbook: { folders: ["core", "text", "util"], packages: ["yaml", "zod", "tinyglobby"], node: true },
-  drills: { folders: ["core", "text", "util"], packages: ["zod"], node: false },
-  assertions: { folders: ["core", "text", "util"], packages: ["zod"], node: false },
-  text: { folders: [], packages: [], node: false },
-  measure: { folders: ["core", "text", "util"], packages: [], node: false },
-  probes: {
-    folders: ["core", "text", "util", "targets/etcd", "targets/kube", "targets/database", "targets/tools"],
-    packages: ["zod"],
+  playbook: { folders: [...BASE], packages: ["yaml", "zod", "tinyglobby"], node: true },
+  drills: { folders: [...BASE], packages: ["zod"], node: false },
+  assertions: { folders: [...BASE], packages: ["zod"], node: false },
+  measure: { folders: [...BASE], packages: [], node: false },
+  readiness: { folders: [...BASE, "playbook"], packages: ["zod"], node: false },
+  journal: { folders: [...BASE], packages: ["zod"], node: true },
+  system: { folders: [...BASE], packages: ["execa", "tar", "hpagent", "socks-proxy-agent", "zod"], node: true },
+  "clients/etcd": { folders: [...BASE], packages: ["etcd3", "cockatiel", "@grpc/grpc-js"], node: true },
+  "clients/kube": { folders: [...BASE, "system"], packages: ["@kubernetes/client-node", "js-yaml", "ws", "zod"], node: true },
+  "clients/s3": { folders: [...BASE, "system"], packages: [], node: true },
+  "clients/sql": { folders: [...BASE, "clients/kube"], packages: ["pg", "mysql2"], node: true },
+  operations: { folders: [...BASE, "system", "clients/etcd", "clients/kube"], packages: ["zod"], node: true },
+  backups: {
+    folders: [...BASE, "system", "operations", "clients/etcd", "clients/kube", "clients/s3"],
+    packages: ["pg", "zod"],
     node: true,
   },
-  "targets/database": {
-    folders: ["core", "text", "util", "targets/kube", "targets/tools", "targets/sandbox", "targets/backups"],
-    packages: ["pg", "mysql2", "zod"],
-    node: true,
-  },
-  "targets/tools": { folders: ["core", "text", "util"], packages: ["execa", "tar", "hpagent", "socks-proxy-agent", "zod"], node: true },
-  "targets/sandbox": { folders: ["core", "text", "util", "targets/tools"], packages: [], node: true },
-  "targets/bucket": { folders: ["core", "text", "util", "targets/tools"], packages: [], node: true },
-  "targets/backups": {
-    folders: ["core", "text", "util", "targets/tools", "targets/sandbox", "targets/bucket", "targets/etcd", "targets/kube"],
-    packages: [],
-    node: true,
-  },
-  "targets/etcd": {
-    folders: ["core", "text", "util", "targets/tools", "targets/sandbox"],
-    packages: ["etcd3", "cockatiel", "@grpc/grpc-js"],
-    node: true,
-  },
-  "targets/kube": {
-    folders: ["core", "text", "util", "targets/tools"],
-    packages: ["@kubernetes/client-node", "js-yaml", "ws", "zod"],
-    node: true,
-  },
+  probes: { folders: [...BASE, "system", "clients/etcd", "clients/kube", "clients/sql"], packages: ["zod"], node: true },
+  "nodes/access": { folders: [...BASE, "system", "operations"], packages: ["zod"], node: true },
+  "nodes/layouts": { folders: [...BASE, "system", "operations", "nodes/access"], packages: ["zod"], node: true },
   "targets/local": {
-    folders: [
-      "core",
-      "text",
-      "util",
-      "targets/tools",
-      "targets/sandbox",
-      "targets/backups",
-      "targets/bucket",
-      "targets/database",
-      "targets/etcd",
-      "targets/kube",
-    ],
+    folders: [...BASE, "system", "operations", "backups", "clients/etcd", "clients/kube", "clients/s3"],
     packages: ["@peculiar/x509", "zod"],
     node: true,
   },
-  "targets/access": { folders: ["core", "text", "util", "targets/tools"], packages: ["zod"], node: true },
-  "targets/layouts": { folders: ["core", "text", "util", "targets/tools", "targets/access"], packages: ["zod"], node: true },
   "targets/cluster": {
-    folders: ["core", "text", "util", "targets/tools", "targets/etcd", "targets/kube", "targets/access", "targets/layouts"],
+    folders: [...BASE, "system", "operations", "clients/kube", "nodes/access", "nodes/layouts", "clients/etcd"],
     packages: ["zod"],
     node: true,
   },
   "targets/kind": {
-    folders: ["core", "text", "util", "targets/tools", "targets/kube", "targets/access", "targets/layouts", "targets/cluster"],
+    folders: [...BASE, "system", "operations", "clients/kube", "nodes/access", "nodes/layouts", "targets/cluster"],
     packages: ["zod"],
     node: true,
   },
   "targets/profile": {
-    folders: ["core", "text", "util", "playbook", "targets/tools", "targets/kube", "targets/access", "targets/layouts", "targets/cluster"],
+    folders: [...BASE, "system", "operations", "clients/kube", "nodes/access", "nodes/layouts", "playbook", "targets/cluster"],
     packages: ["ical.js", "yaml", "zod"],
     node: true,
   },
   "targets/standalone": {
-    folders: ["core", "text", "util", "targets/tools", "targets/etcd", "targets/local", "targets/cluster", "targets/profile"],
+    folders: [...BASE, "system", "operations", "targets/local", "targets/cluster", "targets/profile"],
     packages: [],
     node: true,
   },
   targets: {
-    folders: ["core", "text", "targets/standalone", "targets/local", "targets/kind", "targets/profile", "targets/cluster"],
+    folders: [...BASE, "targets/standalone", "targets/local", "targets/kind", "targets/profile", "targets/cluster"],
     packages: [],
     node: true,
   },
-  report: { folders: ["core", "text", "util", "measure"], packages: ["listr2"], node: true },
-  alarms: { folders: ["core", "report", "text", "util"], packages: ["yaml", "zod"], node: true },
-  runner: { folders: ["alarms", "core", "text", "util", "measure", "probes"], packages: ["zod"], node: true },
-  readiness: { folders: ["core", "playbook", "text", "util"], packages: ["zod"], node: false },
-  evidence: { folders: ["core", "text", "util", "measure", "report", "runner", "targets/tools"], packages: ["zod"], node: true },
-  store: { folders: ["core", "text", "util", "report", "runner", "evidence", "targets/bucket"], packages: ["zod"], node: true },
-  fleet: {
-    folders: ["core", "text", "util", "playbook", "targets/tools", "targets/kube", "targets/profile"],
-    packages: ["zod"],
-    node: true,
-  },
+  report: { folders: [...BASE, "measure"], packages: ["listr2"], node: true },
+  alarms: { folders: [...BASE, "report"], packages: ["yaml", "zod"], node: true },
+  runner: { folders: [...BASE, "alarms", "journal", "measure", "probes"], packages: ["zod"], node: true },
+  evidence: { folders: [...BASE, "system", "journal", "measure", "report", "runner"], packages: ["zod"], node: true },
+  store: { folders: [...BASE, "clients/s3", "journal", "report", "runner", "evidence"], packages: ["zod"], node: true },
+  fleet: { folders: [...BASE, "system", "playbook", "clients/kube", "targets/profile"], packages: ["zod"], node: true },
   cli: {
     folders: [
-      "store",
-      "fleet",
-      "targets/bucket",
-      "core",
-      "util",
-      "playbook",
-      "drills",
+      ...BASE,
       "assertions",
+      "backups",
+      "clients/kube",
+      "clients/s3",
+      "drills",
+      "evidence",
+      "fleet",
+      "journal",
+      "measure",
+      "operations",
+      "playbook",
       "probes",
       "readiness",
+      "report",
+      "runner",
+      "store",
+      "system",
       "targets",
       "targets/profile",
       "targets/standalone",
-      "targets/tools",
-      "targets/backups",
-      "targets/etcd",
-      "targets/kube",
-      "runner",
-      "report",
-      "evidence",
-      "measure",
-      "text",
     ],
     packages: [],
     node: true,
@@ -135,12 +106,12 @@ const RULES: Readonly<Record<string, Rule>> = {
 
 /** The one file that may import a package, where there is one. */
 const SOLE: Readonly<Record<string, string>> = {
-  listr2: "report/progress-tty.ts",
-  execa: "targets/tools/exec.ts",
+  listr2: "report/progress/tty.ts",
+  execa: "system/exec.ts",
   "ical.js": "targets/profile/calendar.ts",
-  tar: "targets/tools/tar.ts",
-  "@kubernetes/client-node": "targets/kube/auth-provider.ts",
-  "js-yaml": "targets/kube/kubeconfig-files.ts",
+  tar: "system/tar.ts",
+  "@kubernetes/client-node": "clients/kube/auth/auth-provider.ts",
+  "js-yaml": "clients/kube/kubeconfig-files.ts",
 };
 
 /** Globals of the process and its clocks, and who may use them. */
@@ -153,9 +124,9 @@ const GLOBALS: readonly { readonly pattern: RegExp; readonly allowed: readonly s
       "cli/main.ts",
       "targets/local/supervisor.ts",
       "targets/guardian.ts",
-      ...["exec", "tied-process", "tool-env"].map((name) => `targets/tools/${name}.ts`),
-      "targets/sandbox/layout.ts",
-      "targets/sandbox/sandbox.ts",
+      ...["exec", "tied-process", "tool-env"].map((name) => `system/${name}.ts`),
+      "system/sandbox/layout.ts",
+      "system/sandbox/sandbox.ts",
     ],
     why: "the environment arrives as Io.env",
   },
@@ -166,10 +137,10 @@ const GLOBALS: readonly { readonly pattern: RegExp; readonly allowed: readonly s
       "cli/main.ts",
       "targets/local/supervisor.ts",
       "targets/guardian.ts",
-      "targets/kube/flood.ts",
+      "operations/kube/flood/main.ts",
       "probes/service/agent.ts",
       "util/thread.ts",
-      "targets/sandbox/relay.ts",
+      "system/sandbox/relay.ts",
     ],
     why: "a library that ends its host has stolen the undo",
   },
@@ -183,7 +154,7 @@ const files = (readdirSync(src, { recursive: true }) as string[])
 
 function folderOf(file: string): string {
   const [first = "", second = ""] = file.split("/");
-  return first === "targets" && file.split("/").length > 2 ? `${first}/${second}` : first;
+  return ["targets", "clients", "nodes"].includes(first) && file.split("/").length > 2 ? `${first}/${second}` : first;
 }
 
 /** A file without its comments. */
@@ -225,11 +196,11 @@ test("every import goes downward, and packages are imported by the folder that o
   expect(problems).toEqual([]);
 });
 
-test("only targets/layouts knows a distribution's files, and what keeps a component up", () => {
+test("only nodes/layouts knows a distribution's files, and what keeps a component up", () => {
   const problems: string[] = [];
-  for (const file of files.filter((name) => folderOf(name) !== "targets/layouts")) {
+  for (const file of files.filter((name) => folderOf(name) !== "nodes/layouts")) {
     for (const name of importsOf(file)) if (/\/layouts\/[^/]+\//.test(name)) problems.push(`${file} imports ${name}: ask the Layout`);
-    if (!file.startsWith("targets/")) continue;
+    if (!/^(targets|nodes|clients|operations|backups|system)\//.test(file)) continue;
     const code = codeOf(file);
     if (/"static-pod"|"unit"|\bservice\??\.kind\b/.test(code)) problems.push(`${file} asks what keeps a component up: ask its Keeper`);
     if (folderOf(file) === "targets/cluster" && /\bLAYOUTS\b|\/etc\/kubernetes|\/var\/lib\/(etcd|kubelet)/.test(code))

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import type { AutoUndo, Plan, PlannedStep } from "../src/core/plan.ts";
 import { renderPlan } from "../src/report/plan-text.ts";
-import { planDigest } from "../src/runner/plan.ts";
-import { clusterDeadMen } from "../src/targets/cluster/dead-men/dead-men.ts";
+import { planDigest } from "../src/runner/plan/plan.ts";
+import { clusterDeadMen } from "../src/targets/cluster/undo-timers/undo-timers.ts";
 import { ABANDONED_RUNS } from "./support/abandoned-runs.ts";
 import { kubeadmPlaces, operationsOn } from "./support/cluster-places.ts";
 import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";

@@ -1,7 +1,7 @@
 // One address, several API servers: what another server counted last week is not part of a sample.
 import { expect, test } from "vitest";
-import { apiErrorRate } from "../src/assertions/api-error-rate.ts";
-import { metric } from "../src/assertions/metric.ts";
+import { apiErrorRate } from "../src/assertions/api/error-rate.ts";
+import { metric } from "../src/assertions/metric/metric.ts";
 import { type CheckContext, followedKey } from "../src/core/assertion.ts";
 import { startSampling } from "../src/readiness/collect-metrics.ts";
 import { growth } from "../src/readiness/counted.ts";

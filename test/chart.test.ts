@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { objectsAt } from "../src/core/api-signs.ts";
+import { objectsAt } from "../src/core/kube/api-signs.ts";
 import { fleetMetrics } from "../src/report/fleet/metrics.ts";
 import { clusterStanding } from "../src/report/fleet/standing.ts";
 import { isObject } from "../src/util/json.ts";

@@ -3,16 +3,16 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import type { RunEvent } from "../src/core/event.ts";
-import { openIntents } from "../src/core/open-intents.ts";
-import type { RunRecord } from "../src/core/record.ts";
+import type { RunEvent } from "../src/core/records/event.ts";
+import { openIntents } from "../src/core/records/open-intents.ts";
+import type { RunRecord } from "../src/core/records/record.ts";
 import { exerciseReader, runBeside } from "../src/evidence/exercise/files.ts";
+import { exercisesIn, readExercise } from "../src/journal/exercise-journal.ts";
+import { readJournal } from "../src/journal/journal.ts";
 import { type Death, findDeath } from "../src/measure/exercise/death.ts";
 import { foldExercise } from "../src/measure/exercise/fold.ts";
 import { exerciseBoard } from "../src/report/exercise/board.ts";
 import { figuresOf } from "../src/report/exercise/summary.ts";
-import { exercisesIn, readExercise } from "../src/runner/exercise/journal.ts";
-import { readJournal } from "../src/runner/journal.ts";
 import { ENGLISH, messageJson, messageText } from "../src/text/say.ts";
 
 const [dir = ""] = exercisesIn(fileURLToPath(new URL("../reports/samples/exercise", import.meta.url)));

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { renderJunit } from "../src/report/junit.ts";
+import { renderJunit } from "../src/report/run/junit.ts";
 import { failedRecord, hostileRecord, RECORDS } from "./fixtures/record.ts";
 import { needs } from "./support/needs.ts";
 

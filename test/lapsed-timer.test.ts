@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Plan } from "../src/core/plan.ts";
-import type { Target } from "../src/core/target.ts";
+import type { Target } from "../src/core/target/target.ts";
 import { drills } from "../src/drills/index.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
 import { runPlaybook } from "../src/runner/execute.ts";
-import { makePlan, planDigest } from "../src/runner/plan.ts";
+import { makePlan, planDigest } from "../src/runner/plan/plan.ts";
 import { memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();

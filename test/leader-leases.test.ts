@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { leaseHeld } from "../src/assertions/lease-held.ts";
+import { askStanding } from "../src/clients/kube/control-plane-status.ts";
 import type { CheckContext } from "../src/core/assertion.ts";
-import type { Lease } from "../src/core/kube-objects.ts";
+import type { Lease } from "../src/core/kube/objects.ts";
 import { SHOT } from "../src/core/probe.ts";
-import { kubeRedundancyShots } from "../src/probes/shots/kube-redundancy.ts";
-import { askStanding } from "../src/targets/kube/standing.ts";
+import { kubeRedundancyShots } from "../src/probes/probers/kube-redundancy.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { shotContext } from "./support/kube-shots.ts";
 

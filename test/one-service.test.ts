@@ -3,14 +3,14 @@ import { expect, test } from "vitest";
 import type { Drill } from "../src/core/drill.ts";
 import { type Op, subjectOf } from "../src/core/operations/index.ts";
 import type { Playbook } from "../src/core/playbook.ts";
-import type { Target } from "../src/core/target.ts";
-import type { ClusterView } from "../src/core/view.ts";
+import type { Target } from "../src/core/target/target.ts";
+import type { ClusterView } from "../src/core/target/view.ts";
 import { certificateRenewal } from "../src/drills/certificate-renewal/index.ts";
 import { etcdMemberCrash } from "../src/drills/etcd-member-crash/index.ts";
 import { etcdMemberPause } from "../src/drills/etcd-member-pause/index.ts";
 import { etcdSnapshotRestore } from "../src/drills/etcd-snapshot-restore/index.ts";
 import { serverLost } from "../src/drills/server-lost/index.ts";
-import { deadlineOf } from "../src/runner/plan.ts";
+import { deadlineOf } from "../src/runner/plan/plan.ts";
 import { lookAt, memoryTarget } from "./support/memory-target.ts";
 
 type Together = NonNullable<ClusterView["stopsTogether"]>;

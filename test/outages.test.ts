@@ -4,8 +4,8 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadRegistry } from "../src/cli/registry.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
-import { checkBlastRadius, checkCapabilities, checkRequires } from "../src/runner/guards.ts";
-import { makePlan } from "../src/runner/plan.ts";
+import { checkBlastRadius, checkCapabilities, checkRequires } from "../src/runner/guards/guards.ts";
+import { makePlan } from "../src/runner/plan/plan.ts";
 import { kubernetes } from "./support/drill-steps.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { renderRun } from "../src/evidence/reports.ts";
-import { renderHtml } from "../src/report/html.ts";
+import { renderHtml } from "../src/report/run/html/page.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { printedRun } from "./support/printed-run.ts";
 import { crashRun, runStarted } from "./support/synthetic-run.ts";

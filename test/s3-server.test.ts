@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { fetchBackup, findBackup } from "../src/targets/backups/find.ts";
+import { fetchBackup, findBackup } from "../src/backups/find.ts";
 import { needs } from "./support/needs.ts";
 
 /** Two a page: the snapshot is on the third, and its name has all that a signature can trip over. */

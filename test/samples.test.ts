@@ -10,8 +10,8 @@ import { runFoldersOf, verifyExercise } from "../src/evidence/exercise/verify.ts
 import { readLedger } from "../src/evidence/ledger/read.ts";
 import { derivedFiles } from "../src/evidence/reports.ts";
 import { buildIndex, indexFiles, writtenAsOf } from "../src/evidence/reports-index.ts";
-import { verifyFolder } from "../src/evidence/verify-folder.ts";
-import { exercisesIn } from "../src/runner/exercise/journal.ts";
+import { verifyFolder } from "../src/evidence/verify/folder.ts";
+import { exercisesIn } from "../src/journal/exercise-journal.ts";
 
 const samples = fileURLToPath(new URL("../reports/samples/", import.meta.url));
 const folders = ["", "suite", "exercise"].map((name) => join(samples, name)).filter((dir) => existsSync(join(dir, "ledger.jsonl")));

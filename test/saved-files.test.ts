@@ -4,14 +4,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { mergeKubeconfigs, readKubeconfigFiles } from "../src/clients/kube/kubeconfig-files.ts";
 import { signWithSsh, whoSigned } from "../src/evidence/approval/ssh-signature.ts";
 import { findSigner } from "../src/evidence/find-signer.ts";
 import { generateKey, parseSigner } from "../src/evidence/keys.ts";
-import { mergeKubeconfigs, readKubeconfigFiles } from "../src/targets/kube/kubeconfig-files.ts";
 import { readConfig } from "../src/targets/profile/profile.ts";
 import { writeTarget } from "../src/targets/profile/write.ts";
 import { messageText } from "../src/text/say.ts";
-import { withoutEmpty } from "../src/util/user-folders.ts";
+import { withoutEmpty } from "../src/util/files/user-folders.ts";
 import { needsPrograms } from "./support/needs.ts";
 
 const signal = new AbortController().signal;

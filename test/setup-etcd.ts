@@ -1,8 +1,8 @@
 // Tests start etcd, etcdctl and etcdutl by name. On a machine that has none they are found or fetched as the product would, once.
 import { homedir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { findEtcd } from "../src/targets/tools/assets.ts";
-import { findProgram } from "../src/targets/tools/assets-probe.ts";
+import { findEtcd } from "../src/system/assets/etcd.ts";
+import { findProgram } from "../src/system/assets/etcd-probe.ts";
 import { messageText } from "../src/text/say.ts";
 
 export default async function setup(): Promise<void> {

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { RunRecord } from "../src/core/record.ts";
+import type { RunRecord } from "../src/core/records/record.ts";
 import { withPreviousRun } from "../src/evidence/previous-run.ts";
 import { recordOf } from "../src/evidence/reports.ts";
-import { renderSinceLastRun } from "../src/report/since-last-run.ts";
+import { renderSinceLastRun } from "../src/report/history/since-last-run.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { restoredAfter } from "./support/index-entries.ts";
 import { signedRun } from "./support/signed-run.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import type { WebhookConfiguration } from "../src/core/kube/webhooks.ts";
 import type { Op } from "../src/core/operations/index.ts";
-import type { Residue } from "../src/core/target.ts";
-import type { WebhookConfiguration } from "../src/core/webhooks.ts";
-import { problemMessage, undoProblems } from "../src/runner/undo.ts";
-import { namespacesResidue } from "../src/targets/etcd/residue.ts";
-import { performKubeOp } from "../src/targets/kube/ops.ts";
-import { findKubeResidue } from "../src/targets/kube/residue.ts";
+import type { Residue } from "../src/core/target/target.ts";
+import { namespacesResidue } from "../src/operations/etcd/residue.ts";
+import { performKubeOp } from "../src/operations/kube/ops.ts";
+import { findKubeResidue } from "../src/operations/kube/residue/residue.ts";
+import { problemMessage, undoProblems } from "../src/runner/undo/undo.ts";
 import { messageText } from "../src/text/say.ts";
 import { fakeKube } from "./support/fake-kube.ts";
 import { memoryTarget } from "./support/memory-target.ts";

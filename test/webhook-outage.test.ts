@@ -1,15 +1,15 @@
 // The drill with a policy engine, its real operations on an API in memory that refuses what its webhooks would: the way out has to work from anywhere.
 import { beforeEach, expect, test, vi } from "vitest";
 import type { StepPlan } from "../src/core/drill.ts";
-import { STEP_LABEL, WEBHOOKS_ANNOTATION } from "../src/core/kube.ts";
-import type { EndpointSlice, KubeObject, Workload } from "../src/core/kube-objects.ts";
+import { STEP_LABEL, WEBHOOKS_ANNOTATION } from "../src/core/kube/client.ts";
+import type { EndpointSlice, KubeObject, Workload } from "../src/core/kube/objects.ts";
+import { accessesOf, covers, sayAccess } from "../src/core/kube/permission.ts";
+import { DEAD_WEBHOOK, type WebhookConfiguration } from "../src/core/kube/webhooks.ts";
 import type { Op } from "../src/core/operations/index.ts";
-import { accessesOf, covers, sayAccess } from "../src/core/permission.ts";
-import { DEAD_WEBHOOK, type WebhookConfiguration } from "../src/core/webhooks.ts";
 import { webhookOutage } from "../src/drills/webhook-outage/index.ts";
-import { undoProblems } from "../src/runner/undo.ts";
-import { type KubeOp, performKubeOp } from "../src/targets/kube/ops.ts";
-import { findKubeResidue } from "../src/targets/kube/residue.ts";
+import { type KubeOp, performKubeOp } from "../src/operations/kube/ops.ts";
+import { findKubeResidue } from "../src/operations/kube/residue/residue.ts";
+import { undoProblems } from "../src/runner/undo/undo.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { lookAt, memoryTarget } from "./support/memory-target.ts";
 

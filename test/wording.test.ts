@@ -5,9 +5,9 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { packReadme } from "../src/evidence/pack/readme.ts";
 import { FORMATS, renderAs } from "../src/evidence/reports.ts";
-import { controlsDoc, controlsHtml, controlsMarkdown } from "../src/report/controls-page.ts";
-import { annotations, renderStepSummary } from "../src/report/github.ts";
-import { renderSummary } from "../src/report/terminal-summary.ts";
+import { controlsDoc, controlsHtml, controlsMarkdown } from "../src/report/controls/page.ts";
+import { annotations, renderStepSummary } from "../src/report/run/github.ts";
+import { renderSummary } from "../src/report/run/terminal-summary.ts";
 import { RECORDS } from "./fixtures/record.ts";
 
 const BANNED =

@@ -1,6 +1,6 @@
 // What Alertmanager says and sends: its API v2, and its webhook of version 4.
 import { z } from "zod";
-import type { AlarmSelector, Alerting } from "../core/alarm.ts";
+import type { AlarmSelector, Alerting } from "../core/records/alarm.ts";
 import { getText } from "../util/http-page.ts";
 import { parseJson } from "../util/json.ts";
 

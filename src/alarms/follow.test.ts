@@ -1,7 +1,7 @@
 import { createServer, request, type Server } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { AlarmSeen, Alerting } from "../core/alarm.ts";
+import type { AlarmSeen, Alerting } from "../core/records/alarm.ts";
 import { type Alarms, followAlarms } from "./follow.ts";
 import { alarmSightings } from "./sightings.ts";
 

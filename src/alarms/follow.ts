@@ -1,5 +1,5 @@
 // Follows alarms through a run: asks Prometheus and Alertmanager now and then, and is told by webhooks.
-import { type AlarmSeen, type AlarmSelector, type Alerting, parseAlarm } from "../core/alarm.ts";
+import { type AlarmSeen, type AlarmSelector, type Alerting, parseAlarm } from "../core/records/alarm.ts";
 import { every } from "../util/clock.ts";
 import { opened } from "../util/opened.ts";
 import { silencedBy } from "./alertmanager.ts";

@@ -1,8 +1,8 @@
 // Asks Prometheus how its alerting rules are doing: /api/v1/rules, which Thanos, Mimir and vmalert answer as well.
 import { parse } from "yaml";
 import { z } from "zod";
-import type { AlarmSelector, Alerting } from "../core/alarm.ts";
 import { errorLine } from "../core/errors.ts";
+import type { AlarmSelector, Alerting } from "../core/records/alarm.ts";
 import { getText } from "../util/http-page.ts";
 import { parseJson } from "../util/json.ts";
 import { type Labels, type RelabelRule, relabel, relabelRule } from "./relabel.ts";

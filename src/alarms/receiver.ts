@@ -1,9 +1,9 @@
 // Takes in Alertmanager's webhooks while a drill goes on, and has the page where people acknowledge what arrived.
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Alerting } from "../core/alarm.ts";
 import { errorLine, errorOf, errorText } from "../core/errors.ts";
-import { markup } from "../report/markup.ts";
+import type { Alerting } from "../core/records/alarm.ts";
+import { markup } from "../report/html/markup.ts";
 import { parseLang } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
 import { type Language, messageText, say } from "../text/say.ts";

@@ -1,5 +1,5 @@
 // What has been seen of each alarm, told at each change.
-import type { AlarmSeen } from "../core/alarm.ts";
+import type { AlarmSeen } from "../core/records/alarm.ts";
 
 export interface Look {
   readonly stage: "noRule" | "quiet" | "pending" | "firing" | "unread";

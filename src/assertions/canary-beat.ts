@@ -1,12 +1,12 @@
 // A ConfigMap that is written once a second through a run, and a watch on every API server that was open from its start.
 import { z } from "zod";
 import type { Following } from "../core/assertion.ts";
-import { canaryMeta, canaryNamespace } from "../core/canaries.ts";
 import { FiredrillError } from "../core/errors.ts";
-import type { KubeClient } from "../core/kube.ts";
-import type { KubeObject } from "../core/kube-objects.ts";
-import { kubeStatusOf } from "../core/kube-status.ts";
-import { ensureNamespace } from "../core/run-namespace.ts";
+import { canaryMeta, canaryNamespace } from "../core/kube/canaries.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { KubeObject } from "../core/kube/objects.ts";
+import { ensureNamespace } from "../core/kube/run-namespace.ts";
+import { kubeStatusOf } from "../core/kube/status.ts";
 import { say } from "../text/say.ts";
 import { deadline, monoMs, sleep } from "../util/clock.ts";
 import { holdsWithin } from "../util/holds-within.ts";

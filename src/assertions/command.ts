@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { duration } from "../core/fields.ts";
-import { commandExit } from "../core/operations/hatches.ts";
-import { recorded } from "../core/recorded.ts";
-import { inherited, inheritKubeconfig } from "../core/surroundings.ts";
+import { commandExit } from "../core/operations/custom.ts";
+import { recorded } from "../core/records/recorded.ts";
+import { inherited, inheritKubeconfig } from "../core/target/surroundings.ts";
 import { type Message, say } from "../text/say.ts";
 
 /** A check of your own. */

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { defineAssertion, remembered } from "../core/assertion.ts";
-import type { KubeClient } from "../core/kube.ts";
-import type { KubeEvent } from "../core/kube-objects.ts";
-import { recorded } from "../core/recorded.ts";
-import { isOurs } from "../core/run-namespace.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { KubeEvent } from "../core/kube/objects.ts";
+import { isOurs } from "../core/kube/run-namespace.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { some } from "../text/lists.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import { isObject, type Json } from "../util/json.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 const ID = "events";
 

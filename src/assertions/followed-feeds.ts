@@ -1,9 +1,9 @@
-import type { BudgetTracker, Feed } from "../core/budget-tracker.ts";
-import type { KubeClient } from "../core/kube.ts";
-import type { KubeObject, KubeResource, Pod, PodDisruptionBudget, Workload } from "../core/kube-objects.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { KubeObject, KubeResource, Pod, PodDisruptionBudget, Workload } from "../core/kube/objects.ts";
 import { monoMs } from "../util/clock.ts";
 import { holdsWithin } from "../util/holds-within.ts";
 import { together } from "../util/together.ts";
+import type { BudgetTracker, Feed } from "./budget/tracker.ts";
 import { type WatchedTime, watchedTime } from "./watched-time.ts";
 
 /** Longest to wait for the first lists, ms; a cluster that does not give them yet is followed all the same. */

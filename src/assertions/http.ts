@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { duration } from "../core/fields.ts";
-import { recorded } from "../core/recorded.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";

@@ -1,16 +1,16 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion, type Finding, remembered } from "../core/assertion.ts";
-import type { KubeClient } from "../core/kube.ts";
-import type { Lease } from "../core/kube-objects.ts";
-import { FIND_LEASES, findLeaderLeases, type LeasePlace, USUAL_LEASES } from "../core/leader-leases.ts";
-import type { Permission } from "../core/permission.ts";
-import { recorded } from "../core/recorded.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import { FIND_LEASES, findLeaderLeases, type LeasePlace, USUAL_LEASES } from "../core/kube/leader-leases.ts";
+import type { Lease } from "../core/kube/objects.ts";
+import type { Permission } from "../core/kube/permission.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { isObject, type Json } from "../util/json.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 const ID = "lease-held";
 const LOOK_EVERY_MS = 250;

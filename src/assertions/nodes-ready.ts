@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { conditionOf, isNodeReady, type Node } from "../core/kube-objects.ts";
-import { recorded } from "../core/recorded.ts";
+import { conditionOf, isNodeReady, type Node } from "../core/kube/objects.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { some } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 /** The nodes can take pods. */
 export const nodesReady = defineAssertion({

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { isProbingPod } from "../core/customers.ts";
 import { errorText } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
-import type { Pod } from "../core/kube-objects.ts";
-import { placeText } from "../core/obstacles.ts";
-import { execPermissions, outputIn } from "../core/pod-output.ts";
-import { recorded } from "../core/recorded.ts";
+import type { Pod } from "../core/kube/objects.ts";
+import { execPermissions, outputIn } from "../core/kube/pod-output.ts";
+import { isProbingPod } from "../core/records/customers.ts";
+import { recorded } from "../core/records/recorded.ts";
+import { placeText } from "../core/target/obstacles.ts";
 import { say } from "../text/say.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 const MOST_SHOWN = 80;
 

@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { canaryMeta, canaryPodSpec } from "../core/canaries.ts";
-import { SCHEDULE_PODS } from "../core/canary-permissions.ts";
-import { conditionOf, type Pod } from "../core/kube-objects.ts";
-import { noNodeForCanaries } from "../core/obstacles.ts";
-import { CANARY_NAMESPACE } from "../core/permission.ts";
-import { recorded } from "../core/recorded.ts";
-import { namespaceForPods, refusedByRules } from "../core/run-namespace.ts";
+import { canaryMeta, canaryPodSpec } from "../core/kube/canaries.ts";
+import { SCHEDULE_PODS } from "../core/kube/canary-permissions.ts";
+import { conditionOf, type Pod } from "../core/kube/objects.ts";
+import { CANARY_NAMESPACE } from "../core/kube/permission.ts";
+import { namespaceForPods, refusedByRules } from "../core/kube/run-namespace.ts";
+import { recorded } from "../core/records/recorded.ts";
+import { noNodeForCanaries } from "../core/target/obstacles.ts";
 import { say, type Text } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { holdsWithin } from "../util/holds-within.ts";
 import { randomHex } from "../util/random.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 const NAMESPACE_BUDGET_MS = 5000;
 const SCHEDULE_BUDGET_MS = 5000;

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { execPermissions } from "../core/pod-output.ts";
-import { askServers, databasePods, podsOf } from "../core/postgres-pods.ts";
-import { recorded } from "../core/recorded.ts";
+import { askServers, databasePods, podsOf } from "../core/data/postgres-pods.ts";
+import { execPermissions } from "../core/kube/pod-output.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { some } from "../text/lists.ts";
 import { counted, say } from "../text/say.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 export const replicasCaughtUp = defineAssertion({
   id: "replicas-caught-up",

@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { execPermissions } from "../core/pod-output.ts";
-import { askServers, databasePods, podsOf, primariesOf } from "../core/postgres-pods.ts";
-import { recorded } from "../core/recorded.ts";
+import { askServers, databasePods, podsOf, primariesOf } from "../core/data/postgres-pods.ts";
+import { execPermissions } from "../core/kube/pod-output.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { some } from "../text/lists.ts";
 import { counted, say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 const EVERY_MS = 1000;
 

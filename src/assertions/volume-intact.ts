@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { canaryNamespace } from "../core/canaries.ts";
-import type { KubeClient } from "../core/kube.ts";
-import { recorded } from "../core/recorded.ts";
-import { followLedger, LEDGER_FILE, LEDGER_POD, type LedgerLine, ledgerLine, READ_LEDGER } from "../core/volume-ledger.ts";
+import { followLedger, LEDGER_FILE, LEDGER_POD, type LedgerLine, ledgerLine, READ_LEDGER } from "../core/data/volume-ledger.ts";
+import { canaryNamespace } from "../core/kube/canaries.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 import { ledgerFate, type Synced } from "./volume-lines.ts";
 
 /** A run of an hour writes a megabyte. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LedgerLine } from "../core/volume-ledger.ts";
+import type { LedgerLine } from "../core/data/volume-ledger.ts";
 import { ledgerFate } from "./volume-lines.ts";
 
 const by = (writer: string, ...numbers: readonly number[]): readonly LedgerLine[] =>

@@ -1,5 +1,5 @@
 // What became of the lines of a volume ledger. Pure.
-import type { LedgerLine } from "../core/volume-ledger.ts";
+import type { LedgerLine } from "../core/data/volume-ledger.ts";
 
 /** Numbers that each pod was heard to have synced, by its uid. */
 export type Synced = { readonly [writer: string]: { readonly from: number; readonly to: number } };

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion, type Finding } from "../core/assertion.ts";
-import { DELIVER_CONFIGMAPS } from "../core/canary-permissions.ts";
-import { KUBE_RESOURCES, type KubeResource } from "../core/kube-objects.ts";
-import { recorded } from "../core/recorded.ts";
-import { checkWatchCaches } from "../core/watch-fresh.ts";
+import { DELIVER_CONFIGMAPS } from "../core/kube/canary-permissions.ts";
+import { KUBE_RESOURCES, type KubeResource } from "../core/kube/objects.ts";
+import { checkWatchCaches } from "../core/kube/watch-fresh.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { joinTexts } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { beatSeen, followCanary } from "./canary-beat.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 /** A watch that was open all the time may owe a write this long, ms: one is made every second, and one may be under way. */
 const BEHIND_MS = 3000;

@@ -1,11 +1,8 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion } from "../core/assertion.ts";
-import { isProbingPod } from "../core/customers.ts";
-import type { KubeClient } from "../core/kube.ts";
-import { conditionOf, isPodHealthy, objectName, type Pod, selectorFits } from "../core/kube-objects.ts";
-import { kubeStatusOf } from "../core/kube-status.ts";
-import { missingWorkloads, placeText } from "../core/obstacles.ts";
-import { inOne, recorded } from "../core/recorded.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import { conditionOf, isPodHealthy, objectName, type Pod, selectorFits } from "../core/kube/objects.ts";
+import { kubeStatusOf } from "../core/kube/status.ts";
 import {
   cappedByPods,
   countPodsPermission,
@@ -16,11 +13,14 @@ import {
   WORKLOAD_KINDS,
   type WorkloadQuery,
   type WorkloadStanding,
-} from "../core/workload-standing.ts";
+} from "../core/kube/workload-status.ts";
+import { isProbingPod } from "../core/records/customers.ts";
+import { inOne, recorded } from "../core/records/recorded.ts";
+import { missingWorkloads, placeText } from "../core/target/obstacles.ts";
 import { some } from "../text/lists.ts";
 import { counted, type Message, say } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
-import { withKube } from "./kube-look.ts";
+import { withKube } from "./kube-read.ts";
 
 interface Named extends WorkloadStanding {
   readonly name: string;

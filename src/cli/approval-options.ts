@@ -1,11 +1,11 @@
 // What `run` takes of a second person's approval, and what `plan` says about getting one.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { Approval } from "../core/approval.ts";
 import { errorOf } from "../core/errors.ts";
-import type { Target } from "../core/target.ts";
+import type { Approval } from "../core/records/approval.ts";
+import type { Target } from "../core/target/target.ts";
 import type { CountersignedPlan } from "../evidence/approval/two-people.ts";
-import { wantsApproval } from "../runner/approval-guards.ts";
+import { wantsApproval } from "../runner/guards/approval-guards.ts";
 import { targetText } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";

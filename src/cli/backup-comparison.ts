@@ -1,10 +1,10 @@
 // Ties a snapshot to the cluster that it came from.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Comparison } from "../core/backup-evidence.ts";
+import type { Comparison } from "../core/backup/evidence.ts";
 import { errorOf } from "../core/errors.ts";
-import type { RunRecord } from "../core/record.ts";
-import { rehearsedIn } from "../report/backup-facts.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import { rehearsedIn } from "../report/backup/facts.ts";
 import { targetText } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
@@ -28,7 +28,7 @@ export async function countsOfCluster(io: Io, options: ParsedOptions): Promise<C
   await using target = await openTarget(io, { ...name, ...where }, io.interrupted);
   const what = targetText(name);
   if (target.kube === null) throw errorOf("USAGE", say`${what} has no Kubernetes whose objects could be counted`, say`leave --against out`);
-  const { clusterUid, countObjects } = await import("../targets/kube/inventory.ts");
+  const { clusterUid, countObjects } = await import("../clients/kube/inventory.ts");
   io.stderr.write(`counting the objects of ${what}\n`);
   const cluster = await clusterUid(target.kube, io.interrupted);
   return { what, cluster, objects: (await countObjects(target.kube, io.interrupted)).objects, mustMatch: true };

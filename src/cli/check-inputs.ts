@@ -2,13 +2,13 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { errorOf, FiredrillError } from "../core/errors.ts";
-import type { Acceptance } from "../core/readiness.ts";
-import type { Target } from "../core/target.ts";
+import type { Acceptance } from "../core/records/readiness.ts";
+import type { Target } from "../core/target/target.ts";
 import type { OutsideCluster } from "../readiness/collect.ts";
-import { groupRuns } from "../report/index-attempts.ts";
-import type { RunSummary } from "../report/index-summary.ts";
+import { groupRuns } from "../report/history/attempts.ts";
+import type { RunSummary } from "../report/history/summary.ts";
 import { say } from "../text/say.ts";
-import { isFolder } from "../util/is-folder.ts";
+import { isFolder } from "../util/files/is-folder.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { Io } from "./io.ts";
 
@@ -23,7 +23,7 @@ export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<r
   if (!stat.isFile()) throw unusable("is not a file", "name a baseline file");
   if (stat.size > MOST_BYTES) throw unusable("is larger than 1 MiB", "check that it is a baseline");
   const [{ decodeText }, { parseBaseline }, { renderProblems }] = await Promise.all([
-    import("../util/decode-text.ts"),
+    import("../util/files/decode-text.ts"),
     import("../readiness/baseline.ts"),
     import("../playbook/render-problem.ts"),
   ]);
@@ -51,7 +51,7 @@ export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, pat
     );
   if (!from.startsWith("s3://") && !existsSync(from))
     throw errorOf("USAGE", say`there is no file or folder "${path}"`, say`name where backups of etcd are kept`);
-  const { findBackup } = await import("../targets/backups/find.ts");
+  const { findBackup } = await import("../backups/find.ts");
   try {
     const { file, dataAt, content } = await findBackup(from, io.env, io.interrupted);
     const backup = { where: file, newestAt: dataAt.toISOString(), offCluster: null };
@@ -77,7 +77,7 @@ export async function restoresOf(
   const [{ buildIndex }, { drills }] = await Promise.all([import("../evidence/reports-index.ts"), import("../drills/index.ts")]);
   const [{ rehearsedClusters }, { clusterUid }] = await Promise.all([
     import("./backup-comparison.ts"),
-    import("../targets/kube/inventory.ts"),
+    import("../clients/kube/inventory.ts"),
   ]);
   // A cluster that does not answer is said elsewhere.
   const uid = kube === null ? null : await clusterUid(kube, signal).catch(() => null);
@@ -127,7 +127,7 @@ function rehearsedFrom({ parameters }: RunSummary): string {
 /** The context that kubectl would use. Throws USAGE where there is none. */
 export async function currentContext({ env }: Pick<Io, "env">): Promise<string> {
   const hint = "name a cluster: --target local:lab, --target cluster:prod or --context CONTEXT";
-  const { mergeKubeconfigs, readKubeconfigFiles } = await import("../targets/kube/kubeconfig-files.ts");
+  const { mergeKubeconfigs, readKubeconfigFiles } = await import("../clients/kube/kubeconfig-files.ts");
   const list = env["KUBECONFIG"] ?? join(env["HOME"] ?? "", ".kube", "config");
   const current = await readKubeconfigFiles(list)
     .then(mergeKubeconfigs)

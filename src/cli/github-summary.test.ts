@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { failedRecord, passedRecord } from "../../test/fixtures/record.ts";
-import type { RunRecord } from "../core/record.ts";
+import type { RunRecord } from "../core/records/record.ts";
 import { tellGithub } from "./github-summary.ts";
 
 let dir = "";

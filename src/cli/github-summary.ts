@@ -1,8 +1,8 @@
 // In a GitHub Actions job: what happened, where people look first. Nothing here may change how a command ends.
 import { appendFileSync, statSync } from "node:fs";
 import { errorLine } from "../core/errors.ts";
-import type { RunRecord } from "../core/record.ts";
-import { annotations, renderStepSummary, SUMMARY_BYTES, stepOutputs } from "../report/github.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import { annotations, renderStepSummary, SUMMARY_BYTES, stepOutputs } from "../report/run/github.ts";
 import { ENGLISH, type Language } from "../text/say.ts";
 import type { Io } from "./io.ts";
 

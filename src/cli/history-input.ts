@@ -1,6 +1,6 @@
 // What `report index`, `trend` and `clauses` have in common: which runs, as of when, and what could have been drilled.
 import { resolve } from "node:path";
-import type { IndexInput } from "../report/index-model.ts";
+import type { IndexInput } from "../report/history/model.ts";
 import type { Language } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";

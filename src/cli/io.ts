@@ -1,4 +1,4 @@
-import type { ClusterSchedule } from "../report/index-history.ts";
+import type { ClusterSchedule } from "../report/history/history.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
 
 /** Where text goes. */

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { kubeconfigText } from "../targets/kube/kubeconfig-text.ts";
+import { kubeconfigText } from "../clients/kube/kubeconfig-text.ts";
 import type { Io } from "./io.ts";
 import { copyKubeconfig, requireOwnKubeconfig } from "./kubeconfig-file.ts";
 

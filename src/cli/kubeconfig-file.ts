@@ -2,10 +2,10 @@
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { errorOf, errorText } from "../core/errors.ts";
-import type { TargetName } from "../core/target-type.ts";
+import type { TargetName } from "../core/target/target-type.ts";
 import { typeOf } from "../targets/index.ts";
 import { say } from "../text/say.ts";
-import { makeFolder } from "../util/make-folder.ts";
+import { makeFolder } from "../util/files/make-folder.ts";
 import type { Io } from "./io.ts";
 
 /** Throws USAGE unless the file is missing, empty, or what an earlier `up` of this target wrote: before anything is made. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { keptIo } from "../../test/support/run-cli.ts";
-import { subjectField } from "../core/subject.ts";
+import { subjectField } from "../core/records/subject.ts";
 import { loadPlaybooks } from "./load-playbooks.ts";
 import { loadRegistry } from "./registry.ts";
 

@@ -1,10 +1,10 @@
 import { errorText } from "../core/errors.ts";
 import type { Playbook, Problem, Registry } from "../core/playbook.ts";
-import type { Target } from "../core/target.ts";
+import type { Target } from "../core/target/target.ts";
 import type { PlaybookTexts } from "../playbook/read.ts";
 import { say, type Text } from "../text/say.ts";
+import { packageFile } from "../util/files/package-files.ts";
 import { groupBy } from "../util/group-by.ts";
-import { packageFile } from "../util/package-files.ts";
 import type { Io } from "./io.ts";
 import { loadRegistry } from "./registry.ts";
 
@@ -99,9 +99,9 @@ export async function fitToTarget(
 ): Promise<Playbook> {
   if (playbook.lookups === undefined) return playbook;
   const [{ lookUp }, { measurableLimits }, { gentlePace }, registry] = await Promise.all([
-    import("../runner/look-up.ts"),
-    import("../runner/measurable.ts"),
-    import("../runner/pace.ts"),
+    import("../runner/plan/look-up.ts"),
+    import("../runner/guards/measurable.ts"),
+    import("../runner/plan/pace.ts"),
     loadRegistry(),
   ]);
   // The guards that follow say what is wrong with the API, and put the attempt into the ledger.

@@ -5,8 +5,8 @@ import { errorOf } from "../core/errors.ts";
 import { downloadedLedgers, ledgerFilesIn } from "../evidence/ledger/downloaded.ts";
 import { some } from "../text/lists.ts";
 import { type Language, messageText, say } from "../text/say.ts";
-import { isFolder } from "../util/is-folder.ts";
-import { systemCode } from "../util/write-error.ts";
+import { isFolder } from "../util/files/is-folder.ts";
+import { systemCode } from "../util/files/write-error.ts";
 import type { Io } from "./io.ts";
 
 /** As deep as PIPELINE/JOB/ARTIFACT/reports. */

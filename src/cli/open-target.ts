@@ -1,8 +1,8 @@
 // From the process's own things to what the registry of targets takes.
 
 import { FiredrillError } from "../core/errors.ts";
-import type { Target } from "../core/target.ts";
-import type { OpenRequest, TargetHost, TargetName } from "../core/target-type.ts";
+import type { Target } from "../core/target/target.ts";
+import type { OpenRequest, TargetHost, TargetName } from "../core/target/target-type.ts";
 import { targetTypes, typeOf } from "../targets/index.ts";
 import type { Text } from "../text/say.ts";
 import type { Io } from "./io.ts";

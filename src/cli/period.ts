@@ -1,5 +1,5 @@
 // The period that a command is about, from --quarter or from --from and --to.
-import { type Period, parseDays, parseQuarter } from "../report/quarter.ts";
+import { type Period, parseDays, parseQuarter } from "../report/history/quarter.ts";
 import { isMessage, say } from "../text/say.ts";
 import { type CommandHelp, type OptionHelp, type ParsedOptions, usage } from "./command.ts";
 

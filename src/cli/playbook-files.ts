@@ -4,10 +4,10 @@ import { readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { FiredrillError } from "../core/errors.ts";
 import type { MethodStep, Playbook, Problem } from "../core/playbook.ts";
+import { readBackup } from "../operations/etcd/backup.ts";
 import type { Parsed, PlaybookFile } from "../playbook/parse.ts";
 import { STDIN_FILE } from "../playbook/read.ts";
 import { neither } from "../playbook/sources.ts";
-import { readBackup } from "../targets/etcd/backup.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 
 /** The playbook with whole paths in the place of the files it names, or what is wrong with them. Gives problems as they are. */

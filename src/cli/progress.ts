@@ -1,4 +1,4 @@
-import type { Progress } from "../report/progress.ts";
+import type { Progress } from "../report/progress/progress.ts";
 import type { Language } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
@@ -7,8 +7,8 @@ export async function openProgress(
   io: Io,
   options: { readonly json: boolean; readonly quiet: boolean; readonly verbose?: boolean; readonly language: Language },
 ): Promise<Progress> {
-  if (options.json) return (await import("../report/progress-plain.ts")).jsonProgress(io.stdout);
+  if (options.json) return (await import("../report/progress/plain.ts")).jsonProgress(io.stdout);
   if (io.isTTY && !options.quiet)
-    return (await import("../report/progress-tty.ts")).ttyProgress(io.stdout.columns, options.language, options.verbose);
-  return (await import("../report/progress-plain.ts")).plainProgress(io.stdout, options, options.language);
+    return (await import("../report/progress/tty.ts")).ttyProgress(io.stdout.columns, options.language, options.verbose);
+  return (await import("../report/progress/plain.ts")).plainProgress(io.stdout, options, options.language);
 }

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { errorLine, errorOf, errorText } from "../core/errors.ts";
-import { webRequest } from "../targets/tools/web-request.ts";
+import { webRequest } from "../system/web-request.ts";
 import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Io } from "./io.ts";

@@ -1,10 +1,10 @@
 // One run that ended without undoing: recovered by its journal on its target, or closed because that is gone.
 import { dirname } from "node:path";
 import { errorAndCure, errorText, FiredrillError } from "../core/errors.ts";
-import type { Target } from "../core/target.ts";
+import type { Target } from "../core/target/target.ts";
 import type { Signer } from "../evidence/keys.ts";
 import type { ActiveRun } from "../runner/state.ts";
-import type { Recovered } from "../runner/sweep.ts";
+import type { Recovered } from "../runner/undo/sweep.ts";
 import { targetText } from "../targets/index.ts";
 import { joinTexts } from "../text/lists.ts";
 import { type Language, type Message, messageText, say, type Text } from "../text/say.ts";
@@ -45,7 +45,7 @@ async function recoverOne(
   print: (line: Text) => void,
   language: Language,
 ): Promise<Recovered> {
-  const { pendingOf, recoverRun } = await import("../runner/recover.ts");
+  const { pendingOf, recoverRun } = await import("../runner/undo/recover.ts");
   const mended: string[] = [];
   const target = await openTargetOf(io, active, (what) => void mended.push(what));
   const where = targetText(active.target);
@@ -87,7 +87,7 @@ async function recoverOne(
 
 /** Closes a run that nobody undoes any more, and says so in its report and the ledger. */
 export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Signer | null, language: Language): Promise<void> {
-  const { closeUnrecovered } = await import("../runner/recover.ts");
+  const { closeUnrecovered } = await import("../runner/undo/recover.ts");
   const journal = closeUnrecovered(active, why, {
     home: io.home,
     operator: io.user,

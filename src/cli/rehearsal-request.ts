@@ -1,8 +1,8 @@
 // From the arguments of `rehearse-backup` to the shipped playbook that rehearses that kind of backup, with its parameters.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { volumePlace } from "../core/data/volume-access.ts";
 import { errorAs, errorOf, FiredrillError } from "../core/errors.ts";
-import { volumePlace } from "../core/volume-access.ts";
 import { say } from "../text/say.ts";
 import { parseDuration } from "../util/duration.ts";
 import type { ParsedOptions } from "./command.ts";
@@ -111,7 +111,7 @@ function readableAddress(address: string, options: ParsedOptions): string {
 
 /** A local path with nothing at it is a typing mistake. A bucket that can't be read is a result, which the run has to record. */
 async function detectKind(io: Io, place: string, options: ParsedOptions): Promise<"etcd" | "dump"> {
-  const { detectBackupKind } = await import("../targets/backups/obtain.ts");
+  const { detectBackupKind } = await import("../backups/obtain.ts");
   try {
     return await detectBackupKind(place, { env: io.env, fetch: options.text("fetch") }, io.interrupted);
   } catch (error) {

@@ -3,8 +3,8 @@ import { EXIT } from "../core/outcome.ts";
 import { RunAborted } from "../runner/abort.ts";
 import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
+import { FileWriteError, isSystemRefusal } from "../util/files/write-error.ts";
 import { redact } from "../util/redact.ts";
-import { FileWriteError, isSystemRefusal } from "../util/write-error.ts";
 import { type Io, paint } from "./io.ts";
 
 const USAGE: ReadonlySet<string> = new Set([

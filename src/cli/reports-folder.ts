@@ -2,8 +2,8 @@ import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
+import { systemCode, writeHint } from "../util/files/write-error.ts";
 import { randomHex } from "../util/random.ts";
-import { systemCode, writeHint } from "../util/write-error.ts";
 
 /** Tries the folder with a real write, so that no cluster is started for a run that cannot be recorded. */
 export function requireReportsFolder(folder: string): void {

@@ -1,9 +1,9 @@
 // What the options of `report review` and its file ask for, as one change.
 
 import { errorOf } from "../core/errors.ts";
-import type { Proposal } from "../core/exercise-record.ts";
-import { DECISIONS, findingFields, findingId, personName, type ReviewDecision } from "../core/review.ts";
-import type { FindingInput, FindingMove, ReviewChange } from "../evidence/review-change.ts";
+import type { Proposal } from "../core/records/exercise-record.ts";
+import { DECISIONS, findingFields, findingId, personName, type ReviewDecision } from "../core/records/review.ts";
+import type { FindingInput, FindingMove, ReviewChange } from "../evidence/review/change.ts";
 import type { ReviewFile } from "../playbook/review.ts";
 import { say } from "../text/say.ts";
 import type { ParsedOptions } from "./command.ts";

@@ -1,5 +1,5 @@
 // Roles as objects for `kubectl apply`, and as YAML that says of each rule what needs it.
-import { PROBES_NAMESPACE } from "../core/permission.ts";
+import { PROBES_NAMESPACE } from "../core/kube/permission.ts";
 import type { RoleRule, Roles } from "./roles.ts";
 
 const API_GROUP = "rbac.authorization.k8s.io";

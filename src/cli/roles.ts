@@ -1,6 +1,6 @@
 // Permissions as roles of Kubernetes: each thing once, with everything that needs it.
-import { groupOf, KUBE_VERBS, type KubeAccess, type KubeVerb, mergeAccesses, resourceOf } from "../core/permission.ts";
-import type { AskedPermission } from "../runner/permissions.ts";
+import { groupOf, KUBE_VERBS, type KubeAccess, type KubeVerb, mergeAccesses, resourceOf } from "../core/kube/permission.ts";
+import type { AskedPermission } from "../runner/guards/permissions.ts";
 import { messageText } from "../text/say.ts";
 
 export interface RoleRule {

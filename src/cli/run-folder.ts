@@ -1,9 +1,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { errorOf } from "../core/errors.ts";
-import { isExercise } from "../runner/exercise/journal.ts";
+import { isExercise } from "../journal/exercise-journal.ts";
 import { say } from "../text/say.ts";
-import { isFolder } from "../util/is-folder.ts";
+import { isFolder } from "../util/files/is-folder.ts";
 import type { Io } from "./io.ts";
 
 /** Throws RUN_UNKNOWN unless the reports folder is there. */

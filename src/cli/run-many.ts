@@ -5,16 +5,16 @@ import { errorLine, errorOf, errorText, FiredrillError } from "../core/errors.ts
 import { EXIT } from "../core/outcome.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry, TargetSpec } from "../core/playbook.ts";
-import type { RunRecord } from "../core/record.ts";
-import { subjectField } from "../core/subject.ts";
-import type { Target } from "../core/target.ts";
-import type { TargetWishes } from "../core/target-type.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import { subjectField } from "../core/records/subject.ts";
+import type { Target } from "../core/target/target.ts";
+import type { TargetWishes } from "../core/target/target-type.ts";
 import type { CountersignedPlan } from "../evidence/approval/two-people.ts";
 import type { Signer } from "../evidence/keys.ts";
-import type { Progress } from "../report/progress.ts";
-import { wantsApproval } from "../runner/approval-guards.ts";
+import type { LedgerInput } from "../journal/ledger.ts";
+import type { Progress } from "../report/progress/progress.ts";
 import type { RunResult } from "../runner/execute.ts";
-import type { LedgerInput } from "../runner/ledger.ts";
+import { wantsApproval } from "../runner/guards/approval-guards.ts";
 import { targetText, typeOf } from "../targets/index.ts";
 import { known } from "../text/layout.ts";
 import { type Language, messageText, say, type Text } from "../text/say.ts";
@@ -176,7 +176,7 @@ export async function noteRefused(
   why: FiredrillError | Text,
   ending: Pick<LedgerInput, "outcome" | "exitCode"> = { outcome: "refused", exitCode: EXIT.refused },
 ): Promise<void> {
-  const [{ newRunId }, { appendLedger }] = await Promise.all([import("../runner/execute.ts"), import("../runner/ledger.ts")]);
+  const [{ newRunId }, { appendLedger }] = await Promise.all([import("../runner/execute.ts"), import("../journal/ledger.ts")]);
   const where = targetText({ type: target.type ?? "", name: target.name ?? "" });
   for (const playbook of playbooks) {
     const { name } = playbook;

@@ -1,9 +1,9 @@
 // The target that an unfinished run was on. Not to find it is no sign that its machines are gone: they may be on another docker, or another machine.
 import { existsSync } from "node:fs";
 import { errorText, errorWhat, FiredrillError } from "../core/errors.ts";
-import type { Target } from "../core/target.ts";
-import type { Fate } from "../core/target-type.ts";
-import { readJournal } from "../runner/journal.ts";
+import type { Target } from "../core/target/target.ts";
+import type { Fate } from "../core/target/target-type.ts";
+import { readJournal } from "../journal/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import { targetText, typeOf } from "../targets/index.ts";
 import { say } from "../text/say.ts";
@@ -14,7 +14,7 @@ import { hostOf, isOutOfReach, openTarget } from "./open-target.ts";
 export async function openTargetOf(io: Io, run: ActiveRun, repair: (mended: string) => void): Promise<Target | Fate> {
   const { type, name, fingerprint } = run.target;
   typeOf(run.target);
-  const { needsMachines } = await import("../runner/recover.ts");
+  const { needsMachines } = await import("../runner/undo/recover.ts");
   try {
     const target = await openTarget(
       io,

@@ -2,9 +2,9 @@
 
 import { errorOf } from "../core/errors.ts";
 import type { Playbook, Registry, TargetSpec } from "../core/playbook.ts";
-import { needsOf, onlyRestoresCopies } from "../core/playbook-needs.ts";
-import type { Capability } from "../core/target.ts";
-import type { TargetMaker, TargetWishes } from "../core/target-type.ts";
+import { needsOf, onlyRestoresCopies } from "../core/target/playbook-needs.ts";
+import type { Capability } from "../core/target/target.ts";
+import type { TargetMaker, TargetWishes } from "../core/target/target-type.ts";
 import { targetTypes, typeOf } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";

@@ -2,13 +2,13 @@
 
 import { existsSync } from "node:fs";
 import { errorText } from "../core/errors.ts";
-import { openIntents } from "../core/open-intents.ts";
-import { isStandaloneCommand } from "../core/operations/hatches.ts";
+import { isStandaloneCommand } from "../core/operations/custom.ts";
 import { opsSchema } from "../core/operations/index.ts";
-import { exactIntent, undoByHand } from "../runner/exact-undo.ts";
-import { readJournal } from "../runner/journal.ts";
+import { openIntents } from "../core/records/open-intents.ts";
+import { readJournal } from "../journal/journal.ts";
+import { describeHatchOp, performHatchOp } from "../operations/custom-ops.ts";
 import type { ActiveRun } from "../runner/state.ts";
-import { describeHatchOp, performHatchOp } from "../targets/tools/hatch-ops.ts";
+import { exactIntent, undoByHand } from "../runner/undo/exact-undo.ts";
 import { type Message, say } from "../text/say.ts";
 import { redact } from "../util/redact.ts";
 import type { Io } from "./io.ts";

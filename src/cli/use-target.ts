@@ -2,8 +2,8 @@
 
 import { errorOf } from "../core/errors.ts";
 import type { TargetSpec } from "../core/playbook.ts";
-import type { Target } from "../core/target.ts";
-import type { TargetName } from "../core/target-type.ts";
+import type { Target } from "../core/target/target.ts";
+import type { TargetName } from "../core/target/target-type.ts";
 import { findType, targetTypes, typeOf } from "../targets/index.ts";
 import { say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";

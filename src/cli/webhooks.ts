@@ -1,14 +1,14 @@
 // Where notices go: what the cluster's profile names, and FIREDRILL_WEBHOOK_URL. A URL stays here: no message, journal or report has it.
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { Undelivered, WEBHOOK_FORMATS, type Webhook, type WebhookFormat, type WebhookSource } from "../core/notice.ts";
-import type { Target } from "../core/target.ts";
-import { webhookBody } from "../report/webhook-body.ts";
-import { webRequest } from "../targets/tools/web-request.ts";
+import { Undelivered, WEBHOOK_FORMATS, type Webhook, type WebhookFormat, type WebhookSource } from "../core/records/notice.ts";
+import type { Target } from "../core/target/target.ts";
+import { webhookBody } from "../report/run/webhook-body.ts";
+import { webRequest } from "../system/web-request.ts";
 import { type Language, say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
-import { savedText } from "../util/decode-text.ts";
-import { systemCode } from "../util/write-error.ts";
+import { savedText } from "../util/files/decode-text.ts";
+import { systemCode } from "../util/files/write-error.ts";
 import type { Io } from "./io.ts";
 
 /** Answers that say "not now". */

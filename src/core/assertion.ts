@@ -1,10 +1,10 @@
 import type { z } from "zod";
 import type { Text } from "../text/say.ts";
 import { isObject, type Json, stableStringify } from "../util/json.ts";
-import type { FindObstacle } from "./obstacles.ts";
-import type { Permission } from "./permission.ts";
-import type { FromMessage } from "./recorded.ts";
-import type { Capability, Target } from "./target.ts";
+import type { Permission } from "./kube/permission.ts";
+import type { FromMessage } from "./records/recorded.ts";
+import type { FindObstacle } from "./target/obstacles.ts";
+import type { Capability, Target } from "./target/target.ts";
 
 export interface CheckContext {
   readonly target: Target;

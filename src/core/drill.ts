@@ -1,13 +1,13 @@
 import type { z } from "zod";
 import type { Json } from "../util/json.ts";
-import type { Pair } from "./apart.ts";
-import type { BackupVerdict, EarlierRehearsal } from "./backup-verdict.ts";
+import type { BackupVerdict, EarlierRehearsal } from "./backup/verdict.ts";
+import type { Pair } from "./etcd/partition.ts";
+import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
-import type { Permission } from "./permission.ts";
 import type { ProbeSpec } from "./probe.ts";
-import type { FromMessage } from "./recorded.ts";
-import type { StandsThere } from "./stands-there.ts";
-import type { Capability, Target } from "./target.ts";
+import type { FromMessage } from "./records/recorded.ts";
+import type { StandsThere } from "./target/at-risk.ts";
+import type { Capability, Target } from "./target/target.ts";
 
 /** The kind of event that a drill rehearses, as `report clauses` groups them. */
 export type Scenario = "component" | "machine" | "power" | "network" | "data" | "backup" | "overload" | "dependency" | "change";
@@ -39,7 +39,7 @@ export interface StepPlan {
   readonly recovers: readonly Op[];
   /** The recorded inverse of `breaks`: legal from the moment it is recorded, idempotent, in this order. */
   readonly undo: readonly Op[];
-  /** Longest the undo may take, ms; absent: three minutes (UNDO_BUDGET_MS in runner/undo.ts). */
+  /** Longest the undo may take, ms; absent: three minutes (UNDO_BUDGET_MS in runner/undo/undo.ts). */
   readonly undoWithinMs?: number;
   /** Time that `breaks` and `recovers` get at least, besides the hold, ms. Absent: the allowance of any step. */
   readonly recoverWithinMs?: number;

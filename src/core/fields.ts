@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { DURATION_PATTERN, parseDuration } from "../util/duration.ts";
 import { parseSize, SIZE_PATTERN } from "../util/size.ts";
-import { ROLES } from "./selector.ts";
+import { ROLES } from "./kube/selector.ts";
 
 /** A duration with a unit; gives milliseconds. */
 export function duration(): z.ZodPipe<z.ZodString, z.ZodTransform<number, string>> {

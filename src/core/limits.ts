@@ -1,7 +1,7 @@
 // What cannot be done with the programs and machines that were found, one sentence each. The English words are the record; what they were made from is
 // kept beside them, for readers of other languages.
 import { messageText, type Text } from "../text/say.ts";
-import { recordedText } from "./recorded.ts";
+import { recordedText } from "./records/recorded.ts";
 
 export interface Limits {
   readonly limits: readonly string[];

@@ -1,6 +1,7 @@
 // What a playbook promises, as a run records it.
-import type { AlarmStage } from "./alarm.ts";
+
 import type { RecoveryKind } from "./fields.ts";
+import type { AlarmStage } from "./records/alarm.ts";
 
 /** Promises that are judged by counting requests. Shares lie between 0 and 1, a percentile between 0 and 100. */
 export type RequestPromise =

@@ -1,8 +1,8 @@
 // What a run will do, resolved against the live target: printed, approved, and recorded before anything happens.
 import type { Json } from "../util/json.ts";
-import type { Pair } from "./apart.ts";
-import type { Need } from "./need.ts";
-import type { StandsThere } from "./stands-there.ts";
+import type { Pair } from "./etcd/partition.ts";
+import type { StandsThere } from "./target/at-risk.ts";
+import type { Need } from "./target/need.ts";
 
 /** Who undoes a step at its deadline when the runner is gone. */
 export interface AutoUndo {

@@ -1,13 +1,13 @@
 // A playbook after parsing: every default filled in, every duration in milliseconds, every parameter valid.
 import type { Json } from "../util/json.ts";
-import type { Alerting } from "./alarm.ts";
 import type { Assertion } from "./assertion.ts";
-import type { CanarySpec } from "./canaries.ts";
 import type { Drill } from "./drill.ts";
-import type { Environment } from "./environment.ts";
 import type { Lookup } from "./findable.ts";
+import type { CanarySpec } from "./kube/canaries.ts";
 import type { ObjectiveSpec } from "./objective.ts";
 import type { ProbeKind, ProbeSpec } from "./probe.ts";
+import type { Alerting } from "./records/alarm.ts";
+import type { Environment } from "./target/environment.ts";
 
 /** What a playbook may name. One array each; see src/drills/index.ts, src/assertions/index.ts, src/probes/index.ts. */
 export interface Registry {

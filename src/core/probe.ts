@@ -1,10 +1,10 @@
 import type { z } from "zod";
-import type { FindObstacle } from "./obstacles.ts";
-import type { Permission } from "./permission.ts";
-import type { Capability } from "./target.ts";
+import type { Permission } from "./kube/permission.ts";
+import type { FindObstacle } from "./target/obstacles.ts";
+import type { Capability } from "./target/target.ts";
 
 /**
- * A kind of probe, as the playbook knows it: description and parameters. How a shot is fired lives in src/probes/shots, which only the
+ * A kind of probe, as the playbook knows it: description and parameters. How a shot is fired lives in src/probes/probers, which only the
  * probe worker loads, so that `firedrill explain` need not load gRPC.
  */
 export interface ProbeKind {

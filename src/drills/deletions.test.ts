@@ -1,8 +1,8 @@
 // What the drills that delete a namespace refuse, and what their plans name.
 import { describe, expect, test } from "vitest";
 import { kubernetes, plane, planOf } from "../../test/support/drill-steps.ts";
-import type { KubeObject, KubeResource } from "../core/kube-objects.ts";
-import { walkObjects } from "../core/kube-walk.ts";
+import type { KubeObject, KubeResource } from "../core/kube/objects.ts";
+import { walkObjects } from "../core/kube/walk.ts";
 
 const RELEASES = "helmreleases.helm.toolkit.fluxcd.io";
 const inSite = (rest: object = {}, metadata: object = {}): object => ({ metadata: { name: "x", namespace: "site", ...metadata }, ...rest });

@@ -4,7 +4,7 @@ import { bound, kill, kubernetes, names, perform, plane, planOf, proofOf, why } 
 import { machineNamed } from "../../test/support/fake-machines.ts";
 import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
-import type { Pod } from "../core/kube-objects.ts";
+import type { Pod } from "../core/kube/objects.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 

@@ -4,7 +4,7 @@ import { bound, kill, kubernetes, names, perform, plane, planOf, proofOf, why } 
 import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
-import type { Node, Pod, PodDisruptionBudget, Toleration } from "../core/kube-objects.ts";
+import type { Node, Pod, PodDisruptionBudget, Toleration } from "../core/kube/objects.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { kubernetes, planOf } from "../../test/support/drill-steps.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
-import type { ClusterView } from "../core/view.ts";
+import type { ClusterView } from "../core/target/view.ts";
 
 const STRAY = { name: "f4", id: "f4", peerUrl: "", clientUrl: null, learner: false, answers: false };
 

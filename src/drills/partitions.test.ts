@@ -6,7 +6,7 @@ import { pod } from "../../test/support/fake-components.ts";
 import { lookAt, type MemoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Op } from "../core/operations/index.ts";
-import type { MachineReader } from "../core/target.ts";
+import type { MachineReader } from "../core/target/target.ts";
 import type { Json } from "../util/json.ts";
 
 const machines = (): MemoryTarget => kubernetes("kubeadm");

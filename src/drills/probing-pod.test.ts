@@ -2,10 +2,10 @@
 import { expect, test } from "vitest";
 import { kubernetes, plane, planOf, proofOf } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
-import { trackBudgets } from "../core/budget-tracker.ts";
-import { drainFilter } from "../core/drain-filter.ts";
-import { RUN_LABEL } from "../core/kube.ts";
-import type { Pod } from "../core/kube-objects.ts";
+import { trackBudgets } from "../assertions/budget/tracker.ts";
+import { RUN_LABEL } from "../core/kube/client.ts";
+import { drainFilter } from "../core/kube/drain-filter.ts";
+import type { Pod } from "../core/kube/objects.ts";
 
 function probingPod(node: string, n = 0): Pod {
   const made = pod("demo", `firedrill-client-${n}`, { app: "web", [RUN_LABEL]: "r1" }, null, "", node);

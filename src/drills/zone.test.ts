@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
-import type { KubeObject } from "../core/kube-objects.ts";
+import type { KubeObject } from "../core/kube/objects.ts";
 import type { Op } from "../core/operations/index.ts";
 import { messageText } from "../text/say.ts";
 

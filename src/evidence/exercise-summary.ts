@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorLine } from "../core/errors.ts";
-import { assumptionText, briefShape, type ExerciseBrief } from "../core/exercise.ts";
-import type { IndexExercise } from "../report/index-exercises.ts";
-import { exercisesIn } from "../runner/exercise/journal.ts";
+import { assumptionText, briefShape, type ExerciseBrief } from "../core/records/exercise.ts";
+import { exercisesIn } from "../journal/exercise-journal.ts";
+import type { IndexExercise } from "../report/history/exercises.ts";
 import { atPrint, ENGLISH, type Language, type Message, messageText, say, type Text } from "../text/say.ts";
 import { exerciseReader, storedExercise } from "./exercise/files.ts";
 import { findingsOf } from "./run-findings.ts";

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
-import { savedText } from "../util/decode-text.ts";
+import { savedText } from "../util/files/decode-text.ts";
 import { parseSigner, type Signer } from "./keys.ts";
 
 /** Opens an encrypted private key, and encrypts a new one. */

@@ -2,11 +2,11 @@
 import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/errors.ts";
-import { EXERCISE_JOURNAL } from "../runner/exercise/journal.ts";
-import { ledgerFile } from "../runner/ledger.ts";
+import { EXERCISE_JOURNAL } from "../journal/exercise-journal.ts";
+import { ledgerFile } from "../journal/ledger.ts";
 import { say } from "../text/say.ts";
-import { writeFileAtomic } from "../util/atomic-file.ts";
-import { makeFolder } from "../util/make-folder.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import { makeFolder } from "../util/files/make-folder.ts";
 import { ledgerFilesIn } from "./ledger/downloaded.ts";
 import { mergeLedgers } from "./ledger/merge.ts";
 import { isRetirementFile } from "./retirements.ts";

@@ -3,8 +3,8 @@ import { closeSync, existsSync, fsyncSync, openSync, rmSync, writeSync } from "n
 import { dirname, resolve } from "node:path";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
-import { makeFolder } from "../util/make-folder.ts";
-import { systemCode, writeHint } from "../util/write-error.ts";
+import { makeFolder } from "../util/files/make-folder.ts";
+import { systemCode, writeHint } from "../util/files/write-error.ts";
 import { PASSPHRASE_VARIABLE, readKeyFile } from "./find-signer.ts";
 import { generateKey, parsePublicKey, parseSigner } from "./keys.ts";
 

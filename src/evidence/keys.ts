@@ -2,8 +2,8 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from "node:crypto";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
-import { pastedValue } from "../util/decode-text.ts";
 import { sha256 } from "../util/digest.ts";
+import { pastedValue } from "../util/files/decode-text.ts";
 
 /** A private key that can sign. The key itself does not come out. */
 export interface Signer {

@@ -1,8 +1,8 @@
 // The run that a new one is compared with.
 import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { placeOf } from "../core/subject.ts";
-import type { RunSummary } from "../report/index-summary.ts";
+import { placeOf } from "../core/records/subject.ts";
+import type { RunSummary } from "../report/history/summary.ts";
 import { readSummary } from "./run-summary.ts";
 
 /** The run in `dir`, and the latest earlier one beside it that passed or failed the same playbook on the same cluster and subject. */

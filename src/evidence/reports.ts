@@ -2,23 +2,23 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf, FiredrillError } from "../core/errors.ts";
-import type { RunEvent } from "../core/event.ts";
 import { refuseCrlf } from "../core/line-ends.ts";
-import type { RunRecord } from "../core/record.ts";
-import { foldRun } from "../measure/fold.ts";
-import { printRecord } from "../measure/print-record.ts";
-import { csvLines } from "../report/csv.ts";
-import { renderCtrf } from "../report/ctrf.ts";
-import { renderStepSummary } from "../report/github.ts";
-import { renderHtml } from "../report/html.ts";
-import { renderJunit } from "../report/junit.ts";
-import { renderMarkdown } from "../report/markdown.ts";
-import { renderOscal } from "../report/oscal.ts";
-import { readJournal } from "../runner/journal.ts";
+import type { RunEvent } from "../core/records/event.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import { readJournal } from "../journal/journal.ts";
+import { foldRun } from "../measure/fold/fold.ts";
+import { printRecord } from "../measure/fold/print-record.ts";
+import { renderOscal } from "../report/controls/oscal.ts";
+import { csvLines } from "../report/run/csv.ts";
+import { renderCtrf } from "../report/run/ctrf.ts";
+import { renderStepSummary } from "../report/run/github.ts";
+import { renderHtml } from "../report/run/html/page.ts";
+import { renderJunit } from "../report/run/junit.ts";
+import { renderMarkdown } from "../report/run/markdown.ts";
 import { LANGS } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
 import { ENGLISH, type Language, type Message, say, type Text } from "../text/say.ts";
-import { writeFileAtomic } from "../util/atomic-file.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { digestsText, parseDigests, readRedactedJournal } from "./redact/read.ts";
 
 /** Reports may be read by others than who ran the drill. */

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import type { Retirement } from "../report/subjects.ts";
-import { isFolder } from "../util/is-folder.ts";
+import type { Retirement } from "../report/history/subjects.ts";
+import { isFolder } from "../util/files/is-folder.ts";
 import { parseJson } from "../util/json.ts";
 
 export const RETIREMENT_PREFIX = "retired-";

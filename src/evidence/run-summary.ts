@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf } from "../core/line-ends.ts";
-import type { RunRecord } from "../core/record.ts";
-import { type RunSummary, SUMMARY_KEYS, type SummarySource, summaryOf } from "../report/index-summary.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import { type RunSummary, SUMMARY_KEYS, type SummarySource, summaryOf } from "../report/history/summary.ts";
 import { type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";

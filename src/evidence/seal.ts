@@ -1,14 +1,14 @@
 // Closes a run's folder: SHA256SUMS over its files, and with a key a signature and an attestation over those.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { RunRecord } from "../core/record.ts";
+import type { RunRecord } from "../core/records/record.ts";
 import { isMessage, messageText } from "../text/say.ts";
-import { writeFileAtomic } from "../util/atomic-file.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { openBundle, PAYLOAD_TYPE, preAuthEncoding, signBundle } from "./bundle.ts";
-import { checkJournal } from "./journal-check.ts";
 import { parsePublicKey, type Signer } from "./keys.ts";
 import { type Statement, statementOf } from "./statement.ts";
 import { BUNDLE_FILE, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE, sha256Sums } from "./sums.ts";
+import { checkJournal } from "./verify/journal-check.ts";
 
 /** Like the reports: they may be read by others than who ran the drill. */
 const MODE = 0o644;

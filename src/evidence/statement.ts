@@ -1,8 +1,8 @@
 // What is attested: an in-toto test-result v0.1 statement. in-toto expects the tested artefacts as subjects; ours are the evidence files,
 // because a cluster has no digest and cosign compares a file's digest with the subjects.
 
-import type { FoldedExercise } from "../core/exercise-record.ts";
-import type { RunRecord } from "../core/record.ts";
+import type { FoldedExercise } from "../core/records/exercise-record.ts";
+import type { RunRecord } from "../core/records/record.ts";
 
 /** in-toto Statement v1 and the test-result predicate v0.1, as of in-toto/attestation 051624c. */
 export const STATEMENT_TYPE = "https://in-toto.io/Statement/v1";

@@ -1,6 +1,7 @@
 // From the Secrets of a management cluster to the clusters of a fleet.
-import { ENVIRONMENTS, type Environment } from "../core/environment.ts";
-import type { KubeClient } from "../core/kube.ts";
+
+import type { KubeClient } from "../core/kube/client.ts";
+import { ENVIRONMENTS, type Environment } from "../core/target/environment.ts";
 import { clusterType } from "../targets/profile/type.ts";
 import { say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";

@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { errorOf } from "../core/errors.ts";
-import type { KubeClient } from "../core/kube.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import { programFolders } from "../system/exec.ts";
 import { CONFIG_VERSION } from "../targets/profile/schema.ts";
-import { programFolders } from "../targets/tools/exec.ts";
 import { say } from "../text/say.ts";
-import { writeFileAtomic } from "../util/atomic-file.ts";
-import { makeFolder } from "../util/make-folder.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import { makeFolder } from "../util/files/make-folder.ts";
 import { pastedText } from "../util/pasted.ts";
 import { environmentOf, type FleetCluster, strictest, userSecretName } from "./clusters.ts";
 import { CALL, throughOutage } from "./management.ts";

@@ -1,8 +1,9 @@
 // The API of the cluster that the fleet's Jobs run in.
+
+import { openOwnApi } from "../clients/kube/in-pod.ts";
 import { FiredrillError } from "../core/errors.ts";
-import type { KubeClient } from "../core/kube.ts";
-import { kubeStatusOf } from "../core/kube-status.ts";
-import { openOwnApi } from "../targets/kube/in-pod.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import { kubeStatusOf } from "../core/kube/status.ts";
 import { defaultKubeconfig } from "../targets/profile/profile.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 

@@ -3,15 +3,15 @@
 import { writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { objectsAt, textAt, valueAt } from "../core/api-signs.ts";
 import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
-import { tarPieces } from "../targets/tools/tar.ts";
-import { webRequest } from "../targets/tools/web-request.ts";
+import { objectsAt, textAt, valueAt } from "../core/kube/api-signs.ts";
+import { tarPieces } from "../system/tar.ts";
+import { webRequest } from "../system/web-request.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { sha256 } from "../util/digest.ts";
+import { makeFolder } from "../util/files/make-folder.ts";
 import { isObject, parseJson } from "../util/json.ts";
-import { makeFolder } from "../util/make-folder.ts";
 import { formatSize } from "../util/size.ts";
 
 export interface Artifact {

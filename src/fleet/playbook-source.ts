@@ -2,11 +2,11 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/errors.ts";
-import { runTool } from "../targets/tools/exec.ts";
+import { runTool } from "../system/exec.ts";
 import { say } from "../text/say.ts";
-import { writeFileAtomic } from "../util/atomic-file.ts";
-import { isFolder } from "../util/is-folder.ts";
-import { makeFolder } from "../util/make-folder.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import { isFolder } from "../util/files/is-folder.ts";
+import { makeFolder } from "../util/files/make-folder.ts";
 import { pastedText } from "../util/pasted.ts";
 import { pullArtifact } from "./oci.ts";
 import type { Fleet } from "./settings.ts";

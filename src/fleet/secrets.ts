@@ -1,9 +1,10 @@
 // What a cluster's Secret holds, whichever tool wrote it.
-import { textAt, valueAt } from "../core/api-signs.ts";
+
+import { mergeKubeconfigs } from "../clients/kube/kubeconfig-files.ts";
+import { kubeconfigOf } from "../clients/kube/kubeconfig-text.ts";
 import { errorOf } from "../core/errors.ts";
-import type { KubeObject } from "../core/kube-objects.ts";
-import { mergeKubeconfigs } from "../targets/kube/kubeconfig-files.ts";
-import { kubeconfigOf } from "../targets/kube/kubeconfig-text.ts";
+import { textAt, valueAt } from "../core/kube/api-signs.ts";
+import type { KubeObject } from "../core/kube/objects.ts";
 import { say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { pastedText } from "../util/pasted.ts";

@@ -1,16 +1,16 @@
 // What a fleet's file says. The chart writes it from its values, whose schema is made from these definitions.
 import { readFileSync } from "node:fs";
 import { z } from "zod";
-import { ENVIRONMENTS } from "../core/environment.ts";
 import { errorOf, errorText } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
-import { NAMESPACE_NAME } from "../core/node-pods.ts";
+import { NAMESPACE_NAME } from "../core/kube/node-pods.ts";
+import { ENVIRONMENTS } from "../core/target/environment.ts";
 import { parseDocument } from "../playbook/document.ts";
 import { renderProblems } from "../playbook/render-problem.ts";
 import { CONFIG_VERSION, TARGET_NAME, targetShape } from "../targets/profile/schema.ts";
 import { oneOrMany, say } from "../text/say.ts";
-import { savedText } from "../util/decode-text.ts";
-import { SHIPPED_PREFIX } from "../util/package-files.ts";
+import { savedText } from "../util/files/decode-text.ts";
+import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 
 const text = (): z.ZodString => z.string().min(1);
 const clusterName = z.string().regex(TARGET_NAME, { error: "a target's name has up to 40 lower-case letters, digits and dashes" });

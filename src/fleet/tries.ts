@@ -1,6 +1,7 @@
 // Which playbooks a cluster's pod still has to run in this round. The bucket knows, so it holds for a pod that replaces another.
-import type { Attempt } from "../core/bucket-records.ts";
+
 import { EXIT } from "../core/outcome.ts";
+import type { Attempt } from "../core/records/bucket-records.ts";
 import { type Fleet, settingsOf } from "./settings.ts";
 
 /** The playbook that restores a cluster's snapshot from a bucket. */

@@ -1,8 +1,8 @@
 // A round as Kubernetes runs it: one Indexed Job for each wave, one index for each cluster.
-import { objectsAt, textAt, valueAt } from "../core/api-signs.ts";
-import type { KubeClient } from "../core/kube.ts";
-import type { KubeObject, OwnerReference, Pod } from "../core/kube-objects.ts";
-import { kubeStatusOf } from "../core/kube-status.ts";
+import { objectsAt, textAt, valueAt } from "../core/kube/api-signs.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { KubeObject, OwnerReference, Pod } from "../core/kube/objects.ts";
+import { kubeStatusOf } from "../core/kube/status.ts";
 import { say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { groupBy } from "../util/group-by.ts";

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { type Behaviour, type CrashOptions, crashRun, down, NOT_SAMPLED, RTO_5S, row } from "../../test/support/synthetic-run.ts";
-import type { Shot } from "../core/event.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
-import type { RunRecord } from "../core/record.ts";
-import { coverageOf } from "../report/coverage.ts";
-import { renderHtml } from "../report/html.ts";
-import { summaryOf } from "../report/index-summary.ts";
-import { renderMarkdown } from "../report/markdown.ts";
-import { renderSummary } from "../report/terminal-summary.ts";
+import type { Shot } from "../core/records/event.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import { coverageOf } from "../report/controls/coverage.ts";
+import { summaryOf } from "../report/history/summary.ts";
+import { renderHtml } from "../report/run/html/page.ts";
+import { renderMarkdown } from "../report/run/markdown.ts";
+import { renderSummary } from "../report/run/terminal-summary.ts";
 
 type Events = NonNullable<CrashOptions["more"]>;
 type Probe = readonly [probe: string, type: string, behave: Behaviour];

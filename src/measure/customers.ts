@@ -1,13 +1,15 @@
 // What customers saw: for each probe that asks the application, the share of requests that failed, when, and why.
-import type { ProbePlaced } from "../core/customers.ts";
+
 import { SHOT } from "../core/probe.ts";
-import type { CustomerOutage, CustomerView, RequestBucket } from "../core/record.ts";
+import type { ProbePlaced } from "../core/records/customers.ts";
+import type { CustomerOutage, CustomerView, RequestBucket } from "../core/records/record.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { tallyRequests } from "./availability.ts";
 import { countFailures, listReasons } from "./failure-reasons.ts";
-import { faultText } from "./fault-text.ts";
+import { faultText } from "./fold/fault-text.ts";
+import { shareText } from "./fold/words.ts";
 import { applicationTimelines, timelinesOf } from "./layers.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "./recovery.ts";
@@ -15,7 +17,6 @@ import { codesBetween, type Series, shotsBetween } from "./series.ts";
 import type { Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 import { type Timeline, tidy } from "./timeline.ts";
-import { shareText } from "./words.ts";
 
 const MAX_BUCKETS = 120;
 /** A share of fewer requests jumps between none and all. */

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun, held, RTO_5S } from "../../test/support/synthetic-run.ts";
-import type { AlarmSeen } from "../core/alarm.ts";
-import type { EventBody } from "../core/event.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
-import type { RunRecord } from "../core/record.ts";
+import type { AlarmSeen } from "../core/records/alarm.ts";
+import type { EventBody } from "../core/records/event.ts";
+import type { RunRecord } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
 
 const WHOLE = { head: "h".repeat(64), problem: null };

@@ -1,10 +1,11 @@
 // Whether an alarm got as far as it should, and how long after the fault.
-import { ALARM_STAGES, type AlarmSeen, type AlarmSight, type AlarmStage } from "../core/alarm.ts";
+
 import type { ObjectiveSpec } from "../core/objective.ts";
+import { ALARM_STAGES, type AlarmSeen, type AlarmSight, type AlarmStage } from "../core/records/alarm.ts";
 import { sentence } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { faultText } from "./fault-text.ts";
+import { faultText } from "./fold/fault-text.ts";
 import type { Judged } from "./judged.ts";
 import type { Evidence, FaultWindow } from "./recovery.ts";
 import { tidy } from "./timeline.ts";

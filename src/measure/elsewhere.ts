@@ -1,9 +1,10 @@
 // Samples that a pod or a program took: which of them count, and what to say of those that never came.
-import { SERVICE_PROBE, samplesElsewhere } from "../core/customers.ts";
+
 import { SHOT } from "../core/probe.ts";
+import { SERVICE_PROBE, samplesElsewhere } from "../core/records/customers.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import type { Collected } from "./fold-collect.ts";
+import type { Collected } from "./fold/collect.ts";
 import type { Evidence, FaultWindow } from "./recovery.ts";
 import type { Series } from "./series.ts";
 import { lostTime, type Timeline } from "./timeline.ts";

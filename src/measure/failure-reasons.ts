@@ -1,7 +1,8 @@
 // Why requests failed, by the names of the journal's codes.
-import { REPLICAS_PROBE } from "../core/customers.ts";
+
 import { SHOT } from "../core/probe.ts";
-import type { ProbeSummary } from "../core/record.ts";
+import { REPLICAS_PROBE } from "../core/records/customers.ts";
+import type { ProbeSummary } from "../core/records/record.ts";
 import { formatCount } from "../text/count.ts";
 import { wordOf } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";

@@ -2,7 +2,7 @@ import { array, assert, constantFrom, property } from "fast-check";
 import { expect, test } from "vitest";
 import { all, type Behaviour, down, held, NOT_SAMPLED, row, shotsOf } from "../../test/support/synthetic-run.ts";
 import { SHOT } from "../core/probe.ts";
-import type { ProbeSummary } from "../core/record.ts";
+import type { ProbeSummary } from "../core/records/record.ts";
 import { summarizeProbe } from "./gaps.ts";
 import { anySeries, collectSeries } from "./series.ts";
 import type { Span } from "./spans.ts";

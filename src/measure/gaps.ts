@@ -1,5 +1,5 @@
 import { SHOT } from "../core/probe.ts";
-import type { Measured, ProbeSummary } from "../core/record.ts";
+import type { Measured, ProbeSummary } from "../core/records/record.ts";
 import { tallyRequests } from "./availability.ts";
 import { countFailures } from "./failure-reasons.ts";
 import { sparedAfterMs } from "./series.ts";

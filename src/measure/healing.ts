@@ -1,11 +1,11 @@
 // Steps with `healsWithin`: whether something else ended the fault in time.
 import type { Verdict } from "../core/outcome.ts";
-import { recordedText } from "../core/recorded.ts";
+import { recordedText } from "../core/records/recorded.ts";
 import { known } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import type { Collected, StepFacts } from "./fold-collect.ts";
-import { injectedAt } from "./fold-steps.ts";
+import type { Collected, StepFacts } from "./fold/collect.ts";
+import { injectedAt } from "./fold/steps.ts";
 
 /** The runner looks once a second, and a look takes time. */
 const RESOLUTION_MS = 1500;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { inEnglish } from "../../test/support/printed-run.ts";
 import { all, type Behaviour, down, FAILED, held, NOT_SAMPLED, row, shotsOf } from "../../test/support/synthetic-run.ts";
-import type { ProbeRow } from "../core/event.ts";
+import type { ProbeRow } from "../core/records/event.ts";
 import { type HoldAnswer, judgeHold } from "./hold.ts";
 import { collectSeries } from "./series.ts";
 import type { Span } from "./spans.ts";

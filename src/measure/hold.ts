@@ -1,16 +1,16 @@
 // When was service back? "Back" means: from then on no failed request and no pause above noise for a whole hold window.
 // A hiccup inside the window starts it again. Everything is judged on acknowledgements; see timeline.ts.
 import { SHOT } from "../core/probe.ts";
-import type { Measured } from "../core/record.ts";
+import type { Measured } from "../core/records/record.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { type Course, courseOf, type Episode, type EpisodeQuestion } from "./episodes.ts";
+import { quotedList } from "./fold/words.ts";
 import { codesBetween, sparedAfterMs } from "./series.ts";
 import { firstIndex, mergeSpans, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 import { lostTime, type Timeline, tidy } from "./timeline.ts";
-import { quotedList } from "./words.ts";
 
 /** Interruptions that are told one by one. */
 const MOST_LISTED = 4;

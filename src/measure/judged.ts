@@ -1,5 +1,5 @@
 import type { Verdict } from "../core/outcome.ts";
-import type { ObjectiveResult } from "../core/record.ts";
+import type { ObjectiveResult } from "../core/records/record.ts";
 import { say, type Text } from "../text/say.ts";
 
 export interface Judged extends Pick<ObjectiveResult, "subject" | "bounds"> {

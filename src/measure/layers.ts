@@ -1,7 +1,8 @@
 // What a probe's result may be called. Pod status is "replicas", and "service" belongs to the application wherever that was asked.
-import { asksApplication, REPLICAS_PROBE } from "../core/customers.ts";
-import { isLedgerProbe } from "../core/data-ledger.ts";
-import type { MeasuredSubject } from "../core/record.ts";
+
+import { isLedgerProbe } from "../core/data/data-ledger.ts";
+import { asksApplication, REPLICAS_PROBE } from "../core/records/customers.ts";
+import type { MeasuredSubject } from "../core/records/record.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./recovery.ts";
 import { mergeSpans, overlapMs } from "./spans.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun } from "../../test/support/synthetic-run.ts";
-import type { EventBody } from "../core/event.ts";
-import type { LeaderLine } from "../core/record.ts";
+import type { EventBody } from "../core/records/event.ts";
+import type { LeaderLine } from "../core/records/record.ts";
 
 type Seen = readonly [of: string, holder: string | null, term: number | null, atMs: number];
 

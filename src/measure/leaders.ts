@@ -1,7 +1,8 @@
 // Who led etcd, and who held a lease: spans from what was seen at each change.
-import type { Act, RunEvent } from "../core/event.ts";
+
 import { factsOf } from "../core/operations/index.ts";
-import type { LeaderLine, LeaderSpan } from "../core/record.ts";
+import type { Act, RunEvent } from "../core/records/event.ts";
+import type { LeaderLine, LeaderSpan } from "../core/records/record.ts";
 import { groupBy } from "../util/group-by.ts";
 
 /** Of `leader.seen`. */

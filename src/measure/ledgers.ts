@@ -1,10 +1,10 @@
 // What ledger probes found, in words.
-import { isLedgerProbe, type LedgerCheck } from "../core/data-ledger.ts";
+import { isLedgerProbe, type LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
-import { recordedProblem } from "../core/recorded.ts";
+import { recordedProblem } from "../core/records/recorded.ts";
 import { continued, sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
-import type { Collected } from "./fold-collect.ts";
+import type { Collected } from "./fold/collect.ts";
 
 /** By probe; null for one whose rows nobody read back. */
 export type Ledgers = ReadonlyMap<string, LedgerCheck | null>;

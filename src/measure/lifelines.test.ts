@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { type Behaviour, crashRun, down, held, row } from "../../test/support/synthetic-run.ts";
 import { lifelineType } from "../core/probe.ts";
-import type { RunRecord } from "../core/record.ts";
+import type { RunRecord } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
 
 /** The fault is in from 10 s to 25 s. */

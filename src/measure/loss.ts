@@ -1,6 +1,6 @@
 // How well a span of lost writes is known: the writer wrote once an interval, so that each end lies up to one interval away.
-import type { LedgerCheck } from "../core/data-ledger.ts";
-import type { SentinelCheck } from "../core/event.ts";
+import type { LedgerCheck } from "../core/data/data-ledger.ts";
+import type { SentinelCheck } from "../core/records/event.ts";
 import { mergeSpans, overlapMs, type Span } from "./spans.ts";
 
 /** Bounds of the time that was lost; `resolutionMs` is what ± stands for. */

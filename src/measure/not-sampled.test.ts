@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, RTO_5S, row } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
-import type { ObjectiveResult } from "../core/record.ts";
+import type { ObjectiveResult } from "../core/records/record.ts";
 import { seeded } from "../util/random.ts";
 import type { Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";

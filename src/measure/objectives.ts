@@ -3,13 +3,14 @@
 // and as up in the other: it widens the bounds, and decides nothing by itself.
 import { countsRequests, type ObjectiveSpec } from "../core/objective.ts";
 import type { Verdict } from "../core/outcome.ts";
-import type { ObjectiveResult } from "../core/record.ts";
+import type { ObjectiveResult } from "../core/records/record.ts";
 import { known, sentence } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { judgeDetection } from "./detection.ts";
 import { sampledHere } from "./elsewhere.ts";
-import { destroysAllData, faultText } from "./fault-text.ts";
+import { destroysAllData, faultText } from "./fold/fault-text.ts";
+import { isWidened, measuredText, promiseText, quotedList, subjectOf } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
 import { applicationTimelines, findMeasurer, type Measurer } from "./layers.ts";
 import type { Ledgers } from "./ledgers.ts";
@@ -17,7 +18,6 @@ import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./
 import { faultsFrom, findShortfall, judgeRequests, type Shortfall } from "./requests.ts";
 import { judgeRpo, type SentinelEvidence } from "./rpo.ts";
 import { lostTime } from "./timeline.ts";
-import { isWidened, measuredText, promiseText, quotedList, subjectOf } from "./words.ts";
 
 const RECOVERED_TEXT = {
   writes: say`writes recovered`,

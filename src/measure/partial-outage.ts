@@ -1,5 +1,5 @@
 // When a tenth of the requests fail, seconds of success come by chance. They must not cut one long outage into short ones that meet an RTO.
-import { asksApplication } from "../core/customers.ts";
+import { asksApplication } from "../core/records/customers.ts";
 import type { Span } from "./spans.ts";
 import type { Timeline } from "./timeline.ts";
 

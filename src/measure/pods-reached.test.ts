@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import type { Act } from "../core/event.ts";
 import type { Op } from "../core/operations/index.ts";
-import type { ObjectiveResult } from "../core/record.ts";
+import type { Act } from "../core/records/event.ts";
+import type { ObjectiveResult } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
 import { ENGLISH, messageText } from "../text/say.ts";
-import type { Collected } from "./fold-collect.ts";
-import type { Ending } from "./fold-outcome.ts";
-import { verdictSentence } from "./fold-verdict.ts";
+import type { Collected } from "./fold/collect.ts";
+import type { Ending } from "./fold/outcome.ts";
+import { verdictSentence } from "./fold/verdict.ts";
 import { podsReached } from "./pods-reached.ts";
 import type { FaultWindow } from "./recovery.ts";
 

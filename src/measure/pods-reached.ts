@@ -4,8 +4,8 @@ import { podOutages } from "../core/operations/routes.ts";
 import { sentence } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { faultText } from "./fault-text.ts";
-import type { Collected } from "./fold-collect.ts";
+import type { Collected } from "./fold/collect.ts";
+import { faultText } from "./fold/fault-text.ts";
 import type { FaultWindow } from "./recovery.ts";
 
 /** A sentence for each step that waited until pods were reached again without an undo. */

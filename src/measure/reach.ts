@@ -1,12 +1,12 @@
 // What a run's faults took from workloads, and the objectives that they never put to the test.
 
-import { REPLICAS_PROBE, SERVICE_PROBE } from "../core/customers.ts";
-import { describeLost, type LostWorkload, type Reach } from "../core/reach.ts";
-import type { ObjectiveResult, RunRecord } from "../core/record.ts";
+import { REPLICAS_PROBE, SERVICE_PROBE } from "../core/records/customers.ts";
+import { describeLost, type LostWorkload, type Reach } from "../core/records/reach.ts";
+import type { ObjectiveResult, RunRecord } from "../core/records/record.ts";
 import { known } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
-import type { Collected } from "./fold-collect.ts";
+import type { Collected } from "./fold/collect.ts";
 import { unmeasured } from "./judged.ts";
 import { windowOf } from "./objectives.ts";
 import { type Evidence, type FaultWindow, pickTimelines } from "./recovery.ts";

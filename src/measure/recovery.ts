@@ -1,18 +1,19 @@
 // The four recoveries of one fault. Null is not zero: what was not seen has a reason instead of a number.
-import type { AlarmSeen } from "../core/alarm.ts";
-import { declaredProbe, type ProbePlaced, type ProbeSkipped } from "../core/customers.ts";
-import type { EventBody } from "../core/event.ts";
+
 import type { RecoveryKind } from "../core/fields.ts";
 import { isLifeline } from "../core/probe.ts";
-import type { Measured, Recovery } from "../core/record.ts";
-import { recordedText } from "../core/recorded.ts";
+import type { AlarmSeen } from "../core/records/alarm.ts";
+import { declaredProbe, type ProbePlaced, type ProbeSkipped } from "../core/records/customers.ts";
+import type { EventBody } from "../core/records/event.ts";
+import type { Measured, Recovery } from "../core/records/record.ts";
+import { recordedText } from "../core/records/recorded.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import type { Fault } from "./fault-text.ts";
+import type { Fault } from "./fold/fault-text.ts";
+import { quotedList } from "./fold/words.ts";
 import { type HoldAnswer, judgeHold } from "./hold.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { type Timeline, tidy } from "./timeline.ts";
-import { quotedList } from "./words.ts";
 
 export type Observed = Extract<EventBody, { type: "observed" }>["data"];
 

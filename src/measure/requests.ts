@@ -1,15 +1,16 @@
 // Objectives that count requests: availability, failed requests, latency.
-import { asksApplication, REPLICAS_PROBE } from "../core/customers.ts";
+
 import type { ObjectiveSpec, RequestPromise } from "../core/objective.ts";
+import { asksApplication, REPLICAS_PROBE } from "../core/records/customers.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { type AvailabilityFinding, judgeAvailability, latencyAt, requestsNeeded } from "./availability.ts";
-import { faultText } from "./fault-text.ts";
+import { faultText } from "./fold/fault-text.ts";
+import { promiseText, shareText } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
 import { type Evidence, type FaultWindow, noSamplesOf, pickTimelines } from "./recovery.ts";
 import { type Timeline, tidy } from "./timeline.ts";
-import { promiseText, shareText } from "./words.ts";
 
 export interface RequestQuestion {
   readonly spec: ObjectiveSpec;

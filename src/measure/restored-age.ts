@@ -1,7 +1,7 @@
 // How old the data was that a run's restores put into etcd.
 import { factsOf } from "../core/operations/index.ts";
 import { isObject } from "../util/json.ts";
-import type { Collected, StepFacts } from "./fold-collect.ts";
+import type { Collected, StepFacts } from "./fold/collect.ts";
 
 /** Bounds of the age at the fault. `highMs` is infinite where nothing in the data dates it. */
 export interface RestoredAge {

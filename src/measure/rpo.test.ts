@@ -2,11 +2,11 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun, intent, RPO_0, row, runStarted, SENTINEL_OK } from "../../test/support/synthetic-run.ts";
-import type { LedgerCheck } from "../core/data-ledger.ts";
+import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Op } from "../core/operations/index.ts";
-import type { RunRecord } from "../core/record.ts";
-import type { BackupDate } from "../core/target.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import type { BackupDate } from "../core/target/target.ts";
 
 const STARTED_MS = Date.parse("2026-01-01T00:00:00Z");
 const WHOLE = { head: "h".repeat(64), problem: null };

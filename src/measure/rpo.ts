@@ -1,19 +1,19 @@
 // The verdict on lost writes: etcd's, those of ledger probes, or the worst of both.
-import type { LedgerCheck } from "../core/data-ledger.ts";
-import type { SentinelCheck } from "../core/event.ts";
+import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
-import type { ObjectiveResult } from "../core/record.ts";
-import { recordedProblem } from "../core/recorded.ts";
+import type { SentinelCheck } from "../core/records/event.ts";
+import type { ObjectiveResult } from "../core/records/record.ts";
+import { recordedProblem } from "../core/records/recorded.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import type { Collected } from "./fold-collect.ts";
+import type { Collected } from "./fold/collect.ts";
+import { wentBackwards } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
 import { boundLedgers, inLedger, type Ledgers, ledgersOf } from "./ledgers.ts";
 import { type LossSpan, lossSpan, lostFirstWrite, lostWhileProving } from "./loss.ts";
 import { type RestoredAge, UNKNOWN_AGE } from "./restored-age.ts";
 import type { Span } from "./spans.ts";
-import { wentBackwards } from "./words.ts";
 
 type Rpo = Extract<ObjectiveSpec["promise"], { kind: "rpo-writes" | "rpo-time" }>;
 

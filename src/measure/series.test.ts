@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { down, NOT_SAMPLED, row, shotsOf } from "../../test/support/synthetic-run.ts";
-import type { ProbeRow, Shot } from "../core/event.ts";
 import { SHOT } from "../core/probe.ts";
+import type { ProbeRow, Shot } from "../core/records/event.ts";
 import { anySeries, collectSeries, type Series } from "./series.ts";
 
 const CODE_OF = new Map<string, number>([

@@ -1,6 +1,7 @@
 // Samples as they arrive, in any order, into one dense array a row. A shot that nobody reported was not sampled.
-import type { ProbeRow, RequestCounts, Shot } from "../core/event.ts";
+
 import { SHOT, type ShotCode } from "../core/probe.ts";
+import type { ProbeRow, RequestCounts, Shot } from "../core/records/event.ts";
 
 /** A million shots take 9 MB; this many take 300 MB. Numbers beyond it can only come from a damaged journal. 7.7 days at 50 a second. */
 const MAX_SHOTS = 2 ** 25;

@@ -1,5 +1,5 @@
 import { SHOT } from "../core/probe.ts";
-import type { StripSegment, StripState } from "../core/record.ts";
+import type { StripSegment, StripState } from "../core/records/record.ts";
 import { SPARED } from "./series.ts";
 import { firstIndex } from "./spans.ts";
 import { type Timeline, tidy } from "./timeline.ts";

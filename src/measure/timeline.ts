@@ -1,9 +1,9 @@
 // When requests were *answered*, in order. A server may hold requests through an election and answer them all late: by intended start
 // nothing failed, yet nobody was served meanwhile. So outages are looked for between acknowledgements.
 
-import { samplesElsewhere } from "../core/customers.ts";
 import { SHOT } from "../core/probe.ts";
-import type { Gap } from "../core/record.ts";
+import { samplesElsewhere } from "../core/records/customers.ts";
+import type { Gap } from "../core/records/record.ts";
 import { countShots, type Series, SPARED } from "./series.ts";
 import { mergeSpans, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";

@@ -3,7 +3,7 @@ import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
 import { checkSchema, describe, type Judge } from "./judge.ts";
 import type { Path } from "./problem.ts";
-import { assertionParams, withinField } from "./schema-method.ts";
+import { assertionParams, withinField } from "./schema/method.ts";
 
 /** A list of assertions; undefined entries have problems, already reported. */
 export function readExpectations(raw: unknown, path: Path, registry: Registry, judge: Judge): readonly (Expectation | undefined)[] {

@@ -1,8 +1,8 @@
 // Fields of the playbook's own format, by dotted path, from the same JSON Schema that editors get.
 import type { Registry } from "../core/playbook.ts";
 import { isObject } from "../util/json.ts";
-import { type FieldRow, rowsOf } from "./describe.ts";
-import { type JsonSchema, playbookJsonSchema } from "./json-schema.ts";
+import { type FieldRow, rowsOf } from "./reference/describe.ts";
+import { type JsonSchema, playbookJsonSchema } from "./schema/json-schema.ts";
 
 export interface FieldExplanation {
   readonly name: string;

@@ -3,7 +3,7 @@ import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { Problem } from "../core/playbook.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
-import { SHIPPED_PREFIX } from "../util/package-files.ts";
+import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 import { unreadable } from "./problem.ts";
 import { shippedNames } from "./shipped.ts";
 

@@ -6,7 +6,7 @@ import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
 import { checkSchema, describe, type Judge } from "./judge.ts";
 import type { Path } from "./problem.ts";
-import { acceptedMs, lifelineKinds, lifelineShape, objectiveShapes, PERCENT, probeShape, RPO, sentinelShape } from "./schema-measuring.ts";
+import { acceptedMs, lifelineKinds, lifelineShape, objectiveShapes, PERCENT, probeShape, RPO, sentinelShape } from "./schema/measuring.ts";
 
 const OBJECTIVE_KEYS = ["rto", "rpo", "availability", "detection", "failedRequests", "latency"] as const;
 

@@ -4,7 +4,7 @@ import { isObject } from "../util/json.ts";
 import { readExpectations } from "./expectation.ts";
 import { checkSchema, describe, type Judge, unknownKey } from "./judge.ts";
 import type { Path } from "./problem.ts";
-import { checkStep, drillStep, holdStep, undoStep } from "./schema-method.ts";
+import { checkStep, drillStep, holdStep, undoStep } from "./schema/method.ts";
 
 const KINDS = ["drill", "undo", "check", "hold"] as const;
 const STEP_KEYS = ["name", ...KINDS, "with", "healsWithin", "deadline"];

@@ -1,5 +1,5 @@
 // What a schema cannot see: names that refer to one another. Works on the raw values, so that it also runs when the shape has problems.
-import { isLedgerProbe } from "../core/data-ledger.ts";
+import { isLedgerProbe } from "../core/data/data-ledger.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
 import { stepKind } from "./method.ts";

@@ -5,7 +5,7 @@ import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
 import { checkSchema, describe, type Judge } from "./judge.ts";
 import type { Path } from "./problem.ts";
-import { span, strictly, text } from "./schema-fields.ts";
+import { span, strictly, text } from "./schema/fields.ts";
 
 export const probeStop = z.strictObject({
   probe: text().meta({ description: "Id of a probe of this playbook." }),

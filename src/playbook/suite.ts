@@ -1,13 +1,13 @@
 // A suite: playbooks to run one after the other on one cluster, by their paths.
 import { z } from "zod";
-import { briefShape, type ExerciseBrief } from "../core/exercise.ts";
 import type { Problem } from "../core/playbook.ts";
+import { briefShape, type ExerciseBrief } from "../core/records/exercise.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema } from "./judge.ts";
 import { problemAt, spanOfFinding } from "./place.ts";
 import { type Finding, sortProblems } from "./problem.ts";
-import { API_VERSION } from "./schema.ts";
-import { id, text } from "./schema-fields.ts";
+import { id, text } from "./schema/fields.ts";
+import { API_VERSION } from "./schema/schema.ts";
 import { readTree } from "./tree.ts";
 
 const entryShape = z.strictObject({

@@ -1,10 +1,10 @@
 // The run's side of the probe worker.
-import type { LedgerCheck } from "../core/data-ledger.ts";
+import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
-import type { ProbeRow, SentinelWrite, Shot } from "../core/event.ts";
+import type { ProbeRow, SentinelWrite, Shot } from "../core/records/event.ts";
 import { say, type Text } from "../text/say.ts";
 import { deferred } from "../util/deferred.ts";
-import { programFile } from "../util/package-files.ts";
+import { programFile } from "../util/files/package-files.ts";
 import { startThread } from "../util/thread.ts";
 import { type FromWorker, type ProbeSetup, sentinelPrefix, type ToWorker } from "./protocol.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { SentinelCheck, SentinelWrite } from "../core/event.ts";
 import { WRITE } from "../core/probe.ts";
+import type { SentinelCheck, SentinelWrite } from "../core/records/event.ts";
 import { compareSentinel, joinChecks } from "./compare-sentinel.ts";
 
 /** Write `seq`, sent at seq × 100 ms and answered 10 ms later. */

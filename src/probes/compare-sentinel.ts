@@ -1,5 +1,5 @@
-import type { SentinelCheck, SentinelWrite } from "../core/event.ts";
 import { WRITE } from "../core/probe.ts";
+import type { SentinelCheck, SentinelWrite } from "../core/records/event.ts";
 import { sentinelKey, sentinelValue } from "./protocol.ts";
 
 export interface SentinelFound {

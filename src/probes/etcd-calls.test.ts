@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { createServer, type Http2Server, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { classifyEtcdError } from "../clients/etcd/errors.ts";
 import { SHOT, WRITE } from "../core/probe.ts";
-import { classifyEtcdError } from "../targets/etcd/errors.ts";
 import { type EtcdCalls, openEtcdCalls } from "./etcd-calls.ts";
 import { putFrame, rangeFrame, readHeader } from "./etcd-frames.ts";
 

@@ -2,9 +2,9 @@
 // sends each in parts that each wake the member. Failures are named as that client names them, for `classifyEtcdError`.
 import { constants, type IncomingHttpHeaders, type SecureClientSessionOptions } from "node:http2";
 import { createSecureContext } from "node:tls";
-import type { Connection } from "../core/target.ts";
-import { EtcdCallError, GRPC } from "../targets/etcd/errors.ts";
-import { readTlsFiles, serverIdentity } from "../targets/etcd/tls.ts";
+import { EtcdCallError, GRPC } from "../clients/etcd/errors.ts";
+import { readTlsFiles, serverIdentity } from "../clients/etcd/tls.ts";
+import type { Connection } from "../core/target/target.ts";
 import { deadline } from "../util/clock.ts";
 import { deferred } from "../util/deferred.ts";
 import { putFrame, rangeFrame, readHeader } from "./etcd-frames.ts";

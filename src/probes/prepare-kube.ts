@@ -1,20 +1,20 @@
 // What has to be there before the first shot at a Kubernetes API.
 
-import { canaryNamespace } from "../core/canaries.ts";
+import { openKube } from "../clients/kube/client.ts";
 import { errorOf } from "../core/errors.ts";
-import type { KubeClient } from "../core/kube.ts";
-import { KUBE_RESOURCES } from "../core/kube-objects.ts";
-import { ensureNamespace, namespaceForPods, refusedByRules } from "../core/run-namespace.ts";
-import type { Connection } from "../core/target.ts";
-import { openKube } from "../targets/kube/client.ts";
+import { canaryNamespace } from "../core/kube/canaries.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import { KUBE_RESOURCES } from "../core/kube/objects.ts";
+import { ensureNamespace, namespaceForPods, refusedByRules } from "../core/kube/run-namespace.ts";
+import type { Connection } from "../core/target/target.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { randomHex } from "../util/random.ts";
 import { probes } from "./index.ts";
+import { shooters } from "./probers/index.ts";
+import type { OpenKube } from "./probers/kube-sample.ts";
+import type { Trial } from "./probers/prober.ts";
 import type { PlannedRow } from "./rows.ts";
-import { shooters } from "./shots/index.ts";
-import type { OpenKube } from "./shots/kube-shot.ts";
-import type { Trial } from "./shots/shooter.ts";
 
 /** For the namespace and its service account; a controller manager that works makes it in well under a second. */
 const NAMESPACE_WITHIN_MS = 15_000;

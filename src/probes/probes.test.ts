@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { shotContext } from "../../test/support/kube-shots.ts";
 import { probes } from "./index.ts";
+import { feeds, shooters } from "./probers/index.ts";
 import { planRows } from "./rows.ts";
-import { feeds, shooters } from "./shots/index.ts";
 
 it("has shots for every kind of probe, and describes every parameter", () => {
   expect(Object.keys({ ...shooters, ...feeds }).toSorted()).toEqual(probes.map((kind) => kind.id));

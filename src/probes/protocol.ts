@@ -1,9 +1,9 @@
 // What the run's thread and the probe worker tell each other. Plain data.
-import type { LedgerCheck } from "../core/data-ledger.ts";
-import type { ProbeRow, SentinelWrite, Shot } from "../core/event.ts";
+import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ProbeSpec } from "../core/probe.ts";
-import type { Surroundings } from "../core/surroundings.ts";
-import type { Connection } from "../core/target.ts";
+import type { ProbeRow, SentinelWrite, Shot } from "../core/records/event.ts";
+import type { Surroundings } from "../core/target/surroundings.ts";
+import type { Connection } from "../core/target/target.ts";
 import type { Text } from "../text/say.ts";
 
 export interface ProbeSetup {

@@ -1,7 +1,7 @@
-import { isLedgerProbe } from "../core/data-ledger.ts";
-import type { ProbeRow } from "../core/event.ts";
+import { isLedgerProbe } from "../core/data/data-ledger.ts";
 import type { ProbeKind, ProbeSpec } from "../core/probe.ts";
-import type { Connection } from "../core/target.ts";
+import type { ProbeRow } from "../core/records/event.ts";
+import type { Connection } from "../core/target/target.ts";
 import { MIN_EMPTY_INTERVALS } from "./command/intervals.ts";
 import { tenths } from "./protocol.ts";
 

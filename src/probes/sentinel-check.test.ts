@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
-import type { SentinelWrite } from "../core/event.ts";
 import { WRITE } from "../core/probe.ts";
+import type { SentinelWrite } from "../core/records/event.ts";
 import { checkSentinel } from "./sentinel-check.ts";
 
 const signal = new AbortController().signal;

@@ -1,7 +1,7 @@
 import { errorText } from "../core/errors.ts";
-import type { SentinelCheck, SentinelWrite } from "../core/event.ts";
-import { type FromMessage, recorded } from "../core/recorded.ts";
-import type { EtcdReader } from "../core/target.ts";
+import type { SentinelCheck, SentinelWrite } from "../core/records/event.ts";
+import { type FromMessage, recorded } from "../core/records/recorded.ts";
+import type { EtcdReader } from "../core/target/target.ts";
 import { say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { compareSentinel } from "./compare-sentinel.ts";

@@ -1,6 +1,7 @@
 // Where the sentinel's writes go: a probe that writes anyway takes them along, so that the cluster has one writer and not two.
-import type { ProbeRow, SentinelWrite } from "../core/event.ts";
-import { classifyEtcdError, connectEtcd } from "../targets/etcd/client.ts";
+
+import { classifyEtcdError, connectEtcd } from "../clients/etcd/client.ts";
+import type { ProbeRow, SentinelWrite } from "../core/records/event.ts";
 import { type ProbeSetup, sentinelPrefix } from "./protocol.ts";
 import { type Sentinel, sentinelWriter } from "./sentinel.ts";
 

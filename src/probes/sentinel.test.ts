@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { SentinelWrite } from "../core/event.ts";
 import { WRITE } from "../core/probe.ts";
+import type { SentinelWrite } from "../core/records/event.ts";
 import { sentinelWriter } from "./sentinel.ts";
 
 function setup(put: (member: string, key: string, value: string) => Promise<{ readonly revision: number }>) {

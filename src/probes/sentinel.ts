@@ -1,6 +1,7 @@
 // The sentinel writer: numbered writes, each sent once, so that afterwards it can be said which acknowledged ones are gone.
-import type { SentinelWrite } from "../core/event.ts";
+
 import { WRITE, type WriteCode } from "../core/probe.ts";
+import type { SentinelWrite } from "../core/records/event.ts";
 import { sentinelKey, sentinelValue, tenths } from "./protocol.ts";
 
 /** One attempt, ended by its own deadline. */

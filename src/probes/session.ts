@@ -1,20 +1,20 @@
 // One run's probes inside the worker: rows, shots in flight, the sentinel writer, and the batches that go out.
 
+import { classifyEtcdError } from "../clients/etcd/client.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
-import type { SentinelWrite, Shot } from "../core/event.ts";
 import { SHOT, type ShotCode } from "../core/probe.ts";
-import { classifyEtcdError } from "../targets/etcd/client.ts";
+import type { SentinelWrite, Shot } from "../core/records/event.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
 import { probes as kinds } from "./index.ts";
 import { runLoop } from "./loop.ts";
 import { prepareKube } from "./prepare-kube.ts";
+import { feeds, shooters } from "./probers/index.ts";
+import type { Feed, Shooter, ShotContext } from "./probers/prober.ts";
 import { type FromWorker, type ProbeSetup, tenths } from "./protocol.ts";
 import { type PlannedRow, planRows } from "./rows.ts";
 import { type Due, openLoop } from "./sampler.ts";
 import { openSentinel } from "./sentinel-open.ts";
-import { feeds, shooters } from "./shots/index.ts";
-import type { Feed, Shooter, ShotContext } from "./shots/shooter.ts";
 import { takeTurns } from "./turns.ts";
 
 /** Between the last warm-up shot and shot 0. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkReady, readyCluster } from "../../test/support/ready-cluster.ts";
-import type { Acceptance } from "../core/readiness.ts";
+import type { Acceptance } from "../core/records/readiness.ts";
 import { baselineOf, parseBaseline } from "./baseline.ts";
 
 function broken() {

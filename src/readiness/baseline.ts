@@ -1,7 +1,7 @@
 // Findings that somebody accepts until a day: the text of a baseline file to its entries.
 import { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
-import type { Acceptance, ReadinessReport } from "../core/readiness.ts";
+import type { Acceptance, ReadinessReport } from "../core/records/readiness.ts";
 import { parseDocument } from "../playbook/document.ts";
 
 const BASELINE_VERSION = "firedrill.dev/v1";

@@ -1,6 +1,6 @@
 // Backups that show in the API: jobs that take them, and objects that stand for them.
 
-import type { KubeClient } from "../core/kube.ts";
+import type { KubeClient } from "../core/kube/client.ts";
 import { say } from "../text/say.ts";
 import { etcdOwner, type Surroundings } from "./etcd-owner.ts";
 import { at, objectsAt, textAt } from "./keep.ts";

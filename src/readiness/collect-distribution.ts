@@ -1,7 +1,7 @@
 // Which conventions a cluster follows, who runs its datastore, and where.
-import { type Conventions, conventionsOf, recognise } from "../core/distributions.ts";
-import type { Node } from "../core/kube-objects.ts";
-import type { ClusterView } from "../core/view.ts";
+import { type Conventions, conventionsOf, recognise } from "../core/kube/distributions.ts";
+import type { Node } from "../core/kube/objects.ts";
+import type { ClusterView } from "../core/target/view.ts";
 import { isControlPlane } from "./collect-machines.ts";
 import { objectsAt, textAt } from "./keep.ts";
 import { type RawKube, readOne } from "./read-list.ts";

@@ -1,8 +1,8 @@
 // What is read of the machines of a cluster: where its control plane runs, its etcd, certificates and kubelets.
-import type { KubeClient } from "../core/kube.ts";
-import type { Node } from "../core/kube-objects.ts";
-import type { Target } from "../core/target.ts";
-import type { ClusterView } from "../core/view.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { Node } from "../core/kube/objects.ts";
+import type { Target } from "../core/target/target.ts";
+import type { ClusterView } from "../core/target/view.ts";
 import { at } from "./keep.ts";
 import { attempt, missing, readOne } from "./read-list.ts";
 import type { Etcd, HeldCertificate, KubeletSettings, Planes, Read, SeenPod } from "./seen.ts";

@@ -1,6 +1,6 @@
 // How much memory nodes use: from the metrics API where there is one, else from kubelets.
-import type { KubeClient } from "../core/kube.ts";
-import type { Node } from "../core/kube-objects.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { Node } from "../core/kube/objects.ts";
 import { parseMetrics, valueOf } from "../util/metrics/text.ts";
 import { textAt } from "./keep.ts";
 import { attempt, missing, readList } from "./read-list.ts";

@@ -1,10 +1,11 @@
 // Two looks at what the components count, some seconds apart.
-import { BALANCED_SERVER, isComparable, readSeveral } from "../core/balanced-metrics.ts";
+
 import { errorLine } from "../core/errors.ts";
-import type { KubeClient } from "../core/kube.ts";
-import type { Node } from "../core/kube-objects.ts";
-import type { MetricComponent, MetricsPage } from "../core/metrics.ts";
-import type { Target } from "../core/target.ts";
+import { BALANCED_SERVER, isComparable, readSeveral } from "../core/kube/balanced-metrics.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { Node } from "../core/kube/objects.ts";
+import type { MetricComponent, MetricsPage } from "../core/target/metrics.ts";
+import type { Target } from "../core/target/target.ts";
 import { monoMs, sleep, wallNow } from "../util/clock.ts";
 import { otherNames } from "../util/metrics/names.ts";
 import { MetricsTextError, PROCESS_START, parseMetrics, type Scrape, valueOf } from "../util/metrics/text.ts";

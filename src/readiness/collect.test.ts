@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkReady, pod, readyCluster } from "../../test/support/ready-cluster.ts";
-import { groupOf, resourceOf } from "../core/permission.ts";
+import { groupOf, resourceOf } from "../core/kube/permission.ts";
 import { CHECK_PERMISSIONS } from "./permissions.ts";
 
 test("with a kubeconfig alone everything that the API shows is checked, and the rest is listed with the reason", async () => {

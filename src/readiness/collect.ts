@@ -1,9 +1,9 @@
 // The one look at a cluster that all rules share. Reads, and changes nothing.
-import type { Conventions } from "../core/distributions.ts";
-import type { Lease } from "../core/kube-objects.ts";
-import type { Circumstances } from "../core/precautions.ts";
-import type { Target } from "../core/target.ts";
-import type { ClusterView } from "../core/view.ts";
+import type { Conventions } from "../core/kube/distributions.ts";
+import type { Lease } from "../core/kube/objects.ts";
+import type { Circumstances } from "../core/target/precautions.ts";
+import type { Target } from "../core/target/target.ts";
+import type { ClusterView } from "../core/target/view.ts";
 import { messageText } from "../text/say.ts";
 import { backupsInCluster } from "./collect-backups.ts";
 import { conventionsIn, datastoreOf, isEtcdApart } from "./collect-distribution.ts";

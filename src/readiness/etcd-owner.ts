@@ -1,5 +1,5 @@
 // Whose etcd a job backs up. Gateways, vector databases and hosted control planes bring their own, and their snapshots don't save this cluster.
-import type { Service } from "../core/kube-objects.ts";
+import type { Service } from "../core/kube/objects.ts";
 import { at } from "./keep.ts";
 import type { SeenPod } from "./seen.ts";
 import { servicesOf } from "./workloads.ts";

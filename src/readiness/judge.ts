@@ -1,6 +1,6 @@
 // From what was seen to the report: every rule once, accepted findings apart, and what nothing can be said about with the reason.
-import { OTHER_SERVER } from "../core/balanced-metrics.ts";
-import { type Acceptance, type ReadinessFinding, type ReadinessReport, SEVERITIES } from "../core/readiness.ts";
+import { OTHER_SERVER } from "../core/kube/balanced-metrics.ts";
+import { type Acceptance, type ReadinessFinding, type ReadinessReport, SEVERITIES } from "../core/records/readiness.ts";
 import { distinct } from "../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../text/say.ts";
 import type { Found, Rule, Unchecked } from "./rule.ts";

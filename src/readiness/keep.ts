@@ -1,5 +1,5 @@
 // From objects as the API serves them to the few fields that rules look at.
-import type { Node } from "../core/kube-objects.ts";
+import type { Node } from "../core/kube/objects.ts";
 import { isObject } from "../util/json.ts";
 import type { AnyObject } from "./read-list.ts";
 import type { AggregatedApi, SeenPod, SeenWorkload, Webhook } from "./seen.ts";

@@ -1,5 +1,5 @@
 // Budgets that never allow an eviction on purpose: their operator sees the node cordoned, moves the work away, and then lets the pod go.
-import type { PodDisruptionBudget } from "../core/kube-objects.ts";
+import type { PodDisruptionBudget } from "../core/kube/objects.ts";
 import type { SeenPod } from "./seen.ts";
 import { controllerOf, isServing, ownerKey } from "./workloads.ts";
 

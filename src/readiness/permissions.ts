@@ -1,6 +1,7 @@
 // What `firedrill check` reads through the Kubernetes API, besides what opening and looking at its target takes. What it may not read it lists as not checked.
-import { METRIC_PERMISSIONS } from "../core/metrics.ts";
-import type { KubeSubject, Permission } from "../core/permission.ts";
+
+import type { KubeSubject, Permission } from "../core/kube/permission.ts";
+import { METRIC_PERMISSIONS } from "../core/target/metrics.ts";
 import { type Message, say } from "../text/say.ts";
 
 const lists = (purpose: Message, ...all: readonly KubeSubject[]): readonly Permission[] =>

@@ -1,6 +1,6 @@
 // Lists of any size, page by page: of each object only what rules look at is kept, so that a cluster with a hundred thousand pods fits in memory.
 import { errorLine, FiredrillError } from "../core/errors.ts";
-import type { KubeClient } from "../core/kube.ts";
+import type { KubeClient } from "../core/kube/client.ts";
 import { DeadlineError } from "../util/clock.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { Missing, Read } from "./seen.ts";

@@ -1,5 +1,5 @@
 // A rule is data: what it needs, how bad it is, where its limits come from, and a pure function over what was seen.
-import type { Severity } from "../core/readiness.ts";
+import type { Severity } from "../core/records/readiness.ts";
 import type { Message, Text } from "../text/say.ts";
 import type { Item, Seen } from "./seen.ts";
 

@@ -1,9 +1,9 @@
 // Everything that rules judge, read once for all of them. An item that could not be read says why, and only the rules that need it are left out.
-import type { Conventions } from "../core/distributions.ts";
-import type { Lease, Node, PodDisruptionBudget, Service, Workload } from "../core/kube-objects.ts";
-import type { ClockOffset, Healer } from "../core/precautions.ts";
-import type { NodeCertificate } from "../core/target.ts";
-import type { MemberView, StrayMember } from "../core/view.ts";
+import type { Conventions } from "../core/kube/distributions.ts";
+import type { Lease, Node, PodDisruptionBudget, Service, Workload } from "../core/kube/objects.ts";
+import type { ClockOffset, Healer } from "../core/target/precautions.ts";
+import type { NodeCertificate } from "../core/target/target.ts";
+import type { MemberView, StrayMember } from "../core/target/view.ts";
 import type { Text } from "../text/say.ts";
 import type { Component } from "./counted.ts";
 

@@ -1,7 +1,7 @@
 // What rules rely on in the API's objects. One of another shape costs the rules that need its list, not the whole check.
 import { z } from "zod";
 import { errorOf } from "../core/errors.ts";
-import type { Lease, Node, Pod, PodDisruptionBudget, Service, Workload } from "../core/kube-objects.ts";
+import type { Lease, Node, Pod, PodDisruptionBudget, Service, Workload } from "../core/kube/objects.ts";
 import { say } from "../text/say.ts";
 
 const text = z.string().optional();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LabelSelector } from "../core/kube-objects.ts";
+import type { LabelSelector } from "../core/kube/objects.ts";
 import { selecting } from "./workloads.ts";
 
 test("a pod meets the selectors that name one of its labels, and those that name none", () => {

@@ -6,7 +6,7 @@ import {
   type OwnerReference,
   type Service,
   selectorFits,
-} from "../core/kube-objects.ts";
+} from "../core/kube/objects.ts";
 import { groupBy } from "../util/group-by.ts";
 import type { SeenPod, SeenWorkload } from "./seen.ts";
 

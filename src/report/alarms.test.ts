@@ -3,16 +3,16 @@ import { expect, test } from "vitest";
 import { parseMarkup, textOf } from "../../test/support/markup-check.ts";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun, down, held, RTO_5S, row } from "../../test/support/synthetic-run.ts";
-import type { AlarmSeen } from "../core/alarm.ts";
-import type { EventBody } from "../core/event.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import { lifelineType } from "../core/probe.ts";
-import type { RunRecord } from "../core/record.ts";
+import type { AlarmSeen } from "../core/records/alarm.ts";
+import type { EventBody } from "../core/records/event.ts";
+import type { RunRecord } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
 import { ENGLISH, type Language } from "../text/say.ts";
-import { renderHtml } from "./html.ts";
-import { renderJunit } from "./junit.ts";
-import { renderSummary } from "./terminal-summary.ts";
+import { renderHtml } from "./run/html/page.ts";
+import { renderJunit } from "./run/junit.ts";
+import { renderSummary } from "./run/terminal-summary.ts";
 
 const told: ObjectiveSpec = {
   id: "told",

@@ -2,7 +2,7 @@
 // spaces between them.
 
 import { type Language, messageText, type Text } from "../text/say.ts";
-import { clip, oneLine } from "./escape.ts";
+import { clip, oneLine } from "./html/escape.ts";
 
 /** Characters that take two columns (East Asian wide and fullwidth, Unicode TR11), as far as our languages and people's names need them. */
 const WIDE =

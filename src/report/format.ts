@@ -2,8 +2,8 @@
 
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
-import type { ProbeSummary, Recovery, RunRecord, StepResult } from "../core/record.ts";
-import { measuredText, shareText } from "../measure/words.ts";
+import type { ProbeSummary, Recovery, RunRecord, StepResult } from "../core/records/record.ts";
+import { measuredText, shareText } from "../measure/fold/words.ts";
 import { known, reword, sentence, wordOf } from "../text/layout.ts";
 import { joinNames } from "../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../text/say.ts";

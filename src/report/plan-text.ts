@@ -1,15 +1,15 @@
-import type { PlanOrigin } from "../core/approval.ts";
-import { MAX_SILENCE_MS } from "../core/heartbeat.ts";
-import type { Need } from "../core/need.ts";
 import type { Plan, PlannedStep } from "../core/plan.ts";
-import type { StandsThere } from "../core/stands-there.ts";
-import type { TargetFacts } from "../core/target.ts";
+import type { PlanOrigin } from "../core/records/approval.ts";
+import type { StandsThere } from "../core/target/at-risk.ts";
+import { MAX_SILENCE_MS } from "../core/target/heartbeat.ts";
+import type { Need } from "../core/target/need.ts";
+import type { TargetFacts } from "../core/target/target.ts";
 import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { redact } from "../util/redact.ts";
 import { shortCommand } from "./columns.ts";
-import { oneLine, plainText } from "./escape.ts";
 import { formatInstant } from "./format.ts";
+import { oneLine, plainText } from "./html/escape.ts";
 import { textTable } from "./text-table.ts";
 
 /** A plan for people: every step with its operations, their inverse and what it takes down. Commands are short unless `verbose`. */

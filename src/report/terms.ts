@@ -1,6 +1,6 @@
 // Words that stand alone and are the same in every report.
 import type { RecoveryKind } from "../core/fields.ts";
-import type { MeasuredSubject } from "../core/record.ts";
+import type { MeasuredSubject } from "../core/records/record.ts";
 import { say, type Text } from "../text/say.ts";
 
 export const OUTCOME_TEXT = {

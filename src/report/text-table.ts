@@ -2,7 +2,7 @@
 
 import { atPrint, messageText, type Text } from "../text/say.ts";
 import { cutColumns, displayWidth, padColumns } from "./columns.ts";
-import { oneLine } from "./escape.ts";
+import { oneLine } from "./html/escape.ts";
 
 /** A cell is cut after this many columns, so that no name can push the others away. */
 const WIDEST = 60;

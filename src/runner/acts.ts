@@ -1,15 +1,15 @@
 import { errorInFull, errorText, FiredrillError } from "../core/errors.ts";
-import type { ActPhase, EventBody } from "../core/event.ts";
 import { factsOf, type Op } from "../core/operations/index.ts";
-import { recorded } from "../core/recorded.ts";
-import type { Target } from "../core/target.ts";
+import type { ActPhase, EventBody } from "../core/records/event.ts";
+import { recorded } from "../core/records/recorded.ts";
+import type { Target } from "../core/target/target.ts";
+import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { withProgress } from "../util/op-progress.ts";
-import type { StopHeartbeat } from "./heartbeat.ts";
-import type { Journal } from "./journal.ts";
 import { type Numbered, sideBySide } from "./side-by-side.ts";
+import type { StopHeartbeat } from "./undo/heartbeat.ts";
 
 /** Pause between two tries of an undo operation, ms. */
 const RETRY_AFTER_MS = 500;

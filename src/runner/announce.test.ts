@@ -4,8 +4,8 @@ import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { keptIo } from "../../test/support/run-cli.ts";
 import { webhooksFor } from "../cli/webhooks.ts";
-import type { EventBody, RunEvent } from "../core/event.ts";
-import type { WebhookFormat } from "../core/notice.ts";
+import type { EventBody, RunEvent } from "../core/records/event.ts";
+import type { WebhookFormat } from "../core/records/notice.ts";
 import { ENGLISH, messageText } from "../text/say.ts";
 import { type Announcer, announcer } from "./announce.ts";
 

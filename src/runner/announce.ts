@@ -1,7 +1,8 @@
 // Tells webhooks what a run is about to do, from its own journal. Nothing waits for them but the end of the run, when everything is undone.
-import type { RunEvent, RunStarted } from "../core/event.ts";
-import { type Notice, Undelivered, type Webhook } from "../core/notice.ts";
+
 import type { Outcome } from "../core/outcome.ts";
+import type { RunEvent, RunStarted } from "../core/records/event.ts";
+import { type Notice, Undelivered, type Webhook } from "../core/records/notice.ts";
 import { counted, type Message, say, type Text } from "../text/say.ts";
 import { deadline, sleep, wallNow } from "../util/clock.ts";
 import { redactDeep } from "../util/redact.ts";

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
 import { defineAssertion, type Finding } from "../core/assertion.ts";
-import type { AssertionChecked } from "../core/event.ts";
+import type { AssertionChecked } from "../core/records/event.ts";
 import { checkExpectation } from "./check.ts";
 
 vi.mock("../util/clock.ts", async (original) => {

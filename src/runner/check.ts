@@ -1,14 +1,14 @@
 import type { Assertion, CheckContext, Finding } from "../core/assertion.ts";
 import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
-import type { AssertionChecked } from "../core/event.ts";
 import type { Expectation, Registry } from "../core/playbook.ts";
-import { recorded } from "../core/recorded.ts";
-import { databaseBytes } from "../core/view.ts";
+import type { AssertionChecked } from "../core/records/event.ts";
+import { recorded } from "../core/records/recorded.ts";
+import { databaseBytes } from "../core/target/view.ts";
 import { messageText, say } from "../text/say.ts";
 import { deadline, monoMs, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { slowestPassMs } from "../util/size.ts";
-import { AGAIN_AFTER_MS } from "./look-again.ts";
+import { AGAIN_AFTER_MS } from "./recheck.ts";
 
 const LOOK_EVERY_MS = 200;
 /** Least time for one look, ms. */

@@ -1,8 +1,8 @@
 // What the claim guard records: the English words, and the message that makes the Chinese ones.
 import { expect, test } from "vitest";
 import { errorOf } from "../core/errors.ts";
-import type { Claim, Precautions } from "../core/precautions.ts";
-import { recorded, recordedText } from "../core/recorded.ts";
+import { recorded, recordedText } from "../core/records/recorded.ts";
+import type { Claim, Precautions } from "../core/target/precautions.ts";
 import { CHINESE } from "../text/languages.ts";
 import { messageText, say } from "../text/say.ts";
 import { opened } from "../util/opened.ts";

@@ -2,15 +2,15 @@
 
 import { errorAndCure, FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
-import type { Claim, Claimant } from "../core/precautions.ts";
-import { recorded } from "../core/recorded.ts";
-import type { Target } from "../core/target.ts";
-import type { ClusterView } from "../core/view.ts";
+import { recorded } from "../core/records/recorded.ts";
+import type { Claim, Claimant } from "../core/target/precautions.ts";
+import type { Target } from "../core/target/target.ts";
+import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import type { Opened } from "../util/opened.ts";
-import type { GuardFinding } from "./guards.ts";
-import { checkCircumstances } from "./precaution-guards.ts";
+import type { GuardFinding } from "./guards/guards.ts";
+import { checkCircumstances } from "./guards/precaution-guards.ts";
 
 /** Machines that are down are waited for until their own deadlines. */
 const TAKE_OVER_MS = 60_000;

@@ -1,6 +1,6 @@
 // A completed procedure that the playbook undoes takes service away once more, and with it the data that is measured by. What it has shown is settled first.
 import { lastDataCheck } from "./finish.ts";
-import type { Measuring } from "./measuring.ts";
+import type { Measuring } from "./measuring/measuring.ts";
 import { recoverBetween, type SettleOptions } from "./settle.ts";
 import type { StepContext } from "./step.ts";
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { errorOf } from "../core/errors.ts";
-import type { EventBody } from "../core/event.ts";
+import type { EventBody } from "../core/records/event.ts";
+import type { Journal } from "../journal/journal.ts";
 import { say } from "../text/say.ts";
 import { noteEarlyEnd } from "./end-early.ts";
-import type { Journal } from "./journal.ts";
 
 test("the error that ends a run is journaled with its cure", () => {
   const lines: EventBody[] = [];

@@ -1,11 +1,11 @@
 // Why a run ended before its method was done, and what that makes of it.
 
 import { errorAndCure, errorInFull, errorWhat, FiredrillError } from "../core/errors.ts";
-import { recorded } from "../core/recorded.ts";
+import { recorded } from "../core/records/recorded.ts";
+import type { Journal } from "../journal/journal.ts";
 import { say } from "../text/say.ts";
 import { RunAborted } from "./abort.ts";
 import { appendIfPossible } from "./acts.ts";
-import type { Journal } from "./journal.ts";
 
 const REFUSALS: ReadonlySet<string> = new Set([
   "GUARD_REFUSED",

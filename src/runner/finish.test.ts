@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
+import { createJournal, readJournal } from "../journal/journal.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { monoMs } from "../util/clock.ts";
 import { checkAfter, ownLeftovers } from "./finish.ts";
-import { createJournal, readJournal } from "./journal.ts";
 import type { StepContext } from "./step.ts";
 
 let dir = "";

@@ -1,27 +1,27 @@
 // What comes after the method: the steady state once more, the data check that counts, cleaning up, and a look for leftovers.
 
-import { SERVICE_PROBE } from "../core/customers.ts";
 import { errorText } from "../core/errors.ts";
-import type { AssertionChecked, SentinelCheck } from "../core/event.ts";
-import { RUN_LABEL, runLabel, runNamespace } from "../core/kube.ts";
+import { RUN_LABEL, runLabel, runNamespace } from "../core/kube/client.ts";
+import { PROBES_NAMESPACE } from "../core/kube/permission.ts";
 import { deleteRunKeys } from "../core/operations/etcd.ts";
 import type { Op } from "../core/operations/index.ts";
 import { deleteRunCanaries } from "../core/operations/namespaces.ts";
-import { PROBES_NAMESPACE } from "../core/permission.ts";
-import { recorded } from "../core/recorded.ts";
-import type { Target } from "../core/target.ts";
+import { SERVICE_PROBE } from "../core/records/customers.ts";
+import type { AssertionChecked, SentinelCheck } from "../core/records/event.ts";
+import { recorded } from "../core/records/recorded.ts";
+import type { Target } from "../core/target/target.ts";
+import type { Journal } from "../journal/journal.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { appendIfPossible, performOpsStubbornly } from "./acts.ts";
 import { checkExpectation } from "./check.ts";
 import type { RunOptions } from "./execute.ts";
-import type { Journal } from "./journal.ts";
-import { lookAtCluster, lookForResidue } from "./look-again.ts";
-import type { Measuring } from "./measuring.ts";
-import { runsRealPods } from "./service-probes.ts";
+import type { Measuring } from "./measuring/measuring.ts";
+import { runsRealPods } from "./measuring/service-probes.ts";
+import { lookAtCluster, lookForResidue } from "./recheck.ts";
 import type { StepContext } from "./step.ts";
-import { checkData } from "./watch.ts";
+import { checkData } from "./watch/watch.ts";
 
 /** Time for looking at what a run left behind, ms. */
 const RESIDUE_BUDGET_MS = 30_000;

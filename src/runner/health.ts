@@ -1,15 +1,15 @@
 // Whether a target is whole, by looking: what the next drill on it starts from, and what a reader of its report relies on.
 
 import { errorText } from "../core/errors.ts";
-import { isComponentUp } from "../core/kube.ts";
-import { isNodeReady, type Node } from "../core/kube-objects.ts";
-import { damageIn, type Target } from "../core/target.ts";
-import { POWER_TEXT } from "../core/view.ts";
+import { isComponentUp } from "../core/kube/client.ts";
+import { isNodeReady, type Node } from "../core/kube/objects.ts";
+import { damageIn, type Target } from "../core/target/target.ts";
+import { POWER_TEXT } from "../core/target/view.ts";
 import { joinTexts } from "../text/lists.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { deadline, monoMs } from "../util/clock.ts";
 import { poll } from "../util/poll.ts";
-import { removeLateKeys } from "./late-keys.ts";
+import { removeLateKeys } from "./undo/late-keys.ts";
 
 /** A node that was off is ready within seconds, its pods within 40 s; a lease takes 15 s to change hands; images are there. */
 const HEALTHY_WITHIN_MS = 240_000;

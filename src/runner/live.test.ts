@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { ProbeRow, Shot } from "../core/event.ts";
 import { SHOT } from "../core/probe.ts";
+import type { ProbeRow, Shot } from "../core/records/event.ts";
 import { liveProbes } from "./live.ts";
 
 const row: ProbeRow = { row: 0, probe: "p", type: "api-read", endpoint: "front", everyMs: 100, deadlineMs: 1000, t0Ms: 0 };

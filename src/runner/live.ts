@@ -1,8 +1,9 @@
 // What the probes say right now: for stop conditions, for knowing when to stop waiting, and for the live strip. The record's numbers
 // are not made from this but from every sample, afterwards.
-import { declaredProbe, samplesElsewhere } from "../core/customers.ts";
-import type { ProbeRow, Shot } from "../core/event.ts";
+
 import { SHOT } from "../core/probe.ts";
+import { declaredProbe, samplesElsewhere } from "../core/records/customers.ts";
+import type { ProbeRow, Shot } from "../core/records/event.ts";
 import { standsForClients } from "../measure/recovery.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 

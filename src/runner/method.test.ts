@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { StepIntent } from "../core/event.ts";
+import type { StepIntent } from "../core/records/event.ts";
 import { runMethod } from "./method.ts";
 import type { StepContext } from "./step.ts";
 

@@ -1,14 +1,14 @@
 import { errorOf } from "../core/errors.ts";
 import { rewindsEtcd } from "../core/operations/index.ts";
 import type { MethodStep } from "../core/playbook.ts";
-import { recorded } from "../core/recorded.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { seeded } from "../util/random.ts";
 import { checkExpectation } from "./check.ts";
-import { stepIds } from "./plan.ts";
+import { stepIds } from "./plan/plan.ts";
 import { runDrillStep, type StepContext } from "./step.ts";
-import { type Undone, undoStep } from "./undo.ts";
+import { type Undone, undoStep } from "./undo/undo.ts";
 
 /** The first fault goes in at a random phase of the probes' and the cluster's own ticks, up to this much later, ms. */
 const PHASE_JITTER_MS = 500;

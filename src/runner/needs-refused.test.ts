@@ -5,16 +5,16 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
-import { THIS_MACHINE } from "../core/need.ts";
 import type { Plan } from "../core/plan.ts";
-import { recordedText } from "../core/recorded.ts";
+import { recordedText } from "../core/records/recorded.ts";
+import { THIS_MACHINE } from "../core/target/need.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { renderPlan } from "../report/plan-text.ts";
 import { CHINESE } from "../text/languages.ts";
 import { messageText } from "../text/say.ts";
 import { runPlaybook } from "./execute.ts";
-import { checkNeeds } from "./guards.ts";
-import { makePlan, planDigest } from "./plan.ts";
+import { checkNeeds } from "./guards/guards.ts";
+import { makePlan, planDigest } from "./plan/plan.ts";
 
 const BOOK = `apiVersion: firedrill.dev/v1
 kind: Playbook

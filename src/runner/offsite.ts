@@ -1,8 +1,8 @@
 // A copy of the journal on another machine, from which somebody else can finish the undo.
-import type { RunEvent } from "../core/event.ts";
-import { recorded } from "../core/recorded.ts";
+import type { RunEvent } from "../core/records/event.ts";
+import { recorded } from "../core/records/recorded.ts";
+import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";
-import type { Journal } from "./journal.ts";
 
 export interface OffsiteCopy {
   readonly saw: (event: RunEvent) => void;

@@ -3,34 +3,42 @@ import { snapshotSources } from "../core/fields.ts";
 import { withoutRestoreAdvice } from "../core/limits.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import { needsOf, relevantFacts } from "../core/playbook-needs.ts";
-import { inOne, recorded } from "../core/recorded.ts";
-import { damageIn, type Target } from "../core/target.ts";
+import { inOne, recorded } from "../core/records/recorded.ts";
+import { needsOf, relevantFacts } from "../core/target/playbook-needs.ts";
+import { damageIn, type Target } from "../core/target/target.ts";
+import type { Journal } from "../journal/journal.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import type { Opened } from "../util/opened.ts";
 import { RunAborted } from "./abort.ts";
-import { checkApproval, usedApproval } from "./approval-guards.ts";
 import { checkExpectation } from "./check.ts";
 import { checkPrecautions, claimFor } from "./claim.ts";
-import { checkCredentials } from "./credential-guards.ts";
 import type { RunOptions } from "./execute.ts";
 import { checkRule, exerciseDigest } from "./exercise/rule.ts";
-import { checkFreeze } from "./freeze-guards.ts";
-import { checkAttended, checkBlastRadius, checkCapabilities, checkNeeds, checkRequires, type GuardFinding, refuse } from "./guards.ts";
-import type { Journal } from "./journal.ts";
-import { removeLateKeys } from "./late-keys.ts";
-import { lookAtCluster, lookForResidue } from "./look-again.ts";
-import { checkMeasurable } from "./measurable.ts";
-import { checkPermissions } from "./permissions.ts";
-import { drillOf, makeRunPlan, planDigest } from "./plan.ts";
-import type { StopConditions } from "./stop-conditions.ts";
-import { checkStops } from "./stop-when-true.ts";
+import { checkApproval, usedApproval } from "./guards/approval-guards.ts";
+import { checkCredentials } from "./guards/credential-guards.ts";
+import { checkFreeze } from "./guards/freeze-guards.ts";
+import {
+  checkAttended,
+  checkBlastRadius,
+  checkCapabilities,
+  checkNeeds,
+  checkRequires,
+  type GuardFinding,
+  refuse,
+} from "./guards/guards.ts";
+import { checkMeasurable } from "./guards/measurable.ts";
+import { checkPermissions } from "./guards/permissions.ts";
+import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
+import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
+import { withCanaries } from "./measuring/with-canaries.ts";
+import { drillOf, makeRunPlan, planDigest } from "./plan/plan.ts";
+import { lookAtCluster, lookForResidue } from "./recheck.ts";
 import { withCommands } from "./surroundings.ts";
-import { checkApproved, checkConsent, checkTarget } from "./target-guards.ts";
-import { approvalUsedBy, useApproval } from "./used-approvals.ts";
-import { withCanaries } from "./with-canaries.ts";
+import { removeLateKeys } from "./undo/late-keys.ts";
+import type { StopConditions } from "./watch/stop-conditions.ts";
+import { checkStops } from "./watch/stop-when-true.ts";
 
 /** Nodes there are; not asked for when no playbook cares. */
 export async function countNodes(playbook: Playbook, target: Target, signal: AbortSignal): Promise<number> {

@@ -2,7 +2,7 @@
 // happens then, everything is put back, the last first, and what could not be stays known.
 import { expect, test, vi } from "vitest";
 import { watchedRun } from "../../test/support/watched-run.ts";
-import type { RunEvent } from "../core/event.ts";
+import type { RunEvent } from "../core/records/event.ts";
 
 const disk = vi.hoisted(() => ({ synced: new Map<string, number>() }));
 vi.mock("node:fs", async (original) => {

@@ -1,7 +1,7 @@
 // Whether what a drill broke shows: looked at again and again until it does, or its time is up.
 import type { Proof } from "../core/drill.ts";
 import { errorWhat } from "../core/errors.ts";
-import { recorded } from "../core/recorded.ts";
+import { recorded } from "../core/records/recorded.ts";
 import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";

@@ -7,8 +7,8 @@ import { z } from "zod";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
 import { defineAssertion } from "../core/assertion.ts";
-import { runNamespace } from "../core/kube.ts";
-import { ensureNamespace } from "../core/run-namespace.ts";
+import { runNamespace } from "../core/kube/client.ts";
+import { ensureNamespace } from "../core/kube/run-namespace.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { runPlaybook } from "./execute.ts";
 

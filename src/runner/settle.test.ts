@@ -1,15 +1,15 @@
 // When a run takes its cluster for recovered. Time passes only where the rule waits, so each sentence here is exact.
 import { beforeEach, expect, test, vi } from "vitest";
 import { clock, resetClock } from "../../test/support/waiting-clock.ts";
-import type { EventBody } from "../core/event.ts";
 import type { Playbook } from "../core/playbook.ts";
-import { recordedText } from "../core/recorded.ts";
+import type { EventBody } from "../core/records/event.ts";
+import { recordedText } from "../core/records/recorded.ts";
+import type { Journal } from "../journal/journal.ts";
 import { CHINESE } from "../text/languages.ts";
 import { messageText, say, type Text } from "../text/say.ts";
-import type { Journal } from "./journal.ts";
 import type { Live } from "./live.ts";
 import { holdBetween, settleDown } from "./settle.ts";
-import type { Watch } from "./watch.ts";
+import type { Watch } from "./watch/watch.ts";
 
 vi.mock("../util/clock.ts", async (original) => {
   const { deadline, sleep } = await import("../../test/support/waiting-clock.ts");

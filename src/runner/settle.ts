@@ -1,14 +1,14 @@
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Playbook } from "../core/playbook.ts";
-import { recorded } from "../core/recorded.ts";
+import { recorded } from "../core/records/recorded.ts";
+import type { Journal } from "../journal/journal.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { appendIfPossible } from "./acts.ts";
-import type { Journal } from "./journal.ts";
 import type { Live, LiveProbe } from "./live.ts";
-import type { Watch } from "./watch.ts";
+import type { Watch } from "./watch/watch.ts";
 
 /** After an abort only redundancy is waited for, this long, ms: nobody asked for a measurement any more. */
 const ABORTED_WAIT_MS = 30_000;

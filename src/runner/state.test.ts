@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { needsPrograms } from "../../test/support/needs.ts";
 import { FiredrillError } from "../core/errors.ts";
+import { withFileLock } from "../journal/file-lock.ts";
 import { bootId, processStartTime } from "../util/process-identity.ts";
-import { withFileLock } from "./file-lock.ts";
 import {
   type ActiveRun,
   closeActive,

@@ -4,9 +4,9 @@ import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, unl
 import { dirname, join } from "node:path";
 import { errorOf, type FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
-import { writeFileAtomic } from "../util/atomic-file.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import { isLocked, takeLock } from "../util/files/kernel-lock.ts";
 import { isObject, parseJson } from "../util/json.ts";
-import { isLocked, takeLock } from "../util/kernel-lock.ts";
 import { bootId, isAlive, processStartTime } from "../util/process-identity.ts";
 import { randomHex } from "../util/random.ts";
 

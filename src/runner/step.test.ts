@@ -3,14 +3,14 @@ import { expect, test } from "vitest";
 import { lastingFaults } from "../../test/support/lasting-faults.ts";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
-import type { EventBody } from "../core/event.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Registry } from "../core/playbook.ts";
+import type { EventBody } from "../core/records/event.ts";
+import type { Journal } from "../journal/journal.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
-import type { Journal } from "./journal.ts";
-import { makePlan } from "./plan.ts";
+import { makePlan } from "./plan/plan.ts";
 import { runDrillStep } from "./step.ts";
-import type { Watch } from "./watch.ts";
+import type { Watch } from "./watch/watch.ts";
 
 const signal = new AbortController().signal;
 const PLAYBOOK = `apiVersion: firedrill.dev/v1

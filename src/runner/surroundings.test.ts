@@ -9,7 +9,7 @@ import type { Playbook, Registry } from "../core/playbook.ts";
 import { drills } from "../drills/index.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { checkExpectation } from "./check.ts";
-import { bindStep, lookContext, makePlan, planDigest } from "./plan.ts";
+import { bindStep, lookContext, makePlan, planDigest } from "./plan/plan.ts";
 import { type Drilled, type Shell, surroundCommands, surroundingsOf, withCommands } from "./surroundings.ts";
 
 const signal = new AbortController().signal;

@@ -3,14 +3,14 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, resolve } from "node:path";
 import type { StepPlan } from "../core/drill.ts";
-import { etcdctlTls } from "../core/etcdctl.ts";
+import { etcdctlTls } from "../core/etcd/etcdctl.ts";
 import { factsOf, type Op } from "../core/operations/index.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import type { RunSurroundings } from "../core/surroundings.ts";
-import type { Target } from "../core/target.ts";
+import type { RunSurroundings } from "../core/target/surroundings.ts";
+import type { Target } from "../core/target/target.ts";
+import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 import { isObject } from "../util/json.ts";
-import { SHIPPED_PREFIX } from "../util/package-files.ts";
 
 /** Where Firedrill was started. */
 export interface Shell {

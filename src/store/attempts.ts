@@ -1,14 +1,14 @@
 // The attempts of a reports folder, as a bucket's records list them.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { type Attempt, filedUnder, subjectFields } from "../core/bucket-records.ts";
-import type { RunEvent } from "../core/event.ts";
 import { EXIT } from "../core/outcome.ts";
-import { lastingTarget } from "../core/subject.ts";
+import { type Attempt, filedUnder, subjectFields } from "../core/records/bucket-records.ts";
+import type { RunEvent } from "../core/records/event.ts";
+import { lastingTarget } from "../core/records/subject.ts";
 import { readSummary } from "../evidence/run-summary.ts";
 import { SUMS_FILE } from "../evidence/sums.ts";
-import { exercisesIn, readExercise } from "../runner/exercise/journal.ts";
-import { type LedgerEntry, readChain } from "../runner/ledger-chain.ts";
+import { exercisesIn, readExercise } from "../journal/exercise-journal.ts";
+import { type LedgerEntry, readChain } from "../journal/ledger-chain.ts";
 import { groupBy } from "../util/group-by.ts";
 import { parseJson } from "../util/json.ts";
 

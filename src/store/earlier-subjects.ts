@@ -1,7 +1,8 @@
 // Records of 0.3 name no subject. The runs' own files tell it.
-import { type Attempt, type SubjectFields, subjectFields } from "../core/bucket-records.ts";
-import type { RunRecord } from "../core/record.ts";
-import type { Bucket } from "../targets/bucket/bucket.ts";
+
+import type { Bucket } from "../clients/s3/bucket.ts";
+import { type Attempt, type SubjectFields, subjectFields } from "../core/records/bucket-records.ts";
+import type { RunRecord } from "../core/records/record.ts";
 import { mapAtOnce } from "../util/at-once.ts";
 import { isObject, parseJson } from "../util/json.ts";
 

@@ -4,9 +4,9 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { attempt } from "../../test/support/attempts.ts";
 import { type FakeBucket, fakeBucket } from "../../test/support/fake-bucket.ts";
 import { webServer } from "../../test/support/web-server.ts";
-import { type Bucket, openBucket } from "../targets/bucket/bucket.ts";
-import { listObjects } from "../targets/bucket/objects.ts";
-import { openBucketServer } from "../targets/bucket/request.ts";
+import { type Bucket, openBucket } from "../clients/s3/bucket.ts";
+import { listObjects } from "../clients/s3/objects.ts";
+import { openBucketServer } from "../clients/s3/request.ts";
 import { proveBucket } from "./prove.ts";
 import { addAttempts, readAttempts } from "./records.ts";
 

@@ -1,6 +1,7 @@
 // Before any fault, a bucket has to show what journals and records rely on: create, update by ETag, read back, and list.
+
+import type { Bucket } from "../clients/s3/bucket.ts";
 import { errorOf, type FiredrillError } from "../core/errors.ts";
-import type { Bucket } from "../targets/bucket/bucket.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { randomHex } from "../util/random.ts";

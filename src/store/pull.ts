@@ -1,17 +1,17 @@
 // Copies runs from a bucket into a folder, which every command can then read as it reads any reports folder.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Attempt } from "../core/bucket-records.ts";
+import type { Bucket } from "../clients/s3/bucket.ts";
 import { errorOf } from "../core/errors.ts";
+import type { Attempt } from "../core/records/bucket-records.ts";
 import { mergeLedgers } from "../evidence/ledger/merge.ts";
 import { isRetirementFile, RETIREMENT_PREFIX } from "../evidence/retirements.ts";
-import { isWithin, type Period } from "../report/quarter.ts";
-import { ledgerFile } from "../runner/ledger.ts";
-import type { Bucket } from "../targets/bucket/bucket.ts";
+import { ledgerFile } from "../journal/ledger.ts";
+import { isWithin, type Period } from "../report/history/quarter.ts";
 import { say } from "../text/say.ts";
 import { mapAtOnce } from "../util/at-once.ts";
 import { sha256 } from "../util/digest.ts";
-import { makeFolder } from "../util/make-folder.ts";
+import { makeFolder } from "../util/files/make-folder.ts";
 import { AT_ONCE, readAttempts, recordNames } from "./records.ts";
 
 /** Without `clusters`, `runs` and `period`: everything. */

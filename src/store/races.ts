@@ -1,6 +1,7 @@
 // Repeating a conditional write that another writer got ahead of.
+
+import type { Bucket } from "../clients/s3/bucket.ts";
 import { errorOf } from "../core/errors.ts";
-import type { Bucket } from "../targets/bucket/bucket.ts";
 import { say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 

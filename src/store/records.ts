@@ -1,5 +1,8 @@
 // The records of clusters and fleets in a bucket. Several writers may change one, so each writes only over what it has read.
 import type { z } from "zod";
+import type { Bucket } from "../clients/s3/bucket.ts";
+import type { StoredObject } from "../clients/s3/conditions.ts";
+import { errorOf } from "../core/errors.ts";
 import {
   type Attempt,
   clusterRecordShape,
@@ -7,10 +10,7 @@ import {
   fleetRecordShape,
   mergeAttempts,
   RECORDS_FORMAT,
-} from "../core/bucket-records.ts";
-import { errorOf } from "../core/errors.ts";
-import type { Bucket } from "../targets/bucket/bucket.ts";
-import type { StoredObject } from "../targets/bucket/conditions.ts";
+} from "../core/records/bucket-records.ts";
 import { say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { retryLostRaces } from "./races.ts";

@@ -1,6 +1,6 @@
 // Keeps a bucket up to date while drills run. A bucket in trouble delays a fault by seconds at most, and ends nothing.
 import { errorWhat } from "../core/errors.ts";
-import type { RunEvent } from "../core/event.ts";
+import type { RunEvent } from "../core/records/event.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
 import { say, type Text } from "../text/say.ts";
 import { deadline, every, sleep } from "../util/clock.ts";

@@ -1,13 +1,14 @@
 // Reads where every cluster of a bucket stands: one small object for each, whatever the number of runs.
-import { clusterPage } from "../core/bucket-records.ts";
+
+import type { Bucket } from "../clients/s3/bucket.ts";
 import { errorAndCure, FiredrillError } from "../core/errors.ts";
+import { clusterPage } from "../core/records/bucket-records.ts";
 import { parseRetirement } from "../evidence/retirements.ts";
 import { renderFleet } from "../report/fleet/page.ts";
 import { clusterStanding, type Expected, type FleetStanding, type Limits, unreadableCluster } from "../report/fleet/standing.ts";
 import { fleetJson } from "../report/fleet/text.ts";
-import type { ClusterSchedule } from "../report/index-history.ts";
-import type { Retirement } from "../report/subjects.ts";
-import type { Bucket } from "../targets/bucket/bucket.ts";
+import type { ClusterSchedule } from "../report/history/history.ts";
+import type { Retirement } from "../report/history/subjects.ts";
 import { ENGLISH, type Language } from "../text/say.ts";
 import { mapAtOnce } from "../util/at-once.ts";
 import { formatDuration } from "../util/duration.ts";

@@ -1,5 +1,5 @@
 // The guardian's process, for every type of target: `guardian HOME TARGET RECORD`, or `guardian --in-pod`. Waits, and does what the record says when its time comes.
-import { runGuardian } from "./cluster/dead-men/guardian-run.ts";
+import { runGuardian } from "./cluster/undo-timers/guardian-run.ts";
 
 const [, , home = "", text = "", file = ""] = process.argv;
 const stop = new AbortController();
@@ -8,7 +8,7 @@ process.on("SIGTERM", () => stop.abort());
 for (const signal of ["SIGINT", "SIGHUP"] as const) process.on(signal, () => undefined);
 
 if (home === "--in-pod") {
-  const { guardInPod } = await import("./cluster/dead-men/in-pod-run.ts");
+  const { guardInPod } = await import("./cluster/undo-timers/in-pod-run.ts");
   process.exit(await guardInPod(process.env, stop.signal));
 }
 

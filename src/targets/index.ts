@@ -1,7 +1,7 @@
 // THE registration point of types of target. Whoever has a target's text ("kind:lab") asks here, and knows no type by name.
 
 import { errorOf } from "../core/errors.ts";
-import type { TargetName, TargetType } from "../core/target-type.ts";
+import type { TargetName, TargetType } from "../core/target/target-type.ts";
 import { say } from "../text/say.ts";
 import { kindType } from "./kind/type.ts";
 import { localType } from "./local/type.ts";

@@ -4,7 +4,7 @@ import { get as getHttp, type IncomingMessage } from "node:http";
 import { get as getHttps } from "node:https";
 import { say } from "../text/say.ts";
 import { deadline } from "./clock.ts";
-import { savedBytes, savedText } from "./decode-text.ts";
+import { savedBytes, savedText } from "./files/decode-text.ts";
 import { formatSize } from "./size.ts";
 
 export interface PageRequest {

@@ -1,5 +1,5 @@
 // Values that people paste into variables and Secrets, where editors and shells add line ends and byte order marks.
-import { pastedValue, savedText } from "./decode-text.ts";
+import { pastedValue, savedText } from "./files/decode-text.ts";
 
 type Variables = Readonly<Record<string, string | undefined>>;
 

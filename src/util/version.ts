@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
+import { packageFile } from "./files/package-files.ts";
 import { isObject, parseJson } from "./json.ts";
-import { packageFile } from "./package-files.ts";
 
 /** The version in package.json. */
 export function version(): string {

@@ -1,10 +1,10 @@
 // The pages as people get them: opened from a file in a real browser, on a phone, in the dark, on paper, and by what a screen reader needs.
 import { expect, test } from "vitest";
-import type { RunRecord } from "../../src/core/record.ts";
-import { controlsHtml } from "../../src/report/controls-page.ts";
-import { renderHtml } from "../../src/report/html.ts";
-import type { IndexEntry } from "../../src/report/index-attempts.ts";
-import { renderIndex } from "../../src/report/index-page.ts";
+import type { RunRecord } from "../../src/core/records/record.ts";
+import { controlsHtml } from "../../src/report/controls/page.ts";
+import type { IndexEntry } from "../../src/report/history/attempts.ts";
+import { renderIndex } from "../../src/report/history/page.ts";
+import { renderHtml } from "../../src/report/run/html/page.ts";
 import { failedRecord, hostileRecord, passedRecord, RECORDS } from "../fixtures/record.ts";
 import { entry, model, restoredAfter } from "../support/index-entries.ts";
 import { printedRun } from "../support/printed-run.ts";

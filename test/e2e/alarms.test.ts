@@ -2,7 +2,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, test } from "vitest";
-import { freePort } from "../../src/targets/tools/tied-process.ts";
+import { freePort } from "../../src/system/tied-process.ts";
 import { type Cli, tempCli } from "./support/cli.ts";
 
 type State = "quiet" | "firing" | "noRule";

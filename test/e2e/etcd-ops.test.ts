@@ -1,9 +1,9 @@
 import { access, rename, rm } from "node:fs/promises";
 import { expect, it } from "vitest";
+import { connectEtcd, type EtcdClients } from "../../src/clients/etcd/client.ts";
+import { etcdReader } from "../../src/clients/etcd/reader.ts";
 import type { Op } from "../../src/core/operations/index.ts";
-import { connectEtcd, type EtcdClients } from "../../src/targets/etcd/client.ts";
-import { type EtcdOp, type EtcdOpContext, performEtcdOp } from "../../src/targets/etcd/ops.ts";
-import { etcdReader } from "../../src/targets/etcd/reader.ts";
+import { type EtcdOp, type EtcdOpContext, performEtcdOp } from "../../src/operations/etcd/ops.ts";
 import { say } from "../../src/text/say.ts";
 import { deadline } from "../../src/util/clock.ts";
 import type { Json } from "../../src/util/json.ts";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { ExerciseRecord } from "../../src/core/exercise-record.ts";
-import { exercisesIn } from "../../src/runner/exercise/journal.ts";
+import type { ExerciseRecord } from "../../src/core/records/exercise-record.ts";
+import { exercisesIn } from "../../src/journal/exercise-journal.ts";
 import { tempCli } from "./support/cli.ts";
 
 const PLAYBOOK = `apiVersion: firedrill.dev/v1

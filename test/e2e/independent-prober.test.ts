@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { RunRecord } from "../../src/core/record.ts";
+import type { RunRecord } from "../../src/core/records/record.ts";
 import { apartMs, type Call, callAnsweredAt, callText, longestGap } from "./support/calls.ts";
 import { eventsOf, root, tempCli } from "./support/cli.ts";
 import { type ProberTarget, startProber } from "./support/prober.ts";

@@ -2,10 +2,10 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { assertions } from "../../src/assertions/index.ts";
 import { type CheckContext, type Finding, type Following, rememberAll } from "../../src/core/assertion.ts";
-import type { KubeClient } from "../../src/core/kube.ts";
-import type { Pod } from "../../src/core/kube-objects.ts";
+import type { KubeClient } from "../../src/core/kube/client.ts";
+import type { Pod } from "../../src/core/kube/objects.ts";
 import type { Op } from "../../src/core/operations/index.ts";
-import type { Target } from "../../src/core/target.ts";
+import type { Target } from "../../src/core/target/target.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { poll } from "../../src/util/poll.ts";
 import { needs } from "../support/needs.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Capability } from "../../src/core/target.ts";
+import type { Capability } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import { needs } from "../support/needs.ts";
 import { eventsOf, pause } from "./support/cli.ts";

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { Agent, get } from "node:https";
 import { expect, test } from "vitest";
-import type { Shot } from "../../src/core/event.ts";
 import { SHOT } from "../../src/core/probe.ts";
-import { FRONT_CHECK } from "../../src/targets/local/front.ts";
+import type { Shot } from "../../src/core/records/event.ts";
+import { FRONT_CHECK } from "../../src/targets/local/kube/front.ts";
 import { needs } from "../support/needs.ts";
 import { apartMs, type Call, callAnsweredAt, callText, longestGap, rowsOf } from "./support/calls.ts";
 import { eventsOf } from "./support/cli.ts";

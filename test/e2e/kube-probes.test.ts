@@ -1,13 +1,13 @@
 // The probes of Kubernetes on a real control plane: well when it is well, and failing where and only where something is broken.
 
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Shot } from "../../src/core/event.ts";
-import { componentOf, isComponentUp, runNamespace } from "../../src/core/kube.ts";
+import { componentOf, isComponentUp, runNamespace } from "../../src/core/kube/client.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import { type ProbeSpec, SHOT } from "../../src/core/probe.ts";
-import type { Target } from "../../src/core/target.ts";
+import type { Shot } from "../../src/core/records/event.ts";
+import type { Target } from "../../src/core/target/target.ts";
 import { type ProbeRun, startProbes } from "../../src/probes/client.ts";
-import { FRONT_CHECK } from "../../src/targets/local/front.ts";
+import { FRONT_CHECK } from "../../src/targets/local/kube/front.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { say, type Text } from "../../src/text/say.ts";
 import { deadline, monoMs, sleep } from "../../src/util/clock.ts";

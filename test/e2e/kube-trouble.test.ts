@@ -6,7 +6,7 @@ import { request } from "node:https";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { openKube } from "../../src/targets/kube/client.ts";
+import { openKube } from "../../src/clients/kube/client.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
 import { pause } from "./support/cli.ts";

@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import type { Engine } from "../../src/core/database.ts";
+import type { Engine } from "../../src/core/data/database.ts";
 import type { Store } from "../../src/probes/ledger/shots.ts";
 import { sqlStore } from "../../src/probes/ledger/sql-store.ts";
-import type { ShotContext } from "../../src/probes/shots/shooter.ts";
-import { freePort } from "../../src/targets/tools/tied-process.ts";
+import type { ShotContext } from "../../src/probes/probers/prober.ts";
+import { freePort } from "../../src/system/tied-process.ts";
 import { needs } from "../support/needs.ts";
 import { type MariaDb, startMariaDb, whyNoMariaDb } from "./support/mariadb.ts";
 import { PASSWORD, type Postgres, startPostgres, whyNoPostgres } from "./support/postgres.ts";

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { freePort } from "../../src/targets/tools/tied-process.ts";
+import { freePort } from "../../src/system/tied-process.ts";
 import { playbookOf } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
 import { type Cli, tempCli } from "./support/cli.ts";

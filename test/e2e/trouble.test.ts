@@ -4,7 +4,7 @@ import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync } from "nod
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { readJournal } from "../../src/runner/journal.ts";
+import { readJournal } from "../../src/journal/journal.ts";
 import { needs } from "../support/needs.ts";
 import { eventsOf, eventsOfType, tempCli } from "./support/cli.ts";
 

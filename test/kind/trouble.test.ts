@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import type { RunEvent } from "../../src/core/event.ts";
+import type { RunEvent } from "../../src/core/records/event.ts";
 import { type Ended, eventsOf, eventsOfType, pause } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
 import { playbookOf } from "../support/drill-cases.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { restoredIn } from "../../src/report/backup-facts.ts";
+import { restoredIn } from "../../src/report/backup/facts.ts";
 import { needs } from "../support/needs.ts";
 import { ARGOCD, FLUX, startArgoCd, startFlux } from "./support/gitops.ts";
 import { admin, applyIn, PATIENTLY, startPodLab, whyNoCluster } from "./support/lab.ts";

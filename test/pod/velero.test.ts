@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { restoredIn } from "../../src/report/backup-facts.ts";
+import { restoredIn } from "../../src/report/backup/facts.ts";
 import type { Cli } from "../e2e/support/cli.ts";
 import { playbookOf } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";

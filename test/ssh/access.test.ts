@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { readIdentity, sshNode, sshSettings } from "../../src/targets/access/ssh/node.ts";
+import { readIdentity, sshNode, sshSettings } from "../../src/nodes/access/ssh/node.ts";
 import { needs } from "../support/needs.ts";
 import { clusters, whyNoMachines } from "./support/lab.ts";
 

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { FENCE_LABEL, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../src/core/kube.ts";
-import { OUT_OF_SERVICE } from "../../src/core/kube-objects.ts";
-import { API_FUNCTIONS } from "../../src/targets/cluster/dead-men/api-functions.ts";
+import { FENCE_LABEL, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../src/core/kube/client.ts";
+import { OUT_OF_SERVICE } from "../../src/core/kube/objects.ts";
+import { API_FUNCTIONS } from "../../src/targets/cluster/undo-timers/api-functions.ts";
 import { needs } from "../support/needs.ts";
 import { clusters, kubectl, whyNoMachines } from "./support/lab.ts";
 

@@ -1,8 +1,8 @@
 // The runner's machine dies: runner and guardians are killed, and the jump host is cut. kubectl and the machines' consoles are the judge, not Firedrill.
 import { spawnSync } from "node:child_process";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import type { RunEvent } from "../../src/core/event.ts";
-import { DEAD_MEN } from "../../src/targets/layouts/own-paths.ts";
+import type { RunEvent } from "../../src/core/records/event.ts";
+import { DEAD_MEN } from "../../src/nodes/layouts/own-paths.ts";
 import { eventsOfType, pause } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
 import { ABANDONED_ON_K3S, ABANDONED_RUNS, type AbandonedRun, abandonedPlaybook, runTitle, SHORT_RUN } from "../support/abandoned-runs.ts";

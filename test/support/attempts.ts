@@ -1,4 +1,4 @@
-import type { Attempt } from "../../src/core/bucket-records.ts";
+import type { Attempt } from "../../src/core/records/bucket-records.ts";
 
 const EXIT_CODES: Readonly<Record<string, number>> = { passed: 0, failed: 1, inconclusive: 3, error: 3, refused: 5, aborted: 130 };
 

@@ -1,13 +1,13 @@
 // Who is where on a cluster that kubeadm made.
 
-import type { NodeMachine } from "../../src/targets/access/node-access.ts";
+import type { NodeMachine } from "../../src/nodes/access/node-access.ts";
+import { kubeadm } from "../../src/nodes/layouts/kubeadm/index.ts";
 import type { ClusterContext } from "../../src/targets/cluster/context.ts";
-import type { NodeScript } from "../../src/targets/cluster/dead-men/script.ts";
-import { type NodeSetup, setupOf } from "../../src/targets/cluster/look/scan.ts";
+import { type NodeSetup, setupOf } from "../../src/targets/cluster/inspect/scan.ts";
 import type { NodeCall } from "../../src/targets/cluster/operations/family.ts";
 import { type ClusterOperations, clusterOperations } from "../../src/targets/cluster/operations/index.ts";
 import { machineOfContext, memberAt, memberOfContext } from "../../src/targets/cluster/places.ts";
-import { kubeadm } from "../../src/targets/layouts/kubeadm/index.ts";
+import type { NodeScript } from "../../src/targets/cluster/undo-timers/script.ts";
 import { fakeNode } from "./fake-node.ts";
 
 /** Every control plane node runs a member of its own. */

@@ -1,7 +1,7 @@
 // Every drill with everything that changes what it does: what the tests of all drills try.
 import type { Drill } from "../../src/core/drill.ts";
 import type { Op } from "../../src/core/operations/index.ts";
-import type { Capability } from "../../src/core/target.ts";
+import type { Capability } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import type { FakeShape } from "./fake-components.ts";
 

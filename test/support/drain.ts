@@ -1,9 +1,9 @@
 // A node with pods and budgets in a fake API, for the tests of a drain.
 
-import type { KubeMeta, OwnerReference, Pod, PodDisruptionBudget } from "../../src/core/kube-objects.ts";
-import { KubeError, type KubeStatus } from "../../src/core/kube-status.ts";
-import { type DrainOptions, drainNodes } from "../../src/targets/kube/drain.ts";
-import { LANE_TUNING } from "../../src/targets/kube/drain-lanes.ts";
+import type { KubeMeta, OwnerReference, Pod, PodDisruptionBudget } from "../../src/core/kube/objects.ts";
+import { KubeError, type KubeStatus } from "../../src/core/kube/status.ts";
+import { type DrainOptions, drainNodes } from "../../src/operations/kube/drain/drain.ts";
+import { LANE_TUNING } from "../../src/operations/kube/drain/lanes.ts";
 import { say } from "../../src/text/say.ts";
 import { sleep } from "../../src/util/clock.ts";
 import { type FakeKube, fakeKube } from "./fake-kube.ts";

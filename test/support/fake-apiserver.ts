@@ -6,8 +6,8 @@ import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { KubeConnection } from "../../src/core/kube.ts";
-import { writeKubeconfig } from "../../src/targets/local/kubeconfig.ts";
+import type { KubeConnection } from "../../src/core/kube/client.ts";
+import { writeKubeconfig } from "../../src/targets/local/kube/kubeconfig.ts";
 import { createPki } from "../../src/targets/local/pki.ts";
 
 export interface Asked {

@@ -1,7 +1,7 @@
 // A Kubernetes layer in memory above the fake etcd: processes, leases with a takeover that happens at the next look, nodes that fall
 // silent, deployments that are made whole, budgets. Just enough to tell whether a drill had its effect and its undo put things back.
-import type { KubeComponentView, KubeRole, KubeView } from "../../src/core/kube.ts";
-import { FENCE_LABEL, REPLICAS_ANNOTATION, RUN_LABEL, STEP_LABEL } from "../../src/core/kube.ts";
+import type { KubeComponentView, KubeRole, KubeView } from "../../src/core/kube/client.ts";
+import { FENCE_LABEL, REPLICAS_ANNOTATION, RUN_LABEL, STEP_LABEL } from "../../src/core/kube/client.ts";
 import {
   type EndpointSlice,
   isNodeReady,
@@ -15,7 +15,7 @@ import {
   type PodDisruptionBudget,
   selectorFits,
   type Workload,
-} from "../../src/core/kube-objects.ts";
+} from "../../src/core/kube/objects.ts";
 import { byKey, type FakeCluster, followers } from "./fake-cluster.ts";
 import { type FakeKube, fakeKube } from "./fake-kube.ts";
 import { dropped, type FakeMachines, fakeMachines, machinesEssence, mirrorPods, podAddress } from "./fake-machines.ts";

@@ -1,11 +1,11 @@
 // A Kubernetes API in memory: objects, versions, watches, and API servers that can be down or serve a stale cache. No controllers: a test
 // puts objects where it wants them, or hooks `onChange`.
 
-import type { KubeClient, KubeList, KubeQuery, KubeWatchHandlers, PodCommand } from "../../src/core/kube.ts";
-import { type EndpointSlice, KUBE_RESOURCES, type KubeObject, type KubeResource, selectorFits } from "../../src/core/kube-objects.ts";
-import { KubeError } from "../../src/core/kube-status.ts";
-import { type KubeAccess, type KubeSubject, type KubeVerb, sayAccess } from "../../src/core/permission.ts";
-import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../src/core/webhooks.ts";
+import type { KubeClient, KubeList, KubeQuery, KubeWatchHandlers, PodCommand } from "../../src/core/kube/client.ts";
+import { type EndpointSlice, KUBE_RESOURCES, type KubeObject, type KubeResource, selectorFits } from "../../src/core/kube/objects.ts";
+import { type KubeAccess, type KubeSubject, type KubeVerb, sayAccess } from "../../src/core/kube/permission.ts";
+import { KubeError } from "../../src/core/kube/status.ts";
+import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../src/core/kube/webhooks.ts";
 import { say } from "../../src/text/say.ts";
 
 type Type = "ADDED" | "MODIFIED" | "DELETED";

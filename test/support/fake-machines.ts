@@ -2,11 +2,11 @@
 // Members are named by their node and components by role and node, as on a cluster that kubeadm made.
 
 import { errorOf } from "../../src/core/errors.ts";
-import { KUBE_ROLES } from "../../src/core/kube.ts";
-import { isNodeReady, type Node, type Pod } from "../../src/core/kube-objects.ts";
+import { KUBE_ROLES } from "../../src/core/kube/client.ts";
+import { isNodeReady, type Node, type Pod } from "../../src/core/kube/objects.ts";
 import type { OpOf } from "../../src/core/operations/index.ts";
-import type { MachineReader, NodeCertificate, NodeContainer, PodAddress } from "../../src/core/target.ts";
-import type { MachineView } from "../../src/core/view.ts";
+import type { MachineReader, NodeCertificate, NodeContainer, PodAddress } from "../../src/core/target/target.ts";
+import type { MachineView } from "../../src/core/target/view.ts";
 import { say } from "../../src/text/say.ts";
 import { byKey, type FakeCluster } from "./fake-cluster.ts";
 import type { FakeControlPlane } from "./fake-components.ts";

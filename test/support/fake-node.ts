@@ -2,7 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { errorOf, FiredrillError } from "../../src/core/errors.ts";
-import type { NodeAccess, NodeMachine, NodePower, NodeResult, NodeTools, OwnConnection } from "../../src/targets/access/node-access.ts";
+import type { NodeAccess, NodeMachine, NodePower, NodeResult, NodeTools, OwnConnection } from "../../src/nodes/access/node-access.ts";
 import { say } from "../../src/text/say.ts";
 
 /** What a fake node does. Everything may be changed while it is used. */

@@ -1,5 +1,5 @@
 // kubeadm's certificates on a node, in memory.
-import type { NodeCertificate } from "../../src/core/target.ts";
+import type { NodeCertificate } from "../../src/core/target/target.ts";
 
 /** Certificates by kubeadm's names for them. */
 export type FakePki = ReadonlyMap<string, { readonly serial: string; readonly notAfter: string }>;

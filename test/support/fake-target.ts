@@ -2,11 +2,11 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Control, connectControl } from "../../src/targets/local/control-client.ts";
+import { pickFreePorts } from "../../src/targets/local/network/ports.ts";
 import { createPki } from "../../src/targets/local/pki.ts";
-import { pickFreePorts } from "../../src/targets/local/ports.ts";
-import { socketPath } from "../../src/targets/local/socket-path.ts";
-import { spawnSupervisor } from "../../src/targets/local/spawn-supervisor.ts";
+import { type Control, connectControl } from "../../src/targets/local/supervision/control-client.ts";
+import { socketPath } from "../../src/targets/local/supervision/socket-path.ts";
+import { spawnSupervisor } from "../../src/targets/local/supervision/spawn-supervisor.ts";
 import { type TargetFile, type TargetPaths, targetDir, targetPaths, writeTarget } from "../../src/targets/local/target-file.ts";
 import type { TargetKubernetes } from "../../src/targets/local/target-kubernetes.ts";
 

@@ -1,7 +1,8 @@
 // One dependency in memory: db.test, which listens on port 5432, and which every node has a connection to.
+
+import { NODE_NETWORK, type TrafficReader } from "../../src/core/kube/traffic.ts";
 import type { OpOf } from "../../src/core/operations/index.ts";
-import type { NodeContainer } from "../../src/core/target.ts";
-import { NODE_NETWORK, type TrafficReader } from "../../src/core/traffic.ts";
+import type { NodeContainer } from "../../src/core/target/target.ts";
 
 type OnNode = (node: string) => { readonly cuts: readonly OpOf<"dependency.cut">[]; readonly containers: readonly NodeContainer[] };
 

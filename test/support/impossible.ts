@@ -1,5 +1,5 @@
 // What no report may ever print, whatever its journal holds: contradictions, and numbers that cannot be.
-import type { Recovery, RunRecord } from "../../src/core/record.ts";
+import type { Recovery, RunRecord } from "../../src/core/records/record.ts";
 
 /** Kept as the runner found them: nobody's measurement. */
 const RAW: ReadonlySet<string> = new Set(["plan", "run", "facts", "params", "before", "after", "evidence", "op"]);

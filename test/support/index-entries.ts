@@ -1,11 +1,11 @@
 // Runs of the index made from records: what a test wants to differ is what it says.
 
-import type { RunStarted } from "../../src/core/event.ts";
 import type { ObjectiveSpec } from "../../src/core/objective.ts";
-import type { RunRecord } from "../../src/core/record.ts";
-import { type IndexEntry } from "../../src/report/index-attempts.ts";
-import { type IndexInput, type IndexModel, indexModel } from "../../src/report/index-model.ts";
-import { summaryOf } from "../../src/report/index-summary.ts";
+import type { RunStarted } from "../../src/core/records/event.ts";
+import type { RunRecord } from "../../src/core/records/record.ts";
+import { type IndexEntry } from "../../src/report/history/attempts.ts";
+import { type IndexInput, type IndexModel, indexModel } from "../../src/report/history/model.ts";
+import { summaryOf } from "../../src/report/history/summary.ts";
 
 type Started = Omit<Partial<RunStarted>, "playbook" | "target"> & {
   readonly playbook?: Partial<RunStarted["playbook"]>;

@@ -1,4 +1,4 @@
-import { type Amount, type BackupInspection, finding } from "../../src/core/backup-inspection.ts";
+import { type Amount, type BackupInspection, finding } from "../../src/core/backup/inspection.ts";
 
 export const INSPECTED_AT = "2026-12-26T12:00:00.000Z";
 

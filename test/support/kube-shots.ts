@@ -1,8 +1,8 @@
 // For tests of the Kubernetes probes: a shot's context, and a way to open the fake API instead of a real one.
-import type { KubeWatchHandlers } from "../../src/core/kube.ts";
-import type { KubeObject } from "../../src/core/kube-objects.ts";
-import type { OpenKube } from "../../src/probes/shots/kube-shot.ts";
-import type { ShotContext } from "../../src/probes/shots/shooter.ts";
+import type { KubeWatchHandlers } from "../../src/core/kube/client.ts";
+import type { KubeObject } from "../../src/core/kube/objects.ts";
+import type { OpenKube } from "../../src/probes/probers/kube-sample.ts";
+import type { ShotContext } from "../../src/probes/probers/prober.ts";
 import type { FakeKube } from "./fake-kube.ts";
 
 const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];

@@ -1,10 +1,10 @@
 // A Target in memory, for contract tests: it holds enough state to tell whether an undo restored it.
 import type { LookContext } from "../../src/core/drill.ts";
-import type { ClusterIdentity, Environment } from "../../src/core/environment.ts";
-import type { Need } from "../../src/core/need.ts";
 import type { Op } from "../../src/core/operations/index.ts";
-import { CAPABILITIES, type Capability, type DeadMan, type EtcdReader, type Target } from "../../src/core/target.ts";
-import type { ClusterView, LinkView, MemberView } from "../../src/core/view.ts";
+import type { ClusterIdentity, Environment } from "../../src/core/target/environment.ts";
+import type { Need } from "../../src/core/target/need.ts";
+import { CAPABILITIES, type Capability, type DeadMan, type EtcdReader, type Target } from "../../src/core/target/target.ts";
+import type { ClusterView, LinkView, MemberView } from "../../src/core/target/view.ts";
 import type { Json } from "../../src/util/json.ts";
 import { seeded } from "../../src/util/random.ts";
 import { byKey, type FakeCluster, type FakeMember, fakeCluster, followers, hashOf, leaderData, member, settle } from "./fake-cluster.ts";

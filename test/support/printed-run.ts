@@ -1,7 +1,7 @@
-import type { RunEvent } from "../../src/core/event.ts";
-import type { RunRecord } from "../../src/core/record.ts";
-import { foldRun, type JournalState } from "../../src/measure/fold.ts";
-import { printRecord } from "../../src/measure/print-record.ts";
+import type { RunEvent } from "../../src/core/records/event.ts";
+import type { RunRecord } from "../../src/core/records/record.ts";
+import { foldRun, type JournalState } from "../../src/measure/fold/fold.ts";
+import { printRecord } from "../../src/measure/fold/print-record.ts";
 import { type Language, messageJson } from "../../src/text/say.ts";
 
 /** A journal's events, folded and printed as a report has them. */

@@ -1,10 +1,10 @@
 // A kubeadm cluster as its API and its machines show it, with nothing to find: three control plane nodes, two workers, a shop. Tests break it.
-import type { KubeClient } from "../../src/core/kube.ts";
-import type { MetricComponent, MetricsPage } from "../../src/core/metrics.ts";
-import type { ClockOffset, Healer } from "../../src/core/precautions.ts";
-import type { Acceptance, ReadinessReport } from "../../src/core/readiness.ts";
-import type { NodeCertificate, Target } from "../../src/core/target.ts";
-import type { ClusterView, MemberView } from "../../src/core/view.ts";
+import type { KubeClient } from "../../src/core/kube/client.ts";
+import type { Acceptance, ReadinessReport } from "../../src/core/records/readiness.ts";
+import type { MetricComponent, MetricsPage } from "../../src/core/target/metrics.ts";
+import type { ClockOffset, Healer } from "../../src/core/target/precautions.ts";
+import type { NodeCertificate, Target } from "../../src/core/target/target.ts";
+import type { ClusterView, MemberView } from "../../src/core/target/view.ts";
 import { collect, type OutsideCluster } from "../../src/readiness/collect.ts";
 import { judge } from "../../src/readiness/judge.ts";
 import { rules } from "../../src/readiness/rules/index.ts";

@@ -1,8 +1,9 @@
 // Journals made up for tests of measuring and folding: a cluster that behaves as told, sampled as told.
-import type { EventBody, ProbeRow, RunEvent, RunStarted, SentinelCheck, Shot, StepIntent } from "../../src/core/event.ts";
+
 import type { ObjectiveSpec } from "../../src/core/objective.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import { SHOT } from "../../src/core/probe.ts";
+import type { EventBody, ProbeRow, RunEvent, RunStarted, SentinelCheck, Shot, StepIntent } from "../../src/core/records/event.ts";
 
 /** What becomes of a shot due at `dueMs`: a latency in ms is an ok; a name is a failure known after `afterMs`. */
 export type Behaviour = (dueMs: number) => number | { readonly code: keyof typeof SHOT; readonly afterMs?: number };

@@ -1,5 +1,5 @@
-import { type Workload } from "../../src/core/kube-objects.ts";
-import { type Labels } from "../../src/core/workload-standing.ts";
+import { type Workload } from "../../src/core/kube/objects.ts";
+import { type Labels } from "../../src/core/kube/workload-status.ts";
 
 /** A Deployment whose status says that all is well. */
 export function healthyDeployment(namespace: string, name: string, replicas = 2, labels: Labels = { app: name }): Workload {

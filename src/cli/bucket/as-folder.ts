@@ -2,12 +2,12 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { clusterPage } from "../../core/bucket-records.ts";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
-import { ledgerFile } from "../../runner/ledger.ts";
+import { clusterPage } from "../../core/records/bucket-records.ts";
+import { ledgerFile } from "../../journal/ledger.ts";
 import { pullReports, pushChanges, type Wanted } from "../../store/pull.ts";
 import { readClusterSchedule } from "../../store/standing.ts";
-import { type Bucket, openBucket } from "../../targets/bucket/bucket.ts";
 import { reword } from "../../text/layout.ts";
 import { say } from "../../text/say.ts";
 import { type Command, parseOptions } from "../command.ts";

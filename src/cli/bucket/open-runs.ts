@@ -1,14 +1,14 @@
 // Runs that another machine left open in a bucket. This home takes them up, so that `recover` treats them as its own.
 import { join } from "node:path";
-import type { Attempt } from "../../core/bucket-records.ts";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorInFull, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { TargetName } from "../../core/target-type.ts";
+import type { Attempt } from "../../core/records/bucket-records.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
 import { takeOver } from "../../runner/claim.ts";
 import { closeActive, listActive, openActive } from "../../runner/state.ts";
 import { adoptWriter, openOutbox, outboxReports, waitingOutboxes } from "../../store/outbox.ts";
 import { AT_ONCE, readAttempts, recordNames } from "../../store/records.ts";
-import { type Bucket, openBucket } from "../../targets/bucket/bucket.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";

@@ -1,12 +1,13 @@
 // Running drills whose reports go to a bucket, and sending what is left over.
-import { type Attempt, filedUnder } from "../../core/bucket-records.ts";
+
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorOf } from "../../core/errors.ts";
-import { approvalUsedBy, useApproval } from "../../runner/used-approvals.ts";
+import { type Attempt, filedUnder } from "../../core/records/bucket-records.ts";
+import { approvalUsedBy, useApproval } from "../../runner/guards/used-approvals.ts";
 import { adoptWriter, newWriter, type Outbox, type OutboxLabel, openOutbox, waitingOutboxes } from "../../store/outbox.ts";
 import { proveBucket } from "../../store/prove.ts";
 import { readAttempts } from "../../store/records.ts";
 import { type Sender, startSender } from "../../store/sender.ts";
-import { type Bucket, openBucket } from "../../targets/bucket/bucket.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Writing } from "../command.ts";

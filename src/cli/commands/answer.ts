@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
-import { ANSWERS } from "../../core/exercise.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { ANSWERS } from "../../core/records/exercise.ts";
 import { recordAnswer } from "../../runner/exercise/question.ts";
 import { listActive, requestStop, runnerLives } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";

@@ -1,7 +1,7 @@
 import { relative, resolve } from "node:path";
-import { type ApprovedPlan, approvalTarget } from "../../core/approval.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { type ApprovedPlan, approvalTarget } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";

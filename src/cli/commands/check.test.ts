@@ -8,7 +8,7 @@ import { databaseFile, snapshotOf } from "../../../test/support/backup-files.ts"
 import { type FakeApiServer, fakeApiServer, type TestPki, testPki } from "../../../test/support/fake-apiserver.ts";
 import { kubeOf, type ReadyCluster, readyCluster } from "../../../test/support/ready-cluster.ts";
 import { keptIo, type Ran } from "../../../test/support/run-cli.ts";
-import type { ReadinessReport } from "../../core/readiness.ts";
+import type { ReadinessReport } from "../../core/records/readiness.ts";
 import { runCli } from "../main.ts";
 
 let pki: TestPki;

@@ -1,8 +1,8 @@
-import { filedUnder } from "../../core/bucket-records.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { isAtLeast, type ReadinessReport, SEVERITIES, type Severity } from "../../core/readiness.ts";
-import type { Target } from "../../core/target.ts";
+import { filedUnder } from "../../core/records/bucket-records.ts";
+import { isAtLeast, type ReadinessReport, SEVERITIES, type Severity } from "../../core/records/readiness.ts";
+import type { Target } from "../../core/target/target.ts";
 import type { CollectOptions } from "../../readiness/collect.ts";
 import type { JudgeInput } from "../../readiness/judge.ts";
 import { printLines } from "../../text/layout.ts";
@@ -98,7 +98,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const spoken = language.lang === "en" ? report : judge({ ...input, accepted }, language);
   if (options.on("json")) io.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
   else {
-    const { renderCheckText } = await import("../../report/check-text.ts");
+    const { renderCheckText } = await import("../../report/check/text.ts");
     const style = (colour: Parameters<typeof paint>[1], shown: string): string => paint(io, colour, shown);
     io.stdout.write(renderCheckText(spoken, language, { width: io.stdout.columns, all: options.on("all"), paint: style }));
   }
@@ -112,7 +112,7 @@ async function look(asked: Omit<CollectOptions, "view">, signal: AbortSignal): P
   const [{ collect }, { rules }, { lookAtCluster }] = await Promise.all([
     import("../../readiness/collect.ts"),
     import("../../readiness/rules/index.ts"),
-    import("../../runner/look-again.ts"),
+    import("../../runner/recheck.ts"),
   ]);
   const view = await lookAtCluster(target, signal);
   const seen = await collect({ ...asked, view }, signal);
@@ -139,12 +139,12 @@ interface Written {
 
 async function writeFiles(io: Io, options: ParsedOptions, { report, spoken, language, failOn }: Written): Promise<void> {
   const formats: Readonly<Record<string, () => Promise<string>>> = {
-    html: async () => (await import("../../report/check-html.ts")).renderCheckHtml(spoken, language),
+    html: async () => (await import("../../report/check/html.ts")).renderCheckHtml(spoken, language),
     sarif: async () =>
-      (await import("../../report/check-sarif.ts")).renderCheckSarif(
+      (await import("../../report/check/sarif.ts")).renderCheckSarif(
         options.on("sarif-skip-accepted") ? { ...report, accepted: [] } : report,
       ),
-    junit: async () => (await import("../../report/check-junit.ts")).renderCheckJunit(report, failOn),
+    junit: async () => (await import("../../report/check/junit.ts")).renderCheckJunit(report, failOn),
     "write-baseline": async () => (await import("../../readiness/baseline.ts")).baselineOf(report, io.user),
   };
   for (const [flag, render] of Object.entries(formats)) {

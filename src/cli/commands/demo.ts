@@ -1,7 +1,7 @@
 import { EXIT } from "../../core/outcome.ts";
 import { concat, printLines } from "../../text/layout.ts";
 import { type Language, say } from "../../text/say.ts";
-import { SHIPPED_PREFIX } from "../../util/package-files.ts";
+import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";

@@ -1,7 +1,7 @@
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { TargetName } from "../../core/target-type.ts";
-import { oneLine } from "../../report/escape.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
+import { oneLine } from "../../report/html/escape.ts";
 import { closeActive, listActive, runnerLives } from "../../runner/state.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";

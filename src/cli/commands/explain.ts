@@ -1,7 +1,7 @@
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
-import { defineWord } from "../../playbook/glossary.ts";
+import { defineWord } from "../../playbook/reference/glossary.ts";
 import { readShipped } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -33,7 +33,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 1, 1);
   const subject = options.positionals[0] ?? "";
   const [{ explain, explainHint, explanationMarkdown, explanationText }, registry] = await Promise.all([
-    import("../../playbook/explain.ts"),
+    import("../../playbook/reference/explain.ts"),
     loadRegistry(),
   ]);
   const found = explain(subject, registry);

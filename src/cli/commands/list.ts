@@ -4,7 +4,7 @@ import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { targetTypes } from "../../targets/index.ts";
 import { messageText } from "../../text/say.ts";
-import { SHIPPED_PREFIX } from "../../util/package-files.ts";
+import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import type { Io } from "../io.ts";
 import { readNamedPlaybooks, SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";

@@ -1,8 +1,8 @@
 import { basename } from "node:path";
 import { errorOf } from "../../core/errors.ts";
-import { lastStep } from "../../core/exercise.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { appendExercise, readExercise } from "../../runner/exercise/journal.ts";
+import { lastStep } from "../../core/records/exercise.ts";
+import { appendExercise, readExercise } from "../../journal/exercise-journal.ts";
 import { ENGLISH, say } from "../../text/say.ts";
 import { bucketNamed } from "../bucket/options.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";

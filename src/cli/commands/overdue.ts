@@ -51,7 +51,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const limits = { withinMs: durationFlag(options, "within"), backupWithinMs: durationFlag(options, "backup-within") };
   const [port, gateway] = [numberFlag(options, "listen", 1, 65_535), options.text("push")];
   const [{ openBucket }, { readStanding }, { fleetMetrics }, { fleetJson, fleetLines }, { standingExit }, publish] = await Promise.all([
-    import("../../targets/bucket/bucket.ts"),
+    import("../../clients/s3/bucket.ts"),
     import("../../store/standing.ts"),
     import("../../report/fleet/metrics.ts"),
     import("../../report/fleet/text.ts"),

@@ -1,7 +1,7 @@
 import { EXIT } from "../../core/outcome.ts";
-import { relevantFacts } from "../../core/playbook-needs.ts";
+import { relevantFacts } from "../../core/target/playbook-needs.ts";
 import { messageText } from "../../text/say.ts";
-import { SHIPPED_PREFIX } from "../../util/package-files.ts";
+import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { freshSeed } from "../../util/random.ts";
 import { type CommandHelp, parseOptions, SET_OPTION, shellWords, wordsOf } from "../command.ts";
 import type { Io } from "../io.ts";
@@ -67,9 +67,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const used = await useTarget(io, request, spec, (what) => print(messageText(what)), io.interrupted);
   try {
     const [{ planDigest }, { refuse }, { previewRun }, { renderPlan }, { nextAfterPlan }] = await Promise.all([
-      import("../../runner/plan.ts"),
-      import("../../runner/guards.ts"),
-      import("../../runner/preview.ts"),
+      import("../../runner/plan/plan.ts"),
+      import("../../runner/guards/guards.ts"),
+      import("../../runner/plan/preview.ts"),
       import("../../report/plan-text.ts"),
       import("../approval-options.ts"),
     ]);

@@ -1,12 +1,12 @@
 import { errorOf } from "../../core/errors.ts";
-import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../../core/node-pods.ts";
+import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../../core/kube/node-pods.ts";
+import type { Permission } from "../../core/kube/permission.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { Permission } from "../../core/permission.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
-import { needsOf } from "../../core/playbook-needs.ts";
-import type { Capability } from "../../core/target.ts";
-import { CAPABILITIES } from "../../core/target.ts";
-import type { AskedPermission } from "../../runner/permissions.ts";
+import { needsOf } from "../../core/target/playbook-needs.ts";
+import type { Capability } from "../../core/target/target.ts";
+import { CAPABILITIES } from "../../core/target/target.ts";
+import type { AskedPermission } from "../../runner/guards/permissions.ts";
 import { messageText, say } from "../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, SET_OPTION, usage } from "../command.ts";
 import type { Io } from "../io.ts";
@@ -95,7 +95,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     { manifestOf, manifestYaml, plainObjects, privilegedNamespace },
     { CHECK_PERMISSIONS },
   ] = await Promise.all([
-    import("../../runner/permissions.ts"),
+    import("../../runner/guards/permissions.ts"),
     import("../../targets/index.ts"),
     import("../roles.ts"),
     import("../role-manifest.ts"),

@@ -7,7 +7,7 @@ import { type FakePrograms, fakePrograms } from "../../../test/support/fake-prog
 import { commandIn, keptIo, type Ran } from "../../../test/support/run-cli.ts";
 import { runStarted } from "../../../test/support/synthetic-run.ts";
 import { readLedger } from "../../evidence/ledger/read.ts";
-import { createJournal } from "../../runner/journal.ts";
+import { createJournal } from "../../journal/journal.ts";
 import { listActive, openActive } from "../../runner/state.ts";
 import { kindFate, noteDaemon } from "../../targets/kind/fate.ts";
 import { messageText, say } from "../../text/say.ts";

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { filedUnder } from "../../core/bucket-records.ts";
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { recordedText } from "../../core/recorded.ts";
-import type { TargetName } from "../../core/target-type.ts";
+import { filedUnder } from "../../core/records/bucket-records.ts";
+import { recordedText } from "../../core/records/recorded.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
 import { type ActiveRun, listActive, runnerLives } from "../../runner/state.ts";
-import type { Recovered } from "../../runner/sweep.ts";
+import type { Recovered } from "../../runner/undo/sweep.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
 import { printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -161,7 +161,7 @@ async function recoverAndSweep(
   recoverRuns: (runs: readonly ActiveRun[]) => Promise<readonly Recovered[]>,
   print: (line: Text) => void,
 ): Promise<readonly Recovered[]> {
-  const { startApiServers, sweepTarget } = await import("../../runner/sweep.ts");
+  const { startApiServers, sweepTarget } = await import("../../runner/undo/sweep.ts");
   const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print };
   const mended: string[] = [];
   const repair = (what: string): void => void mended.push(what);
@@ -202,7 +202,7 @@ async function dryRun(
   json: boolean,
   language: Language,
 ): Promise<number> {
-  const { pendingOf } = await import("../../runner/recover.ts");
+  const { pendingOf } = await import("../../runner/undo/recover.ts");
   let found = 0;
   const print = (line: Text, object: object | null): void => {
     if (!json) io.stdout.write(printLines([line], language));

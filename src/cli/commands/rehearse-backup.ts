@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { filedUnder } from "../../core/bucket-records.ts";
+import { volumePlace } from "../../core/data/volume-access.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import { volumePlace } from "../../core/volume-access.ts";
+import { filedUnder } from "../../core/records/bucket-records.ts";
 import { printLines } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
-import { SHIPPED_PREFIX } from "../../util/package-files.ts";
+import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, shellWords, wordsOf } from "../command.ts";
 import type { Io } from "../io.ts";

@@ -1,7 +1,7 @@
 import { relative } from "node:path";
-import { filedUnder } from "../../core/bucket-records.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { filedUnder } from "../../core/records/bucket-records.ts";
 import { OUTCOME_TEXT } from "../../report/terms.ts";
 import { printLines } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -165,10 +165,10 @@ export async function conclude(
     }
     return;
   }
-  const { renderSummary } = await import("../../report/terminal-summary.ts");
+  const { renderSummary } = await import("../../report/run/terminal-summary.ts");
   const { reportPage } = await import("../../evidence/reports.ts");
   const { withPreviousRun } = await import("../../evidence/previous-run.ts");
-  const { renderSinceLastRun } = await import("../../report/since-last-run.ts");
+  const { renderSinceLastRun } = await import("../../report/history/since-last-run.ts");
   for (const { shown, dir, error } of done) {
     if (error !== undefined) io.stdout.write(printLines(["", say`The drill ended with an error: ${error}`], language));
     if (shown === null || dir === null) continue;
@@ -178,7 +178,7 @@ export async function conclude(
     io.stdout.write(printLines(["", say`Report: ${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}`], language));
   }
   if (options.repeat > 1) {
-    const { renderRepeats, summarizeRepeats } = await import("../../report/repeat.ts");
+    const { renderRepeats, summarizeRepeats } = await import("../../report/run/repeat.ts");
     for (const records of groupBy(
       done.flatMap(({ record }) => (record === null ? [] : [record])),
       (record) => record.run.playbook.name,

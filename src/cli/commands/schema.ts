@@ -22,8 +22,8 @@ export const help: CommandHelp = {
 };
 
 const SCHEMAS: ReadonlyMap<string, () => Promise<object>> = new Map([
-  ["playbook", async () => (await import("../../playbook/json-schema.ts")).playbookJsonSchema(await loadRegistry())],
-  ["suite", async () => (await import("../../playbook/json-schema.ts")).suiteJsonSchema()],
+  ["playbook", async () => (await import("../../playbook/schema/json-schema.ts")).playbookJsonSchema(await loadRegistry())],
+  ["suite", async () => (await import("../../playbook/schema/json-schema.ts")).suiteJsonSchema()],
   ["config", async () => (await import("../../targets/profile/json-schema.ts")).configJsonSchema()],
 ]);
 

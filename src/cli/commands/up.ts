@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { StartRequest } from "../../core/target-type.ts";
+import type { StartRequest } from "../../core/target/target-type.ts";
 import { targetTypes, typeOf } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";
 import { parseSize } from "../../util/size.ts";

@@ -1,12 +1,12 @@
 // Whether a plan still holds on the day: the same playbooks, the same cluster, a valid approval. Every reason against it, in one pass.
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { type Approval, approvalTarget } from "../../core/approval.ts";
-import type { ExercisePlan, PlannedDrill } from "../../core/exercise.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
-import type { Target } from "../../core/target.ts";
-import { checkApproval } from "../../runner/approval-guards.ts";
-import { approvalUsedBy } from "../../runner/used-approvals.ts";
+import { type Approval, approvalTarget } from "../../core/records/approval.ts";
+import type { ExercisePlan, PlannedDrill } from "../../core/records/exercise.ts";
+import type { Target } from "../../core/target/target.ts";
+import { checkApproval } from "../../runner/guards/approval-guards.ts";
+import { approvalUsedBy } from "../../runner/guards/used-approvals.ts";
 import { say, type Text } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import type { Io } from "../io.ts";

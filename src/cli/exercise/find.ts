@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
-import { lastStep } from "../../core/exercise.ts";
-import { exercisesIn, readExercise } from "../../runner/exercise/journal.ts";
+import { lastStep } from "../../core/records/exercise.ts";
+import { exercisesIn, readExercise } from "../../journal/exercise-journal.ts";
 import { listActive } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import type { OptionHelp } from "../command.ts";

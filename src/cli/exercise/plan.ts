@@ -1,12 +1,12 @@
 // `firedrill plan` for a suite, or for several playbooks.
 import { errorOf } from "../../core/errors.ts";
-import type { ExercisePlan } from "../../core/exercise.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
-import type { Target } from "../../core/target.ts";
+import type { ExercisePlan } from "../../core/records/exercise.ts";
+import type { Target } from "../../core/target/target.ts";
 import type { Suite } from "../../playbook/suite.ts";
-import { oneLine } from "../../report/escape.ts";
 import { renderExercisePlan } from "../../report/exercise/plan-text.ts";
+import { oneLine } from "../../report/html/escape.ts";
 import { resolveDrill } from "../../runner/exercise/plan.ts";
 import { digestsOf, exerciseDigest } from "../../runner/exercise/rule.ts";
 import { targetText } from "../../targets/index.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { DrillProgress } from "../../core/exercise.ts";
+import type { DrillProgress } from "../../core/records/exercise.ts";
 import { ENGLISH } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";
 import type { Io } from "../io.ts";

@@ -1,18 +1,18 @@
 // Whether a round could drill one cluster: each playbook is planned against it, with the guards of `firedrill plan`.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { listObjects } from "../../clients/s3/objects.ts";
+import { bucketPlace, openBucketServer } from "../../clients/s3/request.ts";
 import { errorAndCure, errorWhat, FiredrillError } from "../../core/errors.ts";
-import type { KubeClient } from "../../core/kube.ts";
-import type { Target } from "../../core/target.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Target } from "../../core/target/target.ts";
 import type { FleetCluster } from "../../fleet/clusters.ts";
 import { fetchCredentials, profileText } from "../../fleet/credentials.ts";
 import { settingsOf } from "../../fleet/settings.ts";
 import { resolveDrill } from "../../runner/exercise/plan.ts";
-import { listObjects } from "../../targets/bucket/objects.ts";
-import { bucketPlace, openBucketServer } from "../../targets/bucket/request.ts";
 import { say, type Text } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { DeadlineError, wallNow } from "../../util/clock.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { freshSeed } from "../../util/random.ts";
 import { fitToTarget } from "../load-playbooks.ts";
 import { openTarget } from "../open-target.ts";

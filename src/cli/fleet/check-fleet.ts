@@ -1,8 +1,9 @@
 // What `helm test` runs: everything that a round needs, looked at without breaking anything.
+
+import { openBucket } from "../../clients/s3/bucket.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { openManagement } from "../../fleet/management.ts";
 import { withSnapshot } from "../../fleet/tries.ts";
-import { openBucket } from "../../targets/bucket/bucket.ts";
 import { concat, printLines } from "../../text/layout.ts";
 import { counted, ENGLISH, messageText, say, type Text } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";

@@ -1,20 +1,20 @@
 // One index of a wave: finishes what a dead pod left, then runs what this round still needs on one cluster.
 import { join } from "node:path";
-import { type Attempt, mergeAttempts } from "../../core/bucket-records.ts";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { type Attempt, mergeAttempts } from "../../core/records/bucket-records.ts";
 import { profileText } from "../../fleet/credentials.ts";
 import { settingsOf } from "../../fleet/settings.ts";
 import { needsTry, roundExit, SNAPSHOT_PLAYBOOK, triesOf, withSnapshot } from "../../fleet/tries.ts";
-import { exercisesIn } from "../../runner/exercise/journal.ts";
+import { exercisesIn } from "../../journal/exercise-journal.ts";
 import type { Outbox } from "../../store/outbox.ts";
 import { readAttempts, readFleetRecord } from "../../store/records.ts";
-import { type Bucket, openBucket } from "../../targets/bucket/bucket.ts";
 import { CONFIG_FILE } from "../../targets/profile/profile.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
-import { makeFolder } from "../../util/make-folder.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { makeFolder } from "../../util/files/make-folder.ts";
 import { asBucket, readFromBucket } from "../bucket/as-folder.ts";
 import { livingRunner } from "../bucket/open-runs.ts";
 import { writeToBucket } from "../bucket/writing.ts";

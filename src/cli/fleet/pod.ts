@@ -8,7 +8,7 @@ import { playbooksFolder } from "../../fleet/playbook-source.ts";
 import { type Fleet, readFleet, settingsOf } from "../../fleet/settings.ts";
 import type { Suite } from "../../playbook/suite.ts";
 import { say } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import type { Io } from "../io.ts";
 import { type LoadedPlaybook, loadPlaybooks, readNamedPlaybooks } from "../load-playbooks.ts";
 import { loadRegistry } from "../registry.ts";

@@ -1,12 +1,13 @@
 // One round over a fleet. Its only state is its Jobs and the bucket, so another pod can take it up at any point.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { textAt } from "../../core/api-signs.ts";
-import type { FleetRecord } from "../../core/bucket-records.ts";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { KubeClient } from "../../core/kube.ts";
-import type { KubeObject, OwnerReference } from "../../core/kube-objects.ts";
+import { textAt } from "../../core/kube/api-signs.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { KubeObject, OwnerReference } from "../../core/kube/objects.ts";
 import { EXIT } from "../../core/outcome.ts";
+import type { FleetRecord } from "../../core/records/bucket-records.ts";
 import { CALL, openManagement, throughOutage } from "../../fleet/management.ts";
 import { type Fleet, settingsOf } from "../../fleet/settings.ts";
 import { hasPassedAll, triesOf, withSnapshot } from "../../fleet/tries.ts";
@@ -15,7 +16,6 @@ import { allFindings, standingExit } from "../../report/fleet/standing.ts";
 import { fleetLines } from "../../report/fleet/text.ts";
 import { AT_ONCE, readAttempts, readFleetRecord, updateFleetRecord } from "../../store/records.ts";
 import { OWN_LIMITS, readStanding, writeFleetPage } from "../../store/standing.ts";
-import { type Bucket, openBucket } from "../../targets/bucket/bucket.ts";
 import { printLines } from "../../text/layout.ts";
 import { some } from "../../text/lists.ts";
 import { ENGLISH, say, type Text } from "../../text/say.ts";

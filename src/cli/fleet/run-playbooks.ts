@@ -1,16 +1,16 @@
 // How a fleet's pod comes by a plan: production brings one that two people signed; elsewhere the pod plans for itself.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { Attempt } from "../../core/bucket-records.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { Target } from "../../core/target.ts";
+import type { Attempt } from "../../core/records/bucket-records.ts";
+import type { Target } from "../../core/target/target.ts";
 import type { FleetCluster } from "../../fleet/clusters.ts";
 import { OPERATOR_KEY, PLAN_FILE } from "../../fleet/credentials.ts";
 import { settingsOf } from "../../fleet/settings.ts";
 import { provedHealthy } from "../../runner/health.ts";
-import { planDigest } from "../../runner/plan.ts";
-import { previewRun } from "../../runner/preview.ts";
+import { planDigest } from "../../runner/plan/plan.ts";
+import { previewRun } from "../../runner/plan/preview.ts";
 import { ENGLISH, say } from "../../text/say.ts";
 import { freshSeed } from "../../util/random.ts";
 import { run as plan } from "../commands/plan.ts";

@@ -1,6 +1,6 @@
 // Everything that a round needs before its first Job: playbooks that are valid, the clusters, and their waves.
 import { errorOf } from "../../core/errors.ts";
-import type { KubeClient } from "../../core/kube.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
 import { type FleetCluster, type Listed, listClusters } from "../../fleet/clusters.ts";
 import { fetchPlaybooks } from "../../fleet/playbook-source.ts";
 import { settingsOf } from "../../fleet/settings.ts";

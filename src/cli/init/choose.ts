@@ -1,8 +1,8 @@
 // Picks the drills of a first exercise by planning each against the cluster. Only looks.
 import { basename } from "node:path";
-import type { Node } from "../../core/kube-objects.ts";
-import { repellingTaints } from "../../core/obstacles.ts";
-import type { Target } from "../../core/target.ts";
+import type { Node } from "../../core/kube/objects.ts";
+import { repellingTaints } from "../../core/target/obstacles.ts";
+import type { Target } from "../../core/target/target.ts";
 import { resolveDrill } from "../../runner/exercise/plan.ts";
 import { distinct } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";

@@ -1,8 +1,8 @@
 // Shipped playbooks as the user's own.
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { Environment } from "../../core/environment.ts";
 import { errorOf } from "../../core/errors.ts";
+import type { Environment } from "../../core/target/environment.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";

@@ -1,8 +1,8 @@
 // `init --for`: a first exercise for one cluster.
 import { join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
-import type { Target } from "../../core/target.ts";
-import { oneLine } from "../../report/escape.ts";
+import type { Target } from "../../core/target/target.ts";
+import { oneLine } from "../../report/html/escape.ts";
 import { textTable } from "../../report/text-table.ts";
 import { concat, joinWith, known, printLines } from "../../text/layout.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";

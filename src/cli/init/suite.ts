@@ -1,5 +1,5 @@
 // The suite of a first exercise. What only people know stays a comment: a placeholder must not end up in a report as evidence.
-import { oneLine } from "../../report/escape.ts";
+import { oneLine } from "../../report/html/escape.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import type { Choice } from "./choose.ts";
 

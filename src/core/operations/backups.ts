@@ -1,9 +1,9 @@
 // Booting a backup by itself, on the runner's machine.
 import { z } from "zod";
-import { type BackupEvidence, backupEvidence, comparisonSchema } from "../backup-evidence.ts";
-import { databaseCheck } from "../database-check.ts";
-import type { Act } from "../event.ts";
-import { volumeAccess, volumePermissions, volumePlace } from "../volume-access.ts";
+import { type BackupEvidence, backupEvidence, comparisonSchema } from "../backup/evidence.ts";
+import { databaseCheck } from "../data/database-check.ts";
+import { volumeAccess, volumePermissions, volumePlace } from "../data/volume-access.ts";
+import type { Act } from "../records/event.ts";
 import { operation, tag } from "./define.ts";
 import type { Op } from "./index.ts";
 

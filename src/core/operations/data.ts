@@ -1,7 +1,7 @@
 // The data folders of etcd members. Every operation that an undo may hold is idempotent.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { type CorruptedMember, markerKey } from "../corrupted-member.ts";
+import { type CorruptedMember, markerKey } from "../etcd/corrupted-member.ts";
 import { member, operation, tag } from "./define.ts";
 import type { Op } from "./index.ts";
 

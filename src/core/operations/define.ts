@@ -1,8 +1,8 @@
 // What the definition of an operation says. The runner, the measurements and the reports ask these facts, never an operation's name.
 import { z } from "zod";
 import type { Message } from "../../text/say.ts";
-import type { Permission } from "../permission.ts";
-import type { RunSurroundings, Surroundings } from "../surroundings.ts";
+import type { Permission } from "../kube/permission.ts";
+import type { RunSurroundings, Surroundings } from "../target/surroundings.ts";
 import type { Hit } from "./harms.ts";
 import type { EndCheck } from "./lasting.ts";
 import type { UndoCheck } from "./undone.ts";

@@ -2,8 +2,8 @@
 
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { quorumOf } from "../selector.ts";
-import { memberOf } from "../view.ts";
+import { quorumOf } from "../kube/selector.ts";
+import { memberOf } from "../target/view.ts";
 import { member, operation, tag } from "./define.ts";
 import type { Op } from "./index.ts";
 import { memberUpProblems } from "./processes.ts";

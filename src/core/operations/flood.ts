@@ -1,8 +1,8 @@
 // Overloading the API with simulated clients.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { floodName } from "../flood.ts";
-import { FOLLOW, type Permission } from "../permission.ts";
+import { floodName } from "../kube/flood.ts";
+import { FOLLOW, type Permission } from "../kube/permission.ts";
 import { operation, tag } from "./define.ts";
 import { isLeft } from "./undone.ts";
 

@@ -1,15 +1,15 @@
 // Operations: everything Firedrill does to a target, as data. Because an operation is data it can be planned, printed, journaled
 // before it acts, handed to a dead-man timer, and carried out by another process after the runner died.
 import { z } from "zod";
-import type { Permission } from "../permission.ts";
+import type { Permission } from "../kube/permission.ts";
 import { backupOperations } from "./backups.ts";
 import { certificateOperations } from "./certificates.ts";
+import { hatchOperations } from "./custom.ts";
 import { dataOperations, resetOperations } from "./data.ts";
 import type { ClusterPart, Facts, Known } from "./define.ts";
 import { dependencyOperations } from "./dependencies.ts";
 import { etcdOperations } from "./etcd.ts";
 import { floodOperations } from "./flood.ts";
-import { hatchOperations } from "./hatches.ts";
 import { namespaceOperations } from "./namespaces.ts";
 import { networkOperations } from "./network.ts";
 import { nodeOperations } from "./nodes.ts";

@@ -1,9 +1,9 @@
 // How an operation tells that something else has ended its fault. What could not be seen never counts.
 import { type Message, say, type Text } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
-import type { KubeClient } from "../kube.ts";
-import type { KubeObject } from "../kube-objects.ts";
-import type { ClusterView, MemberView } from "../view.ts";
+import type { KubeClient } from "../kube/client.ts";
+import type { KubeObject } from "../kube/objects.ts";
+import type { ClusterView, MemberView } from "../target/view.ts";
 
 /** Each gives what has changed, and by whom where that is known; null while the fault lasts. */
 export interface EndCheck<O> {

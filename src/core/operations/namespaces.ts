@@ -1,7 +1,7 @@
 // Whole namespaces. They are saved and restored through etcd, so that each object keeps the uid that its dependents know it by.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { runLabel, runNamespace } from "../kube.ts";
+import { runLabel, runNamespace } from "../kube/client.ts";
 import { operation } from "./define.ts";
 import type { Op, PartialOp } from "./index.ts";
 import { isLeft } from "./undone.ts";

@@ -1,7 +1,7 @@
 // The network between etcd members and between nodes.
 import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
-import type { ClusterView } from "../view.ts";
+import type { ClusterView } from "../target/view.ts";
 import { member, node, operation, tag } from "./define.ts";
 import { isMachineUp } from "./lasting.ts";
 

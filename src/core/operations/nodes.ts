@@ -1,8 +1,8 @@
 // Nodes as places for pods: cordons, drains, labels and taints.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import type { Node } from "../kube-objects.ts";
-import { FOLLOW } from "../permission.ts";
+import type { Node } from "../kube/objects.ts";
+import { FOLLOW } from "../kube/permission.ts";
 import { node, operation, tag } from "./define.ts";
 import { writerOf } from "./lasting.ts";
 import { isLeft } from "./undone.ts";

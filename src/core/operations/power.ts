@@ -1,7 +1,7 @@
 // Switching machines off and on, and waiting for them to come back.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { POWER_TEXT } from "../view.ts";
+import { POWER_TEXT } from "../target/view.ts";
 import { node, operation } from "./define.ts";
 import { isMachineUp } from "./lasting.ts";
 

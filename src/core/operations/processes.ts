@@ -1,8 +1,8 @@
 // Processes: etcd members, Kubernetes components (API servers, controller managers, schedulers, kubelets) and containers.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { componentOf } from "../kube.ts";
-import { type ClusterView, memberOf, replacedNodeOf } from "../view.ts";
+import { componentOf } from "../kube/client.ts";
+import { type ClusterView, memberOf, replacedNodeOf } from "../target/view.ts";
 import { type ClusterPart, member, node, operation } from "./define.ts";
 import type { Op } from "./index.ts";
 import { restarted, resumed } from "./lasting.ts";

@@ -1,12 +1,12 @@
 // Bringing the user's own objects and data back through the Kubernetes API: as a copy beside the original, or from git.
 import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
-import { cnpgPlace } from "../cloudnative-pg.ts";
-import { databaseCheck } from "../database-check.ts";
-import { APPLIERS } from "../gitops.ts";
-import type { KubeSubject, KubeVerb, Permission } from "../permission.ts";
-import { execPermissions } from "../pod-output.ts";
-import { COMPARED_RESOURCES, COPY_MODES } from "../velero.ts";
+import { APPLIERS } from "../backup/gitops.ts";
+import { COMPARED_RESOURCES, COPY_MODES } from "../backup/velero.ts";
+import { cnpgPlace } from "../data/cloudnative-pg.ts";
+import { databaseCheck } from "../data/database-check.ts";
+import type { KubeSubject, KubeVerb, Permission } from "../kube/permission.ts";
+import { execPermissions } from "../kube/pod-output.ts";
 import { operation, tag } from "./define.ts";
 import { isLeft } from "./undone.ts";
 

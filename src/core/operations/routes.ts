@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
-import type { Act } from "../event.ts";
+import type { Act } from "../records/event.ts";
 import { node, operation, tag } from "./define.ts";
 import { isLeft } from "./undone.ts";
 

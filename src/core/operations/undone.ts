@@ -1,6 +1,6 @@
 // How an operation says what the cluster must look like after an undo that holds it.
 import type { Message } from "../../text/say.ts";
-import type { ClusterView } from "../view.ts";
+import type { ClusterView } from "../target/view.ts";
 
 /** Where a check looks, in the order in which problems are reported. */
 export const CHECKED_PLACES = ["member", "component", "api", "power", "machine", "etcd"] as const;

@@ -1,9 +1,9 @@
 // Upgrading Kubernetes with kubeadm, and rolling back.
 import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
-import { isComponentUp } from "../kube.ts";
-import { surroundingsSchema } from "../surroundings.ts";
-import { memberOf } from "../view.ts";
+import { isComponentUp } from "../kube/client.ts";
+import { surroundingsSchema } from "../target/surroundings.ts";
+import { memberOf } from "../target/view.ts";
 import { node, operation, tag } from "./define.ts";
 import type { Observed } from "./undone.ts";
 

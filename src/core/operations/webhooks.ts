@@ -1,7 +1,7 @@
 // Admission webhooks that fail closed.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { deadWebhookName, type FailClosed, WEBHOOK_CONFIGURATIONS } from "../webhooks.ts";
+import { deadWebhookName, type FailClosed, WEBHOOK_CONFIGURATIONS } from "../kube/webhooks.ts";
 import { operation, tag } from "./define.ts";
 import type { Op } from "./index.ts";
 import { isLeft } from "./undone.ts";

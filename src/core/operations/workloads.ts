@@ -1,7 +1,7 @@
 // Pods, and the workloads that own them.
 import { z } from "zod";
 import { counted, oneOrMany, say } from "../../text/say.ts";
-import { objectName, type Workload } from "../kube-objects.ts";
+import { objectName, type Workload } from "../kube/objects.ts";
 import { operation, tag } from "./define.ts";
 import { writerOf } from "./lasting.ts";
 import { isLeft } from "./undone.ts";

@@ -2,13 +2,13 @@ import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
-import { type FloodEvidence, floodEvidenceOf } from "../../core/flood.ts";
+import { type FloodEvidence, floodEvidenceOf } from "../../core/kube/flood.ts";
 import { MOST_CLIENTS } from "../../core/operations/flood.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /** Longest the clients may take to become as many as it takes: eight steps, each seen twice, and their rights. */

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { backupEvidence, comparisonSchema } from "../../core/backup-evidence.ts";
-import { backupSubject } from "../../core/backup-subject.ts";
+import { backupEvidence, comparisonSchema } from "../../core/backup/evidence.ts";
+import { backupSubject } from "../../core/backup/subject.ts";
+import { volumeAccess, volumePlace } from "../../core/data/volume-access.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { volumeAccess, volumePlace } from "../../core/volume-access.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { fetchField, givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";

@@ -1,11 +1,11 @@
 import type { LookContext, Proof } from "../../core/drill.ts";
 import { errorLine } from "../../core/errors.ts";
-import { kubeStatusOf } from "../../core/kube-status.ts";
-import { recorded } from "../../core/recorded.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { machinesOf } from "../shared/certified-node.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
 export type ExpirySeen = {

@@ -1,7 +1,7 @@
 import type { LookContext, Proof } from "../../core/drill.ts";
-import { componentOf } from "../../core/kube.ts";
-import { recorded } from "../../core/recorded.ts";
-import { memberOf, processIdentity } from "../../core/view.ts";
+import { componentOf } from "../../core/kube/client.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { memberOf, processIdentity } from "../../core/target/view.ts";
 import { joinTexts, some } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { machinesOf, type RenewalState } from "../shared/certified-node.ts";

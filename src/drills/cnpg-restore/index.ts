@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { CNPG_ADDRESS, cnpgPlace, findCnpgBackup } from "../../core/cloudnative-pg.ts";
-import { refuseWideServices } from "../../core/cnpg-copy.ts";
-import { databaseCheck } from "../../core/database-check.ts";
+import { refuseWideServices } from "../../core/backup/cnpg-copy.ts";
+import { CNPG_ADDRESS, cnpgPlace, findCnpgBackup } from "../../core/data/cloudnative-pg.ts";
+import { databaseCheck } from "../../core/data/database-check.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { proveBackup, verdictFields } from "../shared/backup.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 import { withinField } from "../shared/restored.ts";
 
 export const cnpgRestore = defineDrill({

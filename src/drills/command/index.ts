@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { commandExit } from "../../core/operations/hatches.ts";
-import { recorded } from "../../core/recorded.ts";
-import { inherited, inheritKubeconfig } from "../../core/surroundings.ts";
+import { commandExit } from "../../core/operations/custom.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { inherited, inheritKubeconfig } from "../../core/target/surroundings.ts";
 import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";

@@ -1,5 +1,5 @@
 // cluster-proportional-autoscaler, which kubespray, kOps, RKE2, GKE and AKS run for DNS, overwrites any other number of replicas, also 0.
-import { objectName, type Workload } from "../../core/kube-objects.ts";
+import { objectName, type Workload } from "../../core/kube/objects.ts";
 
 /** The name of the Deployment that this one scales; null for any other Deployment, and for one that is paused. */
 function autoscaledBy({ spec }: Workload): string | null {

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { STEP_LABEL } from "../../core/kube.ts";
-import { type EndpointSlice, isPodHealthy, objectName, type Pod, type Workload } from "../../core/kube-objects.ts";
+import { STEP_LABEL } from "../../core/kube/client.ts";
+import { type EndpointSlice, isPodHealthy, objectName, type Pod, type Workload } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 import { autoscalerWarnings } from "./autoscaler.ts";

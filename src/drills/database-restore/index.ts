@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { backupSubject } from "../../core/backup-subject.ts";
-import { databaseCheck } from "../../core/database-check.ts";
+import { parsePgBackRestPlace } from "../../core/backup/pgbackrest-address.ts";
+import { backupSubject } from "../../core/backup/subject.ts";
+import { databaseCheck } from "../../core/data/database-check.ts";
 import { defineDrill } from "../../core/drill.ts";
-import { parsePgBackRestPlace } from "../../core/pgbackrest-address.ts";
 import { fetchField, givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";
 import { withinField } from "../shared/restored.ts";
 

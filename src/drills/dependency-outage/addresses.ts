@@ -1,13 +1,13 @@
 // From the names in a playbook to the addresses that are cut.
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { EndpointSlice, KubeObject } from "../../core/kube-objects.ts";
-import type { Permission } from "../../core/permission.ts";
+import type { EndpointSlice, KubeObject } from "../../core/kube/objects.ts";
+import type { Permission } from "../../core/kube/permission.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { portOf } from "../../util/address.ts";
 import { inNetworks, isAddress, isNetwork } from "../../util/ip.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 import { machinesOf } from "../shared/nodes.ts";
 import { namesIn, type Params } from "./params.ts";
 

@@ -4,7 +4,7 @@ import { bound, kubernetes, plane, planOf, proofOf, why } from "../../../test/su
 import { lookAt } from "../../../test/support/memory-target.ts";
 import { loadRegistry } from "../../cli/registry.ts";
 import type { LookContext } from "../../core/drill.ts";
-import type { Pod } from "../../core/kube-objects.ts";
+import type { Pod } from "../../core/kube/objects.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { params } from "./params.ts";
 import { proveOutage } from "./prove.ts";

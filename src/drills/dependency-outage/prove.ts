@@ -1,8 +1,8 @@
 // The outage is proved from where its victims are: connections that worked before must now fail in the way that was asked for.
 import type { LookContext, Proof } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
-import { type Dialled, type Endpoint, NODE_NETWORK } from "../../core/traffic.ts";
+import { type Dialled, type Endpoint, NODE_NETWORK } from "../../core/kube/traffic.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
 import { distinct, some } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";

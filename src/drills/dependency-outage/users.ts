@@ -1,14 +1,14 @@
 // Who uses the dependency, for the plan. It names workloads and variables, never their values.
 import type { LookContext } from "../../core/drill.ts";
-import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube-objects.ts";
-import { ownerOf } from "../../core/pod-owner.ts";
-import { isOurs } from "../../core/run-namespace.ts";
-import type { NetworkInUse } from "../../core/traffic.ts";
+import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube/objects.ts";
+import { ownerOf } from "../../core/kube/pod-owner.ts";
+import { isOurs } from "../../core/kube/run-namespace.ts";
+import type { NetworkInUse } from "../../core/kube/traffic.ts";
 import { some } from "../../text/lists.ts";
 import { messageText } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { inNetworks } from "../../util/ip.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
+import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 import { machinesOf } from "../shared/nodes.ts";
 import type { Picked } from "./victims.ts";
 

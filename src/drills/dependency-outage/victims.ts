@@ -1,12 +1,12 @@
 // Who loses the dependency.
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { objectName, type Pod } from "../../core/kube-objects.ts";
-import { placeText } from "../../core/obstacles.ts";
-import { isOurs } from "../../core/run-namespace.ts";
-import type { NetworkInUse } from "../../core/traffic.ts";
+import { objectName, type Pod } from "../../core/kube/objects.ts";
+import { isOurs } from "../../core/kube/run-namespace.ts";
+import type { NetworkInUse } from "../../core/kube/traffic.ts";
+import { placeText } from "../../core/target/obstacles.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
+import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 import { machinesOf, pickNode, pickNodes, readyNodes } from "../shared/nodes.ts";
 import type { Params } from "./params.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { pickUp } from "../shared/pick.ts";

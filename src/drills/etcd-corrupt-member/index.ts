@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { corruptedMember, markerKey } from "../../core/corrupted-member.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
+import { corruptedMember, markerKey } from "../../core/etcd/corrupted-member.ts";
+import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { mendCorrupted } from "../../core/operations/data.ts";
-import { recorded } from "../../core/recorded.ts";
-import { memberOf, processIdentity } from "../../core/view.ts";
-import { refuseStrays } from "../../core/voters.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { memberOf, processIdentity } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";

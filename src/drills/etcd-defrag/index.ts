@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/recorded.ts";
-import { memberOf } from "../../core/view.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { memberOf } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";

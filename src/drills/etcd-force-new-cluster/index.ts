@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
+import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { recorded } from "../../core/recorded.ts";
-import { memberOf } from "../../core/view.ts";
-import { refuseStrays } from "../../core/voters.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { memberOf } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { serversWithout } from "../shared/component-view.ts";

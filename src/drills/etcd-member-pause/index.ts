@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/recorded.ts";
-import { memberOf, processIdentity } from "../../core/view.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { memberOf, processIdentity } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { prepareDown, waitFor } from "../shared/processes.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
-import { type ClusterView, type LinkView, memberOf } from "../../core/view.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import { type ClusterView, type LinkView, memberOf } from "../../core/target/view.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { serversWithout } from "../shared/component-view.ts";

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { refuseStrays } from "../../core/etcd/voters.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
-import { type ClusterView, databaseBytes, machineOfMember } from "../../core/view.ts";
-import { refuseStrays } from "../../core/voters.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import { type ClusterView, databaseBytes, machineOfMember } from "../../core/target/view.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
 import { serversWithout } from "../shared/component-view.ts";

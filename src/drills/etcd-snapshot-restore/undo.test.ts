@@ -8,14 +8,14 @@ import { leaderData } from "../../../test/support/fake-cluster.ts";
 import { lastingFaults } from "../../../test/support/lasting-faults.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { loadRegistry } from "../../cli/registry.ts";
-import { openIntents } from "../../core/open-intents.ts";
 import type { Op } from "../../core/operations/index.ts";
+import { openIntents } from "../../core/records/open-intents.ts";
+import { createJournal, readJournal } from "../../journal/journal.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
-import { createJournal, readJournal } from "../../runner/journal.ts";
 import { runMethod } from "../../runner/method.ts";
-import { makePlan } from "../../runner/plan.ts";
+import { makePlan } from "../../runner/plan/plan.ts";
 import type { StepContext } from "../../runner/step.ts";
-import { uncleanedIntents } from "../../runner/undo.ts";
+import { uncleanedIntents } from "../../runner/undo/undo.ts";
 import { monoMs } from "../../util/clock.ts";
 
 const signal = new AbortController().signal;

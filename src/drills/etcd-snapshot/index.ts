@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/recorded.ts";
-import { databaseBytes } from "../../core/view.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { databaseBytes } from "../../core/target/view.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import { pickOne } from "../shared/pick.ts";

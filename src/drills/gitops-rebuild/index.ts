@@ -1,15 +1,15 @@
 import { z } from "zod";
+import { type Applier, appliedName, appliedOutside, findAppliers } from "../../core/backup/gitops.ts";
+import { ignoreField } from "../../core/backup/restored.ts";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { type Applier, appliedName, appliedOutside, findAppliers } from "../../core/gitops.ts";
+import type { Permission } from "../../core/kube/permission.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import type { Permission } from "../../core/permission.ts";
-import { ignoreField } from "../../core/restored.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { acceptField, checkReach, REACH_PERMISSION } from "../shared/deletion-reach.ts";
-import { kubeOf } from "../shared/kube.ts";
-import { findDeletable } from "../shared/namespaces.ts";
+import { acceptField, checkReach, REACH_PERMISSION } from "../shared/kube/deletion-reach.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
+import { findDeletable } from "../shared/kube/namespaces.ts";
 import { namesIn, proveAllBack, withinField } from "../shared/restored.ts";
 import { refuseClosedWindows } from "./sync-windows.ts";
 

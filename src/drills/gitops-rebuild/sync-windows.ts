@@ -1,13 +1,14 @@
 // Argo CD's sync windows. A sync that one blocks stays pending, and fires when the window opens.
+
+import type { Applier, ApplierObject } from "../../core/backup/gitops.ts";
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { Applier, ApplierObject } from "../../core/gitops.ts";
-import type { KubeObject } from "../../core/kube-objects.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { nextRunMs } from "../../util/cron.ts";
 import { parseDuration } from "../../util/duration.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 
 const MINUTE_MS = 60_000;
 

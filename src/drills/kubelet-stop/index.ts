@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type LookContext, type Proof } from "../../core/drill.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
 import { type ComponentSeen, proveGone, seeComponents } from "../shared/components.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";

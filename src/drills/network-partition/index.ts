@@ -1,25 +1,25 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { isComponentUp } from "../../core/kube.ts";
-import { HIDDEN_CONTROL_PLANE } from "../../core/node-pods.ts";
+import { isComponentUp } from "../../core/kube/client.ts";
+import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
-import { machineOfMember, memberOf } from "../../core/view.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import { machineOfMember, memberOf } from "../../core/target/view.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { componentsOf, serversWithout } from "../shared/component-view.ts";
 import { waitReady } from "../shared/components.ts";
-import { PODS_ON_NODE } from "../shared/kube.ts";
+import { PODS_ON_NODE } from "../shared/kube/kube.ts";
+import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
+import { findWatchedNodes } from "../shared/kube/watched.ts";
 import { followWrongly, leaderlessWith } from "../shared/leaderless.ts";
 import { OPENED, type Opened } from "../shared/links.ts";
 import { machineOf, machinesOf, PICK_NODE, readyNodes } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
 import { isUp } from "../shared/pick.ts";
-import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/pod-cut.ts";
 import { leaderlessText, namesOf, waitFor } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
-import { findWatchedNodes } from "../shared/watched.ts";
 import { isCutWay, isDeaf, membersParted, PORT_NAMES, pickSides, resolvePorts, type Way, waysBetween } from "./sides.ts";
 
 type Seen = {

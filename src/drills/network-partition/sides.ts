@@ -1,8 +1,9 @@
 // Who is cut off from whom, and who of etcd is left without a quorum by it.
-import type { Pair } from "../../core/apart.ts";
+
 import { errorOf } from "../../core/errors.ts";
-import { HIDDEN_CONTROL_PLANE } from "../../core/node-pods.ts";
-import { type ClusterView, leadsOn, type MachineView, type MemberView, membersOn } from "../../core/view.ts";
+import type { Pair } from "../../core/etcd/partition.ts";
+import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
+import { type ClusterView, leadsOn, type MachineView, type MemberView, membersOn } from "../../core/target/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { hostOf, isLocalHost, portOf } from "../../util/address.ts";

@@ -1,10 +1,10 @@
 // Pods on a node, and pods elsewhere that reach them: what is tried before a drill and after it.
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { isPodHealthy, type Pod } from "../../core/kube-objects.ts";
-import { type ClusterView } from "../../core/view.ts";
+import { isPodHealthy, type Pod } from "../../core/kube/objects.ts";
+import { type ClusterView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { podsOn } from "../shared/kube.ts";
+import { podsOn } from "../shared/kube/kube.ts";
 import { canEnter, machinesOf, readyNodes } from "../shared/nodes.ts";
 
 type PodPlace = { readonly namespace: string; readonly pod: string };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Pod, PodDisruptionBudget } from "../../core/kube-objects.ts";
+import type { Pod, PodDisruptionBudget } from "../../core/kube/objects.ts";
 import { forecast } from "./budgets.ts";
 
 type Phase = "Pending" | "Running" | "Succeeded" | "Failed";

@@ -1,6 +1,6 @@
 // What a drain will meet of PodDisruptionBudgets, by the rules of the eviction API.
-import { allowedNow, goesUnhealthy, needsNoBudget, unhealthyCure } from "../../core/budget-rules.ts";
-import { objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../core/kube-objects.ts";
+import { allowedNow, goesUnhealthy, needsNoBudget, unhealthyCure } from "../../core/kube/budget-rules.ts";
+import { objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../core/kube/objects.ts";
 import { plural } from "../../text/count.ts";
 
 export type BudgetForecast = {

@@ -1,17 +1,17 @@
 // Which node is drained, and what of it would go.
 
-import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/drain-filter.ts";
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { RUN_LABEL } from "../../core/kube.ts";
-import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube-objects.ts";
-import { repellingTaints } from "../../core/obstacles.ts";
+import { RUN_LABEL } from "../../core/kube/client.ts";
+import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/kube/drain-filter.ts";
+import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube/objects.ts";
+import { repellingTaints } from "../../core/target/obstacles.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { daemonSetsThere, kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube.ts";
+import { daemonSetsThere, kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube/kube.ts";
+import { findWatchedNodes } from "../shared/kube/watched.ts";
 import { sample } from "../shared/sample.ts";
-import { findWatchedNodes } from "../shared/watched.ts";
 
 export interface Load {
   readonly evict: readonly Pod[];

@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { type DaemonSet, type Node, objectName, type Workload } from "../../core/kube-objects.ts";
+import { type DaemonSet, type Node, objectName, type Workload } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
-import type { StandsThere } from "../../core/stands-there.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import type { StandsThere } from "../../core/target/at-risk.ts";
 import { some } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
+import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { defineDrill, type LookContext, type StepPlan } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { type Node, OUT_OF_SERVICE, objectName, type Pod } from "../../core/kube-objects.ts";
+import { type Node, OUT_OF_SERVICE, objectName, type Pod } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS, PODS_ON_NODE, podsOn } from "../shared/kube.ts";
+import { kubeOf, LIST_WITHIN_MS, PODS_ON_NODE, podsOn } from "../shared/kube/kube.ts";
 import { ledgerNode, SEE_LEDGER_NODE } from "../shared/ledger-node.ts";
 import { machineOf, NODE_WORDS, PICK_NODE, pickNode, readyNodes, refuseSecondOff, standingOn, waitBack } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";

@@ -1,8 +1,8 @@
 // Losing workers by a cut: they run on and reach each other, but no other node and no API server.
 import type { StepPlan } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { HIDDEN_CONTROL_PLANE } from "../../core/node-pods.ts";
-import { type ClusterView, membersOn } from "../../core/view.ts";
+import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
+import { type ClusterView, membersOn } from "../../core/target/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { machineOf } from "../shared/nodes.ts";

@@ -1,13 +1,15 @@
 import { z } from "zod";
 import { defineDrill, type LookContext, type Proof, type StepPlan } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { Pod } from "../../core/kube-objects.ts";
+import type { Pod } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { type ComponentSeen, proveGone, proveStopped, seeComponents } from "../shared/components.ts";
-import { PODS_ON_NODE, podsOn } from "../shared/kube.ts";
+import { PODS_ON_NODE, podsOn } from "../shared/kube/kube.ts";
+import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
+import { podLosses } from "../shared/kube/pod-losses.ts";
 import { ledgerNode, SEE_LEDGER_NODE } from "../shared/ledger-node.ts";
 import {
   machineOf,
@@ -21,13 +23,11 @@ import {
   waitAllBack,
 } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
-import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/pod-cut.ts";
-import { podLosses } from "../shared/pod-losses.ts";
 import { provePower } from "../shared/power.ts";
 import { NOTICED_WITHIN_MS, type NodeSaid, proveUnheard, SEE_NODE, seeNode } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
+import { objectsThere, SEE_STANDS, standsOn } from "./at-risk.ts";
 import { planCut, prepareCut } from "./cut.ts";
-import { objectsThere, SEE_STANDS, standsOn } from "./stands.ts";
 import { toleratedFor } from "./tolerations.ts";
 
 type Seen = {

@@ -1,6 +1,6 @@
 // How long pods stay bound to a node that nobody hears of any more: what they say themselves counts, not the API server's default.
 
-import type { Pod, Toleration } from "../../core/kube-objects.ts";
+import type { Pod, Toleration } from "../../core/kube/objects.ts";
 import { groupBy } from "../../util/group-by.ts";
 
 const UNREACHABLE = "node.kubernetes.io/unreachable";

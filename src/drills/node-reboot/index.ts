@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
-import { isPodHealthy, objectName } from "../../core/kube-objects.ts";
+import { isPodHealthy, objectName } from "../../core/kube/objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { PODS_ON_NODE, podsOn } from "../shared/kube.ts";
+import { PODS_ON_NODE, podsOn } from "../shared/kube/kube.ts";
 import { machineOf, machinesOf, NODE_WORDS, PICK_NODE, pickNode, refuseSecondOff, standingOn, waitBack } from "../shared/nodes.ts";
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";

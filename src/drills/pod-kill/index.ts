@@ -1,16 +1,16 @@
 import { z } from "zod";
-import { isProbingPod } from "../../core/customers.ts";
-import { controllerOf } from "../../core/drain-filter.ts";
 import { defineDrill, type LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { isMirrorPod, objectName, type Pod } from "../../core/kube-objects.ts";
+import { controllerOf } from "../../core/kube/drain-filter.ts";
+import { isMirrorPod, objectName, type Pod } from "../../core/kube/objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/recorded.ts";
+import { isProbingPod } from "../../core/records/customers.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
+import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
+import { podLosses } from "../shared/kube/pod-losses.ts";
 import { own } from "../shared/own.ts";
-import { podLosses } from "../shared/pod-losses.ts";
 import { sample } from "../shared/sample.ts";
 import { unproved } from "../shared/unproved.ts";
 

@@ -1,10 +1,10 @@
 import { z } from "zod";
+import { databasePods } from "../../core/data/postgres-pods.ts";
 import { type BoundDrill, type Drill, defineDrill } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { execPermissions } from "../../core/pod-output.ts";
-import { databasePods } from "../../core/postgres-pods.ts";
-import { recorded } from "../../core/recorded.ts";
-import { CAPABILITIES } from "../../core/target.ts";
+import { execPermissions } from "../../core/kube/pod-output.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { CAPABILITIES } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { NOTICED_WITHIN_MS } from "../shared/silence.ts";
 import { findPrimary } from "./primary.ts";

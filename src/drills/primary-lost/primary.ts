@@ -1,12 +1,13 @@
 // Which pod is a database's primary.
+
+import { askServers, type DatabasePods, podsOf, primariesOf } from "../../core/data/postgres-pods.ts";
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { Pod } from "../../core/kube-objects.ts";
-import { placeText } from "../../core/obstacles.ts";
-import { askServers, type DatabasePods, podsOf, primariesOf } from "../../core/postgres-pods.ts";
+import type { Pod } from "../../core/kube/objects.ts";
+import { placeText } from "../../core/target/obstacles.ts";
 import { some } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 
 /** CloudNativePG; Patroni, and Zalando's operator; Percona's and Crunchy's for PostgreSQL; Percona's for MySQL. Patroni said master up to version 3. */
 const PRIMARY_LABELS = [

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { componentOf } from "../../core/kube.ts";
+import { componentOf } from "../../core/kube/client.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { type ClusterView, leadsOn, membersOn, processIdentity } from "../../core/view.ts";
+import { type ClusterView, leadsOn, membersOn, processIdentity } from "../../core/target/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { serversWithout, stoppedAlong } from "../shared/component-view.ts";

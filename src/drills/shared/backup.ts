@@ -1,9 +1,9 @@
 // The parameters and the proof that all rehearsals of a backup share.
 import { z } from "zod";
-import { readInspection } from "../../core/backup-inspection.ts";
-import { blockingAnswers, judgeBackup } from "../../core/backup-verdict.ts";
+import { readInspection } from "../../core/backup/inspection.ts";
+import { blockingAnswers, judgeBackup } from "../../core/backup/verdict.ts";
 import type { BackupHistory, Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";

@@ -3,8 +3,8 @@
 import { z } from "zod";
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { MachineReader } from "../../core/target.ts";
-import { type ClusterView, leadsOn, membersOn } from "../../core/view.ts";
+import type { MachineReader } from "../../core/target/target.ts";
+import { type ClusterView, leadsOn, membersOn } from "../../core/target/view.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";

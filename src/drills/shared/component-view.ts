@@ -1,6 +1,6 @@
 // What of the Kubernetes layer a view shows.
-import type { KubeComponentView, KubeRole } from "../../core/kube.ts";
-import { type ClusterView, machineOfMember } from "../../core/view.ts";
+import type { KubeComponentView, KubeRole } from "../../core/kube/client.ts";
+import { type ClusterView, machineOfMember } from "../../core/target/view.ts";
 
 /** Processes of one role, in name order as the target gives them. */
 export function componentsOf(view: ClusterView, role: KubeRole): readonly KubeComponentView[] {

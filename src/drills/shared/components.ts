@@ -1,11 +1,11 @@
 // What the drills on processes of the Kubernetes layer have in common.
 import type { LookContext, Proof } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { componentOf, type KubeComponentView } from "../../core/kube.ts";
+import { componentOf, type KubeComponentView } from "../../core/kube/client.ts";
+import { quorumOf } from "../../core/kube/selector.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { recorded } from "../../core/recorded.ts";
-import { quorumOf } from "../../core/selector.ts";
-import { type ClusterView, processIdentity } from "../../core/view.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { type ClusterView, processIdentity } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { componentsOf, runs } from "./component-view.ts";

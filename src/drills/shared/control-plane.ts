@@ -1,6 +1,6 @@
 // The control plane above etcd, for procedures that change etcd's data under it: what to stop first and start last.
 import type { Op } from "../../core/operations/index.ts";
-import type { ClusterView } from "../../core/view.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import { componentsOf, runs, stoppedWithMembers } from "./component-view.ts";
 import { waitReady } from "./components.ts";
 import { namesOf } from "./processes.ts";

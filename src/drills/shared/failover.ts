@@ -3,9 +3,9 @@
 import { z } from "zod";
 import { type Drill, defineDrill, type LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { LeaseView } from "../../core/kube.ts";
-import { recorded } from "../../core/recorded.ts";
-import type { ClusterView } from "../../core/view.ts";
+import type { LeaseView } from "../../core/kube/client.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { componentsOf, runs } from "./component-view.ts";
 import { type ComponentSeen, proveGone, seeComponents } from "./components.ts";

@@ -1,4 +1,4 @@
-import type { EtcdReader } from "../../core/target.ts";
+import type { EtcdReader } from "../../core/target/target.ts";
 
 export type Hashes = {
   readonly revision: number;

@@ -1,4 +1,4 @@
-import type { ClusterView } from "../../core/view.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 
 /** The names with the leader's at the end: what blocks a member for a moment should move leadership at most once. */
 export function leaderLast(view: ClusterView, names: readonly string[]): readonly string[] {

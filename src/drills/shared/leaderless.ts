@@ -1,8 +1,8 @@
 // Who of etcd is without service when some members no longer reach each other.
-import { areApart, type Pair } from "../../core/apart.ts";
-import { quorumOf } from "../../core/selector.ts";
-import type { ClusterView, MemberView } from "../../core/view.ts";
-import { electorateOf } from "../../core/voters.ts";
+import { areApart, type Pair } from "../../core/etcd/partition.ts";
+import { electorateOf } from "../../core/etcd/voters.ts";
+import { quorumOf } from "../../core/kube/selector.ts";
+import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { isUp } from "./pick.ts";
 
 type Leaderless = {

@@ -1,10 +1,10 @@
-import { canaryNamespace } from "../../core/canaries.ts";
+import { LEDGER_POD } from "../../core/data/volume-ledger.ts";
 import type { LookContext } from "../../core/drill.ts";
-import type { Pod } from "../../core/kube-objects.ts";
-import { CANARY_NAMESPACE, type Permission } from "../../core/permission.ts";
-import { LEDGER_POD } from "../../core/volume-ledger.ts";
+import { canaryNamespace } from "../../core/kube/canaries.ts";
+import type { Pod } from "../../core/kube/objects.ts";
+import { CANARY_NAMESPACE, type Permission } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "./kube.ts";
+import { kubeOf } from "./kube/kube.ts";
 
 export const SEE_LEDGER_NODE: Permission = {
   verbs: ["get"],

@@ -2,7 +2,7 @@
 
 import { errorOf } from "../../core/errors.ts";
 import type { LinkState } from "../../core/operations/network.ts";
-import type { ClusterView, LinkView } from "../../core/view.ts";
+import type { ClusterView, LinkView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { pickUp } from "./pick.ts";
 import { namesOf } from "./processes.ts";

@@ -2,21 +2,21 @@
 
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { componentOf, isComponentUp, KUBE_ROLES, type KubeComponentView } from "../../core/kube.ts";
-import { isNodeReady, type Node } from "../../core/kube-objects.ts";
+import { componentOf, isComponentUp, KUBE_ROLES, type KubeComponentView } from "../../core/kube/client.ts";
+import { isNodeReady, type Node } from "../../core/kube/objects.ts";
+import type { Permission } from "../../core/kube/permission.ts";
 import type { Op } from "../../core/operations/index.ts";
-import type { Permission } from "../../core/permission.ts";
-import type { MachineReader } from "../../core/target.ts";
-import { type ClusterView, leadsOn, type MachineView, membersOn } from "../../core/view.ts";
+import type { MachineReader } from "../../core/target/target.ts";
+import { type ClusterView, leadsOn, type MachineView, membersOn } from "../../core/target/view.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { componentsOf, runs } from "./component-view.ts";
 import { waitReady } from "./components.ts";
-import { kubeOf, LIST_WITHIN_MS } from "./kube.ts";
+import { kubeOf, LIST_WITHIN_MS } from "./kube/kube.ts";
+import { findWatchedNodes } from "./kube/watched.ts";
 import { isUp } from "./pick.ts";
 import { waitFor } from "./processes.ts";
 import { sample } from "./sample.ts";
-import { findWatchedNodes } from "./watched.ts";
 
 /** What `node:` may be, for a parameter's description. */
 export const NODE_WORDS = "one (a worker where there is one, preferably with watched pods), one-control-plane, etcd-leader, or a name";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ClusterView, MemberView } from "../../core/view.ts";
+import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { seeded } from "../../util/random.ts";
 import { pickOne, pickUp, spareVoters } from "./pick.ts";
 

@@ -1,10 +1,10 @@
 // Victims are picked among members that are up: one that is already down stays down, and counts against quorum.
 
 import { errorOf } from "../../core/errors.ts";
-import { inOne } from "../../core/recorded.ts";
-import { isRole, pickMembers, quorumOf } from "../../core/selector.ts";
-import type { ClusterView, MemberView } from "../../core/view.ts";
-import { electorateOf, missingVotes } from "../../core/voters.ts";
+import { electorateOf, missingVotes } from "../../core/etcd/voters.ts";
+import { isRole, pickMembers, quorumOf } from "../../core/kube/selector.ts";
+import { inOne } from "../../core/records/recorded.ts";
+import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 
 /** Runs and is not paused; whether it answers is another question. */

@@ -1,6 +1,6 @@
 import type { Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/recorded.ts";
-import { POWER_TEXT } from "../../core/view.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { POWER_TEXT } from "../../core/target/view.ts";
 import { say, type Text } from "../../text/say.ts";
 import { unproved } from "./unproved.ts";
 

@@ -1,7 +1,7 @@
 // Procedures that take the whole cluster apart put back what was there: data, and who ran, and who was paused.
 import type { StepPlan } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
-import type { ClusterView } from "../../core/view.ts";
+import type { ClusterView } from "../../core/target/view.ts";
 import { type ControlPlane, controlPlaneOf, pauseAgain, startControlPlane, stopControlPlane } from "./control-plane.ts";
 import { isUp } from "./pick.ts";
 import { waitFor } from "./processes.ts";

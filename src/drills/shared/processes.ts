@@ -2,8 +2,8 @@
 
 import type { LookContext, Proof } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
-import { type ClusterView, memberOf, processIdentity } from "../../core/view.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import { type ClusterView, memberOf, processIdentity } from "../../core/target/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { serversWithout, stoppedWithMembers } from "./component-view.ts";

@@ -1,9 +1,9 @@
 // What the drills that bring the user's own data back have in common.
 import type { z } from "zod";
+import { restoredEvidence, restoredText, thingsThatAre } from "../../core/backup/restored.ts";
 import type { Proof } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { recorded } from "../../core/recorded.ts";
-import { restoredEvidence, restoredText, thingsThatAre } from "../../core/restored.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";

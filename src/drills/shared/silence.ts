@@ -1,11 +1,11 @@
 // What the cluster says of a node that it no longer hears of.
 
 import type { LookContext, Proof } from "../../core/drill.ts";
-import { conditionOf, type Node } from "../../core/kube-objects.ts";
-import type { Permission } from "../../core/permission.ts";
-import { recorded } from "../../core/recorded.ts";
+import { conditionOf, type Node } from "../../core/kube/objects.ts";
+import type { Permission } from "../../core/kube/permission.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "./kube.ts";
+import { kubeOf } from "./kube/kube.ts";
 import { unproved } from "./unproved.ts";
 
 export type NodeSaid = { readonly ready: string; readonly taints: readonly string[] };

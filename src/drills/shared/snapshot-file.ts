@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { formatAge } from "../../core/backup-age.ts";
+import { formatAge } from "../../core/backup/age.ts";
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { snapshotSources } from "../../core/fields.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
-import type { BackupDate } from "../../core/target.ts";
+import type { BackupDate } from "../../core/target/target.ts";
 import { messageText, say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 

@@ -1,5 +1,5 @@
 import type { Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import type { Message } from "../../text/say.ts";
 
 /** It is not shown that the fault is in. */

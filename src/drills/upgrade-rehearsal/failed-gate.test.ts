@@ -8,15 +8,15 @@ import { type MemoryTarget, memoryTarget } from "../../../test/support/memory-ta
 import { runStarted } from "../../../test/support/synthetic-run.ts";
 import { loadRegistry } from "../../cli/registry.ts";
 import { exitCode } from "../../core/outcome.ts";
-import type { Target } from "../../core/target.ts";
-import { judge } from "../../measure/fold.ts";
+import type { Target } from "../../core/target/target.ts";
+import { createJournal, readJournal } from "../../journal/journal.ts";
+import { judge } from "../../measure/fold/fold.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { noteEarlyEnd } from "../../runner/end-early.ts";
-import { createJournal, readJournal } from "../../runner/journal.ts";
 import { runMethod } from "../../runner/method.ts";
-import { makePlan } from "../../runner/plan.ts";
+import { makePlan } from "../../runner/plan/plan.ts";
 import type { StepContext } from "../../runner/step.ts";
-import { undoStep } from "../../runner/undo.ts";
+import { undoStep } from "../../runner/undo/undo.ts";
 import { monoMs } from "../../util/clock.ts";
 
 const signal = new AbortController().signal;

@@ -1,8 +1,8 @@
 import type { LookContext } from "../../core/drill.ts";
-import { isNodeReady, type Node } from "../../core/kube-objects.ts";
+import { isNodeReady, type Node } from "../../core/kube/objects.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { componentsOf } from "../shared/component-view.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube.ts";
+import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 
 export type UpgradeSeen = {
   readonly nodes: { readonly [name: string]: { readonly kubelet: string | null; readonly ready: boolean; readonly cordoned: boolean } };

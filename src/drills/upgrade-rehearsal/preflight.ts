@@ -2,8 +2,8 @@
 
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { type ClusterView, leadsOn } from "../../core/view.ts";
-import { strayText } from "../../core/voters.ts";
+import { strayText } from "../../core/etcd/voters.ts";
+import { type ClusterView, leadsOn } from "../../core/target/view.ts";
 import { joinTexts, some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isUp } from "../shared/pick.ts";

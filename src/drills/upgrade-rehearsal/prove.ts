@@ -1,5 +1,5 @@
 import type { Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/recorded.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { joinTexts, some } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";

@@ -1,13 +1,13 @@
 import { z } from "zod";
-import { backupSubject } from "../../core/backup-subject.ts";
+import { backupSubject } from "../../core/backup/subject.ts";
+import { COPY_MODES, findVeleroBackup, VELERO_ADDRESS } from "../../core/backup/velero.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { NODE_POD_DEFAULTS } from "../../core/node-pods.ts";
+import { NODE_POD_DEFAULTS } from "../../core/kube/node-pods.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { COPY_MODES, findVeleroBackup, VELERO_ADDRESS } from "../../core/velero.ts";
 import { say } from "../../text/say.ts";
 import { givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 import { namesIn, withinField } from "../shared/restored.ts";
 
 /** For proving the fence, fetching Velero's lists, and ending a restore that is late. */

@@ -1,11 +1,12 @@
 // A pod that is asked for and never made: a dry run passes the same webhooks as a real one.
-import { canaryMeta, canaryPodSpec } from "../../core/canaries.ts";
+
 import type { LookContext, Proof } from "../../core/drill.ts";
-import type { KubeObject } from "../../core/kube-objects.ts";
-import { kubeStatusOf } from "../../core/kube-status.ts";
-import { recorded } from "../../core/recorded.ts";
+import { canaryMeta, canaryPodSpec } from "../../core/kube/canaries.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
 export type Attempt = {

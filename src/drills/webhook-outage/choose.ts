@@ -2,11 +2,11 @@
 
 import type { LookContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
-import { STEP_LABEL } from "../../core/kube.ts";
-import type { Workload } from "../../core/kube-objects.ts";
-import { type FailClosed, failClosedWithout } from "../../core/webhooks.ts";
+import { STEP_LABEL } from "../../core/kube/client.ts";
+import type { Workload } from "../../core/kube/objects.ts";
+import { type FailClosed, failClosedWithout } from "../../core/kube/webhooks.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube.ts";
+import { kubeOf } from "../shared/kube/kube.ts";
 
 export type WebhookState = {
   readonly tag: string;

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import type { Permission } from "../../core/kube/permission.ts";
+import { DEAD_WEBHOOK, WEBHOOK_CONFIGURATIONS } from "../../core/kube/webhooks.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { throughWebhooks } from "../../core/operations/webhooks.ts";
-import type { Permission } from "../../core/permission.ts";
-import { DEAD_WEBHOOK, WEBHOOK_CONFIGURATIONS } from "../../core/webhooks.ts";
 import { say } from "../../text/say.ts";
 import { own } from "../shared/own.ts";
 import { type Attempt, attemptPod, proveRefused } from "./attempt.ts";

@@ -1,13 +1,13 @@
 // An approval as a file: what was approved, and the approver's signature over exactly that. docs/approvals.md checks one without Firedrill.
 import { readFileSync, statSync } from "node:fs";
 import { z } from "zod";
-import type { ApprovedPlan } from "../../core/approval.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { ApprovedPlan } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
-import { decodeText } from "../../util/decode-text.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { decodeText } from "../../util/files/decode-text.ts";
+import { systemCode } from "../../util/files/write-error.ts";
 import { parseJson, stableStringify } from "../../util/json.ts";
-import { systemCode } from "../../util/write-error.ts";
 
 export interface SignedPlan {
   readonly approved: ApprovedPlan;

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
-import { runTool } from "../../targets/tools/exec.ts";
+import { runTool } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 
 export const SSH_KEY_VARIABLE = "FIREDRILL_SSH_KEY";

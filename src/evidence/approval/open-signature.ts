@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { errorOf, errorText } from "../../core/errors.ts";
-import { runTool, type ToolResult } from "../../targets/tools/exec.ts";
+import { runTool, type ToolResult } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
-import { savedBytes } from "../../util/decode-text.ts";
+import { savedBytes } from "../../util/files/decode-text.ts";
 
 /** Approving, and running what somebody else approved: an allowed signers file may give a key one of them (`namespaces=`). */
 export const NAMESPACES = { approver: "firedrill", operator: "firedrill-run" } as const;

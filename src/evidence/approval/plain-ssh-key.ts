@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { savedBytes } from "../../util/decode-text.ts";
+import { savedBytes } from "../../util/files/decode-text.ts";
 import type { SshKey } from "./find-ssh-key.ts";
 
 const MAX_KEY_BYTES = 65_536;

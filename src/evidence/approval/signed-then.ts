@@ -1,9 +1,9 @@
 // Whose signatures a run's approval has, for somebody who checks it later: by their own allowed signers, as of when the run used it.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { KnownSigner } from "../../core/approval.ts";
 import { FiredrillError } from "../../core/errors.ts";
-import { readJournal } from "../../runner/journal.ts";
+import type { KnownSigner } from "../../core/records/approval.ts";
+import { readJournal } from "../../journal/journal.ts";
 import { signedText, usedApprovalSchema } from "./approval-file.ts";
 import { NAMESPACES, openSignature, type SignerRole } from "./open-signature.ts";
 

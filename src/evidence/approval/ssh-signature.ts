@@ -1,9 +1,9 @@
 // Signatures with people's own SSH keys, by ssh-keygen: it also asks the agent, hardware keys and the terminal for a passphrase.
 import { existsSync } from "node:fs";
-import type { Approvers, KnownSigner, SignatureProblem } from "../../core/approval.ts";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
-import { inOne } from "../../core/recorded.ts";
-import { runTool, type ToolResult } from "../../targets/tools/exec.ts";
+import type { Approvers, KnownSigner, SignatureProblem } from "../../core/records/approval.ts";
+import { inOne } from "../../core/records/recorded.ts";
+import { runTool, type ToolResult } from "../../system/exec.ts";
 import { type Message, say } from "../../text/say.ts";
 import { NAMESPACES, openSignature, type SignerRole } from "./open-signature.ts";
 import { plainSshKey } from "./plain-ssh-key.ts";

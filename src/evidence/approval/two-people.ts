@@ -1,6 +1,7 @@
 // Both signatures of an approved run: the approver's, given beforehand, and the operator's, given when it starts. Both are over the same text.
-import type { Approval, ApprovedPlan, Approvers, SignatureProblem } from "../../core/approval.ts";
+
 import { errorLine, FiredrillError } from "../../core/errors.ts";
+import type { Approval, ApprovedPlan, Approvers, SignatureProblem } from "../../core/records/approval.ts";
 import { type SignedPlan, signedText } from "./approval-file.ts";
 import { findSshKey, type SshKeyRequest } from "./find-ssh-key.ts";
 import type { SignerRole } from "./open-signature.ts";

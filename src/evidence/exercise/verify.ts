@@ -2,21 +2,21 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { errorWhat } from "../../core/errors.ts";
-import { type ExerciseEvents, progressOf } from "../../core/exercise.ts";
+import { type ExerciseEvents, progressOf } from "../../core/records/exercise.ts";
+import { readExercise } from "../../journal/exercise-journal.ts";
 import type { Runs } from "../../measure/exercise/fold.ts";
-import { readExercise } from "../../runner/exercise/journal.ts";
 import { digestsOf, exerciseDigest } from "../../runner/exercise/rule.ts";
 import { distinct } from "../../text/lists.ts";
 import { counted, ENGLISH, say, type Text } from "../../text/say.ts";
 import { version } from "../../util/version.ts";
-import type { Check, Checked } from "../check.ts";
 import type { KnownKey } from "../known-keys.ts";
-import { NOT_REVIEWED, verifyReview } from "../review-verify.ts";
+import { NOT_REVIEWED, verifyReview } from "../review/verify.ts";
 import { exerciseStatement, resultOf } from "../statement.ts";
-import { LIMITS, type VerifyResult } from "../verify.ts";
-import { checkFiles, checkRebuilt } from "../verify-files.ts";
-import { withLineEnds } from "../verify-folder.ts";
-import { checkSignatures } from "../verify-signatures.ts";
+import type { Check, Checked } from "../verify/check.ts";
+import { checkFiles, checkRebuilt } from "../verify/files.ts";
+import { withLineEnds } from "../verify/folder.ts";
+import { checkSignatures } from "../verify/signatures.ts";
+import { LIMITS, type VerifyResult } from "../verify/verify.ts";
 import { exerciseFiles, exerciseReader, runBeside } from "./files.ts";
 
 /** The folders of an exercise's runs; none where its journal is damaged. */

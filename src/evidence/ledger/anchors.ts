@@ -4,8 +4,8 @@
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { hasCrlf, withLf } from "../../core/line-ends.ts";
-import { markOf } from "../../core/redaction-mark.ts";
-import type { LedgerEntry } from "../../runner/ledger-chain.ts";
+import { markOf } from "../../core/records/redaction-mark.ts";
+import type { LedgerEntry } from "../../journal/ledger-chain.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { groupBy } from "../../util/group-by.ts";

@@ -2,9 +2,9 @@
 
 import { basename } from "node:path";
 import { CRLF_PROBLEM } from "../../core/line-ends.ts";
-import type { LedgerChecked } from "../../report/ledger-text.ts";
+import type { LedgerChecked } from "../../report/history/ledger-text.ts";
 import { counted, type Message, say } from "../../text/say.ts";
-import { notShown } from "../verify-ledger.ts";
+import { notShown } from "../verify/ledger.ts";
 import { checkAgainstRuns, readAnchors } from "./anchors.ts";
 import { isRedactedLedger, type LedgerRead, readLedgerFile } from "./read.ts";
 

@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { errorText, FiredrillError } from "../../core/errors.ts";
 import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
-import { ledgerFile } from "../../runner/ledger.ts";
+import { ledgerFile } from "../../journal/ledger.ts";
 import { type Message, say } from "../../text/say.ts";
-import { isFolder } from "../../util/is-folder.ts";
+import { isFolder } from "../../util/files/is-folder.ts";
 import { type LedgerText, mergeLedgers } from "./merge.ts";
 
 export const LEDGERS_FOLDER = "ledgers";

@@ -2,8 +2,8 @@
 // so that every source's own chain can still be followed. The same sources give the same bytes, in whatever order they come.
 
 import { errorOf } from "../../core/errors.ts";
-import { CHAIN_START } from "../../runner/journal.ts";
-import { type Chain, followChain, isMerged, type Linked, lineMark, type ReadLine, readChain } from "../../runner/ledger-chain.ts";
+import { CHAIN_START } from "../../journal/journal.ts";
+import { type Chain, followChain, isMerged, type Linked, lineMark, type ReadLine, readChain } from "../../journal/ledger-chain.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { groupBy } from "../../util/group-by.ts";

@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
-import { ledgerFile } from "../../runner/ledger.ts";
-import { isMerged, type LedgerEntry, type ReadLine, readChain } from "../../runner/ledger-chain.ts";
+import { ledgerFile } from "../../journal/ledger.ts";
+import { isMerged, type LedgerEntry, type ReadLine, readChain } from "../../journal/ledger-chain.ts";
 import { type Message, messageText } from "../../text/say.ts";
-import { isFolder } from "../../util/is-folder.ts";
+import { isFolder } from "../../util/files/is-folder.ts";
 import { downloadedLedgers, LEDGERS_FOLDER, mergeDownloaded } from "./downloaded.ts";
 import { readMerged } from "./merge.ts";
 

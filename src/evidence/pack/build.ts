@@ -1,14 +1,14 @@
 // Fills a folder with what an auditor asks for. The folder is a reports folder itself: its index and its ledger lie where they always do.
 import { existsSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { RunRecord } from "../../core/record.ts";
-import { clausesJson, clausesModel } from "../../report/clauses/model.ts";
-import { renderClauses } from "../../report/clauses/page.ts";
-import { controlsHtml, controlsMarkdown } from "../../report/controls-page.ts";
-import type { KnownDrill } from "../../report/coverage.ts";
-import { type OscalRun, renderOscal } from "../../report/oscal.ts";
-import { isWithin, type Period } from "../../report/quarter.ts";
-import { ledgerFile } from "../../runner/ledger.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { ledgerFile } from "../../journal/ledger.ts";
+import { clausesJson, clausesModel } from "../../report/controls/clauses/model.ts";
+import { renderClauses } from "../../report/controls/clauses/page.ts";
+import type { KnownDrill } from "../../report/controls/coverage.ts";
+import { type OscalRun, renderOscal } from "../../report/controls/oscal.ts";
+import { controlsHtml, controlsMarkdown } from "../../report/controls/page.ts";
+import { isWithin, type Period } from "../../report/history/quarter.ts";
 import { isMessage, type Message, say, type Text } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { runFoldersOf, verifyExercise } from "../exercise/verify.ts";
@@ -18,8 +18,8 @@ import { collectNames, type Redaction, redactLedger, redactRun } from "../redact
 import { recordOf } from "../reports.ts";
 import { buildIndex, writeIndex } from "../reports-index.ts";
 import { digestFile, SUMS_FILE, sha256Sums } from "../sums.ts";
-import type { VerifyResult } from "../verify.ts";
-import { verifyFolder } from "../verify-folder.ts";
+import { verifyFolder } from "../verify/folder.ts";
+import type { VerifyResult } from "../verify/verify.ts";
 import { copyFiles } from "./files.ts";
 import { packReadme } from "./readme.ts";
 import type { SelectedRun, Selection } from "./select.ts";

@@ -1,6 +1,6 @@
 // The first page of a pack: what lies where, and how to check it without us.
 
-import { escapeMarkdown } from "../../report/escape.ts";
+import { escapeMarkdown } from "../../report/html/escape.ts";
 import { plural } from "../../text/count.ts";
 import { messageText, type Text } from "../../text/say.ts";
 

@@ -2,11 +2,11 @@
 import { closeSync, existsSync, openSync, readdirSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
-import { quarterOf } from "../../report/index-due.ts";
-import { isWithin, type Period } from "../../report/quarter.ts";
-import { EXERCISE_JOURNAL, exercisesIn } from "../../runner/exercise/journal.ts";
+import { EXERCISE_JOURNAL, exercisesIn } from "../../journal/exercise-journal.ts";
+import { quarterOf } from "../../report/history/due.ts";
+import { isWithin, type Period } from "../../report/history/quarter.ts";
 import { say } from "../../text/say.ts";
-import { isFolder } from "../../util/is-folder.ts";
+import { isFolder } from "../../util/files/is-folder.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { runFoldersOf } from "../exercise/verify.ts";
 

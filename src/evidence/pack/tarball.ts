@@ -1,6 +1,6 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
-import { createTarball } from "../../targets/tools/tar.ts";
+import { createTarball } from "../../system/tar.ts";
 import { filesBelow } from "./files.ts";
 
 /**

@@ -1,5 +1,5 @@
 // What verifying gave when a pack was made, for programs and for people.
-import { clip, oneLine } from "../../report/escape.ts";
+import { clip, oneLine } from "../../report/html/escape.ts";
 import { plural } from "../../text/count.ts";
 import { messageJson, messageText } from "../../text/say.ts";
 import { version } from "../../util/version.ts";

@@ -2,13 +2,13 @@
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { errorOf } from "../../core/errors.ts";
-import type { KnownDrill } from "../../report/coverage.ts";
-import { lastDayOf, type Period } from "../../report/quarter.ts";
+import type { KnownDrill } from "../../report/controls/coverage.ts";
+import { lastDayOf, type Period } from "../../report/history/quarter.ts";
 import { messageText, say } from "../../text/say.ts";
-import { fsyncFolder } from "../../util/atomic-file.ts";
 import { wallNow } from "../../util/clock.ts";
-import { makeFolder } from "../../util/make-folder.ts";
-import { systemCode, writeHint } from "../../util/write-error.ts";
+import { fsyncFolder } from "../../util/files/atomic-file.ts";
+import { makeFolder } from "../../util/files/make-folder.ts";
+import { systemCode, writeHint } from "../../util/files/write-error.ts";
 import type { KnownKey } from "../known-keys.ts";
 import type { RedactField } from "../redact/rules.ts";
 import { secretIn, writeSalts } from "../redact/salts.ts";

@@ -1,6 +1,6 @@
 // A redacted copy of a chained file (a journal or the ledger). What is not touched stays byte for byte; a line that is touched says so, and states the
 // digest of the line it stands for, so that the chain can still be followed. docs/evidence.md has the design and its limits.
-import type { RedactionMark } from "../../core/redaction-mark.ts";
+import type { RedactionMark } from "../../core/records/redaction-mark.ts";
 import { sha256 } from "../../util/digest.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 

@@ -1,6 +1,6 @@
 // Reading a redacted journal: line by line against the list of the original lines' digests, which the run's signed SHA256SUMS covers.
-import type { RunEvent } from "../../core/event.ts";
-import { isMarked, markOf } from "../../core/redaction-mark.ts";
+import type { RunEvent } from "../../core/records/event.ts";
+import { isMarked, markOf } from "../../core/records/redaction-mark.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { isObject, parseJson } from "../../util/json.ts";

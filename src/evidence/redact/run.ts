@@ -1,8 +1,8 @@
 // A redacted copy of a run's folder, and of the ledger. The design, and what it cannot do: docs/evidence.md.
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { readJournal } from "../../runner/journal.ts";
-import type { LedgerEntry } from "../../runner/ledger-chain.ts";
+import { readJournal } from "../../journal/journal.ts";
+import type { LedgerEntry } from "../../journal/ledger-chain.ts";
 import { version } from "../../util/version.ts";
 import { DIGESTS_FILE, REDACTION_FILE, writeReports } from "../reports.ts";
 import { SUMS_FILE, SUMS_SIGNATURE_FILE, sha256Sums } from "../sums.ts";

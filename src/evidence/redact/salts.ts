@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
-import { savedText } from "../../util/decode-text.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { savedText } from "../../util/files/decode-text.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { randomHex } from "../../util/random.ts";
 import type { Disclosure } from "./tokens.ts";

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { counted, type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { version } from "../../util/version.ts";
-import type { Check, Checked } from "../check.ts";
 import { judgeKey, type KnownKey } from "../known-keys.ts";
 import { DIGESTS_FILE, derivedFiles, REDACTION_FILE } from "../reports.ts";
 import { parseSums } from "../sums.ts";
-import { LIMITS, type VerifyResult } from "../verify.ts";
-import { checkFiles, checkRebuilt } from "../verify-files.ts";
-import { checkLedger, type LedgerView, notShown } from "../verify-ledger.ts";
+import type { Check, Checked } from "../verify/check.ts";
+import { checkFiles, checkRebuilt } from "../verify/files.ts";
+import { checkLedger, type LedgerView, notShown } from "../verify/ledger.ts";
+import { LIMITS, type VerifyResult } from "../verify/verify.ts";
 import { parseDigests, type RedactedJournal, readRedactedJournal } from "./read.ts";
 import { ORIGINAL_SIGNATURE, ORIGINAL_SUMS } from "./run.ts";
 

@@ -1,13 +1,13 @@
 // What a run's journal says about its runner's death: the last sign of life, and how long each fault stayed in place.
 
-import type { RunEvent } from "../../core/event.ts";
-import { openIntents } from "../../core/open-intents.ts";
+import type { RunEvent } from "../../core/records/event.ts";
+import { openIntents } from "../../core/records/open-intents.ts";
 import { known } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { undoneByTimerAt } from "../fired-timer.ts";
-import { changesCluster } from "../fold-steps.ts";
+import { undoneByTimerAt } from "../fold/fired-timer.ts";
+import { changesCluster } from "../fold/steps.ts";
 
 export interface OrphanedFault {
   /** Its step, with the victims. */

@@ -1,10 +1,10 @@
 // An exercise's journal and the records of its runs, folded to one record. A drill that did not run is never a pass.
-import { lostWrites } from "../../core/data-ledger.ts";
+import { lostWrites } from "../../core/data/data-ledger.ts";
 import { isExampleSource } from "../../core/example-source.ts";
-import { type DrillProgress, type ExerciseEvents, lastStep, type PauseCause, progressOf } from "../../core/exercise.ts";
-import type { DrillRecord, FoldedExercise } from "../../core/exercise-record.ts";
 import { exitCode, type Outcome } from "../../core/outcome.ts";
-import type { RunRecord } from "../../core/record.ts";
+import { type DrillProgress, type ExerciseEvents, lastStep, type PauseCause, progressOf } from "../../core/records/exercise.ts";
+import type { DrillRecord, FoldedExercise } from "../../core/records/exercise-record.ts";
+import type { RunRecord } from "../../core/records/record.ts";
 import { known, sentence } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";

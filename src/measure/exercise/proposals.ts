@@ -1,9 +1,9 @@
 // Findings that the measurements suggest. People decide which of them count.
 
-import type { ExerciseEvents } from "../../core/exercise.ts";
-import type { DrillRecord, FoldedExercise, Proposal } from "../../core/exercise-record.ts";
-import type { RunRecord } from "../../core/record.ts";
-import { SEVERITIES } from "../../core/review.ts";
+import type { ExerciseEvents } from "../../core/records/exercise.ts";
+import type { DrillRecord, FoldedExercise, Proposal } from "../../core/records/exercise-record.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { SEVERITIES } from "../../core/records/review.ts";
 import { sentence } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";

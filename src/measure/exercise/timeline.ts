@@ -1,7 +1,7 @@
 // The evening in order: sessions, drills, answers, notes and decisions.
-import type { Answer, DrillResult, ExerciseEvent, ExerciseEvents } from "../../core/exercise.ts";
-import type { TimelineEntry } from "../../core/exercise-record.ts";
-import type { RunRecord } from "../../core/record.ts";
+import type { Answer, DrillResult, ExerciseEvent, ExerciseEvents } from "../../core/records/exercise.ts";
+import type { TimelineEntry } from "../../core/records/exercise-record.ts";
+import type { RunRecord } from "../../core/records/record.ts";
 import { known } from "../../text/layout.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { type Deaths, describeFault } from "./death.ts";

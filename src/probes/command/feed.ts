@@ -5,7 +5,7 @@ import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { deadline, every, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { commandParams } from "../kinds/command.ts";
-import type { Feed, FeedSink, ShotContext } from "../shots/shooter.ts";
+import type { Feed, FeedSink, ShotContext } from "../probers/prober.ts";
 import { countIntervals, MIN_EMPTY_INTERVALS } from "./intervals.ts";
 import { k6Reader } from "./k6-format.ts";
 import { readRequestLine } from "./lines-format.ts";

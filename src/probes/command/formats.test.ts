@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SHOT } from "../../core/probe.ts";
 import { collectSeries, SPARED } from "../../measure/series.ts";
-import { lifelineKinds } from "../../playbook/schema-measuring.ts";
+import { lifelineKinds } from "../../playbook/schema/measuring.ts";
 import { probes } from "../index.ts";
 import { planRows } from "../rows.ts";
 import { countIntervals } from "./intervals.ts";

@@ -1,6 +1,7 @@
 // Requests, counted in the interval in which they were sent. Pure: time comes in as a number.
-import type { Shot } from "../../core/event.ts";
+
 import { SHOT, type ShotCode } from "../../core/probe.ts";
+import type { Shot } from "../../core/records/event.ts";
 import { tenths } from "../protocol.ts";
 
 /** This many empty intervals in a row are not sampled. Fewer are the jitter of a schedule that isn't ours. */

@@ -4,13 +4,13 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { commandPlace } from "../../targets/tools/command-surroundings.ts";
-import { programFolders } from "../../targets/tools/exec.ts";
-import { hasEnded, tiedArgv } from "../../targets/tools/tied-process.ts";
-import { inheritedEnv } from "../../targets/tools/tool-env.ts";
+import { commandPlace } from "../../system/command-surroundings.ts";
+import { programFolders } from "../../system/exec.ts";
+import { hasEnded, tiedArgv } from "../../system/tied-process.ts";
+import { inheritedEnv } from "../../system/tool-env.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
-import type { ShotContext } from "../shots/shooter.ts";
+import type { ShotContext } from "../probers/prober.ts";
 
 const MAX_LINE_CHARS = 64 * 1024;
 /** Other probes share this thread. The limits allow about 1,500 requests a second of k6, which prints a dozen lines for each. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { WRITE_CONFIGMAPS } from "../../core/canary-permissions.ts";
+import { WRITE_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { through } from "./through.ts";
 

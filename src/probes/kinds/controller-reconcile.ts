@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { RECONCILE_DEPLOYMENTS } from "../../core/canary-permissions.ts";
+import { RECONCILE_DEPLOYMENTS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
 /** Whether the controller manager does its work, rather than only holding its lease. */

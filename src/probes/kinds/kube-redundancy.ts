@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { FIND_LEASES } from "../../core/leader-leases.ts";
-import { FOLLOW } from "../../core/permission.ts";
+import { FIND_LEASES } from "../../core/kube/leader-leases.ts";
+import { FOLLOW } from "../../core/kube/permission.ts";
+import { WORKLOAD_KINDS } from "../../core/kube/workload-status.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
-import { WORKLOAD_KINDS } from "../../core/workload-standing.ts";
 import { say } from "../../text/say.ts";
 
 /** Whether the Kubernetes layer could lose something again. */

@@ -1,6 +1,6 @@
 // Probes that write numbered rows to the user's own data.
 import { z } from "zod";
-import { databaseFields, databasePermissions, serviceName } from "../../core/database.ts";
+import { databaseFields, databasePermissions, serviceName } from "../../core/data/database.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
 const COUNTS =

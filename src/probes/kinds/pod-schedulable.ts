@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { SCHEDULE_PODS } from "../../core/canary-permissions.ts";
-import { noNodeForCanaries } from "../../core/obstacles.ts";
+import { SCHEDULE_PODS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { noNodeForCanaries } from "../../core/target/obstacles.ts";
 
 /** Whether new pods find a node. */
 export const podSchedulable: ProbeKind = defineProbe({

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { SERVICE_PROBE } from "../../core/customers.ts";
-import { PROBES_NAMESPACE } from "../../core/permission.ts";
+import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { SERVICE_PROBE } from "../../core/records/customers.ts";
 import { say } from "../../text/say.ts";
 import { requestFields, secretPermissions } from "../request/fields.ts";
 

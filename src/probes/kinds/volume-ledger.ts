@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { noNodeForCanaries } from "../../core/obstacles.ts";
-import { CANARY_NAMESPACE } from "../../core/permission.ts";
+import { READ_LEDGER } from "../../core/data/volume-ledger.ts";
+import { CANARY_NAMESPACE } from "../../core/kube/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
-import { READ_LEDGER } from "../../core/volume-ledger.ts";
+import { noNodeForCanaries } from "../../core/target/obstacles.ts";
 import { say } from "../../text/say.ts";
 
 const here = { namespace: CANARY_NAMESPACE } as const;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { DELIVER_CONFIGMAPS } from "../../core/canary-permissions.ts";
+import { DELIVER_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
 /** Clients that watch the Kubernetes API: controllers, kubelets, operators. */

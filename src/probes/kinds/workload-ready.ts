@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { missingWorkloads } from "../../core/obstacles.ts";
-import { FOLLOW } from "../../core/permission.ts";
+import { FOLLOW } from "../../core/kube/permission.ts";
+import { countPodsPermission, WORKLOAD_KINDS, type WorkloadQuery } from "../../core/kube/workload-status.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
-import { countPodsPermission, WORKLOAD_KINDS, type WorkloadQuery } from "../../core/workload-standing.ts";
+import { missingWorkloads } from "../../core/target/obstacles.ts";
 import { say } from "../../text/say.ts";
 
 /** Whether workloads have all the pods they should have. */

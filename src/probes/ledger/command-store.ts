@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
-import { commandPlace } from "../../targets/tools/command-surroundings.ts";
-import { runTool } from "../../targets/tools/exec.ts";
+import { commandPlace } from "../../system/command-surroundings.ts";
+import { runTool } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { unlessAborted } from "../../util/deferred.ts";
 import { opened } from "../../util/opened.ts";
 import { commandLedgerParams } from "../kinds/ledgers.ts";
-import type { ShotContext } from "../shots/shooter.ts";
+import type { ShotContext } from "../probers/prober.ts";
 import type { Store } from "./shots.ts";
 
 /** The caller's own deadline comes first. */

@@ -1,4 +1,4 @@
-import type { LedgerCheck } from "../../core/data-ledger.ts";
+import type { LedgerCheck } from "../../core/data/data-ledger.ts";
 import { WRITE, type WriteCode } from "../../core/probe.ts";
 
 export interface LedgerWrite {

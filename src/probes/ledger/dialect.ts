@@ -1,5 +1,5 @@
 // What a ledger needs to know of one kind of database.
-import type { Replication } from "../../core/data-ledger.ts";
+import type { Replication } from "../../core/data/data-ledger.ts";
 import type { Text } from "../../text/say.ts";
 
 export type Ask = (sql: string) => Promise<readonly (readonly unknown[])[]>;

@@ -1,4 +1,4 @@
-// A ledger in MySQL or MariaDB. Its session options are set at login, in targets/database/mysql.ts.
+// A ledger in MySQL or MariaDB. Its session options are set at login, in clients/sql/mysql.ts.
 import { say } from "../../text/say.ts";
 import { type Ask, type Dialect, type SideEffect, TABLE_PREFIX } from "./dialect.ts";
 

@@ -1,13 +1,14 @@
 // What all ledgers share: one numbered write a shot, never repeated, and the count at the end.
-import type { LedgerCheck, Replication } from "../../core/data-ledger.ts";
+
+import { NotExecuted } from "../../clients/sql/pool.ts";
+import type { LedgerCheck, Replication } from "../../core/data/data-ledger.ts";
 import { errorText } from "../../core/errors.ts";
 import { SHOT, WRITE } from "../../core/probe.ts";
-import { recorded } from "../../core/recorded.ts";
-import { NotExecuted } from "../../targets/database/pool.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
-import { networkCode } from "../shots/network-code.ts";
-import type { Shooter, ShotContext } from "../shots/shooter.ts";
+import { networkCode } from "../probers/network-code.ts";
+import type { Shooter, ShotContext } from "../probers/prober.ts";
 import { compareLedger, type LedgerWrite } from "./compare.ts";
 
 const OPEN_MS = 30_000;

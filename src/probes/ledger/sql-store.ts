@@ -1,14 +1,15 @@
 // A ledger in a table. No key is unique, so that a write which something repeats on its way shows as doubled.
-import type { Engine } from "../../core/database.ts";
+
+import { NotExecuted, openPool } from "../../clients/sql/pool.ts";
+import type { Engine } from "../../core/data/database.ts";
 import { errorOf, errorText } from "../../core/errors.ts";
-import { NotExecuted, openPool } from "../../targets/database/pool.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
 import { randomHex } from "../../util/random.ts";
 import { sqlLedgerParams } from "../kinds/ledgers.ts";
-import type { ShotContext } from "../shots/shooter.ts";
+import type { ShotContext } from "../probers/prober.ts";
 import { type Ask, type Dialect, type Place, TABLE_PREFIX } from "./dialect.ts";
 import { mysqlDialect } from "./mysql-dialect.ts";
 import { postgresDialect } from "./postgres-dialect.ts";

@@ -1,6 +1,6 @@
 // The settings of a request, shared by the probes `http` and `service`.
 import { z } from "zod";
-import type { Permission } from "../../core/permission.ts";
+import type { Permission } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
 
 const source = z.union(

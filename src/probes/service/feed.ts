@@ -1,16 +1,17 @@
 // Collects a `service` probe's samples from its pod, and holds the pod's clock against the runner's.
+
+import { openKube } from "../../clients/kube/client.ts";
+import { openForwarder } from "../../clients/kube/port-forward.ts";
 import { errorWhat } from "../../core/errors.ts";
-import type { KubeClient } from "../../core/kube.ts";
-import type { Pod } from "../../core/kube-objects.ts";
-import { openKube } from "../../targets/kube/client.ts";
-import { openForwarder } from "../../targets/kube/port-forward.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Pod } from "../../core/kube/objects.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import { kubeOf } from "../probers/kube-sample.ts";
+import type { Feed, FeedSchedule, FeedSink, ShotContext } from "../probers/prober.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
 import { requestSettings } from "../request/fields.ts";
 import type { Request } from "../request/send.ts";
-import { kubeOf } from "../shots/kube-shot.ts";
-import type { Feed, FeedSchedule, FeedSink, ShotContext } from "../shots/shooter.ts";
 import { type Dial, openLink } from "./link.ts";
 import { AGENT_PORT, type AgentPod, type Question, type Reply } from "./protocol.ts";
 

@@ -1,10 +1,10 @@
 // Decides what a `service` probe asks. Unless the playbook names a page, that is a readiness probe's or a bare connection, which change nothing.
 import { errorOf, type FiredrillError } from "../../core/errors.ts";
-import type { KubeClient } from "../../core/kube.ts";
-import { type HttpCheck, isPodHealthy, objectName, type Pod, type Service } from "../../core/kube-objects.ts";
-import { isMeshed } from "../../core/mesh.ts";
-import { isOurs } from "../../core/run-namespace.ts";
-import { isSystemNamespace } from "../../core/workload-standing.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { isMeshed } from "../../core/kube/mesh.ts";
+import { type HttpCheck, isPodHealthy, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
+import { isOurs } from "../../core/kube/run-namespace.ts";
+import { isSystemNamespace } from "../../core/kube/workload-status.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";

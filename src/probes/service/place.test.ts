@@ -1,8 +1,8 @@
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
-import type { Pod } from "../../core/kube-objects.ts";
-import { KubeError } from "../../core/kube-status.ts";
+import type { Pod } from "../../core/kube/objects.ts";
+import { KubeError } from "../../core/kube/status.ts";
 import { SHOT } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { serviceParams } from "../kinds/service.ts";

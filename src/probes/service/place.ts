@@ -1,10 +1,11 @@
 // Starts a `service` probe's pods, and tries each request from there before any fault: what fails now is no outage.
-import type { ProbePlaced } from "../../core/customers.ts";
+
+import { openForwarder } from "../../clients/kube/port-forward.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { KubeClient, KubeConnection } from "../../core/kube.ts";
-import { isMeshed } from "../../core/mesh.ts";
+import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
+import { isMeshed } from "../../core/kube/mesh.ts";
 import { type ProbeSpec, SHOT } from "../../core/probe.ts";
-import { openForwarder } from "../../targets/kube/port-forward.ts";
+import type { ProbePlaced } from "../../core/records/customers.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { probeImage, serviceParams } from "../kinds/service.ts";

@@ -1,8 +1,8 @@
 // The probing pod: where it may stand, what it looks like, and why it doesn't start.
 import { readFileSync } from "node:fs";
-import { canariesOf, canaryMeta, restrictedPod } from "../../core/canaries.ts";
 import { errorOf, errorWhat } from "../../core/errors.ts";
-import type { KubeClient } from "../../core/kube.ts";
+import { canariesOf, canaryMeta, restrictedPod } from "../../core/kube/canaries.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
 import {
   conditionOf,
   isNodeReady,
@@ -12,17 +12,17 @@ import {
   type Pod,
   type Service,
   selectorFits,
-} from "../../core/kube-objects.ts";
-import { kubeStatusOf } from "../../core/kube-status.ts";
-import { repellingTaints } from "../../core/obstacles.ts";
-import { PROBES_NAMESPACE } from "../../core/permission.ts";
-import { namespaceForPods, refusedByRules } from "../../core/run-namespace.ts";
+} from "../../core/kube/objects.ts";
+import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
+import { namespaceForPods, refusedByRules } from "../../core/kube/run-namespace.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import { repellingTaints } from "../../core/target/obstacles.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { packageFile } from "../../util/files/package-files.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { packageFile } from "../../util/package-files.ts";
 import { poll } from "../../util/poll.ts";
 import { randomHex } from "../../util/random.ts";
 import { probeImage, type ServiceParams } from "../kinds/service.ts";

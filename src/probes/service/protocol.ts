@@ -1,5 +1,5 @@
 // Messages between the runner and the probing pod, one JSON line each. Every question gets one reply.
-import type { Shot } from "../../core/event.ts";
+import type { Shot } from "../../core/records/event.ts";
 import type { Answer, Request } from "../request/send.ts";
 
 /** On the pod's loopback address, which only port forwarding reaches. */

@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { createServer, type LookupFunction, type Server } from "node:net";
 import { createInterface } from "node:readline";
-import type { Shot } from "../../core/event.ts";
 import { SHOT } from "../../core/probe.ts";
+import type { Shot } from "../../core/records/event.ts";
 import { monoMs } from "../../util/clock.ts";
 import { runLoop } from "../loop.ts";
 import { type Answer, openSender } from "../request/send.ts";

@@ -1,4 +1,4 @@
-import { objectName } from "../../core/kube-objects.ts";
+import { objectName } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { budgetManager, isMovedByOperator } from "../managed-budgets.ts";

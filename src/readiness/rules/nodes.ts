@@ -1,4 +1,4 @@
-import { conditionOf, isNodeReady } from "../../core/kube-objects.ts";
+import { conditionOf, isNodeReady } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { isControlPlane } from "../collect-machines.ts";
 import { defineRule, type Found } from "../rule.ts";

@@ -1,4 +1,4 @@
-import { isNodeReady } from "../../core/kube-objects.ts";
+import { isNodeReady } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { findReplicas } from "../replicas.ts";
 import { defineRule } from "../rule.ts";

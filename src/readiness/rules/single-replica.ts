@@ -1,4 +1,4 @@
-import type { Service } from "../../core/kube-objects.ts";
+import type { Service } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { findReplicas, type Replicas } from "../replicas.ts";

@@ -1,16 +1,16 @@
 // One screen to share in a call: what is broken now and since when, what comes next, and how to stop.
-import type { RunEvent } from "../../core/event.ts";
-import type { FoldedExercise } from "../../core/exercise-record.ts";
+import type { RunEvent } from "../../core/records/event.ts";
+import type { FoldedExercise } from "../../core/records/exercise-record.ts";
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
-import { changesCluster } from "../../measure/fold-steps.ts";
+import { changesCluster } from "../../measure/fold/steps.ts";
 import { concat, known } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { cutColumns } from "../columns.ts";
-import { plainText } from "../escape.ts";
-import { progressLine } from "../progress.ts";
-import { liveStrips } from "../strips.ts";
+import { plainText } from "../html/escape.ts";
+import { progressLine } from "../progress/progress.ts";
+import { liveStrips } from "../run/strips.ts";
 import { clockTime, environmentOf, STATUS_SIGN } from "./summary.ts";
 
 /** With the rest, this fits 24 lines. */

@@ -1,18 +1,18 @@
 // An exercise as one page: the first screen is for a manager, the rest for those who were there and those who check.
-import type { DrillRecord, FoldedExercise } from "../../core/exercise-record.ts";
-import type { RunRecord } from "../../core/record.ts";
+import type { DrillRecord, FoldedExercise } from "../../core/records/exercise-record.ts";
+import type { RunRecord } from "../../core/records/record.ts";
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
 import { joinWith } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatInstant, NO_VALUE, OUTCOME_SIGN, unbroken } from "../format.ts";
-import { htmlPage } from "../html-page.ts";
-import { type Cell, code, list, paragraph, section, table, unfold, verdictBadge, withNote } from "../html-parts.ts";
-import { type Markup, markup, sayMarkup } from "../markup.ts";
-import { runSpan } from "../phases.ts";
-import { textures } from "../svg-defs.ts";
-import { drawnRows } from "../svg-rows.ts";
-import { timeline } from "../svg-timeline.ts";
+import { type Markup, markup, sayMarkup } from "../html/markup.ts";
+import { htmlPage } from "../html/page.ts";
+import { type Cell, code, list, paragraph, section, table, unfold, verdictBadge, withNote } from "../html/parts.ts";
+import { runSpan } from "../run/phases.ts";
+import { textures } from "../svg/defs.ts";
+import { drawnRows } from "../svg/rows.ts";
+import { timeline } from "../svg/timeline.ts";
 import { SEVERITY_TEXT } from "../terms.ts";
 import {
   type Action,

@@ -1,7 +1,7 @@
 // An exercise for CI: the suite of each run that counts, and one for what those can't tell.
 import { messageText } from "../../text/say.ts";
-import { type JunitSuite, junitXml, suiteOf } from "../junit.ts";
-import type { TestCase } from "../test-cases.ts";
+import { type JunitSuite, junitXml, suiteOf } from "../run/junit.ts";
+import type { TestCase } from "../run/test-cases.ts";
 import type { ShownExercise } from "./summary.ts";
 
 export function exerciseJunit({ record, runs }: ShownExercise): string {

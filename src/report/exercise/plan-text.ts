@@ -1,13 +1,14 @@
 // An exercise's plan, for its planner and its approver. The digest covers everything that is printed here.
-import { approvalTarget } from "../../core/approval.ts";
-import type { Danger, ExercisePlan, PlannedDrill } from "../../core/exercise.ts";
+
 import type { PlannedStep } from "../../core/plan.ts";
+import { approvalTarget } from "../../core/records/approval.ts";
+import type { Danger, ExercisePlan, PlannedDrill } from "../../core/records/exercise.ts";
 import { some } from "../../text/lists.ts";
 import { messageText } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isObject } from "../../util/json.ts";
-import { oneLine, plainText } from "../escape.ts";
 import { formatInstant, formatJson } from "../format.ts";
+import { oneLine, plainText } from "../html/escape.ts";
 import { renderPrograms, renderStep } from "../plan-text.ts";
 import { briefFacts } from "./summary.ts";
 

@@ -1,9 +1,10 @@
 // What every report of an exercise says, whatever its format.
-import type { DrillResult, ExerciseBrief } from "../../core/exercise.ts";
-import type { DrillRecord, FoldedExercise } from "../../core/exercise-record.ts";
+
 import type { Verdict } from "../../core/outcome.ts";
-import type { ObjectiveResult } from "../../core/record.ts";
-import { type Review, type ReviewFinding, SEVERITIES } from "../../core/review.ts";
+import type { DrillResult, ExerciseBrief } from "../../core/records/exercise.ts";
+import type { DrillRecord, FoldedExercise } from "../../core/records/exercise-record.ts";
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import { type Review, type ReviewFinding, SEVERITIES } from "../../core/records/review.ts";
 import type { Runs } from "../../measure/exercise/fold.ts";
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
 import { concat, joinWith } from "../../text/layout.ts";

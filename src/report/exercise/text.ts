@@ -4,9 +4,9 @@ import { concat, joinWith, printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { wrapper } from "../columns.ts";
-import { escapeMarkdown, markdownCode } from "../escape.ts";
 import { NO_VALUE, OUTCOME_SIGN } from "../format.ts";
-import { markdownTable } from "../markdown.ts";
+import { escapeMarkdown, markdownCode } from "../html/escape.ts";
+import { markdownTable } from "../run/markdown.ts";
 import { SEVERITY_TEXT, VERDICT_TEXT } from "../terms.ts";
 import {
   actionsOf,

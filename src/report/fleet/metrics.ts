@@ -1,7 +1,7 @@
 // A fleet's standing as metrics. Due dates are timestamps, so an alarm fires even after the last push.
-import { backupFamilies } from "../backup-metrics.ts";
-import { type Family, type Labels, metricsText } from "../metrics-text.ts";
-import { type SubjectKey, subjectDetail } from "../subjects.ts";
+import { backupFamilies } from "../backup/metrics.ts";
+import { type Family, type Labels, metricsText } from "../history/metrics-text.ts";
+import { type SubjectKey, subjectDetail } from "../history/subjects.ts";
 import type { ClusterStanding, Finding, FleetStanding, PlaybookStanding } from "./standing.ts";
 
 /** The label is `target`, because many Prometheus set-ups add a `cluster` of their own. */

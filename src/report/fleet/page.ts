@@ -1,13 +1,14 @@
 // All clusters of a bucket on one page: what needs somebody, then each cluster's latest results.
-import { type Attempt, clusterPage } from "../../core/bucket-records.ts";
+
 import type { Outcome } from "../../core/outcome.ts";
+import { type Attempt, clusterPage } from "../../core/records/bucket-records.ts";
 import { sentence } from "../../text/layout.ts";
 import { counted, ENGLISH, type Language, say } from "../../text/say.ts";
 import { formatInstant, NO_VALUE, OUTCOME_SIGN } from "../format.ts";
-import { htmlPage } from "../html-page.ts";
-import { type Cell, outcomeBadge, paragraph, section, table, withNote } from "../html-parts.ts";
-import { type Markup, markup } from "../markup.ts";
-import { type SubjectKey, subjectDetail } from "../subjects.ts";
+import { type SubjectKey, subjectDetail } from "../history/subjects.ts";
+import { type Markup, markup } from "../html/markup.ts";
+import { htmlPage } from "../html/page.ts";
+import { type Cell, outcomeBadge, paragraph, section, table, withNote } from "../html/parts.ts";
 import { ENVIRONMENT_TEXT, OUTCOME_TEXT } from "../terms.ts";
 import { allFindings, type ClusterStanding, type Finding, type FleetStanding, type PlaybookStanding } from "./standing.ts";
 import { FINDING_TEXT, fleetHeadline } from "./text.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { attempt } from "../../../test/support/attempts.ts";
-import type { Attempt } from "../../core/bucket-records.ts";
+import type { Attempt } from "../../core/records/bucket-records.ts";
 import { messageText } from "../../text/say.ts";
 import { fleetMetrics } from "./metrics.ts";
 import { renderFleet } from "./page.ts";

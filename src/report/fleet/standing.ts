@@ -1,12 +1,12 @@
 // Where each cluster stands: what was drilled, what should have been, and what needs somebody now.
-import type { BackupFigures } from "../../core/backup-figures.ts";
-import type { Attempt, FleetRecord } from "../../core/bucket-records.ts";
-import type { Environment } from "../../core/environment.ts";
+import type { BackupFigures } from "../../core/backup/figures.ts";
 import { EXIT } from "../../core/outcome.ts";
+import type { Attempt, FleetRecord } from "../../core/records/bucket-records.ts";
+import type { Environment } from "../../core/target/environment.ts";
 import { say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { nextDue } from "../index-due.ts";
-import { groupBySubject, type Retirement, type SubjectGroup, type SubjectKey } from "../subjects.ts";
+import { nextDue } from "../history/due.ts";
+import { groupBySubject, type Retirement, type SubjectGroup, type SubjectKey } from "../history/subjects.ts";
 
 export interface Limits {
   /** Null: as the cluster's fleet says, else each playbook's cadence. */

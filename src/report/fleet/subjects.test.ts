@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { attempt } from "../../../test/support/attempts.ts";
-import type { Attempt } from "../../core/bucket-records.ts";
-import type { Retirement } from "../subjects.ts";
+import type { Attempt } from "../../core/records/bucket-records.ts";
+import type { Retirement } from "../history/subjects.ts";
 import { fleetMetrics } from "./metrics.ts";
 import { clusterStanding, type Expected } from "./standing.ts";
 

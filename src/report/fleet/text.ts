@@ -1,8 +1,8 @@
 // A fleet's standing for a terminal, and for programs.
 import { concat, joinWith } from "../../text/layout.ts";
 import { counted, messageJson, oneOrMany, say, type Text } from "../../text/say.ts";
-import { oneLine } from "../escape.ts";
-import { type SubjectKey, subjectDetail, subjectName } from "../subjects.ts";
+import { type SubjectKey, subjectDetail, subjectName } from "../history/subjects.ts";
+import { oneLine } from "../html/escape.ts";
 import { allFindings, type Finding, type FleetStanding } from "./standing.ts";
 
 export const FINDING_TEXT: Readonly<Record<Finding["kind"], Text>> = {

@@ -1,9 +1,10 @@
 // A machine that fails although no step touched it is a real incident: it is neither the drill's result nor its leftover.
-import type { RunEvent } from "../../core/event.ts";
-import { hasUnknownEffect } from "../../core/operations/hatches.ts";
-import { recorded } from "../../core/recorded.ts";
-import type { Residue, Target } from "../../core/target.ts";
-import { type ClusterView, membersOn } from "../../core/view.ts";
+
+import { hasUnknownEffect } from "../../core/operations/custom.ts";
+import type { RunEvent } from "../../core/records/event.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { Residue, Target } from "../../core/target/target.ts";
+import { type ClusterView, membersOn } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 

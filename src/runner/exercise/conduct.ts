@@ -2,21 +2,21 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
-import type { RunEvent } from "../../core/event.ts";
-import { type Answer, type DrillProgress, drillsLeft, type ExerciseEventBody, progressOf } from "../../core/exercise.ts";
-import type { Target } from "../../core/target.ts";
+import type { RunEvent } from "../../core/records/event.ts";
+import { type Answer, type DrillProgress, drillsLeft, type ExerciseEventBody, progressOf } from "../../core/records/exercise.ts";
+import type { Target } from "../../core/target/target.ts";
+import { appendExercise, EXERCISE_JOURNAL, readExercise } from "../../journal/exercise-journal.ts";
+import { readJournal } from "../../journal/journal.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
 import { RunAborted } from "../abort.ts";
 import { claimFor } from "../claim.ts";
-import { refuse } from "../guards.ts";
+import { refuse } from "../guards/guards.ts";
 import { provedHealthy } from "../health.ts";
-import { readJournal } from "../journal.ts";
 import { closeActive, lockCluster, openActive, thisProcess } from "../state.ts";
 import { type Bystanders, watchBystanders } from "./bystanders.ts";
-import { appendExercise, EXERCISE_JOURNAL, readExercise } from "./journal.ts";
 import { Paused, watchForPause, windowProblem } from "./pause.ts";
 import { awaitAnswer } from "./question.ts";
 

@@ -1,11 +1,11 @@
 // What pauses an exercise: a person, the end of its window, a freeze, a runner that stood still.
-import type { PauseCause } from "../../core/exercise.ts";
-import type { Target } from "../../core/target.ts";
+import type { PauseCause } from "../../core/records/exercise.ts";
+import type { Target } from "../../core/target/target.ts";
 import { say, type Text } from "../../text/say.ts";
 import { every, uptimeMs, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { RunAborted } from "../abort.ts";
-import { checkFreeze } from "../freeze-guards.ts";
+import { checkFreeze } from "../guards/freeze-guards.ts";
 import { stopRequested } from "../state.ts";
 
 const LOOK_EVERY_MS = 250;

@@ -1,14 +1,14 @@
 // Resolves each playbook of an exercise against the live cluster.
 import { errorAndCure, FiredrillError } from "../../core/errors.ts";
 import { isExampleSource } from "../../core/example-source.ts";
-import type { PlannedDrill } from "../../core/exercise.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import type { TargetFacts } from "../../core/target.ts";
-import { promiseText } from "../../measure/words.ts";
+import type { PlannedDrill } from "../../core/records/exercise.ts";
+import type { TargetFacts } from "../../core/target/target.ts";
+import { promiseText } from "../../measure/fold/words.ts";
 import { messageText, type Text } from "../../text/say.ts";
-import { dangersOf, type GuardFinding } from "../guards.ts";
-import { type PreviewRequest, previewRun } from "../preview.ts";
+import { dangersOf, type GuardFinding } from "../guards/guards.ts";
+import { type PreviewRequest, previewRun } from "../plan/preview.ts";
 
 /** These guards judge the moment, not the drill: by the day of the exercise they may agree. */
 const MOMENTARY: ReadonlySet<string> = new Set(["freeze", "credentials", "changes under way", "etcd members", "clocks"]);

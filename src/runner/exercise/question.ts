@@ -1,10 +1,10 @@
 // Go, skip or stop before a drill. Answers come from the runner's terminal and from `firedrill answer`; the first in the journal counts.
 import { errorOf, FiredrillError } from "../../core/errors.ts";
-import { type Answer, drillsLeft, type ExerciseEvents, lastStep } from "../../core/exercise.ts";
+import { type Answer, drillsLeft, type ExerciseEvents, lastStep } from "../../core/records/exercise.ts";
+import { appendExercise, readExercise } from "../../journal/exercise-journal.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
-import { appendExercise, readExercise } from "./journal.ts";
 
 const LOOK_EVERY_MS = 250;
 /** An exercise that its people have left must not hold the cluster for good. */

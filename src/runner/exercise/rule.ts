@@ -1,12 +1,13 @@
 // An exercise approves a rule for each drill, such as "the leader", because every drill may change who that is for the next.
-import type { ExerciseDigests, ExercisePlan } from "../../core/exercise.ts";
+
 import type { Plan } from "../../core/plan.ts";
-import { recorded } from "../../core/recorded.ts";
+import type { ExerciseDigests, ExercisePlan } from "../../core/records/exercise.ts";
+import { recorded } from "../../core/records/recorded.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
-import type { GuardFinding } from "../guards.ts";
+import type { GuardFinding } from "../guards/guards.ts";
 
 /** Everything that decides how victims are picked. */
 export function ruleDigest({ playbook, parameters, seed, target }: Plan): string {

@@ -1,10 +1,10 @@
 // What takes a clock or a machine to go wrong.
 import { afterEach, expect, test, vi } from "vitest";
-import type { EventBody, RunEvent } from "../../core/event.ts";
 import type { Plan } from "../../core/plan.ts";
-import type { Target } from "../../core/target.ts";
-import type { Journal } from "../journal.ts";
-import { stopConditions } from "../stop-conditions.ts";
+import type { EventBody, RunEvent } from "../../core/records/event.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { stopConditions } from "../watch/stop-conditions.ts";
 import { watchBystanders } from "./bystanders.ts";
 import { checkRule } from "./rule.ts";
 

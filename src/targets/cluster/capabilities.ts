@@ -1,13 +1,13 @@
 // What can be done to a cluster with what was found on its machines, and for everything else the reason. A machine that cannot be asked now is taken to
 // be like the others.
 
-import { CAPABILITIES, type Capability } from "../../core/target.ts";
+import { CAPABILITIES, type Capability } from "../../core/target/target.ts";
+import { entered, type NodeMachine, type NodeTools, type Workers } from "../../nodes/access/node-access.ts";
+import { noneOf } from "../../nodes/access/node-needs.ts";
+import type { Layout } from "../../nodes/layouts/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
-import { entered, type NodeMachine, type NodeTools, type Workers } from "../access/node-access.ts";
-import { noneOf } from "../access/node-needs.ts";
-import type { Layout } from "../layouts/layout.ts";
 
 const TOOLS_MS = 10_000;
 

@@ -1,15 +1,15 @@
+import type { EtcdClients } from "../../clients/etcd/client.ts";
+import type { ExpectedMember } from "../../clients/etcd/view.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { KubeClient } from "../../core/kube.ts";
-import type { Connection } from "../../core/target.ts";
-import type { ClusterView, LinkView } from "../../core/view.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Connection } from "../../core/target/target.ts";
+import type { ClusterView, LinkView } from "../../core/target/view.ts";
+import { type NodeMachine, type Workers } from "../../nodes/access/node-access.ts";
+import type { Service } from "../../nodes/layouts/keeper.ts";
+import type { Layout } from "../../nodes/layouts/layout.ts";
+import type { ControlPlaneRole, ProcessScan } from "../../nodes/layouts/processes.ts";
+import type { EtcdTools } from "../../system/assets/etcd.ts";
 import { say } from "../../text/say.ts";
-import { type NodeMachine, type Workers } from "../access/node-access.ts";
-import type { EtcdClients } from "../etcd/client.ts";
-import type { ExpectedMember } from "../etcd/view.ts";
-import type { Service } from "../layouts/keeper.ts";
-import type { Layout } from "../layouts/layout.ts";
-import type { ControlPlaneRole, ProcessScan } from "../layouts/processes.ts";
-import type { EtcdTools } from "../tools/assets.ts";
 
 /** An etcd member whose machine we get to, as it was found there. */
 export interface ClusterMember extends ExpectedMember {

@@ -1,10 +1,10 @@
 // When the credentials of a connection end: the kubeconfig's user, and etcd's client certificate.
 import { readFile } from "node:fs/promises";
-import type { CredentialEnd } from "../../core/credential-end.ts";
-import type { Connection } from "../../core/target.ts";
+import { certificateLife } from "../../clients/kube/auth/credential-life.ts";
+import { readKubeconfig } from "../../clients/kube/config.ts";
+import type { CredentialEnd } from "../../core/target/credential-end.ts";
+import type { Connection } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
-import { readKubeconfig } from "../kube/config.ts";
-import { certificateLife } from "../kube/credential-life.ts";
 
 export async function credentialEnds({ kube, tls }: Connection): Promise<readonly CredentialEnd[]> {
   const ofUser = kube === null ? null : await (await readKubeconfig(kube)).credentialEnd();

@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { type FakeNode, fakeNode } from "../../../test/support/fake-node.ts";
-import type { Target } from "../../core/target.ts";
-import { kubeconfigText } from "../kube/kubeconfig-text.ts";
-import { kubeadm } from "../layouts/kubeadm/index.ts";
+import { kubeconfigText } from "../../clients/kube/kubeconfig-text.ts";
+import type { Target } from "../../core/target/target.ts";
+import { kubeadm } from "../../nodes/layouts/kubeadm/index.ts";
 import { createPki, type Pki } from "../local/pki.ts";
 import { type OpenClusterOptions, openCluster } from "./open.ts";
 

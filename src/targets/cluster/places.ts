@@ -2,10 +2,10 @@
 
 import { isIP, isIPv6 } from "node:net";
 import { errorOf } from "../../core/errors.ts";
+import type { NodeMachine } from "../../nodes/access/node-access.ts";
+import type { EtcdSetting, FoundEtcd, Layout } from "../../nodes/layouts/layout.ts";
 import { say } from "../../text/say.ts";
 import { hostOf, isLocalHost, portOf } from "../../util/address.ts";
-import type { NodeMachine } from "../access/node-access.ts";
-import type { EtcdSetting, FoundEtcd, Layout } from "../layouts/layout.ts";
 import type { ClusterContext, ClusterMember, FoundMember, MachineOf, Places } from "./context.ts";
 
 // Assumed where a machine does not say otherwise.

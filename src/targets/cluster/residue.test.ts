@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { operationsOn } from "../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../test/support/fake-node.ts";
-import type { ClusterView, MachineView } from "../../core/view.ts";
-import { kubeadm } from "../layouts/kubeadm/index.ts";
+import type { ClusterView, MachineView } from "../../core/target/view.ts";
+import { kubeadm } from "../../nodes/layouts/kubeadm/index.ts";
 import type { NodeScan } from "./context.ts";
 import type { NodeLeftovers } from "./operations/family.ts";
 import { lookForLeftovers, residueOf } from "./residue.ts";

@@ -3,17 +3,17 @@
 import { readdir } from "node:fs/promises";
 import { basename, dirname } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
-import type { DeadManState, Residue } from "../../core/target.ts";
-import { type ClusterView, membersOn } from "../../core/view.ts";
-import { entered } from "../access/node-access.ts";
-import { deadMenResidue, ignoring, keysResidue, memberResidue, namespacesResidue } from "../etcd/residue.ts";
-import { findRunKeys, type RunKeys } from "../etcd/run-keys.ts";
-import { throughReadyServer } from "../kube/residue-server.ts";
-import { CONTROL_PLANE_ROLES } from "../layouts/processes.ts";
+import type { DeadManState, Residue } from "../../core/target/target.ts";
+import { type ClusterView, membersOn } from "../../core/target/view.ts";
+import { entered } from "../../nodes/access/node-access.ts";
+import { CONTROL_PLANE_ROLES } from "../../nodes/layouts/processes.ts";
+import { deadMenResidue, ignoring, keysResidue, memberResidue, namespacesResidue } from "../../operations/etcd/residue.ts";
+import { findRunKeys, type RunKeys } from "../../operations/etcd/run-keys.ts";
+import { throughReadyServer } from "../../operations/kube/residue/server.ts";
 import type { ClusterContext } from "./context.ts";
-import type { DeadMen } from "./dead-men/dead-men.ts";
 import { type Family, type Leftovers, MENDING_ORDER, type NodeLeftovers } from "./operations/family.ts";
 import { claimResidue } from "./precautions/claim.ts";
+import type { DeadMen } from "./undo-timers/undo-timers.ts";
 
 /** Everything of ours that is found by looking. What cannot be reached is not searched: that it is off is residue enough then. */
 export async function residueOfCluster(

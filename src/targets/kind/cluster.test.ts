@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type FakePrograms, fakePrograms } from "../../../test/support/fake-programs.ts";
 import { processStartTime } from "../../util/process-identity.ts";
-import { writeGuardian } from "../cluster/dead-men/guardian.ts";
+import { writeGuardian } from "../cluster/undo-timers/guardian.ts";
 import { frontOf, kindContainers, parseContainers } from "./cluster.ts";
 import { createKind } from "./create.ts";
 import { destroyKind } from "./destroy.ts";

@@ -1,10 +1,10 @@
 // What docker knows of kind clusters: their containers, by the labels that kind puts on them.
 import { z } from "zod";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { dockerDone } from "../../nodes/access/docker/command.ts";
 import { type Message, say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { parseJson } from "../../util/json.ts";
-import { dockerDone } from "../access/docker/command.ts";
 
 const CLUSTER_LABEL = "io.x-k8s.kind.cluster";
 const ROLE_LABEL = "io.x-k8s.kind.role";

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
-import { packageFile } from "../../util/package-files.ts";
+import { packageFile } from "../../util/files/package-files.ts";
 
 /** Firedrill's own layouts; each is a file in kind-configs/. */
 export const LAYOUTS = ["single", "ha", "ha-upgrade", "ci-small"] as const;

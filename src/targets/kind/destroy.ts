@@ -1,8 +1,8 @@
 import { rmSync } from "node:fs";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { docker, dockerDone } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
-import { docker, dockerDone } from "../access/docker/command.ts";
-import { endGuardians } from "../cluster/dead-men/guardian.ts";
+import { endGuardians } from "../cluster/undo-timers/guardian.ts";
 import { kindContainers, unknownCluster } from "./cluster.ts";
 import { requireOwnDaemon } from "./fate.ts";
 import { kind } from "./kind-command.ts";

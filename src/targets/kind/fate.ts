@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { errorAndCure, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
-import type { Fate, TargetOfRun } from "../../core/target-type.ts";
+import type { Fate, TargetOfRun } from "../../core/target/target-type.ts";
+import { docker, dockerDone } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
-import { docker, dockerDone } from "../access/docker/command.ts";
 import { kindDir } from "./record.ts";
 
 const whereSchema = z.strictObject({

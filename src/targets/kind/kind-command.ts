@@ -1,8 +1,8 @@
 // kind's command line, and what its failures mean.
 
 import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { runTool, type ToolResult } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
-import { runTool, type ToolResult } from "../tools/exec.ts";
 
 /** Runs kind; gives the result also when it failed. Throws TOOL_MISSING without kind. */
 export async function kind(

@@ -1,6 +1,6 @@
 // How kind clusters are asked for: by a playbook, by the options of `run`, and by `firedrill up`.
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
-import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target-type.ts";
+import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
 

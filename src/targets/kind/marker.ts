@@ -1,7 +1,7 @@
 // What says that a cluster may be broken: on its control planes, because that is where nobody's kubectl apply can copy it to another cluster.
 import { dirname } from "node:path/posix";
-import type { NodeMachine } from "../access/node-access.ts";
-import type { Manifest } from "../kube/sample-workloads.ts";
+import type { NodeMachine } from "../../nodes/access/node-access.ts";
+import type { Manifest } from "../../operations/kube/sample-workloads.ts";
 
 /** Present on the control plane nodes of clusters that Firedrill made: they may be broken without approval. */
 const DISPOSABLE = "/etc/kubernetes/firedrill/disposable";

@@ -1,8 +1,8 @@
 // The machines of a kind cluster, with the addresses that the cluster knows them by.
 
-import { docker } from "../access/docker/command.ts";
-import { dockerNode } from "../access/docker/node.ts";
-import type { NodeMachine } from "../access/node-access.ts";
+import { docker } from "../../nodes/access/docker/command.ts";
+import { dockerNode } from "../../nodes/access/docker/node.ts";
+import type { NodeMachine } from "../../nodes/access/node-access.ts";
 import type { KindContainer } from "./cluster.ts";
 import { planPutBack, putBack, refuseMoved } from "./put-back.ts";
 import { type KnownAddress, readAddresses, writeAddresses } from "./record.ts";

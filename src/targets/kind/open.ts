@@ -1,12 +1,12 @@
 // A kind cluster as a target: what docker and kind know of it. The rest is what every kubeadm cluster is.
 
-import type { Target } from "../../core/target.ts";
+import type { Target } from "../../core/target/target.ts";
+import { LAYOUTS } from "../../nodes/layouts/index.ts";
+import { type EtcdTools, findEtcd } from "../../system/assets/etcd.ts";
+import { cacheFolder } from "../../util/files/user-folders.ts";
 import { opened } from "../../util/opened.ts";
-import { cacheFolder } from "../../util/user-folders.ts";
-import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
 import { openCluster } from "../cluster/open.ts";
-import { LAYOUTS } from "../layouts/index.ts";
-import { type EtcdTools, findEtcd } from "../tools/assets.ts";
+import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { frontOf, type KindContainer, kindContainers, unknownCluster } from "./cluster.ts";
 import { noteDaemon } from "./fate.ts";
 import { isMarked } from "./marker.ts";

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { freemem } from "node:os";
 import { errorOf } from "../../core/errors.ts";
+import { dockerDone } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
-import { dockerDone } from "../access/docker/command.ts";
 
 /** kind's own advice for clusters of several nodes (known issues: "Pod errors due to too many open files"). */
 const ADVISED_INSTANCES = 512;

@@ -1,10 +1,10 @@
 // Nodes that docker gave other addresses, as it does when it is restarted, back to those that the cluster knows them by.
 
 import { errorOf } from "../../core/errors.ts";
+import { startWithAddress } from "../../nodes/access/docker/addresses.ts";
+import { docker, dockerDone } from "../../nodes/access/docker/command.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { startWithAddress } from "../access/docker/addresses.ts";
-import { docker, dockerDone } from "../access/docker/command.ts";
 import type { KindContainer } from "./cluster.ts";
 
 const STOP_MS = 90_000;

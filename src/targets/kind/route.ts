@@ -1,12 +1,12 @@
 // Probes connect to the containers' own addresses. Docker on another host, in a VM or without root often has no route to them.
 import { once } from "node:events";
 import { connect } from "node:net";
+import { hostOf } from "../../clients/kube/agents.ts";
 import { errorOf } from "../../core/errors.ts";
+import { docker } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
-import { docker } from "../access/docker/command.ts";
-import { hostOf } from "../kube/agents.ts";
 
 const CONNECT_MS = 30_000;
 

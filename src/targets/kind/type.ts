@@ -1,6 +1,6 @@
 // The type "kind": clusters of docker containers, made by kind.
-import type { ListedTarget, TargetType } from "../../core/target-type.ts";
-import { findOptions } from "../tools/find-options.ts";
+import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
+import { findOptions } from "../../system/assets/find-options.ts";
 import { kindMaker } from "./maker.ts";
 
 export const kindType: TargetType = {
@@ -15,7 +15,7 @@ export const kindType: TargetType = {
   open: async (host, request, signal) => {
     const { openKind } = await import("./open.ts");
     const tools = async (within: AbortSignal) => {
-      const { findEtcd } = await import("../tools/assets.ts");
+      const { findEtcd } = await import("../../system/assets/etcd.ts");
       return findEtcd(
         findOptions(host, () => undefined),
         within,

@@ -1,25 +1,25 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { errorLine, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import type { LocalTargetSpec } from "../../core/playbook.ts";
+import type { EtcdTools } from "../../system/assets/etcd.ts";
+import type { KubeTools } from "../../system/assets/kube.ts";
 import { counted, say, type Text } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { poll } from "../../util/poll.ts";
-import type { EtcdTools } from "../tools/assets.ts";
-import type { KubeTools } from "../tools/kube-assets.ts";
-import { type Control, connectControl } from "./control-client.ts";
 import { describeTarget } from "./describe-target.ts";
 import { destroyLocal } from "./destroy.ts";
 import { makeFolder, requireOwnFolder } from "./folders.ts";
-import { kubeCertificates, kubePkiAt, writeKubeconfigs, writeServiceAccountKeys } from "./kube-pki.ts";
-import { kwokStages } from "./kwok-stages.ts";
-import { logTail } from "./log-tail.ts";
-import { lookAt } from "./look.ts";
-import { connectionOf } from "./perform.ts";
+import { kwokStages } from "./kube/kwok-stages.ts";
+import { kubeCertificates, kubePkiAt, writeKubeconfigs, writeServiceAccountKeys } from "./kube/pki.ts";
+import { connectionOf } from "./operations/perform.ts";
 import { createPki } from "./pki.ts";
-import { spawnSupervisor } from "./spawn-supervisor.ts";
+import { type Control, connectControl } from "./supervision/control-client.ts";
+import { logTail } from "./supervision/log-tail.ts";
+import { spawnSupervisor } from "./supervision/spawn-supervisor.ts";
 import { type TargetFile, type TargetPaths, targetDir, targetPaths, writeTarget } from "./target-file.ts";
+import { lookAt } from "./view.ts";
 
 /** How often other ports are tried when somebody took one between looking and listening. */
 const TRIES = 3;
@@ -142,7 +142,7 @@ async function start(target: TargetFile, paths: TargetPaths, onProgress: (what: 
   const { kubernetes } = target;
   const kube = async (): Promise<void> => {
     if (kubernetes === null) return;
-    const { bringUpKubernetes } = await import("./kube-create.ts");
+    const { bringUpKubernetes } = await import("./kube/create.ts");
     await etcd;
     await bringUpKubernetes({ target, paths, control, onProgress }, kubernetes, signal);
   };
@@ -175,7 +175,7 @@ async function startEtcd(
 }
 
 async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: AbortSignal): Promise<void> {
-  const { connectEtcd } = await import("../etcd/client.ts");
+  const { connectEtcd } = await import("../../clients/etcd/client.ts");
   const control = connectControl(target.socket);
   using clients = connectEtcd(connectionOf(target, paths));
   using budget = deadline(say`members of "${target.name}" agreeing on a leader`, HEALTHY_BUDGET_MS, signal);

@@ -1,13 +1,13 @@
 // What a new target will be: names, ports and settings, before anything runs.
 import type { Limits } from "../../core/limits.ts";
 import type { LocalKubernetesSpec } from "../../core/playbook.ts";
+import type { KubeTools } from "../../system/assets/kube.ts";
 import type { Text } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { freshSeed, randomHex, seeded } from "../../util/random.ts";
-import type { KubeTools } from "../tools/kube-assets.ts";
 import type { CreateOptions } from "./create.ts";
-import { fixedPorts, pickFreePorts } from "./ports.ts";
-import { socketPath } from "./socket-path.ts";
+import { fixedPorts, pickFreePorts } from "./network/ports.ts";
+import { socketPath } from "./supervision/socket-path.ts";
 import type { TargetFile } from "./target-file.ts";
 import type { TargetKubernetes } from "./target-kubernetes.ts";
 

@@ -5,9 +5,9 @@ import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 import { bootId, isAlive, processArguments, processStartTime, signalExactly } from "../../util/process-identity.ts";
-import { connectControl } from "./control-client.ts";
-import { removeSocket, socketPath } from "./socket-path.ts";
 import { readState } from "./state-file.ts";
+import { connectControl } from "./supervision/control-client.ts";
+import { removeSocket, socketPath } from "./supervision/socket-path.ts";
 import { readTargetFile, targetDir, targetPaths, unknownTarget } from "./target-file.ts";
 
 /** A supervisor ends everything in well under a second; one that takes longer is not waited for. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { flagOf } from "../tools/flag-of.ts";
-import { kubeFacts } from "./kube-facts.ts";
+import { flagOf } from "../../system/flag-of.ts";
+import { kubeFacts } from "./kube/facts.ts";
 import type { TargetKubernetes } from "./target-kubernetes.ts";
 
 test("a flag's value in either form; the last one counts", () => {

@@ -1,15 +1,15 @@
 import { joinLimits } from "../../core/limits.ts";
-import type { TargetFacts } from "../../core/target.ts";
+import type { TargetFacts } from "../../core/target/target.ts";
+import { etcdConstants } from "../../system/constants.ts";
 import { processArguments } from "../../util/process-identity.ts";
-import { etcdConstants } from "../tools/constants.ts";
-import type { SupervisorStatus } from "./control-protocol.ts";
+import type { SupervisorStatus } from "./supervision/control-protocol.ts";
 import type { TargetFile } from "./target-file.ts";
 
 /** What recovery times depend on, as the running processes were really started; of a member that runs, else of the target's description. */
 export async function localFacts(target: TargetFile, processes: SupervisorStatus): Promise<TargetFacts> {
   const etcd = etcdFacts(target, processes);
   if (target.kubernetes === null) return etcd;
-  const { kubeFacts } = await import("./kube-facts.ts");
+  const { kubeFacts } = await import("./kube/facts.ts");
   const kube = kubeFacts(target.kubernetes, processes.components);
   return {
     versions: { ...etcd.versions, ...kube.versions },

@@ -2,8 +2,8 @@ import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } 
 import { dirname } from "node:path";
 import { errorOf, errorText } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
+import { systemCode } from "../../util/files/write-error.ts";
 import { ownUid, ownUserName } from "../../util/user.ts";
-import { systemCode } from "../../util/write-error.ts";
 
 /** Throws DATA_DIR_UNUSABLE unless the folder, or the nearest one above it that exists, is ours and can be written. */
 export function requireOwnFolder(folder: string): void {

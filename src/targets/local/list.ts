@@ -1,4 +1,4 @@
-import { livesAnywhere } from "../../util/kernel-lock.ts";
+import { livesAnywhere } from "../../util/files/kernel-lock.ts";
 import { bootId, isAlive, residentBytes } from "../../util/process-identity.ts";
 import { readState } from "./state-file.ts";
 import { readTargetFile, targetDir, targetNames, targetPaths } from "./target-file.ts";

@@ -1,13 +1,13 @@
 // How local targets are asked for: by a playbook, by the options of `run`, and by `firedrill up`.
 import { joinLimits, withoutRestoreAdvice } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec, TargetSpec } from "../../core/playbook.ts";
-import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target-type.ts";
+import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
+import type { EtcdTools } from "../../system/assets/etcd.ts";
+import { findOptions } from "../../system/assets/find-options.ts";
+import type { KubeTools } from "../../system/assets/kube.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { processStartTime } from "../../util/process-identity.ts";
 import { randomHex } from "../../util/random.ts";
-import type { EtcdTools } from "../tools/assets.ts";
-import { findOptions } from "../tools/find-options.ts";
-import type { KubeTools } from "../tools/kube-assets.ts";
 
 const DEFAULT_KUBERNETES: LocalKubernetesSpec = {
   nodes: 5,
@@ -121,10 +121,10 @@ async function programsFor(
   spec: LocalTargetSpec,
   signal: AbortSignal,
 ): Promise<{ readonly tools: EtcdTools; readonly kubernetes: KubeTools | null }> {
-  const { findEtcd } = await import("../tools/assets.ts");
+  const { findEtcd } = await import("../../system/assets/etcd.ts");
   const options = findOptions(host, host.onProgress);
   const tools = await findEtcd(options, signal);
   if (spec.kubernetes === null) return { tools, kubernetes: null };
-  const { findKubernetes } = await import("../tools/kube-assets.ts");
+  const { findKubernetes } = await import("../../system/assets/kube.ts");
   return { tools, kubernetes: await findKubernetes(options, { kwok: spec.kubernetes.nodes > 0 }, signal) };
 }

@@ -1,11 +1,11 @@
 // The etcd members of a target: never started on their own account, so that one that crashed stays down until somebody says otherwise.
 import type { Json } from "../../util/json.ts";
-import type { MemberOp } from "./control-protocol.ts";
 import { etcdArgs, type MemberStart } from "./etcd-args.ts";
-import { createFleet, type Fleet } from "./fleet.ts";
 import { requireOwnFolder } from "./folders.ts";
 import { pkiAt } from "./pki.ts";
-import { type ProcessKind, type SupervisedProcess, superviseProcess } from "./supervised-process.ts";
+import type { MemberOp } from "./supervision/control-protocol.ts";
+import { createFleet, type Fleet } from "./supervision/processes.ts";
+import { type ProcessKind, type SupervisedProcess, superviseProcess } from "./supervision/supervised-process.ts";
 import type { TargetFile, TargetPaths } from "./target-file.ts";
 
 /**

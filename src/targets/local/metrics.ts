@@ -1,12 +1,12 @@
 // Metrics pages of a local target: every process listens on this machine.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { KubeClient } from "../../core/kube.ts";
-import type { ReadMetrics } from "../../core/metrics.ts";
+import type { EtcdClients } from "../../clients/etcd/client.ts";
+import { apiServerPages, METRICS_MS, pageOf } from "../../clients/kube/metrics.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { ReadMetrics } from "../../core/target/metrics.ts";
 import { getPage } from "../../util/http-page.ts";
-import type { EtcdClients } from "../etcd/client.ts";
-import { apiServerPages, METRICS_MS, pageOf } from "../kube/metrics.ts";
-import { kubePkiAt } from "./kube-pki.ts";
+import { kubePkiAt } from "./kube/pki.ts";
 import type { TargetFile, TargetPaths } from "./target-file.ts";
 import { type ComponentSpec, componentSpecs, localUrl } from "./target-kubernetes.ts";
 

@@ -1,22 +1,22 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { loginOf } from "../../clients/etcd/auth.ts";
+import { connectEtcd } from "../../clients/etcd/client.ts";
+import { firstLook } from "../../clients/etcd/first-read.ts";
+import { etcdReader } from "../../clients/etcd/reader.ts";
+import { openKube } from "../../clients/kube/client.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { Capability, Target } from "../../core/target.ts";
+import type { Capability, Target } from "../../core/target/target.ts";
+import { backupFor } from "../../operations/etcd/backup-unpack.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import { loginOf } from "../etcd/auth.ts";
-import { backupFor } from "../etcd/backup-unpack.ts";
-import { connectEtcd } from "../etcd/client.ts";
-import { firstLook } from "../etcd/first-look.ts";
-import { etcdReader } from "../etcd/reader.ts";
-import { openKube } from "../kube/client.ts";
-import { armDeadMan, supervisorWatch } from "./arm-dead-man.ts";
-import { type Control, connectControl } from "./control-client.ts";
+import { armDeadMan, supervisorWatch } from "./arm-undo-timer.ts";
 import { localFacts } from "./facts.ts";
 import { localMetrics } from "./metrics.ts";
-import type { LocalContext } from "./op-table.ts";
-import { connectionOf, localPerformer } from "./perform.ts";
-import { findResidue } from "./residue-scan.ts";
+import type { LocalContext } from "./operations/op-table.ts";
+import { connectionOf, localPerformer } from "./operations/perform.ts";
+import { findResidue } from "./operations/residue-scan.ts";
+import { type Control, connectControl } from "./supervision/control-client.ts";
 import { readTarget, type TargetFile, targetDir, targetPaths } from "./target-file.ts";
 
 function capabilitiesOf({ kubernetes }: TargetFile, canAsk: boolean): ReadonlySet<Capability> {

@@ -3,8 +3,8 @@
 import { webcrypto } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { wallNow } from "../../util/clock.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { randomHex } from "../../util/random.ts";
 import { ensureReflectMetadata } from "./reflect-metadata.ts";
 

@@ -1,7 +1,7 @@
 // Which processes a supervisor started: what lets somebody else clean up after a supervisor that was killed.
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
 
 const processSchema = z.strictObject({ pid: z.number().int(), startTime: z.string() });

@@ -2,10 +2,10 @@
 import { writeSync } from "node:fs";
 import { errorLine } from "../../core/errors.ts";
 import { wallNow } from "../../util/clock.ts";
-import { takeLock } from "../../util/kernel-lock.ts";
+import { takeLock } from "../../util/files/kernel-lock.ts";
 import { processStartTime } from "../../util/process-identity.ts";
-import { isProcessOp } from "./control-protocol.ts";
-import { type SuperviseOptions, supervise } from "./supervise.ts";
+import { isProcessOp } from "./supervision/control-protocol.ts";
+import { type SuperviseOptions, supervise } from "./supervision/supervise.ts";
 import { targetPaths } from "./target-file.ts";
 
 function log(line: string): void {
@@ -20,9 +20,9 @@ function log(line: string): void {
 const perform: SuperviseOptions["perform"] = async (op, target, supervision, signal) => {
   // What needs no etcd client must not fail for want of one: starting a process again is what most undos come down to.
   if (isProcessOp(op) && !(op.op === "member.start" && op.joining === true)) return supervision.act(op, null, signal);
-  const { connectionOf, localPerformer } = await import("./perform.ts");
-  const { connectEtcd } = await import("../etcd/client.ts");
-  const { openKube } = await import("../kube/client.ts");
+  const { connectionOf, localPerformer } = await import("./operations/perform.ts");
+  const { connectEtcd } = await import("../../clients/etcd/client.ts");
+  const { openKube } = await import("../../clients/kube/client.ts");
   const paths = targetPaths(dir);
   const connection = connectionOf(target, paths);
   using clients = connectEtcd(connection);

@@ -4,8 +4,8 @@ import { join, resolve } from "node:path";
 import { z } from "zod";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
 import { type KubePaths, kubePaths, kubernetesSchema, limitTextsSchema } from "./target-kubernetes.ts";
 

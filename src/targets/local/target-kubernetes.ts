@@ -1,7 +1,7 @@
 // The Kubernetes layer of a local target as target.json has it, and the processes that follow from it.
 import { join } from "node:path";
 import { z } from "zod";
-import type { KubeRole } from "../../core/kube.ts";
+import type { KubeRole } from "../../core/kube/client.ts";
 import { isMessage, type Message } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
 

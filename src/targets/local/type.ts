@@ -1,8 +1,8 @@
 // The type "local": etcd members, and Kubernetes' processes, on this machine.
-import type { ListedTarget, TargetType } from "../../core/target-type.ts";
+import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
+import { findOptions } from "../../system/assets/find-options.ts";
+import type { KubeTools } from "../../system/assets/kube.ts";
 import { formatSize } from "../../util/size.ts";
-import { findOptions } from "../tools/find-options.ts";
-import type { KubeTools } from "../tools/kube-assets.ts";
 import { localMaker } from "./maker.ts";
 
 export const localType: TargetType = {
@@ -17,7 +17,7 @@ export const localType: TargetType = {
   open: async (host, { name, onPrompt }, signal) => {
     const { openLocal } = await import("./open.ts");
     const kubeTools = async (inner: AbortSignal): Promise<KubeTools> => {
-      const { findKubernetes } = await import("../tools/kube-assets.ts");
+      const { findKubernetes } = await import("../../system/assets/kube.ts");
       return findKubernetes(findOptions(host, host.onProgress), { kwok: false }, inner);
     };
     const rehearsal = { env: host.env, kubeTools };
@@ -42,7 +42,7 @@ export const localType: TargetType = {
   },
   find: null,
   fate: async ({ home }, run) => {
-    const { localFate } = await import("./fate.ts");
+    const { localFate } = await import("./existence.ts");
     return localFate(home, run);
   },
   contextName: (name) => `firedrill-${name}`,

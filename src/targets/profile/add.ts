@@ -1,9 +1,9 @@
 // `firedrill target add`: looks at a cluster, and writes down how it is reached and which one it is. Never a secret.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { Environment } from "../../core/environment.ts";
 import { errorOf } from "../../core/errors.ts";
-import type { TargetHost } from "../../core/target-type.ts";
+import type { Environment } from "../../core/target/environment.ts";
+import type { TargetHost } from "../../core/target/target-type.ts";
 import { messageText, say } from "../../text/say.ts";
 import { opened } from "../../util/opened.ts";
 import { workersOf } from "./by-pod.ts";

@@ -1,12 +1,12 @@
 // What the API tells of a cluster before any of its machines is reached.
 
-import { objectsAt, textAt, valueAt } from "../../core/api-signs.ts";
+import { openKube } from "../../clients/kube/client.ts";
+import { readKubeconfig } from "../../clients/kube/config.ts";
 import { FiredrillError } from "../../core/errors.ts";
-import type { KubeObject } from "../../core/kube-objects.ts";
-import type { Permission } from "../../core/permission.ts";
+import { objectsAt, textAt, valueAt } from "../../core/kube/api-signs.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
+import type { Permission } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
-import { openKube } from "../kube/client.ts";
-import { readKubeconfig } from "../kube/config.ts";
 import type { Profile } from "./profile.ts";
 
 export interface ApiNode {

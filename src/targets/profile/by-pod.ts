@@ -1,10 +1,11 @@
 // A profile whose workers are reached by pod.
+
+import { openKube } from "../../clients/kube/client.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { Workers } from "../../nodes/access/node-access.ts";
+import { openWorkers } from "../../nodes/access/pod/workers.ts";
+import { DEAD_MEN } from "../../nodes/layouts/own-paths.ts";
 import { say } from "../../text/say.ts";
-import type { Workers } from "../access/node-access.ts";
-import { openWorkers } from "../access/pod/workers.ts";
-import { openKube } from "../kube/client.ts";
-import { DEAD_MEN } from "../layouts/own-paths.ts";
 import type { FirstLook } from "./look.ts";
 import type { Profile } from "./profile.ts";
 

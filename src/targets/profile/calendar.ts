@@ -1,8 +1,8 @@
 // The events of an iCalendar text (RFC 5545) that touch a span of time. Sole importer of ical.js.
 
 import ICAL from "ical.js";
-import type { FreezeWindow } from "../../core/approval.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { FreezeWindow } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 

@@ -1,7 +1,7 @@
 // Which cluster is meant by a name: the one that a file describes, or one that this home remembers.
 
 import { errorOf } from "../../core/errors.ts";
-import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
+import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import { allMemories, keyOf, type Memory, readMemory } from "./memory.ts";
 import { type Profile, profileOf, profileOfContext, readConfig, unknownProfile } from "./profile.ts";

@@ -6,7 +6,7 @@ import { fakeNode } from "../../../test/support/fake-node.ts";
 import { findEtcdHosts } from "./etcd-hosts.ts";
 import type { Profile } from "./profile.ts";
 
-vi.mock("../access/ssh/node.ts", () => ({
+vi.mock("../../nodes/access/ssh/node.ts", () => ({
   readIdentity: async () => ({ machineId: null, bootId: null }),
   sshSettings: async ({ host }: { host: string }) => ({ hostname: host === "store" ? "10.0.0.5" : "10.0.0.6" }),
   sshNode: ({ host }: { host: string }) => {

@@ -1,8 +1,8 @@
 // etcd's machines that are not nodes: the API servers name their addresses, and the user's ssh configuration may know the way there.
 
+import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { hostOf } from "../../util/address.ts";
 import { leadsTo, readSettings } from "../cluster/connection/control-planes.ts";
-import { LAYOUTS } from "../layouts/index.ts";
 import { configuredHosts, findHosts } from "./find-hosts.ts";
 import { expectedMachines, type Proved, proveMachines } from "./machines.ts";
 import type { Profile } from "./profile.ts";

@@ -1,8 +1,8 @@
 // What ssh is given for each node, found by the user's own configuration. Connects to nothing.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { savedText } from "../../util/decode-text.ts";
-import { sshSettings } from "../access/ssh/node.ts";
+import { sshSettings } from "../../nodes/access/ssh/node.ts";
+import { savedText } from "../../util/files/decode-text.ts";
 import type { ApiNode } from "./api.ts";
 import type { Profile } from "./profile.ts";
 

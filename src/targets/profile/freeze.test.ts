@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { checkFreeze } from "../../runner/freeze-guards.ts";
+import { checkFreeze } from "../../runner/guards/freeze-guards.ts";
 import { freezeWindows } from "./freeze.ts";
 
 let dir: string;

@@ -1,11 +1,11 @@
 // When nothing may be broken: the windows of a profile, and the events of a calendar with their repetitions and time zones.
 import { readFileSync, statSync } from "node:fs";
-import type { FreezeWindow, FreezeWindows } from "../../core/approval.ts";
 import { errorOf } from "../../core/errors.ts";
+import type { FreezeWindow, FreezeWindows } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
-import { decodeText } from "../../util/decode-text.ts";
+import { decodeText } from "../../util/files/decode-text.ts";
+import { systemCode } from "../../util/files/write-error.ts";
 import { formatSize } from "../../util/size.ts";
-import { systemCode } from "../../util/write-error.ts";
 import { eventsBetween } from "./calendar.ts";
 import type { Profile } from "./profile.ts";
 

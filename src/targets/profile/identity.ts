@@ -1,6 +1,7 @@
 // Whether a cluster is the one that was added. Names of contexts and URLs are no identity, and a clone has the same UID: machine ids tell it apart.
-import type { ClusterIdentity } from "../../core/environment.ts";
-import { inOne, recorded } from "../../core/recorded.ts";
+
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import type { ClusterIdentity } from "../../core/target/environment.ts";
 import { counted, say } from "../../text/say.ts";
 import type { Profile } from "./profile.ts";
 

@@ -1,16 +1,16 @@
 // `firedrill target inspect`: everything there is to know of a cluster before it is drilled. Looks, and changes nothing.
 
+import { distributionOf } from "../../clients/kube/distribution.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
-import { CAPABILITIES, type Capability, type Target, type TargetFacts } from "../../core/target.ts";
-import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
-import type { ClusterView } from "../../core/view.ts";
+import { CAPABILITIES, type Capability, type Target, type TargetFacts } from "../../core/target/target.ts";
+import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { unsupported } from "../../nodes/access/pod/refusals.ts";
+import type { Layout } from "../../nodes/layouts/layout.ts";
 import { messageText } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { opened } from "../../util/opened.ts";
-import { unsupported } from "../access/pod/refusals.ts";
-import { distributionOf } from "../kube/distribution.ts";
-import type { Layout } from "../layouts/layout.ts";
 import { chooseProfile } from "./choose.ts";
 import { layoutOfCluster } from "./layout.ts";
 import { type FirstLook, lookAtProfile } from "./look.ts";

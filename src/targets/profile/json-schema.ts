@@ -1,4 +1,4 @@
-import { type JsonSchema, schemaOf } from "../../playbook/json-schema.ts";
+import { type JsonSchema, schemaOf } from "../../playbook/schema/json-schema.ts";
 import { configShape } from "./schema.ts";
 
 /** The JSON Schema of firedrill.config.yaml, for editors. */

@@ -2,9 +2,9 @@
 
 import { join } from "node:path";
 import { z } from "zod";
+import { chooseLayout, layoutOf, PLAIN_FOLDER } from "../../nodes/layouts/index.ts";
+import type { Layout } from "../../nodes/layouts/layout.ts";
 import { recall, remember } from "../cluster/connection/remembered.ts";
-import { chooseLayout, layoutOf, PLAIN_FOLDER } from "../layouts/index.ts";
-import type { Layout } from "../layouts/layout.ts";
 import type { ApiLook } from "./api.ts";
 
 const choiceSchema = z.union([

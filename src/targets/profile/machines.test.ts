@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
-import type { Capability } from "../../core/target.ts";
+import type { Capability } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { compareIdentity } from "./identity.ts";
 import { capabilitiesOf, frontOf } from "./inspect.ts";

@@ -4,10 +4,10 @@ import { isIPv4 } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import type { NodeMachine } from "../../nodes/access/node-access.ts";
+import { readIdentity, sshNode } from "../../nodes/access/ssh/node.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { ownUid } from "../../util/user.ts";
-import type { NodeMachine } from "../access/node-access.ts";
-import { readIdentity, sshNode } from "../access/ssh/node.ts";
 import type { KnownNode } from "./memory.ts";
 import type { Profile } from "./profile.ts";
 

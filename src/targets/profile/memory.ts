@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
 import { sha256 } from "../../util/digest.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
 import { type Profile, profileSchema } from "./profile.ts";
 

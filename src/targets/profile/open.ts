@@ -2,15 +2,15 @@
 
 import { mkdir } from "node:fs/promises";
 import { errorAs, errorOf } from "../../core/errors.ts";
-import type { Target } from "../../core/target.ts";
-import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
+import { findOptions } from "../../system/assets/find-options.ts";
 import { some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
-import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
 import { openCluster } from "../cluster/open.ts";
-import { findOptions } from "../tools/find-options.ts";
+import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { workersOf } from "./by-pod.ts";
 import { type Chosen, chooseProfile } from "./choose.ts";
 import { freezeWindows } from "./freeze.ts";
@@ -75,7 +75,7 @@ export async function openLooked(
       guardian: guardianLaunch(host.home, { type: "cluster", name: key }),
       undoPods: profile.autoUndo,
       tools: async (within) => {
-        const { findEtcd } = await import("../tools/assets.ts");
+        const { findEtcd } = await import("../../system/assets/etcd.ts");
         return findEtcd(
           findOptions(host, () => undefined),
           within,

@@ -1,11 +1,11 @@
 // Whether Firedrill runs in a pod of the cluster that it is to drill.
 import { readFile } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
-import type { KubeClient } from "../../core/kube.ts";
-import type { Pod } from "../../core/kube-objects.ts";
-import type { TargetHost } from "../../core/target-type.ts";
-import { readKubeconfig } from "../kube/config.ts";
-import { SERVICE_ACCOUNT } from "../kube/in-pod.ts";
+import { readKubeconfig } from "../../clients/kube/config.ts";
+import { SERVICE_ACCOUNT } from "../../clients/kube/in-pod.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Pod } from "../../core/kube/objects.ts";
+import type { TargetHost } from "../../core/target/target-type.ts";
 import type { Profile } from "./profile.ts";
 
 /** Looks for its own pod there. Where it may not, a shared certificate authority counts as a yes. */

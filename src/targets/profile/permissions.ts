@@ -1,16 +1,17 @@
 // What a cluster of somebody else's is asked by its API in every run: each part says it where the calls are made.
-import type { KubeClient } from "../../core/kube.ts";
-import type { Permission } from "../../core/permission.ts";
-import type { TargetPermissions } from "../../core/target.ts";
-import { podPermissions } from "../access/pod/objects.ts";
-import { undoPodPermissions } from "../cluster/dead-men/in-pod.ts";
+
+import { refusedAccesses } from "../../clients/kube/access-review.ts";
+import { STANDING_PERMISSIONS } from "../../clients/kube/control-plane-status.ts";
+import { DISTRIBUTION_PERMISSION } from "../../clients/kube/distribution.ts";
+import { HEALER_PERMISSIONS } from "../../clients/kube/healers.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Permission } from "../../core/kube/permission.ts";
+import type { TargetPermissions } from "../../core/target/target.ts";
+import { podPermissions } from "../../nodes/access/pod/objects.ts";
+import { RESIDUE_PERMISSIONS } from "../../operations/kube/residue/residue.ts";
 import { CLAIM_PERMISSIONS } from "../cluster/precautions/claim.ts";
 import { ROLLOUT_PERMISSIONS } from "../cluster/precautions/precautions.ts";
-import { refusedAccesses } from "../kube/access-review.ts";
-import { DISTRIBUTION_PERMISSION } from "../kube/distribution.ts";
-import { HEALER_PERMISSIONS } from "../kube/healers.ts";
-import { RESIDUE_PERMISSIONS } from "../kube/residue.ts";
-import { STANDING_PERMISSIONS } from "../kube/standing.ts";
+import { undoPodPermissions } from "../cluster/undo-timers/in-pod.ts";
 import { API_PERMISSIONS } from "./api.ts";
 
 /** To open and look at one. In no order: who prints them sorts them. */

@@ -2,13 +2,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { z } from "zod";
-import { ENVIRONMENTS } from "../../core/environment.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
-import { WEBHOOK_FORMATS, type WebhookSource } from "../../core/notice.ts";
+import { WEBHOOK_FORMATS, type WebhookSource } from "../../core/records/notice.ts";
+import { ENVIRONMENTS } from "../../core/target/environment.ts";
 import { renderProblems } from "../../playbook/render-problem.ts";
 import { oneOrMany, say } from "../../text/say.ts";
-import { savedText } from "../../util/decode-text.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
+import { savedText } from "../../util/files/decode-text.ts";
 import { parseConfig } from "./parse.ts";
 import type { ConfigShape, TargetShape } from "./schema.ts";
 

@@ -1,8 +1,8 @@
 // The rules of a cluster: its environment, approvers, freezes and webhooks. They belong to the cluster, so the strictest hold under each of its names.
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { ENVIRONMENTS } from "../../core/environment.ts";
 import { FiredrillError } from "../../core/errors.ts";
+import { ENVIRONMENTS } from "../../core/target/environment.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Chosen } from "./choose.ts";
 import type { Memory } from "./memory.ts";

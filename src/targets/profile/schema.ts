@@ -1,8 +1,8 @@
 // What firedrill.config.yaml may say. Editors, `firedrill schema config` and every error come from here.
 import { z } from "zod";
-import { ENVIRONMENTS } from "../../core/environment.ts";
-import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../../core/node-pods.ts";
-import { WEBHOOK_FORMATS } from "../../core/notice.ts";
+import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../../core/kube/node-pods.ts";
+import { WEBHOOK_FORMATS } from "../../core/records/notice.ts";
+import { ENVIRONMENTS } from "../../core/target/environment.ts";
 
 export const CONFIG_VERSION = "firedrill.dev/v1";
 /** Also a folder name. */

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { errorAs, errorOf, FiredrillError } from "../../core/errors.ts";
-import type { OpenRequest, TargetHost, TargetName } from "../../core/target-type.ts";
+import type { OpenRequest, TargetHost, TargetName } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import type { AddRequest } from "./add.ts";
 import { type Config, type Profile, profileOf, readConfig, unknownProfile } from "./profile.ts";

@@ -1,8 +1,8 @@
 // What the SSH user needs on the nodes, as a file for /etc/sudoers.d.
 
 import { errorOf } from "../../core/errors.ts";
+import { sudoersLine } from "../../nodes/access/ssh/command.ts";
 import { say } from "../../text/say.ts";
-import { sudoersLine } from "../access/ssh/command.ts";
 
 /** `needs`: what takes a way into the nodes, one phrase each. Throws USAGE for a name that the line could not hold. */
 export function sudoersFile(user: string, needs: readonly string[]): string {

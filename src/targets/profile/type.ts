@@ -1,7 +1,7 @@
 // The type "cluster": clusters that somebody else made, reached by a kubeconfig and by SSH.
 
 import { errorOf } from "../../core/errors.ts";
-import type { TargetType } from "../../core/target-type.ts";
+import type { TargetType } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 
 export const clusterType: TargetType = {

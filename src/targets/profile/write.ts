@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { isMap } from "yaml";
 import { parseOnlyDocument } from "../../playbook/only-document.ts";
-import { writeFileAtomic } from "../../util/atomic-file.ts";
-import { savedText } from "../../util/decode-text.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { savedText } from "../../util/files/decode-text.ts";
 import { CONFIG_FILE, readConfig, type Surroundings } from "./profile.ts";
 import { CONFIG_VERSION } from "./schema.ts";
 

@@ -3,22 +3,22 @@ import { join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
 import { backupOperations } from "../../core/operations/backups.ts";
 import type { Op } from "../../core/operations/index.ts";
-import type { Capability, Connection, EtcdReader, Target } from "../../core/target.ts";
-import { CAPABILITIES } from "../../core/target.ts";
-import type { OpenRequest, TargetHost } from "../../core/target-type.ts";
+import type { Capability, Connection, EtcdReader, Target } from "../../core/target/target.ts";
+import { CAPABILITIES } from "../../core/target/target.ts";
+import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
+import { hatchOps } from "../../operations/custom-ops.ts";
+import { RESTORE_TOOL } from "../../operations/etcd/snapshot/needs.ts";
+import { findNeeds } from "../../operations/need-checks.ts";
+import { type OpEntry, type OpTable, wholeFamily } from "../../operations/op-table.ts";
+import { type EtcdTools, findEtcd } from "../../system/assets/etcd.ts";
+import { findOptions } from "../../system/assets/find-options.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import { armGuardian, disarmGuardian, listGuardians } from "../cluster/dead-men/guardian.ts";
-import { guardianLaunch } from "../cluster/dead-men/guardian-launch.ts";
-import { RESTORE_TOOL } from "../etcd/snapshot-needs.ts";
-import { type BackupOptions, backupEntry } from "../local/rehearse.ts";
+import { armGuardian, disarmGuardian, listGuardians } from "../cluster/undo-timers/guardian.ts";
+import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
+import { type BackupOptions, backupEntry } from "../local/rehearsal/rehearse.ts";
 import { freezeWindows } from "../profile/freeze.ts";
 import { type StandaloneProfile, standaloneProfile } from "../profile/standalone.ts";
-import { type EtcdTools, findEtcd } from "../tools/assets.ts";
-import { findOptions } from "../tools/find-options.ts";
-import { hatchOps } from "../tools/hatch-ops.ts";
-import { findNeeds } from "../tools/need-checks.ts";
-import { type OpEntry, type OpTable, wholeFamily } from "../tools/op-table.ts";
 import { isDisposableName, standaloneDir } from "./folders.ts";
 
 const CONNECTION: Connection = { members: [], tls: null, kube: null };
@@ -91,7 +91,7 @@ function programs(host: TargetHost): Pick<BackupOptions, "tools" | "rehearsal"> 
     },
     rehearsal: {
       env: host.env,
-      kubeTools: async (signal) => (await import("../tools/kube-assets.ts")).findKubernetes(options, { kwok: false }, signal),
+      kubeTools: async (signal) => (await import("../../system/assets/kube.ts")).findKubernetes(options, { kwok: false }, signal),
     },
   };
 }

@@ -1,7 +1,7 @@
 // The type "standalone": a database, a service or a backup outside any cluster, reached by commands and probes from this machine.
 import { rm } from "node:fs/promises";
 import { errorOf } from "../../core/errors.ts";
-import type { ListedTarget, TargetType } from "../../core/target-type.ts";
+import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import { disposableNames, isDisposableName, newDisposableName, standaloneDir } from "./folders.ts";
 
@@ -35,7 +35,7 @@ export const standaloneType: TargetType = {
         say`Firedrill did not make ${`standalone:${name}`}, and does not delete it`,
         say`to remove its profile: firedrill target remove ${name}`,
       );
-    const { endGuardians } = await import("../cluster/dead-men/guardian.ts");
+    const { endGuardians } = await import("../cluster/undo-timers/guardian.ts");
     endGuardians(standaloneDir(home, name));
     await rm(standaloneDir(home, name), { recursive: true, force: true });
     return { stopped: [] };

@@ -1,6 +1,7 @@
 // Requests that were answered, ours out of a journal and an independent prober's, and how far two of them are apart.
-import type { ProbeRow, RunEvent, Shot } from "../../../src/core/event.ts";
+
 import { SHOT } from "../../../src/core/probe.ts";
+import type { ProbeRow, RunEvent, Shot } from "../../../src/core/records/event.ts";
 
 /** One request that was answered, monotonic ms. */
 export interface Call {

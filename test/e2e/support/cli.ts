@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { EventBody, RunEvent } from "../../../src/core/event.ts";
-import type { RunRecord } from "../../../src/core/record.ts";
+import type { EventBody, RunEvent } from "../../../src/core/records/event.ts";
+import type { RunRecord } from "../../../src/core/records/record.ts";
 
 export const root: string = fileURLToPath(new URL("../../../", import.meta.url));
 const bin = join(root, "bin", "firedrill.js");

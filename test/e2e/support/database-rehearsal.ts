@@ -1,10 +1,10 @@
 // A database's rehearsal and its verdict in this process, which saves the start of a command for each of many backups.
 import { chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { BackupInspection } from "../../../src/core/backup-inspection.ts";
-import { blockingAnswers, judgeBackup } from "../../../src/core/backup-verdict.ts";
+import { restoreDatabase } from "../../../src/backups/database/restore.ts";
+import type { BackupInspection } from "../../../src/core/backup/inspection.ts";
+import { blockingAnswers, judgeBackup } from "../../../src/core/backup/verdict.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
-import { restoreDatabase } from "../../../src/targets/database/restore.ts";
 import { randomHex } from "../../../src/util/random.ts";
 import type { Postgres } from "./postgres.ts";
 

@@ -1,6 +1,6 @@
 // Killing the runner by SIGKILL at a chosen event, and what must be true afterwards.
 import { expect } from "vitest";
-import type { RunEvent } from "../../../src/core/event.ts";
+import type { RunEvent } from "../../../src/core/records/event.ts";
 import type { Cli } from "./cli.ts";
 
 /** Fields of the step that is killed. No test waits for its hold, and a deadline of its own keeps the fault in place after the kill. */

@@ -1,8 +1,9 @@
 // A target with Kubernetes that a test file shares, and what is compared before and after.
-import type { KubeClient, KubeConnection } from "../../../src/core/kube.ts";
-import type { Node, Workload } from "../../../src/core/kube-objects.ts";
-import { openKube } from "../../../src/targets/kube/client.ts";
-import { findProgram } from "../../../src/targets/tools/assets-probe.ts";
+
+import { openKube } from "../../../src/clients/kube/client.ts";
+import type { KubeClient, KubeConnection } from "../../../src/core/kube/client.ts";
+import type { Node, Workload } from "../../../src/core/kube/objects.ts";
+import { findProgram } from "../../../src/system/assets/etcd-probe.ts";
 import { type Cli, pause, tempCli } from "./cli.ts";
 import { differences } from "./differences.ts";
 import { lookAtLab } from "./look.ts";

@@ -1,5 +1,5 @@
 import { FiredrillError } from "../../../src/core/errors.ts";
-import { findKubernetes, type KubeTools } from "../../../src/targets/tools/kube-assets.ts";
+import { findKubernetes, type KubeTools } from "../../../src/system/assets/kube.ts";
 
 /** The Kubernetes programs of this machine, or how to get them. */
 export async function kubernetesHere(signal: AbortSignal): Promise<KubeTools | string> {

@@ -1,6 +1,6 @@
 // What `firedrill status` sees of the target `lab`, without starting a process for each look.
-import type { ClusterView } from "../../../src/core/view.ts";
-import { lookAtCluster } from "../../../src/runner/look-again.ts";
+import type { ClusterView } from "../../../src/core/target/view.ts";
+import { lookAtCluster } from "../../../src/runner/recheck.ts";
 import { openLocal } from "../../../src/targets/local/open.ts";
 
 /** Null when there is no such target, or nobody answers for it. */

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { vi } from "vitest";
-import { freePort } from "../../../src/targets/tools/tied-process.ts";
+import { freePort } from "../../../src/system/tied-process.ts";
 import { missingPrograms } from "../../support/needs.ts";
 
 const SERVER = "/usr/sbin/mariadbd";

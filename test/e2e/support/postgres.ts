@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePort } from "../../../src/targets/tools/tied-process.ts";
+import { freePort } from "../../../src/system/tied-process.ts";
 import { missingPrograms } from "../../support/needs.ts";
 
 const VERSIONS = "/usr/lib/postgresql";

@@ -1,6 +1,6 @@
 // Runs probes in a process of its own, so that a test can stop that process with SIGSTOP. Prints one JSON line for each event.
 import { SHOT } from "../../../src/core/probe.ts";
-import type { Connection } from "../../../src/core/target.ts";
+import type { Connection } from "../../../src/core/target/target.ts";
 import { startProbes } from "../../../src/probes/client.ts";
 import { monoMs } from "../../../src/util/clock.ts";
 

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFailed } from "vitest";
 import { parse, stringify } from "yaml";
-import type { Attempt } from "../../../src/core/bucket-records.ts";
+import { openBucket } from "../../../src/clients/s3/bucket.ts";
+import type { Attempt } from "../../../src/core/records/bucket-records.ts";
+import { demoWorkloads } from "../../../src/operations/kube/sample-workloads.ts";
 import { readAttempts } from "../../../src/store/records.ts";
-import { openBucket } from "../../../src/targets/bucket/bucket.ts";
-import { demoWorkloads } from "../../../src/targets/kube/sample-workloads.ts";
 import { type Cli, type Ended, root, tempCli } from "../../e2e/support/cli.ts";
 
 export const IMAGE: string = process.env["FIREDRILL_FLEET_IMAGE"] ?? "";

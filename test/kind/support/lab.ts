@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { findProgram } from "../../../src/targets/tools/assets-probe.ts";
+import { findProgram } from "../../../src/system/assets/etcd-probe.ts";
 import { type Cli, pause, root, tempCli } from "../../e2e/support/cli.ts";
 
 export const ALL: boolean = process.env["FIREDRILL_KIND_ALL"] === "1";

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePort } from "../../../src/targets/tools/tied-process.ts";
+import { freePort } from "../../../src/system/tied-process.ts";
 import { webServer } from "../../support/web-server.ts";
 import { admin, applyIn, KUBECONFIG } from "./lab.ts";
 

@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { demoWorkloads } from "../../../src/targets/kube/sample-workloads.ts";
+import { demoWorkloads } from "../../../src/operations/kube/sample-workloads.ts";
 import { clusterType } from "../../../src/targets/profile/type.ts";
 import { type Cli, tempCli } from "../../e2e/support/cli.ts";
 import { kubectl } from "../../ssh/support/lab.ts";

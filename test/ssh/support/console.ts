@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { execa } from "execa";
-import { readGuardian } from "../../../src/targets/cluster/dead-men/guardian.ts";
+import { readGuardian } from "../../../src/targets/cluster/undo-timers/guardian.ts";
 import { signalExactly } from "../../../src/util/process-identity.ts";
 import type { Machines } from "./lab.ts";
 

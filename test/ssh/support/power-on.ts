@@ -1,5 +1,5 @@
 // `node power-on.ts CONTAINER NAME=ADDRESS…` starts a container with the address that it had. Docker alone swaps those of containers that were off together.
-import { startWithAddress } from "../../../src/targets/access/docker/addresses.ts";
+import { startWithAddress } from "../../../src/nodes/access/docker/addresses.ts";
 
 const [container = "", ...addresses] = process.argv.slice(2);
 const address = addresses.find((each) => each.startsWith(`${container}=`))?.split("=")[1] ?? null;

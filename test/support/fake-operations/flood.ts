@@ -1,4 +1,4 @@
-import { STEP_LABEL } from "../../../src/core/kube.ts";
+import { STEP_LABEL } from "../../../src/core/kube/client.ts";
 import type { floodOperations } from "../../../src/core/operations/flood.ts";
 import { type Fakes, reachApi } from "./world.ts";
 

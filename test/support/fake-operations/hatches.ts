@@ -1,5 +1,5 @@
 import { errorOf } from "../../../src/core/errors.ts";
-import type { hatchOperations } from "../../../src/core/operations/hatches.ts";
+import type { hatchOperations } from "../../../src/core/operations/custom.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Fakes } from "./world.ts";
 

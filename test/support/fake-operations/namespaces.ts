@@ -1,4 +1,4 @@
-import { KUBE_RESOURCES, type KubeResource } from "../../../src/core/kube-objects.ts";
+import { KUBE_RESOURCES, type KubeResource } from "../../../src/core/kube/objects.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { namespaceOperations } from "../../../src/core/operations/namespaces.ts";
 import type { Json } from "../../../src/util/json.ts";

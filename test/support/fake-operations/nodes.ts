@@ -1,7 +1,7 @@
-import { drainFilter } from "../../../src/core/drain-filter.ts";
 import { errorOf } from "../../../src/core/errors.ts";
-import { FENCE_LABEL } from "../../../src/core/kube.ts";
-import { type Node, OUT_OF_SERVICE, objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../src/core/kube-objects.ts";
+import { FENCE_LABEL } from "../../../src/core/kube/client.ts";
+import { drainFilter } from "../../../src/core/kube/drain-filter.ts";
+import { type Node, OUT_OF_SERVICE, objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../src/core/kube/objects.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { nodeOperations } from "../../../src/core/operations/nodes.ts";
 import { say } from "../../../src/text/say.ts";

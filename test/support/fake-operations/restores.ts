@@ -1,6 +1,6 @@
-import type { BackupInspection } from "../../../src/core/backup-inspection.ts";
+import type { BackupInspection } from "../../../src/core/backup/inspection.ts";
+import { type Restored, restored, thing } from "../../../src/core/backup/restored.ts";
 import type { restoreOperations } from "../../../src/core/operations/restores.ts";
-import { type Restored, restored, thing } from "../../../src/core/restored.ts";
 import { goodInspection } from "../inspections.ts";
 import { namespaceFakes } from "./namespaces.ts";
 import { type Fakes, reachApi } from "./world.ts";

@@ -1,5 +1,5 @@
 import { errorOf } from "../../../src/core/errors.ts";
-import type { Node } from "../../../src/core/kube-objects.ts";
+import type { Node } from "../../../src/core/kube/objects.ts";
 import type { upgradeOperations } from "../../../src/core/operations/upgrade.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";

@@ -1,8 +1,8 @@
-import { STEP_LABEL } from "../../../src/core/kube.ts";
-import type { KubeObject } from "../../../src/core/kube-objects.ts";
+import { STEP_LABEL } from "../../../src/core/kube/client.ts";
+import type { KubeObject } from "../../../src/core/kube/objects.ts";
+import { DEAD_WEBHOOK } from "../../../src/core/kube/webhooks.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { webhookOperations } from "../../../src/core/operations/webhooks.ts";
-import { DEAD_WEBHOOK } from "../../../src/core/webhooks.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { type Fakes, type FakeWorld, reachApi } from "./world.ts";
 

@@ -1,6 +1,6 @@
 import { errorOf } from "../../../src/core/errors.ts";
-import { REPLICAS_ANNOTATION } from "../../../src/core/kube.ts";
-import type { Pod, Workload } from "../../../src/core/kube-objects.ts";
+import { REPLICAS_ANNOTATION } from "../../../src/core/kube/client.ts";
+import type { Pod, Workload } from "../../../src/core/kube/objects.ts";
 import type { workloadOperations } from "../../../src/core/operations/workloads.ts";
 import { say } from "../../../src/text/say.ts";
 import { type Fakes, marked, reachApi } from "./world.ts";

@@ -1,8 +1,8 @@
 // What fake operations act on.
 
 import { errorOf } from "../../../src/core/errors.ts";
-import { STEP_LABEL } from "../../../src/core/kube.ts";
-import type { KubeObject } from "../../../src/core/kube-objects.ts";
+import { STEP_LABEL } from "../../../src/core/kube/client.ts";
+import type { KubeObject } from "../../../src/core/kube/objects.ts";
 import type { Op, OpOf } from "../../../src/core/operations/index.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";

@@ -34,11 +34,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [out = "", ...names] = options.positionals;
   const language = await languageFor(io, help, options);
   const [{ isMerged }, { mergeLedgers }] = await Promise.all([
-    import("../../../runner/ledger-chain.ts"),
+    import("../../../journal/ledger-chain.ts"),
     import("../../../evidence/ledger/merge.ts"),
   ]);
-  const { writeFileAtomic } = await import("../../../util/atomic-file.ts");
-  const { oneLine } = await import("../../../report/escape.ts");
+  const { writeFileAtomic } = await import("../../../util/files/atomic-file.ts");
+  const { oneLine } = await import("../../../report/html/escape.ts");
   const file = resolve(io.cwd, out);
   if (existsSync(file) && statSync(file).isDirectory())
     throw errorOf("USAGE", say`"${out}" is a folder`, say`name the file to write first, then the ledgers to read`);

@@ -71,7 +71,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (checked.ok && checked.lines === 0) throw missing;
   if (options.on("json")) io.stdout.write(`${messageJson(checked)}\n`);
   else {
-    const { renderLedgerCheck } = await import("../../../report/ledger-text.ts");
+    const { renderLedgerCheck } = await import("../../../report/history/ledger-text.ts");
     io.stdout.write(renderLedgerCheck(relative(io.cwd, file), checked, language));
   }
   if (checked.unreadable === true) return EXIT.inconclusive;

@@ -1,11 +1,11 @@
 import { join, relative } from "node:path";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import { FRAMEWORKS } from "../../../report/clauses/frameworks.ts";
-import { lastFourQuarters } from "../../../report/quarter.ts";
+import { FRAMEWORKS } from "../../../report/controls/clauses/frameworks.ts";
+import { lastFourQuarters } from "../../../report/history/quarter.ts";
 import { concat, printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
-import { writeFileAtomic } from "../../../util/atomic-file.ts";
+import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions, usage } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
@@ -59,10 +59,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const input = await historyInput(io, reportsDir, options, language);
   if (input === null) return EXIT.usage;
   const [{ clausesJson, clausesModel }, { clausesSummary, renderClauses }, { placeOf }, { oneLine }] = await Promise.all([
-    import("../../../report/clauses/model.ts"),
-    import("../../../report/clauses/page.ts"),
-    import("../../../core/subject.ts"),
-    import("../../../report/escape.ts"),
+    import("../../../report/controls/clauses/model.ts"),
+    import("../../../report/controls/clauses/page.ts"),
+    import("../../../core/records/subject.ts"),
+    import("../../../report/html/escape.ts"),
   ]);
   const cluster = options.text("target");
   const clusters = [...new Set(input.runs.map(({ record }) => placeOf(record.target)))];

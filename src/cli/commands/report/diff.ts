@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import type { RunRecord } from "../../../core/record.ts";
+import type { RunRecord } from "../../../core/records/record.ts";
 import { type Language, say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { reportsOption } from "../../bucket/options.ts";
@@ -78,9 +78,9 @@ interface Compared {
 async function runs(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
   const [{ readRecord }, { diffRuns }, { renderRunDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/run-summary.ts"),
-    import("../../../report/diff.ts"),
-    import("../../../report/diff-text.ts"),
-    import("../../../report/escape.ts"),
+    import("../../../report/history/diff.ts"),
+    import("../../../report/history/diff-text.ts"),
+    import("../../../report/html/escape.ts"),
     import("../../../text/say.ts"),
   ]);
   const read = (run: string): RunRecord => {
@@ -105,9 +105,9 @@ async function quarters(io: Io, reportsDir: string, a: string, b: string, langua
   }
   const [{ buildIndex }, { diffQuarters }, { renderQuarterDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/reports-index.ts"),
-    import("../../../report/diff-quarters.ts"),
-    import("../../../report/diff-text.ts"),
-    import("../../../report/escape.ts"),
+    import("../../../report/history/diff-quarters.ts"),
+    import("../../../report/history/diff-text.ts"),
+    import("../../../report/html/escape.ts"),
     import("../../../text/say.ts"),
   ]);
   checkNestedReports(io, reportsDir, language ?? undefined);

@@ -53,7 +53,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     io.stdout.write(indexFiles(input)["index.json"]);
     return EXIT.passed;
   }
-  const { oneLine } = await import("../../../report/escape.ts");
+  const { oneLine } = await import("../../../report/html/escape.ts");
   const file = writeIndex(reportsDir, input, language);
   io.stdout.write(
     printLines(
@@ -67,7 +67,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 
 async function indexBucket(io: Io, url: string, json: boolean, language: Language): Promise<number> {
   const [{ openBucket }, { OWN_LIMITS, readStanding, writeFleetPage }, { fleetHeadline, fleetJson }] = await Promise.all([
-    import("../../../targets/bucket/bucket.ts"),
+    import("../../../clients/s3/bucket.ts"),
     import("../../../store/standing.ts"),
     import("../../../report/fleet/text.ts"),
   ]);

@@ -82,7 +82,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     drills: (await loadRegistry()).drills,
     redact: fields === null ? null : { fields, words: options.list("redact-word"), salts: pathOf(io, options.text("salts")) },
   });
-  const { oneLine } = await import("../../../report/escape.ts");
+  const { oneLine } = await import("../../../report/html/escape.ts");
   const print = (line: Text): void => io.stdout.write(printLines([oneLine(line)], language));
   const failed = packed.runs.filter(({ verified }) => !verified.ok);
   print(

@@ -1,7 +1,7 @@
 import { relative } from "node:path";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import { isExercise } from "../../../runner/exercise/journal.ts";
+import { isExercise } from "../../../journal/exercise-journal.ts";
 import { printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";

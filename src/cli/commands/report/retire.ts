@@ -50,10 +50,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [{ buildIndex }, { retirementFile }, { groupRuns }, { subjectName }, { oneLine }, { writeFileAtomic }] = await Promise.all([
     import("../../../evidence/reports-index.ts"),
     import("../../../evidence/retirements.ts"),
-    import("../../../report/index-attempts.ts"),
-    import("../../../report/subjects.ts"),
-    import("../../../report/escape.ts"),
-    import("../../../util/atomic-file.ts"),
+    import("../../../report/history/attempts.ts"),
+    import("../../../report/history/subjects.ts"),
+    import("../../../report/html/escape.ts"),
+    import("../../../util/files/atomic-file.ts"),
   ]);
   const { runs, attempts } = buildIndex(reportsDir, { asOf: "", summariesOnly: io.bucket?.summariesOnly === true });
   const [found, other] = groupRuns(runs, attempts).flatMap((group) =>

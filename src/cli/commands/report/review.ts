@@ -1,9 +1,9 @@
 import { join, relative } from "node:path";
 import { EXIT } from "../../../core/outcome.ts";
-import type { Review } from "../../../core/review.ts";
-import type { ReviewSubject } from "../../../evidence/review-subject.ts";
+import type { Review } from "../../../core/records/review.ts";
+import type { ReviewSubject } from "../../../evidence/review/subject.ts";
+import { isExercise } from "../../../journal/exercise-journal.ts";
 import type { ReviewFile } from "../../../playbook/review.ts";
-import { isExercise } from "../../../runner/exercise/journal.ts";
 import { printLines } from "../../../text/layout.ts";
 import { type Language, type Message, say } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
@@ -75,8 +75,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   for (const flag of ["key", "unsigned", "same-key"])
     if (options.on(flag)) throw usage(help, say`--${flag} belongs to a change, and there is none`);
   const [{ reviewedRun }, { readReview }] = await Promise.all([
-    import("../../../evidence/review-run.ts"),
-    import("../../../evidence/review-file.ts"),
+    import("../../../evidence/review/run.ts"),
+    import("../../../evidence/review/file.ts"),
   ]);
   const { record } = reviewedRun(dir);
   const { review, problem } = readReview(dir);
@@ -86,9 +86,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 async function change(io: Io, options: ParsedOptions, dir: string, language: Language): Promise<number> {
   const [{ changeOf }, { recordReview, reviewedRun, retestProblem }, { findSigner }, { oneLine }, { wallNow }] = await Promise.all([
     import("../../review-flags.ts"),
-    import("../../../evidence/review-run.ts"),
+    import("../../../evidence/review/run.ts"),
     import("../../../evidence/find-signer.ts"),
-    import("../../../report/escape.ts"),
+    import("../../../report/html/escape.ts"),
     import("../../../util/clock.ts"),
   ]);
   const file = await readFile(io, options);
@@ -145,9 +145,9 @@ async function readFile(io: Io, options: ParsedOptions): Promise<ReviewFile | "p
 async function show(io: Io, options: ParsedOptions, run: ReviewSubject, { review, problem }: Shown, language: Language): Promise<number> {
   const [{ ageDays, openFindings, overdueDays }, { reviewText }, { oneLine }, { messageJson, messageText }, { wallNow }] =
     await Promise.all([
-      import("../../../core/review.ts"),
-      import("../../../report/review-text.ts"),
-      import("../../../report/escape.ts"),
+      import("../../../core/records/review.ts"),
+      import("../../../report/run/review-text.ts"),
+      import("../../../report/html/escape.ts"),
       import("../../../text/say.ts"),
       import("../../../util/clock.ts"),
     ]);

@@ -58,13 +58,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const language = await languageFor(io, help, options);
   const input = await historyInput(io, reportsDir, options, language);
   if (input === null) return EXIT.usage;
-  const { indexModel } = await import("../../../report/index-model.ts");
+  const { indexModel } = await import("../../../report/history/model.ts");
   const model = indexModel(input);
   const playbooks = [...new Set(model.histories.map((history) => history.playbook))];
   if (metricsFile !== undefined) {
     const [{ renderMetrics }, { writeFileAtomic }] = await Promise.all([
-      import("../../../report/openmetrics.ts"),
-      import("../../../util/atomic-file.ts"),
+      import("../../../report/history/openmetrics.ts"),
+      import("../../../util/files/atomic-file.ts"),
     ]);
     const file = resolve(io.cwd, metricsFile);
     writeFileAtomic(file, renderMetrics(model), METRICS_MODE);
@@ -74,9 +74,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (playbook !== undefined && !playbooks.includes(playbook)) {
     throw errorOf("RUN_UNKNOWN", say`no attempt at a playbook "${playbook}"`, say`there are ${playbooks.join(", ") || "none"}`);
   }
-  const { trendOf } = await import("../../../report/trend.ts");
+  const { trendOf } = await import("../../../report/history/trend.ts");
   const trend = trendOf(model.histories, { asOf: model.asOf, problems: model.problems, playbook });
-  const { renderTrend } = await import("../../../report/trend-text.ts");
+  const { renderTrend } = await import("../../../report/history/trend-text.ts");
   io.stdout.write(options.on("json") ? `${messageJson(trend)}\n` : renderTrend(trend, language));
   return EXIT.passed;
 }

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { EXIT } from "../../../core/outcome.ts";
-import type { VerifyResult } from "../../../evidence/verify.ts";
+import type { VerifyResult } from "../../../evidence/verify/verify.ts";
+import { isExercise } from "../../../journal/exercise-journal.ts";
 import { displayWidth, padColumns } from "../../../report/columns.ts";
-import { isExercise } from "../../../runner/exercise/journal.ts";
 import { concat, printLines } from "../../../text/layout.ts";
 import { counted, type Language, messageJson, messageText, say, type Text } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
@@ -91,9 +91,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const keys = await keysOf(io, options);
   const dirs = options.positionals.map((name) => folderOf(io, name, reportsDirOf(io, options.text("reports"))));
   const language = await languageFor(io, help, options);
-  const { verifyFolder } = await import("../../../evidence/verify-folder.ts");
+  const { verifyFolder } = await import("../../../evidence/verify/folder.ts");
   const { readSignatures } = await import("../../../evidence/approval/signed-then.ts");
-  const { oneLine } = await import("../../../report/escape.ts");
+  const { oneLine } = await import("../../../report/html/escape.ts");
   const { runFoldersOf, verifyExercise } = await import("../../../evidence/exercise/verify.ts");
   const verifyRun = async (dir: string): Promise<VerifyResult> => {
     const signatures = await readSignatures(dir, allowedSigners && resolve(io.cwd, allowedSigners), io.interrupted);

@@ -1,8 +1,8 @@
 import { relative } from "node:path";
-import { ENVIRONMENTS } from "../../../core/environment.ts";
 import { errorOf } from "../../../core/errors.ts";
-import { NODE_POD_DEFAULTS } from "../../../core/node-pods.ts";
+import { NODE_POD_DEFAULTS } from "../../../core/kube/node-pods.ts";
 import { EXIT } from "../../../core/outcome.ts";
+import { ENVIRONMENTS } from "../../../core/target/environment.ts";
 import { isDisposableName } from "../../../targets/standalone/folders.ts";
 import { say } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";

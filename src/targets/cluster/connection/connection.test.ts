@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
+import { kubeconfigText } from "../../../clients/kube/kubeconfig-text.ts";
+import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { messageText } from "../../../text/say.ts";
-import { kubeconfigText } from "../../kube/kubeconfig-text.ts";
-import { kubeadm } from "../../layouts/kubeadm/index.ts";
 import { createPki, type Pki } from "../../local/pki.ts";
 import { type ClusterAccess, connectCluster, type KubeWay } from "./connection.ts";
 

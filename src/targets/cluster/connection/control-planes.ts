@@ -2,11 +2,11 @@
 
 import { join } from "node:path";
 import { z } from "zod";
+import type { ControlPlaneSettings, NodeMachine } from "../../../nodes/access/node-access.ts";
+import type { Layout } from "../../../nodes/layouts/layout.ts";
+import { flagOf } from "../../../system/flag-of.ts";
 import { hostOf, isLocalHost } from "../../../util/address.ts";
-import type { ControlPlaneSettings, NodeMachine } from "../../access/node-access.ts";
-import type { Layout } from "../../layouts/layout.ts";
-import { flagOf } from "../../tools/flag-of.ts";
-import { parseNodeFacts } from "../look/facts-node.ts";
+import { parseNodeFacts } from "../inspect/facts-node.ts";
 import { recall, remember } from "./remembered.ts";
 
 const READ_MS = 30_000;

@@ -3,10 +3,10 @@
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";
-import type { NodeMachine } from "../../access/node-access.ts";
 
 const READ_MS = 10_000;
 

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import type { z } from "zod";
-import { writeFileAtomic } from "../../../util/atomic-file.ts";
+import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { parseJson } from "../../../util/json.ts";
 
 export function recall<T>(file: string, schema: z.ZodType<T>): T | undefined {

@@ -1,12 +1,12 @@
 // What a family of operations tells the rest of the cluster target.
 
 import type { Op, OpOf } from "../../../core/operations/index.ts";
-import type { Residue } from "../../../core/target.ts";
-import type { ClusterView } from "../../../core/view.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import type { ClusterView } from "../../../core/target/view.ts";
+import type { ControlPlaneRole } from "../../../nodes/layouts/processes.ts";
+import type { KubeOp } from "../../../operations/kube/ops.ts";
+import type { OpEntry } from "../../../operations/op-table.ts";
 import type { Json } from "../../../util/json.ts";
-import type { KubeOp } from "../../kube/ops.ts";
-import type { ControlPlaneRole } from "../../layouts/processes.ts";
-import type { OpEntry } from "../../tools/op-table.ts";
 import type { ClusterContext, ClusterMember, NodeScan } from "../context.ts";
 
 /** The operations of a family of core/operations, without those that only call the Kubernetes API. */

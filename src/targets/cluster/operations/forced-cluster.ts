@@ -2,9 +2,9 @@
 // A mark on the machines covers that time, and no undo starts old data under it while a member may still run.
 
 import { errorOf } from "../../../core/errors.ts";
+import { runScript } from "../../../nodes/access/run-script.ts";
+import { DEAD_MEN, FORCED_MARK } from "../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../text/say.ts";
-import { runScript } from "../../access/run-script.ts";
-import { DEAD_MEN, FORCED_MARK } from "../../layouts/own-paths.ts";
 import type { ClusterContext } from "../context.ts";
 import type { Perform } from "./family.ts";
 

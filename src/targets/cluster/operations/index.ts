@@ -1,8 +1,8 @@
 // The families of operations on one cluster. The runner and the guardian both go through here, so that they do the same thing.
 
-import type { Need } from "../../../core/need.ts";
 import type { Op } from "../../../core/operations/index.ts";
-import { needsOf } from "../../tools/op-table.ts";
+import type { Need } from "../../../core/target/need.ts";
+import { needsOf } from "../../../operations/op-table.ts";
 import type { ClusterContext } from "../context.ts";
 import { certificateFamily } from "./certificates/index.ts";
 import { dataFamily } from "./data/index.ts";

@@ -1,18 +1,18 @@
 // Operations that touch no node: they go through etcd's API or Kubernetes', or run beside the runner, as on any target.
 
 import { errorOf } from "../../../core/errors.ts";
-import { floodName } from "../../../core/flood.ts";
+import { floodName } from "../../../core/kube/flood.ts";
+import { deadWebhookName } from "../../../core/kube/webhooks.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
 import { factsOf, type Op, type OpOf } from "../../../core/operations/index.ts";
-import { deadWebhookName } from "../../../core/webhooks.ts";
+import { hatchOps } from "../../../operations/custom-ops.ts";
+import { etcdOps } from "../../../operations/etcd/ops.ts";
+import { FLOOD_RESOURCES } from "../../../operations/kube/flood/ops.ts";
+import { kubeOps } from "../../../operations/kube/ops.ts";
+import { needsNothing, type OpEntry, type OpTable, wholeFamily } from "../../../operations/op-table.ts";
 import { say } from "../../../text/say.ts";
-import { etcdOps } from "../../etcd/ops.ts";
-import { kubeOps } from "../../kube/ops.ts";
-import { FLOOD_RESOURCES } from "../../kube/ops-flood.ts";
-import { hatchOps } from "../../tools/hatch-ops.ts";
-import { needsNothing, type OpEntry, type OpTable, wholeFamily } from "../../tools/op-table.ts";
 import { type ClusterContext, kubeOf } from "../context.ts";
-import { etcdWork } from "../dead-men/etcd-calls.ts";
+import { etcdWork } from "../undo-timers/etcd-calls.ts";
 import { byControlPlane, type Family, type NodeWork, type Perform, skipped } from "./family.ts";
 
 /** A backup is booted where no cluster is. */

@@ -3,7 +3,7 @@ import { readlinkSync } from "node:fs";
 import { hostname } from "node:os";
 import { z } from "zod";
 import { errorOf } from "../../../core/errors.ts";
-import type { Claimant } from "../../../core/precautions.ts";
+import type { Claimant } from "../../../core/target/precautions.ts";
 import { say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
 import { bootId, isAlive, processStartTime } from "../../../util/process-identity.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { startOneEtcd, toolsOnPath } from "../../../../test/support/one-etcd.ts";
-import { connectEtcd } from "../../etcd/client.ts";
-import { CLAIM_KEY, findRunKeys } from "../../etcd/run-keys.ts";
+import { connectEtcd } from "../../../clients/etcd/client.ts";
+import { CLAIM_KEY, findRunKeys } from "../../../operations/etcd/run-keys.ts";
 import { ownHolder } from "./claim-holder.ts";
 import { claimByKey } from "./claim-key.ts";
 

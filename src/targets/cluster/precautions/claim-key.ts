@@ -1,11 +1,12 @@
 // The claim on an etcd that is reached by its endpoints alone. There is no machine to mark and no Lease, so it is a key.
+
+import type { EtcdClients, MemberClient } from "../../../clients/etcd/client.ts";
 import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
-import type { Claim, Claimant } from "../../../core/precautions.ts";
-import { recorded } from "../../../core/recorded.ts";
+import { recorded } from "../../../core/records/recorded.ts";
+import type { Claim, Claimant } from "../../../core/target/precautions.ts";
+import { CLAIM_KEY } from "../../../operations/etcd/run-keys.ts";
 import { say } from "../../../text/say.ts";
 import { sleep } from "../../../util/clock.ts";
-import type { EtcdClients, MemberClient } from "../../etcd/client.ts";
-import { CLAIM_KEY } from "../../etcd/run-keys.ts";
 import { holderOf, ownHolder, ownView, refuseOther } from "./claim-holder.ts";
 
 const CALL_MS = 3000;

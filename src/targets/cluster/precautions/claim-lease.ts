@@ -1,8 +1,8 @@
 // The Lease of a claim. It lives in the etcd that drills stop and restore, so it can be out of reach, or come back from a snapshot.
 import { errorText, FiredrillError } from "../../../core/errors.ts";
-import type { KubeClient } from "../../../core/kube.ts";
-import type { Lease } from "../../../core/kube-objects.ts";
-import type { Claimant } from "../../../core/precautions.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { Lease } from "../../../core/kube/objects.ts";
+import type { Claimant } from "../../../core/target/precautions.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { monoMs, sleep, wallNow } from "../../../util/clock.ts";
 import { type Holder, holderOf, ownView } from "./claim-holder.ts";

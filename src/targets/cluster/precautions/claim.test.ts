@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type FakeKube, fakeKube } from "../../../../test/support/fake-kube.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
-import type { Lease } from "../../../core/kube-objects.ts";
+import type { Lease } from "../../../core/kube/objects.ts";
 import { messageText, type Text } from "../../../text/say.ts";
 import { claimCluster, claimResidue } from "./claim.ts";
 

@@ -3,18 +3,18 @@
 // machine says by its own clock.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
-import type { KubeClient } from "../../../core/kube.ts";
-import type { Permission } from "../../../core/permission.ts";
-import type { Claim, Claimant } from "../../../core/precautions.ts";
-import { inOne, recorded } from "../../../core/recorded.ts";
-import type { Residue } from "../../../core/target.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { Permission } from "../../../core/kube/permission.ts";
+import { inOne, recorded } from "../../../core/records/recorded.ts";
+import type { Claim, Claimant } from "../../../core/target/precautions.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { runScript } from "../../../nodes/access/run-script.ts";
+import { OWN } from "../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { randomHex } from "../../../util/random.ts";
-import type { NodeMachine } from "../../access/node-access.ts";
-import { runScript } from "../../access/run-script.ts";
-import { OWN } from "../../layouts/own-paths.ts";
 import type { ClusterContext } from "../context.ts";
 import { type Holder, holderOf, ownHolder, ownView, refuseOther, whoHolds } from "./claim-holder.ts";
 import {

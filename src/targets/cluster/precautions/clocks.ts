@@ -1,8 +1,8 @@
 // How far apart the clocks of a cluster's machines are: each is asked a few times, and the answer that was quickest counts, as of the middle of its
 // round trip.
-import type { ClockOffset } from "../../../core/precautions.ts";
+import type { ClockOffset } from "../../../core/target/precautions.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { monoMs, wallNow } from "../../../util/clock.ts";
-import type { NodeMachine } from "../../access/node-access.ts";
 
 const ASKED = 3;
 /** With the login, where nobody has asked it anything yet. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import { errorOf } from "../../../core/errors.ts";
-import type { KubeResource } from "../../../core/kube-objects.ts";
+import type { KubeResource } from "../../../core/kube/objects.ts";
 import { messageText, say } from "../../../text/say.ts";
 import { clockOf } from "./clocks.ts";
 import { circumstancesOf } from "./precautions.ts";

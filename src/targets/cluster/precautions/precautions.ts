@@ -1,8 +1,9 @@
 // What is asked of a cluster that others use, before its first fault: do its clocks agree, is anything being rolled out, and who would step in.
 
-import type { RawKube } from "../../../core/api-signs.ts";
+import { healersOf } from "../../../clients/kube/healers.ts";
 import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
-import type { KubeClient } from "../../../core/kube.ts";
+import type { RawKube } from "../../../core/kube/api-signs.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
 import {
   conditionOf,
   type DaemonSet,
@@ -11,8 +12,9 @@ import {
   type Node,
   objectName,
   type Workload,
-} from "../../../core/kube-objects.ts";
-import type { Permission } from "../../../core/permission.ts";
+} from "../../../core/kube/objects.ts";
+import type { Permission } from "../../../core/kube/permission.ts";
+import { inOne } from "../../../core/records/recorded.ts";
 import {
   type Circumstances,
   type Claim,
@@ -20,12 +22,10 @@ import {
   type ClockOffset,
   type Precautions,
   type Unread,
-} from "../../../core/precautions.ts";
-import { inOne } from "../../../core/recorded.ts";
+} from "../../../core/target/precautions.ts";
+import { entered } from "../../../nodes/access/node-access.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { sleep } from "../../../util/clock.ts";
-import { entered } from "../../access/node-access.ts";
-import { healersOf } from "../../kube/healers.ts";
 import type { ClusterContext } from "../context.ts";
 import { claimCluster } from "./claim.ts";
 import { claimByKey } from "./claim-key.ts";

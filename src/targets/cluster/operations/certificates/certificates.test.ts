@@ -15,8 +15,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
-import { PKI_BRING_BACK, PKI_COPY_ASIDE, PKI_DISCARD, PKI_RENEW } from "../../../layouts/kubeadm/pki-scripts.ts";
-import { runTool } from "../../../tools/exec.ts";
+import { PKI_BRING_BACK, PKI_COPY_ASIDE, PKI_DISCARD, PKI_RENEW } from "../../../../nodes/layouts/kubeadm/pki-scripts.ts";
+import { runTool } from "../../../../system/exec.ts";
 
 const signal = new AbortController().signal;
 let root = "";

@@ -8,10 +8,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { fakeApiServer, testPki } from "../../../../../test/support/fake-apiserver.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
-import { openKube } from "../../../kube/client.ts";
-import { kubeadm } from "../../../layouts/kubeadm/index.ts";
-import { PKI } from "../../../layouts/kubeadm/paths.ts";
-import { pkiAside } from "../../../layouts/own-paths.ts";
+import { openKube } from "../../../../clients/kube/client.ts";
+import { kubeadm } from "../../../../nodes/layouts/kubeadm/index.ts";
+import { PKI } from "../../../../nodes/layouts/kubeadm/paths.ts";
+import { pkiAside } from "../../../../nodes/layouts/own-paths.ts";
 import { expireCertificate } from "./expire.ts";
 
 const { signal } = new AbortController();

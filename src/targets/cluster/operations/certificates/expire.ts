@@ -1,14 +1,14 @@
 import { X509Certificate } from "node:crypto";
 import { errorOf } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { runScript } from "../../../../nodes/access/run-script.ts";
+import type { Layout } from "../../../../nodes/layouts/layout.ts";
+import { pkiAside } from "../../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { runScript } from "../../../access/run-script.ts";
-import type { Layout } from "../../../layouts/layout.ts";
-import { pkiAside } from "../../../layouts/own-paths.ts";
-import { validUntil } from "../../look/certificates-served.ts";
+import { validUntil } from "../../inspect/certificates-served.ts";
 import { withDates } from "./expired-certificate.ts";
 
 const DAY_MS = 86_400_000;

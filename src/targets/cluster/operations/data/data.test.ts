@@ -19,10 +19,10 @@ import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces, operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
+import { readRevisions } from "../../../../clients/etcd/database.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
+import type { NodeMachine, NodeResult } from "../../../../nodes/access/node-access.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
-import { readRevisions } from "../../../etcd/database.ts";
 import type { ClusterContext, NodeScan } from "../../context.ts";
 import { clusterOperations } from "../index.ts";
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import type { NodeScan } from "../../context.ts";
-import { parseScan } from "../../look/scan.ts";
+import { parseScan } from "../../inspect/scan.ts";
 
 test.each([
   [0, "p etcd 1 1 S", true],

@@ -1,5 +1,5 @@
+import type { NeedCheck } from "../../../../operations/need-checks.ts";
 import { say } from "../../../../text/say.ts";
-import type { NeedCheck } from "../../../tools/need-checks.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 
 /** A member that runs has data. If the folder holds none it is the wrong one, and the member would come back with its old data. */

@@ -1,14 +1,14 @@
 // Restoring a snapshot by a distribution's own procedure: on one member, which the others then join.
 
 import { errorOf } from "../../../../core/errors.ts";
-import { memberOf as memberIn } from "../../../../core/view.ts";
+import { memberOf as memberIn } from "../../../../core/target/view.ts";
+import { needsPrograms } from "../../../../nodes/access/node-needs.ts";
+import type { ResetProcedures } from "../../../../nodes/layouts/layout.ts";
+import { needsNothing } from "../../../../operations/op-table.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import { poll } from "../../../../util/poll.ts";
-import { needsPrograms } from "../../../access/node-needs.ts";
-import type { ResetProcedures } from "../../../layouts/layout.ts";
-import { needsNothing } from "../../../tools/op-table.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 import { byGuardian, type Family } from "../family.ts";
 import { needsRestoreSpace, SNAPSHOT, withSnapshotOn } from "./restore.ts";

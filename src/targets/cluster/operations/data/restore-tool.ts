@@ -3,12 +3,12 @@ import { randomUUID } from "node:crypto";
 import { machine as processor } from "node:os";
 import { basename } from "node:path";
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { runScript } from "../../../../nodes/access/run-script.ts";
+import { type EtcdTools, snapshotTool } from "../../../../system/assets/etcd.ts";
+import { minorOf } from "../../../../system/assets/etcd-probe.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { runScript } from "../../../access/run-script.ts";
-import { type EtcdTools, snapshotTool } from "../../../tools/assets.ts";
-import { minorOf } from "../../../tools/assets-probe.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 import { RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
 

@@ -3,8 +3,8 @@
 // interrupted leaves the old state or the new one, and doing the same again finishes it.
 // Inside the folder: .<tag>/member was set or copied aside; .<tag>/part and .<tag>/discarded are unfinished work. etcd leaves such names alone.
 
-import type { Layout } from "../../../layouts/layout.ts";
-import { OWN } from "../../../layouts/own-paths.ts";
+import type { Layout } from "../../../../nodes/layouts/layout.ts";
+import { OWN } from "../../../../nodes/layouts/own-paths.ts";
 
 /** Where a restore works until it is whole, below the data folder. */
 export const RESTORE_PART = ".firedrill-restore";

@@ -1,18 +1,18 @@
 // Taking a dependency away from a node, or from some of its pods.
 
 import { errorOf } from "../../../../core/errors.ts";
+import { NODE_NETWORK } from "../../../../core/kube/traffic.ts";
 import type { dependencyOperations } from "../../../../core/operations/dependencies.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { recorded } from "../../../../core/recorded.ts";
-import { NODE_NETWORK } from "../../../../core/traffic.ts";
+import { recorded } from "../../../../core/records/recorded.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { needsPacketFilter, needsPrograms, noneOf } from "../../../../nodes/access/node-needs.ts";
+import { runScript } from "../../../../nodes/access/run-script.ts";
+import { OUTAGES, ruleComment } from "../../../../nodes/layouts/own-paths.ts";
+import { allOf, type NeedCheck } from "../../../../operations/need-checks.ts";
 import { say } from "../../../../text/say.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { needsPacketFilter, needsPrograms, noneOf } from "../../../access/node-needs.ts";
-import { runScript } from "../../../access/run-script.ts";
-import { OUTAGES, ruleComment } from "../../../layouts/own-paths.ts";
-import { allOf, type NeedCheck } from "../../../tools/need-checks.ts";
 import type { Places } from "../../context.ts";
-import { clusterMachineReader } from "../../look/machine-reader.ts";
+import { clusterMachineReader } from "../../inspect/machine-reader.ts";
 import { byGuardian, type Family, type NamesOf } from "../family.ts";
 import { LIFE_S } from "../network/delays.ts";
 import { filterFor } from "../network/rules.ts";

@@ -1,8 +1,8 @@
 // A pod's rules live in the pod's own network namespace: no network plugin routes around them there, and they never hit another pod that inherits its
 // address. The node keeps a file `NETWORK.net` for each network that may hold some.
 
-import { NODE_NETWORK } from "../../../../core/traffic.ts";
-import { CUTS_MARKER, OUTAGES, ruleComment } from "../../../layouts/own-paths.ts";
+import { NODE_NETWORK } from "../../../../core/kube/traffic.ts";
+import { CUTS_MARKER, OUTAGES, ruleComment } from "../../../../nodes/layouts/own-paths.ts";
 import { HOLDER_PERL } from "../network/delay-holder.ts";
 import { DELAY_FUNCTIONS } from "../network/delay-scripts.ts";
 import { HEAL_FUNCTIONS } from "../network/rules-scripts.ts";

@@ -1,7 +1,7 @@
 // Which rules make a cut, and which a delay.
 
-import type { OwnConnection } from "../../../access/node-access.ts";
-import { ruleComment } from "../../../layouts/own-paths.ts";
+import type { OwnConnection } from "../../../../nodes/access/node-access.ts";
+import { ruleComment } from "../../../../nodes/layouts/own-paths.ts";
 import type { FilterRule } from "./rules.ts";
 
 /** Comment of the rules of the peer link from this member, in the filter of the node it leads to. */

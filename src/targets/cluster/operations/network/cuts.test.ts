@@ -9,13 +9,13 @@ import { kubeadmPlaces, operationsOn } from "../../../../../test/support/cluster
 import { fakeFilters, linesOf, NFT, program, RESTORE } from "../../../../../test/support/fake-filters.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
 import { errorOf } from "../../../../core/errors.ts";
-import type { KubeClient } from "../../../../core/kube.ts";
-import type { Pod } from "../../../../core/kube-objects.ts";
+import type { KubeClient } from "../../../../core/kube/client.ts";
+import type { Pod } from "../../../../core/kube/objects.ts";
 import type { Op } from "../../../../core/operations/index.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
+import type { NodeMachine, NodeTools, OwnConnection } from "../../../../nodes/access/node-access.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine, NodeTools, OwnConnection } from "../../../access/node-access.ts";
 import { peerRules } from "./cut-rules.ts";
 import { parseRoutes } from "./node-routes.ts";
 

@@ -1,15 +1,15 @@
 // Cutting and slowing the network of nodes by packet filter rules on the nodes themselves. Every packet is judged on its own, so connections that were
 // established before are cut as well.
 
-import { HIDDEN_CONTROL_PLANE } from "../../../../core/node-pods.ts";
+import { HIDDEN_CONTROL_PLANE } from "../../../../core/kube/node-pods.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
+import type { NodeMachine, OwnConnection } from "../../../../nodes/access/node-access.ts";
+import { ruleComment } from "../../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine, OwnConnection } from "../../../access/node-access.ts";
-import { ruleComment } from "../../../layouts/own-paths.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
 import { apiPort, type PeerEnd, peerEnd } from "../../places.ts";
 import { linkComment, linkRules, ownWayRules, peerRules } from "./cut-rules.ts";

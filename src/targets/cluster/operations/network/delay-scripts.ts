@@ -1,6 +1,6 @@
 // The shell around the process that holds packets: the operations run it, and dead-men on the node carry the clearing part along.
 
-import { DELAYS } from "../../../layouts/own-paths.ts";
+import { DELAYS } from "../../../../nodes/layouts/own-paths.ts";
 import { HOLDER_PERL } from "./delay-holder.ts";
 import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
 

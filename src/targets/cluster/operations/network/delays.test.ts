@@ -10,12 +10,12 @@ import { nodeScript, operationsOn } from "../../../../../test/support/cluster-pl
 import { fakeFilters, linesOf, NFT, program } from "../../../../../test/support/fake-filters.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
+import type { NodeMachine, NodeTools } from "../../../../nodes/access/node-access.ts";
+import { kubeadm } from "../../../../nodes/layouts/kubeadm/index.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine, NodeTools } from "../../../access/node-access.ts";
-import { kubeadm } from "../../../layouts/kubeadm/index.ts";
-import { deadManScript } from "../../dead-men/script.ts";
-import { parseScan } from "../../look/scan.ts";
-import { scanScript } from "../../look/scan-script.ts";
+import { parseScan } from "../../inspect/scan.ts";
+import { scanScript } from "../../inspect/scan-script.ts";
+import { deadManScript } from "../../undo-timers/script.ts";
 
 const signal = new AbortController().signal;
 const NODES = [

@@ -4,10 +4,10 @@
 
 import { errorOf } from "../../../../core/errors.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { runScript } from "../../../../nodes/access/run-script.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { runScript } from "../../../access/run-script.ts";
 import type { PeerEnd } from "../../places.ts";
 import { delayComment, delayRules } from "./cut-rules.ts";
 import { CLEAR_DELAYS, START_DELAY } from "./delay-scripts.ts";

@@ -1,13 +1,13 @@
 // Cutting nodes off, and cutting or slowing etcd's peer links.
 
-import { HIDDEN_CONTROL_PLANE } from "../../../../core/node-pods.ts";
+import { HIDDEN_CONTROL_PLANE } from "../../../../core/kube/node-pods.ts";
 import type { LinkState, networkOperations } from "../../../../core/operations/network.ts";
-import { recorded } from "../../../../core/recorded.ts";
-import type { Residue } from "../../../../core/target.ts";
+import { recorded } from "../../../../core/records/recorded.ts";
+import type { Residue } from "../../../../core/target/target.ts";
+import { needsPacketFilter } from "../../../../nodes/access/node-needs.ts";
+import { OUTAGES, ruleComment } from "../../../../nodes/layouts/own-paths.ts";
+import { linkResidue } from "../../../../operations/etcd/residue.ts";
 import { say } from "../../../../text/say.ts";
-import { needsPacketFilter } from "../../../access/node-needs.ts";
-import { linkResidue } from "../../../etcd/residue.ts";
-import { OUTAGES, ruleComment } from "../../../layouts/own-paths.ts";
 import type { ClusterContext, MachineOf } from "../../context.ts";
 import { type PeerEnd, peerEnd } from "../../places.ts";
 import { byGuardian, type Family, type Leftovers, type NamesOf } from "../family.ts";

@@ -1,11 +1,11 @@
 // What a node knows of the way to others: networks of pods behind a node, and the load balancer before the API servers.
 
 import { isIP } from "node:net";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { runScript } from "../../../../nodes/access/run-script.ts";
+import type { Layout } from "../../../../nodes/layouts/layout.ts";
 import { say } from "../../../../text/say.ts";
 import { isLocalHost } from "../../../../util/address.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { runScript } from "../../../access/run-script.ts";
-import type { Layout } from "../../../layouts/layout.ts";
 
 const ASK_MS = 10_000;
 const ROUTES = `

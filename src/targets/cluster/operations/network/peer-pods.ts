@@ -1,8 +1,8 @@
 // The pods of a node's peers, as the API lists them. Where a gateway routes pods, as in a cloud's own network, no route on the node names them.
 
 import { FiredrillError } from "../../../../core/errors.ts";
-import type { KubeClient } from "../../../../core/kube.ts";
-import type { Node, Pod } from "../../../../core/kube-objects.ts";
+import type { KubeClient } from "../../../../core/kube/client.ts";
+import type { Node, Pod } from "../../../../core/kube/objects.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import { inNetworks, isAddress, isNetwork } from "../../../../util/ip.ts";
 

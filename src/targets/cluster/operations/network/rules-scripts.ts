@@ -1,4 +1,4 @@
-import { CUTS_MARKER, NFT_TABLE } from "../../../layouts/own-paths.ts";
+import { CUTS_MARKER, NFT_TABLE } from "../../../../nodes/layouts/own-paths.ts";
 
 /**
  * POSIX shell functions, to be put in front of a script; a node's own dead-man uses them too.

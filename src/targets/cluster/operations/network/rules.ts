@@ -3,11 +3,11 @@
 // before any rule that lets established connections pass, and queues before anything that drops: what comes out of one is asked no rule of its table any more.
 import { isIPv6 } from "node:net";
 import { errorOf } from "../../../../core/errors.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { runScript } from "../../../../nodes/access/run-script.ts";
+import { CUTS_MARKER, NFT_TABLE } from "../../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../../text/say.ts";
 import { isNetwork } from "../../../../util/ip.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { runScript } from "../../../access/run-script.ts";
-import { CUTS_MARKER, NFT_TABLE } from "../../../layouts/own-paths.ts";
 import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
 
 /** Takes what passes one chain with this source or destination; only with this port at that end when there is one. */

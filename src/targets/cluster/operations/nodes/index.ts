@@ -1,17 +1,17 @@
 // The taint that lets a lost node's volumes go. On a node that runs it would have two machines write to one volume, so it is put on only where the machine is
 // proved to be off.
 
+import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { errorOf } from "../../../../core/errors.ts";
-import { FENCE_LABEL, type KubeClient } from "../../../../core/kube.ts";
-import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube-objects.ts";
+import { FENCE_LABEL, type KubeClient } from "../../../../core/kube/client.ts";
+import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { nodeOperations } from "../../../../core/operations/nodes.ts";
+import { needsNothing } from "../../../../operations/op-table.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
-import { retryingCall } from "../../../kube/ops-retry.ts";
-import { needsNothing } from "../../../tools/op-table.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
 import { byControlPlane, byGuardian, type Family, type NamesOf } from "../family.ts";
 

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { operationsOn } from "../../../../../test/support/cluster-places.ts";
 import { fakeKube } from "../../../../../test/support/fake-kube.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
-import { FENCE_LABEL } from "../../../../core/kube.ts";
-import type { Node, Taint } from "../../../../core/kube-objects.ts";
-import { findKubeResidue } from "../../../kube/residue.ts";
+import { FENCE_LABEL } from "../../../../core/kube/client.ts";
+import type { Node, Taint } from "../../../../core/kube/objects.ts";
+import { findKubeResidue } from "../../../../operations/kube/residue/residue.ts";
 
 const { signal } = new AbortController();
 const TAG = "fd-ab12-1";

@@ -2,14 +2,14 @@
 // have been renewed by the kubelet that runs now.
 
 import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
-import type { KubeObject, Node } from "../../../../core/kube-objects.ts";
+import type { KubeObject, Node } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
+import { type NodeMachine, presenceOn } from "../../../../nodes/access/node-access.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
-import { type NodeMachine, presenceOn } from "../../../access/node-access.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
 
 interface NodeLease extends KubeObject {

@@ -1,18 +1,18 @@
 // After all machines were off: what is back when, and what is kept from it.
 
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
-import { isComponentUp, type KubeView } from "../../../../core/kube.ts";
-import { isPodHealthy, type Pod } from "../../../../core/kube-objects.ts";
+import { isComponentUp, type KubeView } from "../../../../core/kube/client.ts";
+import { isPodHealthy, type Pod } from "../../../../core/kube/objects.ts";
+import { ownerOf } from "../../../../core/kube/pod-owner.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { ReturningWorkload } from "../../../../core/operations/power.ts";
-import { ownerOf } from "../../../../core/pod-owner.ts";
-import type { ClusterView } from "../../../../core/view.ts";
+import type { ClusterView } from "../../../../core/target/view.ts";
+import { circleIn, refusedPods } from "../../../../operations/kube/refused-pods.ts";
 import { joinTexts, some } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
-import { circleIn, refusedPods } from "../../../kube/refused-pods.ts";
 import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
 import { clockOn, notReady } from "./wait-ready.ts";
 

@@ -1,11 +1,12 @@
 // etcd members of one cluster start in turn. Since 1.24 kubeadm has each compare its data with its peers' before it serves anybody (etcd's
 // --experimental-initial-corrupt-check, from 1.34 on the feature gate InitialCorruptCheck). A peer that is doing the same listens and does not
 // answer, so each waits out its request time-out for every such peer: three at once took 14 s to answer, in turn they take 4 s.
+
+import type { EtcdClients } from "../../../../clients/etcd/client.ts";
+import { readPage } from "../../../../clients/etcd/metrics.ts";
+import type { ExpectedMember } from "../../../../clients/etcd/view.ts";
 import { monoMs, sleep } from "../../../../util/clock.ts";
 import { serial } from "../../../../util/serial.ts";
-import type { EtcdClients } from "../../../etcd/client.ts";
-import { readPage } from "../../../etcd/metrics.ts";
-import type { ExpectedMember } from "../../../etcd/view.ts";
 
 /** A process is there about half a second before it serves its peers. One whose data is corrupt never does, and nobody waits for it longer. */
 const SERVES_WITHIN_MS = 5_000;

@@ -3,12 +3,12 @@
 import { errorOf } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { processOperations } from "../../../../core/operations/processes.ts";
+import type { EtcdKeeper, Keeper } from "../../../../nodes/layouts/keeper.ts";
+import { type Component, componentName, signalOnNode } from "../../../../nodes/layouts/processes.ts";
+import type { NeedCheck } from "../../../../operations/need-checks.ts";
+import { needsNothing } from "../../../../operations/op-table.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { EtcdKeeper, Keeper } from "../../../layouts/keeper.ts";
-import { type Component, componentName, signalOnNode } from "../../../layouts/processes.ts";
-import type { NeedCheck } from "../../../tools/need-checks.ts";
-import { needsNothing } from "../../../tools/op-table.ts";
 import type { ClusterContext, MachineOf, Places } from "../../context.ts";
 import { byGuardian, type ClusterEntry, type Family, type NamesOf, type NodeCall } from "../family.ts";
 import { etcdTurns, servesPeers } from "./etcd-turns.ts";

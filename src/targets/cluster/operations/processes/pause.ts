@@ -1,10 +1,6 @@
 // Freezing a process and letting it go on: signals, which work the same whatever keeps it up.
 
 import { errorOf } from "../../../../core/errors.ts";
-import { say } from "../../../../text/say.ts";
-import { deadline } from "../../../../util/clock.ts";
-import type { Json } from "../../../../util/json.ts";
-import { poll } from "../../../../util/poll.ts";
 import {
   type Component,
   identityOf,
@@ -13,7 +9,11 @@ import {
   processesOf,
   type Scanner,
   signalOnNode,
-} from "../../../layouts/processes.ts";
+} from "../../../../nodes/layouts/processes.ts";
+import { say } from "../../../../text/say.ts";
+import { deadline } from "../../../../util/clock.ts";
+import type { Json } from "../../../../util/json.ts";
+import { poll } from "../../../../util/poll.ts";
 
 const SIGNAL_BUDGET_MS = 10_000;
 

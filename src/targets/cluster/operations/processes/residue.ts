@@ -1,11 +1,11 @@
 // Processes that a drill left down, paused, or running with other settings.
 
 import type { Op } from "../../../../core/operations/index.ts";
-import { recorded } from "../../../../core/recorded.ts";
-import type { Residue } from "../../../../core/target.ts";
+import { recorded } from "../../../../core/records/recorded.ts";
+import type { Residue } from "../../../../core/target/target.ts";
+import { componentName, isRunning, type Role } from "../../../../nodes/layouts/processes.ts";
+import { mendProcess } from "../../../../operations/etcd/residue.ts";
 import { say } from "../../../../text/say.ts";
-import { mendProcess } from "../../../etcd/residue.ts";
-import { componentName, isRunning, type Role } from "../../../layouts/processes.ts";
 import type { Leftovers, NodeLeftovers } from "../family.ts";
 
 /** Kubelets that are down and processes that are paused. */

@@ -2,13 +2,13 @@
 
 import { errorOf } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
+import type { EtcdKeeper } from "../../../../nodes/layouts/keeper.ts";
+import { identityOf, ofRole } from "../../../../nodes/layouts/processes.ts";
+import { initialClusterFor } from "../../../../operations/etcd/initial-cluster.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
-import { initialClusterFor } from "../../../etcd/initial-cluster.ts";
-import type { EtcdKeeper } from "../../../layouts/keeper.ts";
-import { identityOf, ofRole } from "../../../layouts/processes.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 
 /** A member that joins writes its log before it answers; on a busy machine that is seconds. */

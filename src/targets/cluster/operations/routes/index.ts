@@ -3,19 +3,19 @@
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { routeOperations } from "../../../../core/operations/routes.ts";
-import { recorded } from "../../../../core/recorded.ts";
-import type { Residue } from "../../../../core/target.ts";
+import { recorded } from "../../../../core/records/recorded.ts";
+import type { Residue } from "../../../../core/target/target.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { needsPrograms } from "../../../../nodes/access/node-needs.ts";
+import { runScript, type ScriptOptions } from "../../../../nodes/access/run-script.ts";
+import { KEPT_ROUTES } from "../../../../nodes/layouts/own-paths.ts";
+import type { NeedCheck } from "../../../../operations/need-checks.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { needsPrograms } from "../../../access/node-needs.ts";
-import { runScript, type ScriptOptions } from "../../../access/run-script.ts";
-import { KEPT_ROUTES } from "../../../layouts/own-paths.ts";
-import type { NeedCheck } from "../../../tools/need-checks.ts";
 import type { Places } from "../../context.ts";
-import { clusterMachineReader, readNetworkService } from "../../look/machine-reader.ts";
+import { clusterMachineReader, readNetworkService } from "../../inspect/machine-reader.ts";
 import { byGuardian, type Family, type NamesOf, skipped } from "../family.ts";
 import { ROUTE_FUNCTIONS } from "./scripts.ts";
 

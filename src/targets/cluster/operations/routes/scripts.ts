@@ -1,4 +1,4 @@
-import { KEPT_ROUTES } from "../../../layouts/own-paths.ts";
+import { KEPT_ROUTES } from "../../../../nodes/layouts/own-paths.ts";
 
 /** Services that look after a host's network, the likelier first where two of them run. */
 const NETWORK_SERVICES = ["systemd-networkd", "NetworkManager", "wickedd", "networking"] as const;

@@ -5,8 +5,8 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import type { NodeResult } from "../../../../nodes/access/node-access.ts";
 import { say } from "../../../../text/say.ts";
-import type { NodeResult } from "../../../access/node-access.ts";
 import type { ClusterContext } from "../../context.ts";
 import { clusterTools } from "./cluster-tools.ts";
 

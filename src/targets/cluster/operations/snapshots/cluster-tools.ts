@@ -3,12 +3,12 @@
 import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { runScript } from "../../../../nodes/access/run-script.ts";
+import type { EtcdProgram } from "../../../../nodes/layouts/keeper.ts";
+import { IMAGE_FILES } from "../../../../nodes/layouts/own-paths.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd.ts";
+import { minorOf, probeTools } from "../../../../system/assets/etcd-probe.ts";
 import { say } from "../../../../text/say.ts";
-import { runScript } from "../../../access/run-script.ts";
-import type { EtcdProgram } from "../../../layouts/keeper.ts";
-import { IMAGE_FILES } from "../../../layouts/own-paths.ts";
-import type { EtcdTools } from "../../../tools/assets.ts";
-import { minorOf, probeTools } from "../../../tools/assets-probe.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 import { ownTools } from "../data/restore-tool.ts";
 

@@ -3,11 +3,16 @@
 import { basename, join } from "node:path";
 import type { Op } from "../../../../core/operations/index.ts";
 import type { snapshotOperations } from "../../../../core/operations/snapshots.ts";
-import type { Connection } from "../../../../core/target.ts";
-import { describeSnapshotOp, performSnapshotOp, type SnapshotContext, type SnapshotOp } from "../../../etcd/snapshot.ts";
-import { snapshotNeeds } from "../../../etcd/snapshot-needs.ts";
-import { describeRaise, raiseSnapshot } from "../../../etcd/snapshot-raise.ts";
-import type { EtcdTools } from "../../../tools/assets.ts";
+import type { Connection } from "../../../../core/target/target.ts";
+import { snapshotNeeds } from "../../../../operations/etcd/snapshot/needs.ts";
+import { describeRaise, raiseSnapshot } from "../../../../operations/etcd/snapshot/raise.ts";
+import {
+  describeSnapshotOp,
+  performSnapshotOp,
+  type SnapshotContext,
+  type SnapshotOp,
+} from "../../../../operations/etcd/snapshot/snapshot.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd.ts";
 import type { ClusterContext } from "../../context.ts";
 import { byGuardian, type ClusterEntry, type Family, type NamesOf } from "../family.ts";
 import { clusterTools } from "./cluster-tools.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Node, Pod } from "../../../../core/kube-objects.ts";
+import type { Node, Pod } from "../../../../core/kube/objects.ts";
 import type { Op } from "../../../../core/operations/index.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import type { ClusterContext } from "../../context.ts";
 import { passGate, requireDrained } from "./gate.ts";
 

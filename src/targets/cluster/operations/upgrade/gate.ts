@@ -1,19 +1,19 @@
 // The gates of an upgrade: is a node drained before it is touched, and whole before the next one is?
 
-import { drainFilter } from "../../../../core/drain-filter.ts";
 import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
-import { componentOf } from "../../../../core/kube.ts";
-import { isNodeReady, type Node, objectName, type Pod } from "../../../../core/kube-objects.ts";
+import { componentOf } from "../../../../core/kube/client.ts";
+import { drainFilter } from "../../../../core/kube/drain-filter.ts";
+import { isNodeReady, type Node, objectName, type Pod } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import { componentName } from "../../../../nodes/layouts/processes.ts";
+import { commandPlace } from "../../../../system/command-surroundings.ts";
+import { printArgv, runTool } from "../../../../system/exec.ts";
 import { joinTexts, some } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../../../util/json.ts";
 import { redact } from "../../../../util/redact.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import { componentName } from "../../../layouts/processes.ts";
-import { commandPlace } from "../../../tools/command-surroundings.ts";
-import { printArgv, runTool } from "../../../tools/exec.ts";
 import { type ClusterContext, kubeOf } from "../../context.ts";
 
 type GateOp = OpOf<"upgrade.gate">;

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import type { Op } from "../../../../core/operations/index.ts";
+import type { NodeMachine, NodeResult } from "../../../../nodes/access/node-access.ts";
+import { kubeadm } from "../../../../nodes/layouts/kubeadm/index.ts";
+import { kubeadmUpgrade } from "../../../../nodes/layouts/kubeadm/upgrade.ts";
+import { UPGRADE_DISCARD, UPGRADE_END_KUBEADM, UPGRADE_RESTORE, UPGRADE_STATE } from "../../../../nodes/layouts/kubeadm/upgrade-scripts.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine, NodeResult } from "../../../access/node-access.ts";
-import { kubeadm } from "../../../layouts/kubeadm/index.ts";
-import { kubeadmUpgrade } from "../../../layouts/kubeadm/upgrade.ts";
-import { UPGRADE_DISCARD, UPGRADE_END_KUBEADM, UPGRADE_RESTORE, UPGRADE_STATE } from "../../../layouts/kubeadm/upgrade-scripts.ts";
 import { memberAt } from "../../places.ts";
 import { rollBack } from "./rollback.ts";
 

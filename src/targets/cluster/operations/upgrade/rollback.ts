@@ -2,10 +2,10 @@
 // etcd from the snapshot that was taken first.
 
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
+import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
+import type { UpgradeProcedures, UpgradeState } from "../../../../nodes/layouts/layout.ts";
+import { componentName } from "../../../../nodes/layouts/processes.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { NodeMachine } from "../../../access/node-access.ts";
-import type { UpgradeProcedures, UpgradeState } from "../../../layouts/layout.ts";
-import { componentName } from "../../../layouts/processes.ts";
 import type { ClusterContext } from "../../context.ts";
 import type { Perform } from "../family.ts";
 

@@ -1,0 +1,116 @@
+import { z } from "zod";
+import { type CheckContext, defineAssertion, type Finding, remembered } from "../../core/assertion.ts";
+import { errorText, FiredrillError } from "../../core/errors.ts";
+import { BALANCED_SERVER, isComparable, OTHER_SERVER, readSeveral } from "../../core/kube/balanced-metrics.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import type { Json } from "../../util/json.ts";
+import { MetricsTextError } from "../../util/metrics/text.ts";
+import { withKube } from "../kube-read.ts";
+import { fireShots } from "../samples.ts";
+import { getOne, READ_ONE } from "./latency.ts";
+import { countedSince, type RequestCounts, readCounts, requestCounts } from "./metrics.ts";
+
+const ID = "api-error-rate";
+const SHOTS = 100;
+const EVERY_MS = 20;
+const countsByServer = z.record(z.string(), requestCounts);
+
+/** Few enough calls fail. */
+export const apiErrorRate = defineAssertion({
+  id: ID,
+  title: "Few API calls fail",
+  summary:
+    "Share of calls that ended with a 5xx since the run began, by the API servers' own counters; a server that was restarted counts from 0, and what it counted before is lost. Or, with from: shots, of 100 GETs through the front now.",
+  needs: ["kube"],
+  params: z.strictObject({
+    atMost: z.number().min(0).max(100).default(1).describe("Highest share, in percent."),
+    from: z
+      .enum(["metrics", "shots"])
+      .default("metrics")
+      .describe("metrics: everybody's calls since the run began; shots: 100 GETs of our own, now."),
+  }),
+  permissions: ({ from }) =>
+    from === "shots" ? [READ_ONE] : [{ verbs: ["get"], on: "/metrics", purpose: say`read the API servers' own counters` }],
+  remember: async ({ target, signal }, { from }): Promise<Json> => {
+    if (from === "shots" || target.kube === null) return null;
+    const { counts } = await countAll(target.kube, signal);
+    return Object.fromEntries(counts);
+  },
+  check: (context, params) =>
+    withKube(context, (kube) => (params.from === "shots" ? byShots(kube, params.atMost, context) : byMetrics(kube, params, context))),
+});
+
+async function byShots(kube: KubeClient, atMost: number, { signal }: CheckContext): Promise<Finding> {
+  const shots = await fireShots(SHOTS, EVERY_MS, () => getOne(kube, null, "read", signal), signal);
+  const failed = shots.filter((ms) => ms === null).length;
+  return judge({ total: shots.length, failed }, atMost, say`GETs through the front`, []);
+}
+
+async function byMetrics(
+  kube: KubeClient,
+  params: { readonly atMost: number; readonly from: "metrics" | "shots" },
+  { baseline, signal }: CheckContext,
+): Promise<Finding> {
+  const { counts, silent } = await countAll(kube, signal);
+  if (silent.length > 0) return { ok: false, ...recorded("observed", say`the counters cannot be read: ${joinTexts(silent, ";")}`) };
+  if (baseline === null) {
+    const total = [...counts.values()].reduce((sum, each) => sum + each.total, 0);
+    return { ok: true, ...recorded("observed", say`the counters can be read, ${total} calls so far; judged from the start of the run`) };
+  }
+  const before = countsByServer.safeParse(remembered(baseline, ID, params));
+  if (!before.success) return { ok: false, ...recorded("observed", say`the counters were not read when the run began`) };
+  const first = before.data[BALANCED_SERVER];
+  const fits = (now: RequestCounts | undefined): boolean => first !== undefined && isComparable(first, now?.startedAt);
+  if (counts.has(BALANCED_SERVER) && !fits(counts.get(BALANCED_SERVER))) {
+    const same = (await readSeveral(async () => (await countAll(kube, signal)).counts.get(BALANCED_SERVER))).find(fits);
+    if (same === undefined) return { ok: false, unclear: true, ...recorded("observed", say`${OTHER_SERVER}; use from: shots`) };
+    counts.set(BALANCED_SERVER, same);
+  }
+  const since = [...counts].map(([name, now]) => ({ name, ...countedSince(before.data[name], now) }));
+  const sum = {
+    total: since.reduce((total, each) => total + each.total, 0),
+    failed: since.reduce((total, each) => total + each.failed, 0),
+  };
+  const details = since.filter(({ failed }) => failed > 0).map(({ name, total, failed }) => say`${name} ${failed} of ${total}{@calls}`);
+  const restarted = [...counts].filter(([name, now]) => before.data[name]?.startedAt !== now.startedAt).map(([name]) => name);
+  const notes = restarted.length === 0 ? [] : [say`${restarted.join(", ")} counted from its last start`];
+  return judge(sum, params.atMost, say`calls since the run began`, [...details, ...notes]);
+}
+
+function judge(
+  { total, failed }: Pick<RequestCounts, "total" | "failed">,
+  atMost: number,
+  calls: Message,
+  details: readonly Message[],
+): Finding {
+  if (total === 0) return { ok: false, ...recorded("observed", say`there were no ${calls}`) };
+  const share = (failed / total) * 100;
+  const ok = share <= atMost;
+  const counted: Message = say`${failed} of ${total} ${calls} failed, ${String(Number(share.toFixed(2)))} %`;
+  const what: Message = ok ? counted : say`${counted}, at most ${`${atMost} %`} allowed`;
+  return { ok, ...recorded("observed", details.length === 0 ? what : say`${what} (${joinTexts(details)})`) };
+}
+
+async function countAll(
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<{ readonly counts: Map<string, RequestCounts>; readonly silent: readonly Text[] }> {
+  const counts = new Map<string, RequestCounts>();
+  const silent: Text[] = [];
+  const read = async (server: string): Promise<void> => {
+    try {
+      const found = await readCounts(kube, server, signal);
+      if (found === null) silent.push(say`${server} does not tell apiserver_request_total`);
+      else counts.set(server, found);
+    } catch (error) {
+      signal.throwIfAborted();
+      if (!(error instanceof FiredrillError || error instanceof MetricsTextError)) throw error;
+      silent.push(say`${server}: ${errorText(error)}`);
+    }
+  };
+  await Promise.all(kube.servers.map(read));
+  return { counts, silent };
+}

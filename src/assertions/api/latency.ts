@@ -1,0 +1,89 @@
+import { z } from "zod";
+import { defineAssertion } from "../../core/assertion.ts";
+import { duration } from "../../core/fields.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Permission } from "../../core/kube/permission.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { serversFor, withKube } from "../kube-read.ts";
+import { fireShots, quantile } from "../samples.ts";
+
+const EVERY_MS = 20;
+/** Kubernetes' own objective: 99 of 100 calls for one object within 1 s (sig-scalability, API call latency). */
+const DEFAULT_P99_MS = 1000;
+
+/** The API answers quickly enough. */
+export const apiLatency = defineAssertion({
+  id: "api-latency",
+  title: "The API answers in time",
+  summary:
+    "GETs the namespace default again and again, 50 times a second whatever becomes of the one before, and judges the times. A GET that fails took for ever. Without a limit: p99 at most 1 s.",
+  needs: ["kube"],
+  params: z.strictObject({
+    p50: duration().optional().describe("Longest that half of the GETs may take."),
+    p99: duration().optional().describe("Longest that 99 of 100 may take."),
+    max: duration().optional().describe("Longest that any may take."),
+    shots: z.int().min(1).max(500).default(100).describe("How many GETs."),
+    through: z
+      .string()
+      .min(1)
+      .default("front")
+      .describe("front (what clients use), servers (each API server directly, each judged), or the name of one."),
+    verb: z
+      .enum(["read", "cached-read"])
+      .default("read")
+      .describe("read: through quorum in etcd; cached-read: from the API server's cache."),
+  }),
+  permissions: () => [READ_ONE],
+  check: (context, { shots, through, verb, ...given }) =>
+    withKube(context, async (kube) => {
+      const servers = serversFor(kube, through);
+      if ("unknown" in servers) return { ok: false, ...recorded("observed", servers.unknown) };
+      const limits = Object.values(given).some((limit) => limit !== undefined) ? given : { p99: DEFAULT_P99_MS };
+      const times = await Promise.all(
+        servers.map(async (server) => ({
+          name: server ?? say`the front`,
+          times: await fireShots(shots, EVERY_MS, () => getOne(kube, server, verb, context.signal), context.signal),
+        })),
+      );
+      const judged = times.map(({ name, times: taken }) => judge(name, taken, limits));
+      const told = joinTexts(
+        judged.map(({ text }) => text),
+        ";",
+      );
+      return { ok: judged.length > 0 && judged.every(({ ok }) => ok), ...recorded("observed", told) };
+    }),
+});
+
+/** What `getOne` takes. */
+export const READ_ONE: Permission = { verbs: ["get"], on: "namespaces", name: "default", purpose: say`time reads of the API` };
+
+/** One small object that is always there. */
+export function getOne(kube: KubeClient, server: string | null, verb: "read" | "cached-read", signal: AbortSignal): Promise<unknown> {
+  const to = server === null ? {} : { server };
+  return kube.get("namespaces", "default", { ...to, cached: verb === "cached-read" }, signal);
+}
+
+interface Limits {
+  readonly p50?: number | undefined;
+  readonly p99?: number | undefined;
+  readonly max?: number | undefined;
+}
+
+function judge(name: Text, times: readonly (number | null)[], limits: Limits): { readonly ok: boolean; readonly text: Text } {
+  const is = { p50: quantile(times, 0.5), p99: quantile(times, 0.99), max: quantile(times, 1) };
+  const over = (["p50", "p99", "max"] as const).filter((key) => {
+    const limit = limits[key];
+    return limit !== undefined && !(is[key] <= limit);
+  });
+  const failed = times.filter((ms) => ms === null).length;
+  const [p50, p99, max] = [formatDuration(is.p50), formatDuration(is.p99), formatDuration(is.max)];
+  const parts: readonly Message[] = [
+    say`${name}: p50 ${p50}, p99 ${p99}, max ${max} of ${times.length} GETs`,
+    ...(failed === 0 ? [] : [say`${failed} failed`]),
+    ...over.map((figure) => say`${figure} at most ${formatDuration(limits[figure] ?? 0)} allowed`),
+  ];
+  return { ok: over.length === 0, text: joinTexts(parts) };
+}

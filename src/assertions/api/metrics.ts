@@ -1,0 +1,44 @@
+// The API server's own count of what it answered (apiserver_request_total), and how much of it was new between two looks.
+
+import { z } from "zod";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { wallNow } from "../../util/clock.ts";
+import { sumOf } from "../../util/metrics/increase.ts";
+import { PROCESS_START, parseMetrics, valueOf } from "../../util/metrics/text.ts";
+
+/** Two counters of one API server process. */
+export const requestCounts = z.strictObject({
+  /** process_start_time_seconds: another one is another process. */
+  startedAt: z.number(),
+  /** Unix time of the read. */
+  readAt: z.number(),
+  total: z.number(),
+  /** Answered with a 5xx. */
+  failed: z.number(),
+});
+export type RequestCounts = z.output<typeof requestCounts>;
+
+const DEADLINE_MS = 5000;
+const REQUESTS = "apiserver_request_total";
+
+/** Reads the counters of one API server; null when its /metrics is not what it should be. */
+export async function readCounts(kube: KubeClient, server: string, signal: AbortSignal): Promise<RequestCounts | null> {
+  const { status, body } = await kube.raw("/metrics", { server, deadlineMs: DEADLINE_MS }, signal);
+  return status === 200 ? parseCounts(body) : null;
+}
+
+/** The counters on a metrics page; null when there are none. */
+function parseCounts(text: string): RequestCounts | null {
+  const page = parseMetrics(text, (name) => name === REQUESTS || name === PROCESS_START);
+  const startedAt = valueOf(page, PROCESS_START);
+  const samples = page.samples.get(REQUESTS);
+  if (startedAt === undefined || samples === undefined) return null;
+  const failed = samples.filter(({ labels }) => /^5\d\d$/.test(labels.get("code") ?? ""));
+  return { startedAt, readAt: wallNow().getTime() / 1000, total: sumOf(samples), failed: sumOf(failed) };
+}
+
+/** What was counted since `before`; a process that was started since counts from 0. */
+export function countedSince(before: RequestCounts | undefined, now: RequestCounts): Pick<RequestCounts, "total" | "failed"> {
+  const same = before !== undefined && before.startedAt === now.startedAt && before.total <= now.total && before.failed <= now.failed;
+  return same ? { total: now.total - before.total, failed: now.failed - before.failed } : { total: now.total, failed: now.failed };
+}

@@ -1,0 +1,57 @@
+import { z } from "zod";
+import { defineAssertion } from "../../core/assertion.ts";
+import { errorText, FiredrillError } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import { type Message, say } from "../../text/say.ts";
+import { withKube } from "../kube-read.ts";
+
+/** Longest that /readyz may take, ms: etcd's own check in it gives up after 2 s (healthcheck-timeout). */
+const READYZ_DEADLINE_MS = 2500;
+
+/** The API servers say that they are ready. */
+export const apiReady = defineAssertion({
+  id: "api-ready",
+  title: "API servers are ready",
+  summary: "Every API server, each asked directly, answers /readyz with ok; else the checks that fail are named.",
+  needs: ["kube"],
+  params: z.strictObject({
+    servers: z
+      .union([z.enum(["all", "all-but-one"]), z.int().min(1)])
+      .default("all")
+      .describe("How many API servers must be ready, at least."),
+  }),
+  permissions: () => [{ verbs: ["get"], on: "/readyz", purpose: say`see whether API servers are ready` }],
+  check: (context, { servers }) =>
+    withKube(context, async (kube) => {
+      const asked = await Promise.all(
+        kube.servers.map(async (name) => ({ name, problem: await readyProblem(kube, name, context.signal) })),
+      );
+      const ready = asked.filter(({ problem }) => problem === null).map(({ name }) => name);
+      const needed = typeof servers === "number" ? servers : Math.max(1, asked.length - (servers === "all" ? 0 : 1));
+      const problems = asked.flatMap(({ problem }) => problem ?? []);
+      const seen: Message =
+        ready.length === asked.length
+          ? say`${ready.length} of ${ready.length} API servers are ready{@all}`
+          : say`${ready.length} of ${asked.length} API servers are ready`;
+      const isShort = ready.length < needed && servers !== "all";
+      const counts: Message = isShort ? say`${seen}, ${needed} needed` : seen;
+      return { ok: ready.length >= needed, ...recorded("observed", inOne(counts, ...problems)) };
+    }),
+});
+
+async function readyProblem(kube: KubeClient, server: string, signal: AbortSignal): Promise<Message | null> {
+  try {
+    const { status, body } = await kube.raw("/readyz?verbose", { server, deadlineMs: READYZ_DEADLINE_MS }, signal);
+    if (status === 200) return null;
+    // "[-]etcd failed: reason withheld", one line a check.
+    const failed = [...body.matchAll(/^\[-\](\S+)/gm)].map((match) => match[1]);
+    return failed.length === 0
+      ? say`${server} answers /readyz with ${String(status)}`
+      : say`${server} is not ready: ${failed.join(", ")} failed`;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof FiredrillError)) throw error;
+    return say`${server} does not answer: ${errorText(error)}`;
+  }
+}

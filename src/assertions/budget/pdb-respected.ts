@@ -1,0 +1,133 @@
+import { z } from "zod";
+import { type CheckContext, defineAssertion, type Finding, type Following } from "../../core/assertion.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Pod, PodDisruptionBudget, Workload } from "../../core/kube/objects.ts";
+import { FOLLOW } from "../../core/kube/permission.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { placeText } from "../../core/target/obstacles.ts";
+import { joinTexts, some } from "../../text/lists.ts";
+import { type Message, oneOrMany, say } from "../../text/say.ts";
+import { monoMs } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { type FollowedFeeds, followFeeds } from "../followed-feeds.ts";
+import { withKube } from "../kube-read.ts";
+import { type BudgetSeen, type BudgetTracker, budgetSeen, trackBudgets } from "./tracker.ts";
+
+/** Time not watched beyond which nothing is shown, ms. */
+const MOST_BLIND_MS = 2000;
+
+interface Picked {
+  readonly namespace?: string | undefined;
+  readonly name?: string | undefined;
+  readonly ifAny?: boolean | undefined;
+}
+
+const followedSeen = z.strictObject({ synced: z.boolean(), blindMs: z.number(), forMs: z.number(), budgets: z.array(budgetSeen) });
+
+/** Disruption budgets were kept at every moment. */
+export const pdbRespected = defineAssertion({
+  id: "pdb-respected",
+  title: "Disruption budgets were kept",
+  summary:
+    "Watches pods and PodDisruptionBudgets through the whole run and recomputes at every event: never fewer healthy pods (Ready and not terminating) than a budget asks for, whoever took them. When it could not be watched for more than 2 s in all, it does not hold: it is not shown. Outside a run it looks once.",
+  needs: ["kube"],
+  params: z.strictObject({
+    namespace: z.string().min(1).optional().describe("Only budgets in this namespace."),
+    name: z.string().min(1).optional().describe("Only budgets of this name."),
+    ifAny: z.boolean().optional().describe("true: it also holds where there is no such budget. Otherwise a run without one is refused."),
+  }),
+  permissions: ({ namespace }) =>
+    (["replicasets", "statefulsets", "poddisruptionbudgets", "pods"] as const).map((on) => ({
+      verbs: FOLLOW,
+      on,
+      namespace,
+      purpose: say`hold healthy pods against their budgets`,
+    })),
+  obstacle: async (kube, picked, signal) => {
+    if (picked.ifAny === true) return null;
+    const { namespace } = picked;
+    const budgets = await kube.list<PodDisruptionBudget>("poddisruptionbudgets", namespace === undefined ? {} : { namespace }, signal);
+    return budgets.items.some(picks(picked))
+      ? null
+      : say`there is no PodDisruptionBudget ${placeText(picked)}; create one, or set ifAny: true`;
+  },
+  follow: async ({ target, signal }, picked): Promise<Following> => {
+    const { kube } = target;
+    if (kube === null) return { seen: () => null, [Symbol.asyncDispose]: () => Promise.resolve() };
+    const startedMs = monoMs();
+    const tracker = trackBudgets(picks(picked));
+    const feeds: FollowedFeeds = await followFeeds(kube, tracker, picked.namespace, signal);
+    return {
+      seen: () => {
+        const nowMs = monoMs();
+        const seen = { synced: tracker.synced(), blindMs: feeds.blindMs(nowMs), forMs: nowMs - startedMs };
+        return { ...seen, budgets: tracker.seen(nowMs).map((budget) => ({ ...budget })) };
+      },
+      [Symbol.asyncDispose]: async () => feeds[Symbol.dispose](),
+    };
+  },
+  check: (context, picked) =>
+    withKube(context, async (kube) => (context.followed === undefined ? once(kube, picked, context) : throughout(context, picked))),
+});
+
+function picks({ namespace, name }: Picked): (budget: PodDisruptionBudget) => boolean {
+  return ({ metadata }) => (namespace === undefined || metadata.namespace === namespace) && (name === undefined || metadata.name === name);
+}
+
+async function once(kube: KubeClient, picked: Picked, { signal }: CheckContext): Promise<Finding> {
+  const tracker = trackBudgets(picks(picked));
+  await listInto(kube, tracker, picked.namespace, signal);
+  return judge(
+    tracker.seen(monoMs()),
+    picked,
+    ({ budget, healthy, expected, needed }) => say`${budget}: ${healthy} of ${expected} healthy now, ${needed} needed`,
+  );
+}
+
+async function listInto(kube: KubeClient, tracker: BudgetTracker, namespace: string | undefined, signal: AbortSignal): Promise<void> {
+  const query = namespace === undefined ? {} : { namespace };
+  const [sets, stateful, budgets, pods] = await Promise.all([
+    kube.list<Workload>("replicasets", query, signal),
+    kube.list<Workload>("statefulsets", query, signal),
+    kube.list<PodDisruptionBudget>("poddisruptionbudgets", query, signal),
+    kube.list<Pod>("pods", query, signal),
+  ]);
+  const nowMs = monoMs();
+  tracker.owners().sync(sets, nowMs);
+  tracker.owners().sync(stateful, nowMs);
+  tracker.budgets.sync(budgets, nowMs);
+  tracker.pods.sync(pods, nowMs);
+}
+
+function throughout({ followed }: CheckContext, picked: Picked): Finding {
+  const parsed = followedSeen.safeParse(followed);
+  if (!parsed.success) return { ok: false, ...recorded("observed", say`what was seen of the budgets during the run was not kept`) };
+  const { synced, blindMs, forMs, budgets } = parsed.data;
+  if (!synced) return { ok: false, ...recorded("observed", say`pods and budgets could not be listed in ${formatDuration(forMs)}`) };
+  const finding = judge(budgets, picked, kept);
+  if (blindMs === 0) return finding;
+  const seen = finding.message ?? finding.observed;
+  const blind: Message = say`could not be watched for ${formatDuration(blindMs)}`;
+  if (blindMs <= MOST_BLIND_MS) return { ...finding, ...recorded("observed", joinTexts([seen, blind], ";")) };
+  const so: Message = finding.ok ? say`so that it is not shown` : say`so that there may have been more`;
+  return { ok: false, ...recorded("observed", joinTexts([seen, joinTexts([blind, so])], ";")) };
+}
+
+function judge(budgets: readonly BudgetSeen[], { ifAny = false }: Picked, sentence: (seen: BudgetSeen) => Message): Finding {
+  if (budgets.length === 0) return { ok: ifAny, ...recorded("observed", say`there is no such PodDisruptionBudget`) };
+  const broken = budgets.filter(({ healthy, needed }) => healthy < needed);
+  return { ok: broken.length === 0, ...recorded("observed", some((broken.length > 0 ? broken : budgets).map(sentence), 5)) };
+}
+
+function kept(seen: BudgetSeen): Message {
+  const { budget, healthy, expected, needed } = seen;
+  if (healthy >= needed) return say`${budget}: at least ${healthy} of ${expected} healthy throughout, ${needed} needed`;
+  const more = seen.goneCount - seen.gone.length;
+  const names = some([...seen.gone, ...Array.from({ length: more }, () => "")], 5);
+  const below = joinTexts([
+    say`${budget}: down to ${healthy} of ${expected} healthy, ${needed} needed; below ${oneOrMany(seen.dips, "once", "# times")} for ${formatDuration(seen.belowMs)} in all`,
+    ...(seen.belowAtStart ? [say`already when the run began`] : []),
+    ...(seen.belowNow ? [say`and still is`] : []),
+  ]);
+  return say`${below}; ${seen.goneCount === 0 ? say`no pod of it was deleted then` : say`deleted or terminating then: ${names}`}`;
+}

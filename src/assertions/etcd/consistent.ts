@@ -1,0 +1,87 @@
+import { z } from "zod";
+import { defineAssertion, type Finding } from "../../core/assertion.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import type { EtcdReader } from "../../core/target/target.ts";
+import { databaseBytes } from "../../core/target/view.ts";
+import { counted, say } from "../../text/say.ts";
+import { DeadlineError, deadline, sleep } from "../../util/clock.ts";
+import { slowestPassMs } from "../../util/size.ts";
+import { listedVoters } from "../status.ts";
+
+/** How long members may take to reach the revision that is compared: followers apply what is committed within a heartbeat (100 ms) or so. */
+const CATCH_UP_MS = 3000;
+const RETRY_EVERY_MS = 100;
+/** One revision is given up after so many looks: what is compacted away meanwhile can be compared no more. */
+const LOOKS_AT_ONE = 10;
+
+/** All members hold the same data. */
+export const etcdConsistent = defineAssertion({
+  id: "etcd-consistent",
+  title: "etcd's members agree",
+  summary: "HashKV of every voting member at one revision is the same, with the same history compacted away.",
+  needs: ["etcd"],
+  readsAll: true,
+  params: z.strictObject({}),
+  check: async ({ target, signal }) => {
+    const view = await target.look(signal);
+    const listed = listedVoters(view);
+    if (listed.length === 0) return { ok: false, ...recorded("observed", say`there is no voting member`) };
+    const silent = listed.filter((member) => !member.answers).map((member) => member.name);
+    if (silent.length > 0)
+      return { ok: false, ...recorded("observed", say`cannot be compared, because it does not answer: ${silent.join(", ")}`) };
+    const voters = listed.map((member) => member.name);
+    let revision = 0;
+    using limit = deadline(say`catching up`, CATCH_UP_MS + slowestPassMs(databaseBytes(view)), signal);
+    let finding: Finding = { ok: false, ...recorded("observed", say`not compared`) };
+    try {
+      for (let look = 0; ; look += 1) {
+        if (look % LOOKS_AT_ONE === 0) revision = await target.etcd.revision(limit.signal);
+        const { comparable, ...seen } = await compare(target.etcd, voters, revision, limit.signal);
+        finding = seen;
+        // What differs at one revision differs for good; only members that are behind deserve another look.
+        if (comparable) return finding;
+        await sleep(RETRY_EVERY_MS, limit.signal);
+      }
+    } catch (error) {
+      if (signal.aborted || !(error instanceof DeadlineError)) throw error;
+      return finding;
+    }
+  },
+});
+
+interface Comparison extends Finding {
+  readonly comparable: boolean;
+}
+
+async function compare(etcd: EtcdReader, members: readonly string[], revision: number, signal: AbortSignal): Promise<Comparison> {
+  const seen = await Promise.all(
+    members.map(async (member) => ({ member, found: await etcd.hashKV(member, revision, signal).catch(() => undefined) })),
+  );
+  signal.throwIfAborted();
+  const silent = seen.filter(({ found }) => found === undefined).map(({ member }) => member);
+  if (silent.length > 0) {
+    return {
+      comparable: false,
+      ok: false,
+      ...recorded("observed", say`${silent.join(", ")} cannot be compared at revision ${revision}: down, or not that far yet`),
+    };
+  }
+  const [first, ...others] = seen.map(
+    ({ member, found }) => say`${member} ${String(found?.hash)} (compacted to ${found?.compactRevision ?? 0})`,
+  );
+  const told = first === undefined ? "" : inOne(first, ...others);
+  const hashes = new Set(seen.map(({ found }) => found?.hash));
+  const compacted = new Set(seen.map(({ found }) => found?.compactRevision));
+  if (compacted.size > 1)
+    return { comparable: false, ok: false, ...recorded("observed", say`compacted to different revisions, so not comparable yet: ${told}`) };
+  if (hashes.size > 1)
+    return { comparable: true, ok: false, ...recorded("observed", say`the members differ at revision ${revision}: ${told}`) };
+  return {
+    comparable: true,
+    ok: true,
+    ...recorded(
+      "observed",
+      say`${counted(members.length, "member has", "members have")} the same hash ${String(seen[0]?.found?.hash)} at revision ${revision}`,
+    ),
+  };
+}

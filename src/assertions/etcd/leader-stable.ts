@@ -1,0 +1,58 @@
+import { z } from "zod";
+import { defineAssertion } from "../../core/assertion.ts";
+import { duration } from "../../core/fields.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { counted, say } from "../../text/say.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+
+/** Pause between two looks: shorter than etcd's default election time-out of 1 s, so that no election falls between them. */
+const LOOK_EVERY_MS = 250;
+
+/** Nobody campaigns. */
+export const etcdLeaderStable = defineAssertion({
+  id: "etcd-leader-stable",
+  title: "etcd's leader stays",
+  summary: "Looks four times a second for a while: leader and raft term stay the same throughout.",
+  needs: ["etcd"],
+  params: z.strictObject({
+    for: duration().prefault("3s").describe("How long leader and term must not change."),
+  }),
+  check: async ({ target, signal }, { for: windowMs }) => {
+    const startedMs = monoMs();
+    const first = await target.look(signal);
+    const term = highestTerm(first);
+    if (first.leader === null) return { ok: false, ...recorded("observed", say`no leader that a quorum agrees on`) };
+    let looks = 1;
+    for (let last = first; last.leader === null || monoMs() - startedMs < windowMs; ) {
+      await sleep(LOOK_EVERY_MS, signal);
+      last = await target.look(signal);
+      // Nobody may have answered in time. After an election the term tells, however late.
+      if (last.leader === null) continue;
+      looks += 1;
+      const now = highestTerm(last);
+      if (last.leader !== first.leader || now !== term) {
+        return {
+          ok: false,
+          certain: true,
+          ...recorded(
+            "observed",
+            say`leader ${first.leader} to ${last.leader}, term ${term} to ${now} within ${formatDuration(monoMs() - startedMs)}`,
+          ),
+        };
+      }
+    }
+    return {
+      ok: true,
+      ...recorded(
+        "observed",
+        say`${first.leader} led in term ${term} throughout ${formatDuration(windowMs)}, seen ${counted(looks, "time")}`,
+      ),
+    };
+  },
+});
+
+function highestTerm(view: ClusterView): number {
+  return Math.max(0, ...view.members.map((member) => member.term ?? 0));
+}

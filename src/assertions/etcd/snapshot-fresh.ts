@@ -1,0 +1,46 @@
+import { z } from "zod";
+import { defineAssertion } from "../../core/assertion.ts";
+import { duration, snapshotSources } from "../../core/fields.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { type Message, say } from "../../text/say.ts";
+import { monoMs } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { isObject, type Json } from "../../util/json.ts";
+
+/** The newest snapshot is young enough. */
+export const snapshotFresh = defineAssertion({
+  id: "snapshot-fresh",
+  title: "The snapshot is recent",
+  summary:
+    "The snapshot that an earlier step of this run took is at most so old, counted from the moment before it was taken. The time that Firedrill took to prove it does not count.",
+  needs: [],
+  params: z.strictObject({
+    from: z.string().min(1).describe("Name of the step that took the snapshot.").register(snapshotSources, { files: false }),
+    maxAge: duration().describe("Oldest it may be."),
+  }),
+  check: async ({ output }, { from, maxAge }) => {
+    const snapshot = snapshotOf(output(from));
+    if (snapshot === null) return { ok: false, ...recorded("observed", say`step "${from}" has taken no snapshot`) };
+    const ageMs = monoMs() - snapshot.takenAtMonoMs - snapshot.provedInMs;
+    const told = { age: formatDuration(ageMs), limit: formatDuration(maxAge) };
+    const message: Message =
+      snapshot.provedInMs < SHOWN_PROOF_MS
+        ? say`the snapshot is ${told.age} old, at most ${told.limit} allowed`
+        : say`the snapshot is ${told.age} old, not counting ${formatDuration(snapshot.provedInMs)} of proving it, at most ${told.limit} allowed`;
+    return { ok: ageMs <= maxAge, ...recorded("observed", message) };
+  },
+});
+
+const SHOWN_PROOF_MS = 10_000;
+
+/** What the operations of a step say of the snapshot they took; null when they took none. */
+function snapshotOf(
+  output: Json | undefined,
+): { readonly file: string; readonly takenAtMonoMs: number; readonly provedInMs: number } | null {
+  const evidence = isObject(output) && Array.isArray(output["evidence"]) ? output["evidence"].filter((each) => isObject(each)) : [];
+  const number = (name: string): number | undefined => evidence.map((each) => each[name]).find((value) => typeof value === "number");
+  const file = isObject(output) ? output["file"] : undefined;
+  const takenAtMonoMs = number("takenAtMonoMs");
+  if (typeof file !== "string" || takenAtMonoMs === undefined) return null;
+  return { file, takenAtMonoMs, provedInMs: number("provedInMs") ?? 0 };
+}

@@ -1,0 +1,29 @@
+import { z } from "zod";
+import { defineAssertion } from "../../core/assertion.ts";
+import { errorText } from "../../core/errors.ts";
+import { duration } from "../../core/fields.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { say } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+
+/** Clients can write, quickly enough. */
+export const etcdWritable = defineAssertion({
+  id: "etcd-writable",
+  title: "etcd takes writes",
+  summary: "A canary key is written through quorum and acknowledged in time; then it is deleted.",
+  needs: ["etcd"],
+  params: z.strictObject({
+    under: duration().prefault("1s").describe("Longest the write may take."),
+  }),
+  check: async ({ target, signal }, { under }) => {
+    try {
+      const tookMs = await target.etcd.canary(signal);
+      const time = formatDuration(tookMs);
+      if (tookMs <= under) return { ok: true, ...recorded("observed", say`a write took ${time}`) };
+      return { ok: false, ...recorded("observed", say`a write took ${time}, at most ${formatDuration(under)} allowed`) };
+    } catch (error) {
+      signal.throwIfAborted();
+      return { ok: false, ...recorded("observed", say`a write was not acknowledged: ${errorText(error)}`) };
+    }
+  },
+});

@@ -1,0 +1,30 @@
+import type { CheckContext, Finding } from "../core/assertion.ts";
+import { errorText, FiredrillError } from "../core/errors.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import { recorded } from "../core/records/recorded.ts";
+import { type Message, say } from "../text/say.ts";
+
+/** Looks at Kubernetes; an API that is not there or refuses is a finding, not an error. */
+export async function withKube(
+  { target, signal }: Pick<CheckContext, "target" | "signal">,
+  look: (kube: KubeClient) => Promise<Finding>,
+): Promise<Finding> {
+  if (target.kube === null) return { ok: false, ...recorded("observed", say`target "${target.name}" has no Kubernetes`) };
+  try {
+    return await look(target.kube);
+  } catch (error) {
+    signal.throwIfAborted();
+    // The cluster's rules say nothing of its health.
+    if (!(error instanceof FiredrillError) || error.code === "CANARY_REFUSED") throw error;
+    return { ok: false, ...recorded("observed", say`could not be seen: ${errorText(error)}`) };
+  }
+}
+
+/** Names of API servers that `through` means: "front" is null, "servers" all of them, else one by its name. */
+export function serversFor(kube: KubeClient, through: string): readonly (string | null)[] | { readonly unknown: Message } {
+  if (through === "front") return [null];
+  if (through === "servers") return kube.servers;
+  return kube.servers.includes(through)
+    ? [through]
+    : { unknown: say`there is no API server "${through}"; there are ${kube.servers.join(", ")}` };
+}

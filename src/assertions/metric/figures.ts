@@ -1,0 +1,179 @@
+// The figures that a judgement rests on: what a process had counted when it was looked at, and what follows from two such looks. Pure.
+import { z } from "zod";
+import { say, type Text } from "../../text/say.ts";
+import { didYouMean } from "../../util/did-you-mean.ts";
+import { sumOf } from "../../util/metrics/increase.ts";
+import { otherNames } from "../../util/metrics/names.ts";
+import { bucketsOf, quantileOf } from "../../util/metrics/quantile.ts";
+import { type Selector, selectSamples } from "../../util/metrics/selector.ts";
+import { PROCESS_START, type Sample, type Scrape, valueOf } from "../../util/metrics/text.ts";
+import type { MetricQuestion } from "./question.ts";
+
+/** One look at one process. */
+export const figures = z.strictObject({
+  /** On the machine's monotonic clock, ms. */
+  atMs: z.number(),
+  /** When the process was started, Unix time; null where it does not say. */
+  startedAt: z.number().nullable(),
+  /** Counts by bound ("0.008", "+Inf"), or "value", or "part" and "whole". */
+  values: z.record(z.string(), z.number()),
+});
+export type Figures = z.output<typeof figures>;
+
+/** Why a process, or a query, gives no figures. */
+export interface Unread {
+  readonly why: Text;
+  /** The page was read and has no such metric. */
+  readonly isAbsent?: true;
+}
+
+/** From one look to a later one at the same process. `from` null: it was started in between, and counted from 0. */
+export interface Span {
+  readonly from: Figures | null;
+  readonly to: Figures;
+}
+
+/** Whether a page has the metric, by any of its names. */
+export function hasMetric({ names }: Scrape, { selector }: Pick<MetricQuestion, "selector">): boolean {
+  return otherNames(selector.name).some((name) => names.has(name) || names.has(`${name}_bucket`));
+}
+
+/** What a page holds of a question; else what is missing. `isKnown`: the metric exists, and where it is absent nothing was counted yet. */
+export function figuresOf(
+  page: Scrape,
+  { selector, taken }: Pick<MetricQuestion, "selector" | "taken">,
+  atMs: number,
+  isKnown: boolean,
+): Figures | Unread {
+  const suffix = taken.kind === "quantile" ? "_bucket" : "";
+  const startedAt = valueOf(page, PROCESS_START) ?? null;
+  const look = (values: Figures["values"]): Figures => ({ atMs, startedAt, values });
+  const isAbsent = isKnown && !hasMetric(page, { selector });
+  if (isAbsent && taken.kind !== "share") return look(taken.kind === "rate" ? { value: 0 } : {});
+  const found = isAbsent ? [] : find(page, selector, suffix);
+  if ("why" in found) return found;
+  if (taken.kind === "quantile") {
+    return look(
+      Object.fromEntries(bucketsOf(found).map(({ le, count }) => [le === Number.POSITIVE_INFINITY ? "+Inf" : String(le), count])),
+    );
+  }
+  if (taken.kind !== "share") {
+    if (found.length === 0) return { why: say`no series of ${selector.name} has these labels` };
+    return look({ value: sumOf(found) });
+  }
+  const whole = find(page, taken.outOf, suffix);
+  return "why" in whole ? whole : look({ part: sumOf(found), whole: sumOf(whole) });
+}
+
+/** The names that have to be read for a question. */
+export function wantedNames({ selector, taken }: Pick<MetricQuestion, "selector" | "taken">): (name: string) => boolean {
+  const names = [selector.name, ...(taken.kind === "share" ? [taken.outOf.name] : [])].flatMap(otherNames);
+  const wanted = new Set([PROCESS_START, ...names, ...names.map((name) => `${name}_bucket`)]);
+  return (name) => wanted.has(name);
+}
+
+/** Samples by the metric's name, or by the one that it has in another version. */
+function find(page: Scrape, selector: Selector, suffix: string): readonly Sample[] | Unread {
+  const name = otherNames(selector.name).find((each) => page.names.has(each + suffix));
+  if (name === undefined) return missing(page, selector.name, suffix);
+  const all = page.samples.get(name + suffix) ?? [];
+  const unknown = selector.matchers.find(({ label }) => !all.some(({ labels }) => labels.has(label)));
+  if (unknown !== undefined) {
+    const labels = [...new Set(all.flatMap((sample) => [...sample.labels.keys()]))].filter((label) => label !== "le");
+    const { label } = unknown;
+    return {
+      why: labels.length === 0 ? say`${name} has no label "${label}"` : say`${name} has no label "${label}", only ${labels.join(", ")}`,
+    };
+  }
+  return selectSamples(page, { ...selector, name }, suffix);
+}
+
+function missing(page: Scrape, name: string, suffix: string): Unread {
+  if (suffix !== "" && page.names.has(name)) return { why: say`${name} is not a histogram, so it has no quantiles` };
+  if (suffix === "" && page.names.has(`${name}_bucket`)) return { why: say`${name} is a histogram: give a quantile, such as 0.99` };
+  const known = [...new Set([...page.names].map((each) => each.replace(/_(bucket|sum|count)$/, "")))];
+  const near = nearest(name, known);
+  const why = near === undefined ? say`there is no metric "${name}"` : say`there is no metric "${name}"; did you mean ${near}?`;
+  return { why, isAbsent: true };
+}
+
+/** A typing mistake, or the name that shares most of its words: versions change a word of a name, or add one. */
+function nearest(name: string, known: readonly string[]): string | undefined {
+  const words = new Set(name.split("_"));
+  const shared = (other: string): number => {
+    const others = other.split("_");
+    const common = others.filter((word) => words.has(word)).length;
+    return common / (words.size + others.length - common);
+  };
+  const [best] = known.map((other) => ({ other, share: shared(other) })).toSorted((a, b) => b.share - a.share);
+  return best !== undefined && best.share >= 0.6 ? best.other : didYouMean(name, known);
+}
+
+/** Looks so far, with one more. Without a window only the first and the last of each life of the process are kept. */
+export function withLook(looks: readonly Figures[], next: Figures, overMs: number | null): readonly Figures[] {
+  const [before, last] = looks.slice(-2);
+  if (overMs !== null) {
+    const first = looks.findLastIndex(({ atMs }) => atMs <= next.atMs - overMs);
+    return [...looks.slice(Math.max(0, first)), next];
+  }
+  const isMiddle = before !== undefined && last !== undefined && !isRestart(before, last) && !isRestart(last, next);
+  return [...(isMiddle ? looks.slice(0, -1) : looks), next];
+}
+
+/** One for each life of the process. */
+export function spansOf(looks: readonly Figures[]): readonly Span[] {
+  const spans: Span[] = [];
+  looks.forEach((look, index) => {
+    const before = looks[index - 1];
+    const last = spans.at(-1);
+    if (before === undefined) return;
+    if (isRestart(before, look)) spans.push({ from: null, to: look });
+    else if (last === undefined) spans.push({ from: before, to: look });
+    else spans[spans.length - 1] = { from: last.from, to: look };
+  });
+  return spans;
+}
+
+/** Another process, or one whose counters fell. */
+function isRestart(before: Figures, after: Figures): boolean {
+  if (before.startedAt !== null && after.startedAt !== null) return before.startedAt !== after.startedAt;
+  return Object.entries(before.values).some(([key, value]) => (after.values[key] ?? 0) < value);
+}
+
+/** What a question is answered with. Null: nothing was counted. `beyond`: more than `value`, nobody knows how much. */
+export interface Answer {
+  readonly value: number;
+  readonly beyond: boolean;
+  /** Observations, or calls. */
+  readonly count: number | null;
+}
+
+/** The answer for one process. */
+export function answerOf(looks: readonly Figures[], taken: MetricQuestion["taken"]): Answer | null {
+  const last = looks.at(-1);
+  if (last === undefined) return null;
+  if (taken.kind === "value") {
+    const { value } = last.values;
+    return value === undefined ? null : { value, beyond: false, count: null };
+  }
+  const grown = grownBy(spansOf(looks));
+  if (taken.kind === "quantile") {
+    const buckets = Object.entries(grown).map(([le, value]) => ({ labels: new Map([["le", le]]), value }));
+    const found = quantileOf(bucketsOf(buckets), taken.quantile);
+    return found === null ? null : { ...found, count: grown["+Inf"] ?? null };
+  }
+  if (taken.kind === "share") {
+    const { part = 0, whole = 0 } = grown;
+    return whole > 0 ? { value: part / whole, beyond: false, count: whole } : null;
+  }
+  const seconds = (last.atMs - (looks[0]?.atMs ?? last.atMs)) / 1000;
+  return seconds > 0 ? { value: (grown["value"] ?? 0) / seconds, beyond: false, count: grown["value"] ?? 0 } : null;
+}
+
+function grownBy(spans: readonly Span[]): Readonly<Record<string, number>> {
+  const grown: Record<string, number> = {};
+  for (const { from, to } of spans) {
+    for (const [key, value] of Object.entries(to.values)) grown[key] = (grown[key] ?? 0) + value - (from?.values[key] ?? 0);
+  }
+  return grown;
+}

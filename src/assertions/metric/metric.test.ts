@@ -1,0 +1,184 @@
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { memoryTarget } from "../../../test/support/memory-target.ts";
+import type { CheckContext, Finding } from "../../core/assertion.ts";
+import type { MetricsPage } from "../../core/target/metrics.ts";
+import { metric } from "./metric.ts";
+
+const pages = new Map<string, { readonly status: number; readonly text: string }>();
+const asked: string[] = [];
+let server: Server;
+let url = "";
+beforeAll(async () => {
+  server = createServer((request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? "/", "http://x");
+    asked.push(searchParams.get("query") ?? pathname);
+    if (pathname === "/cut") return response.destroy();
+    const { status, text } = pages.get(pathname) ?? { status: 404, text: "" };
+    return response.writeHead(status).end(text);
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+});
+afterAll(() => server.close());
+
+type Processes = Record<string, string | null>;
+
+function contextFor(processes: Processes): CheckContext {
+  const target = {
+    ...memoryTarget(),
+    metrics: async (): Promise<readonly MetricsPage[]> =>
+      Object.entries(processes).map(([process, text]) =>
+        text === null ? { process, text, why: "connection refused" } : { process, text, why: null },
+      ),
+  };
+  return { target, signal: new AbortController().signal, runId: "r", baseline: null, output: () => undefined };
+}
+
+/** What is found when `processes` have become `later`. */
+async function during(
+  params: Record<string, unknown>,
+  processes: Processes,
+  later: Processes,
+  more: Partial<CheckContext> = {},
+): Promise<Finding> {
+  const context = contextFor(processes);
+  await using following = await metric.follow?.(params)(context);
+  for (const name of Object.keys(processes)) delete processes[name];
+  Object.assign(processes, later);
+  return await metric.bind(params)({ ...context, ...more, followed: following?.seen() ?? null });
+}
+
+const fsync = (startedAt: number, quick: number, all: number): string =>
+  [
+    `process_start_time_seconds ${startedAt}`,
+    `etcd_disk_wal_fsync_duration_seconds_bucket{le="0.008"} ${quick}`,
+    `etcd_disk_wal_fsync_duration_seconds_bucket{le="0.016"} ${all}`,
+    `etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} ${all}`,
+  ].join("\n");
+const FSYNC = { use: "etcd-wal-fsync" };
+
+test("judges what was counted in the drill, and not the total", async () => {
+  // All that was slow had been so before.
+  const good = await during(FSYNC, { m1: fsync(1, 0, 900) }, { m1: fsync(1, 100, 1000) });
+  expect(good).toMatchObject({ ok: true, title: "etcd's log reaches the disk in time" });
+  expect(good.observed).toBe("p99 of etcd_disk_wal_fsync_duration_seconds: 7.92 ms on m1 (100 counted); limit: below 10 ms");
+  expect(good.evidence).toMatchObject({
+    m1: [{ from: { values: { "0.008": 0, "0.016": 900, "+Inf": 900 } }, to: { values: { "0.008": 100, "0.016": 1000, "+Inf": 1000 } } }],
+  });
+  const bad = await during(FSYNC, { m1: fsync(1, 900, 900), m2: fsync(1, 9, 9) }, { m1: fsync(1, 1000, 1000), m2: fsync(1, 59, 109) });
+  expect(bad).toMatchObject({ ok: false, observed: expect.stringContaining("15.8 ms on m2 (100 counted)") as string });
+  expect(bad.unclear).toBeUndefined();
+});
+
+test("without an observation in the drill it is unclear, and never passed", async () => {
+  expect(await during(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(1, 900, 900) })).toMatchObject({ ok: false, unclear: true });
+});
+
+test("a process that was restarted counts from 0, and one that is down by what it had counted", async () => {
+  const { evidence, observed } = await during(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(2, 950, 950) });
+  expect(observed).toContain("(950 counted)");
+  expect(evidence).toMatchObject({ m1: [{ from: null, to: { startedAt: 2 } }] });
+  const down = await during(FSYNC, { m1: fsync(1, 9, 9), m2: fsync(1, 9, 9) }, { m1: null, m2: fsync(1, 19, 19) });
+  expect(down).toMatchObject({
+    ok: true,
+    observed: expect.stringMatching(/on m2 .*not read at the end: m1: connection refused/) as string,
+  });
+});
+
+test("before the drill it only looks whether the metric can be read", async () => {
+  const before = (params: Record<string, unknown>, processes: Processes) => metric.bind(params)(contextFor(processes));
+  expect(await before(FSYNC, { m1: fsync(1, 0, 900) })).toMatchObject({ ok: true });
+  expect(await before(FSYNC, { m1: fsync(1, 0, 900), m2: null })).toMatchObject({ ok: false, unclear: true });
+  expect((await before(FSYNC, {})).observed).toContain("this cluster has no etcd");
+  expect((await before(FSYNC, { m1: "<html>Sign in</html>" })).observed).toContain("m1: it is a web page, not metrics");
+  const renamed = fsync(1, 0, 9).replaceAll("_wal_fsync_", "_wal_log_fsync_");
+  expect((await before(FSYNC, { m1: renamed })).observed).toContain("did you mean etcd_disk_wal_log_fsync_duration_seconds?");
+  const typo = { component: "apiserver", metric: 'apiserver_request_total{cod="500"}', below: 1 };
+  expect((await before(typo, { a: 'apiserver_request_total{code="200"} 5' })).observed).toContain('has no label "cod", only code');
+});
+
+test("knows a metric by its name in another version, and judges a value as it is now", async () => {
+  const params = { component: "apiserver", metric: "apiserver_storage_size_bytes", below: "2GiB" };
+  const old = await metric.bind(params)(contextFor({ a: "etcd_db_total_size_in_bytes 3e9" }));
+  expect(old).toMatchObject({ ok: false, observed: "apiserver_storage_size_bytes: 2.8 GiB on a; limit: below 2 GiB" });
+  expect(await metric.bind(params)(contextFor({ a: "apiserver_storage_size_bytes NaN" }))).toMatchObject({ ok: false, unclear: true });
+});
+
+test("a counter of failures that is on no page yet is 0, where another process has it or the playbook says so", async () => {
+  const params = { component: "etcd", metric: "lost_total", above: 1 };
+  const none = { m1: "up 1", m2: "up 1" };
+  expect((await metric.bind(params)(contextFor(none))).observed).toContain("say absentIsZero: true");
+  const later = { m1: "up 1", m2: 'lost_total{to="m1"} 1e9' };
+  const asked = { ...params, absentIsZero: true };
+  // An assertion has to hold for all of them, and one is enough to stop a run.
+  expect(await during(asked, { ...none }, later)).toMatchObject({ ok: false, observed: expect.stringContaining("0 on m1") as string });
+  const found = await during(asked, { ...none }, later, { stopping: true });
+  expect(found).toMatchObject({ ok: true, observed: expect.stringContaining("on m2 (1000000000 counted)") as string });
+  expect(await metric.bind(params)(contextFor({ m1: "up 1", m2: "lost_total 1" }))).toMatchObject({ ok: true });
+});
+
+test("judges shares, and says nothing where nobody called", async () => {
+  const calls = (ok: number, failed: number): string =>
+    `apiserver_request_total{code="200"} ${ok}\napiserver_request_total{code="503"} ${failed}`;
+  const share = (from: string, to: string) => during({ use: "api-errors" }, { a: from }, { a: to });
+  expect(await share(calls(100, 50), calls(1099, 51))).toMatchObject({ ok: true, observed: expect.stringContaining("0.1 %") as string });
+  expect(await share(calls(100, 0), calls(190, 10))).toMatchObject({ ok: false, observed: expect.stringContaining("10 %") as string });
+  expect(await share(calls(100, 50), calls(100, 50))).toMatchObject({ unclear: true });
+});
+
+test("a quantile above the histogram's highest bound is more than that, however much", async () => {
+  const slow = (count: number): string => `x_seconds_bucket{le="1"} 0\nx_seconds_bucket{le="+Inf"} ${count}`;
+  const judged = (limit: object) =>
+    during({ component: "etcd", metric: "x_seconds", quantile: 0.5, ...limit }, { m: slow(0) }, { m: slow(9) });
+  expect(await judged({ below: "1s" })).toMatchObject({ ok: false, observed: expect.stringContaining("more than 1 s") as string });
+  expect(await judged({ below: "5s" })).toMatchObject({ ok: false, unclear: true });
+  expect(await judged({ above: "1s" })).toMatchObject({ ok: true });
+});
+
+test("reads any page by its URL, and says why one cannot be read", async () => {
+  const page = (path: string) => metric.bind({ url: `${url}${path}`, metric: "up", above: 0 })(contextFor({}));
+  pages.set("/metrics", { status: 200, text: "up 1" });
+  pages.set("/login", { status: 302, text: "" });
+  expect(await page("/metrics")).toMatchObject({ ok: true });
+  expect((await page("/login")).observed).toContain("a redirect, perhaps to a login");
+  expect(await page("/cut")).toMatchObject({ ok: false, unclear: true });
+});
+
+test("asks Prometheus about the drill's own time", async () => {
+  const answer = (result: unknown, resultType = "vector"): void => {
+    pages.set("/api/v1/query", { status: 200, text: JSON.stringify({ status: "success", data: { resultType, result } }) });
+  };
+  const params = { prometheus: url, promql: "rate(x_total[$window])", below: "1%" };
+  answer([{ metric: { job: "a" }, value: [1, "0.005"] }]);
+  expect(await during(params, {}, {})).toMatchObject({ ok: true, observed: expect.stringContaining('0.005 on {job="a"}') as string });
+  expect(asked.at(-1)).toMatch(/^rate\(x_total\[\d+s\]\)$/);
+  answer([
+    { metric: {}, value: [1, "0.005"] },
+    { metric: { job: "b" }, value: [1, "NaN"] },
+  ]);
+  expect(await during(params, {}, {})).toMatchObject({ ok: false, unclear: true });
+  answer([]);
+  expect(await during(params, {}, {})).toMatchObject({ unclear: true, observed: expect.stringContaining("found nothing") as string });
+  pages.set("/api/v1/query", { status: 400, text: '{"status":"error","errorType":"bad_data","error":"parse error"}' });
+  expect((await during(params, {}, {})).observed).toContain("Prometheus refuses the query: parse error");
+  pages.set("/api/v1/query", { status: 200, text: "<html>" });
+  expect((await during(params, {}, {})).observed).toContain("what answers there is not Prometheus");
+});
+
+test.each([
+  [{ use: "etcd-wal-fsync", below: "10MiB" }, "below", /"10MiB" is not a time such as "10ms"/],
+  [{ use: "etcd-wal-fsync", below: 10 }, "below", /"10" is not a time/],
+  [{ use: "api-errors", below: 5 }, "below", /not a share such as "1%"/],
+  [{ component: "etcd", metric: "etcd_mvcc_db_total_size_in_bytes", below: "10ms" }, "below", /not a size/],
+  [{ component: "etcd", metric: "a_total", above: "5s" }, "above", /not a plain number/],
+  [{ component: "etcd", metric: "a_total" }, "below", /give one limit/],
+  [{ metric: "a_total", below: 1 }, "component", /give one of component, url and prometheus/],
+  [{ component: "etcd", metric: "rate(a[5m])", below: 1 }, "metric", /not a metric's name/],
+  [{ promql: "up", below: 1 }, "promql", /name the server/],
+  [{ url: "http://me:secret@host/", metric: "up", below: 1 }, "url", /name a tokenFile/],
+])("refuses %j", (params, key, message) => {
+  const { error } = metric.params.safeParse(params);
+  expect(error?.issues.map(({ path, message }) => [path[0], message])).toContainEqual([key, expect.stringMatching(message)]);
+});

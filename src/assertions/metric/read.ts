@@ -1,0 +1,101 @@
+// Looks at every process that a question is about, and asks a Prometheus server.
+import { z } from "zod";
+import { errorLine } from "../../core/errors.ts";
+import type { MetricsPage } from "../../core/target/metrics.ts";
+import type { Target } from "../../core/target/target.ts";
+import { say } from "../../text/say.ts";
+import { monoMs } from "../../util/clock.ts";
+import { getText } from "../../util/http-page.ts";
+import { parseJson } from "../../util/json.ts";
+import { MetricsTextError, parseMetrics, type Scrape } from "../../util/metrics/text.ts";
+import { type Figures, figuresOf, hasMetric, type Unread, wantedNames } from "./figures.ts";
+import { type MetricQuestion, type MetricSource, WINDOW } from "./question.ts";
+
+const DEADLINE_MS = 10_000;
+const MOST_ANSWER_BYTES = 1024 ** 2;
+
+/** By process: its figures, or why there are none. */
+export type Looked = ReadonlyMap<string, Figures | Unread>;
+
+/** Reads the pages once. */
+export async function lookAtMetrics(target: Pick<Target, "metrics">, question: MetricQuestion, signal: AbortSignal): Promise<Looked> {
+  const { source } = question;
+  const wanted = wantedNames(question);
+  const pages =
+    source.kind === "component" ? await target.metrics(source.component, source.process, signal) : [await pageAt(source, signal)];
+  const atMs = monoMs();
+  const scrapes = pages.map(({ process, text, why }) => [process, text === null ? why : parsed(text, wanted)] as const);
+  const isKnown = question.absentIsZero || scrapes.some(([, page]) => typeof page !== "string" && hasMetric(page, question));
+  return new Map(
+    scrapes.map(([process, page]) => [process, typeof page === "string" ? { why: page } : figuresOf(page, question, atMs, isKnown)]),
+  );
+}
+
+function parsed(text: string, wanted: (name: string) => boolean): Scrape | string {
+  try {
+    return parseMetrics(text, wanted);
+  } catch (error) {
+    if (!(error instanceof MetricsTextError)) throw error;
+    return error.message;
+  }
+}
+
+async function pageAt(source: Exclude<MetricSource, { readonly kind: "component" }>, signal: AbortSignal): Promise<MetricsPage> {
+  const url = new URL(source.url);
+  try {
+    return { process: url.host, text: await getText({ ...source, url, deadlineMs: DEADLINE_MS }, signal), why: null };
+  } catch (error) {
+    signal.throwIfAborted();
+    return { process: url.host, text: null, why: errorLine(error) };
+  }
+}
+
+const reply = z.object({
+  status: z.string(),
+  error: z.string().optional(),
+  data: z.object({ resultType: z.string(), result: z.unknown() }).optional(),
+});
+/** Time and value. */
+const point = z.tuple([z.number(), z.string()]);
+const vector = z.array(z.object({ metric: z.record(z.string(), z.string()), value: point }));
+
+/** What a query was answered with: each series' name and value, or why there is none. */
+export type Queried = readonly { readonly series: string; readonly value: number }[] | Unread;
+
+/** Asks with `seconds` in the place of $window. */
+export async function queryPrometheus(
+  source: Extract<MetricSource, { readonly kind: "promql" }>,
+  seconds: number,
+  signal: AbortSignal,
+): Promise<Queried> {
+  const url = new URL(`${source.url.replace(/\/+$/, "")}/api/v1/query`);
+  url.searchParams.set("query", source.query.replaceAll(WINDOW, `${Math.max(1, Math.round(seconds))}s`));
+  let text: string;
+  try {
+    const request = { ...source, url, deadlineMs: DEADLINE_MS, mostBytes: MOST_ANSWER_BYTES };
+    text = await getText(request, signal, [200, 400, 422, 503]);
+  } catch (error) {
+    signal.throwIfAborted();
+    return { why: errorLine(error) };
+  }
+  const parsed = reply.safeParse(parseJson(text));
+  if (!parsed.success) return { why: say`what answers there is not Prometheus` };
+  const { data, error = "no reason given" } = parsed.data;
+  if (data === undefined || parsed.data.status !== "success") return { why: say`Prometheus refuses the query: ${error}` };
+  const scalar = point.safeParse(data.result);
+  if (scalar.success) return [{ series: "", value: valueOf(scalar.data[1]) }];
+  const series = vector.safeParse(data.result);
+  if (!series.success) return { why: say`the query gives a ${data.resultType}: make one value a series of it, with rate() or the like` };
+  return series.data.map(({ metric, value }) => ({ series: seriesName(metric), value: valueOf(value[1]) }));
+}
+
+function seriesName(metric: Readonly<Record<string, string>>): string {
+  const { __name__: name = "", ...labels } = metric;
+  const pairs = Object.entries(labels).map(([label, value]) => `${label}=${JSON.stringify(value)}`);
+  return pairs.length === 0 ? name : `${name}{${pairs.join(",")}}`;
+}
+
+function valueOf(text: string): number {
+  if (/^[+-]?Inf$/.test(text)) return text.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+  return Number(text);
+}

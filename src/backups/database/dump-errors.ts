@@ -1,0 +1,91 @@
+// Which errors of a dump's SQL mean nothing in an empty server. Any other ends the restore.
+import { cureForLack, installExtension, parseSqlError, type SqlError } from "../../core/data/database-errors.ts";
+import { say, type Text } from "../../text/say.ts";
+
+export interface ScriptError extends SqlError {
+  /** The first line of the statement; empty for an error of psql itself. */
+  readonly statement: string;
+}
+
+/** A database, schema, table, function or other object doesn't exist. */
+const ABSENT = ["3D000", "3F000", "42P01", "42883", "42704"];
+
+/**
+ * SQLSTATEs from appendix A of PostgreSQL's manual, and the statements for which they are harmless. Where such an error is about a missing
+ * object instead of a missing role, that object's own CREATE has failed before.
+ */
+const HARMLESS: readonly (readonly [readonly string[], RegExp])[] = [
+  // --clean drops what isn't there yet, what is in use, and what initdb has made.
+  [[...ABSENT, "55006", "2BP01", "42809"], /^DROP /],
+  [ABSENT, /^ALTER (FOREIGN )?TABLE .* DROP (CONSTRAINT|DEFAULT)\b|^SELECT pg_catalog\.lo_unlink\(/],
+  [["42P04", "42P06", "42710"], /^CREATE (DATABASE|SCHEMA|ROLE|EXTENSION|(PROCEDURAL )?LANGUAGE) /],
+  // pg_dump leaves roles out.
+  [["42704"], /^(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES|CREATE POLICY|COMMENT ON POLICY|CREATE USER MAPPING) |^ALTER .* OWNER TO /],
+  [["22023", "42704"], /^SET SESSION AUTHORIZATION /],
+  // The grantor of a role may be another server's first superuser.
+  [["42501", "0LP01"], /^GRANT .* GRANTED BY /],
+  // Tablespaces are left out.
+  [["22023"], /^SET default_tablespace /],
+  [["42704"], /^(ALTER|COMMENT ON) TABLESPACE /],
+  // A newer pg_dump switches off timeouts that this server doesn't know, and defaults of a role or database name the original's modules.
+  [["42704"], /^SET \w+_timeout = 0;/],
+  [["42704", "22023"], /^ALTER (DATABASE|ROLE) .* SET /],
+];
+/** psql from before August 2025 doesn't know the guard that newer dumps begin and end with. */
+const UNKNOWN_GUARD = /^invalid command \\(un)?restrict$/;
+
+/** The sandbox shows no other server or file, and the roles of a user mapping are left out. */
+function needsOutside({ sqlState, text }: SqlError): boolean {
+  return /^(08|HV|2F003|58P01)/.test(sqlState) || text.startsWith("user mapping not found");
+}
+
+export interface ErrorWatch {
+  /** Materialized views that read from outside of the database, or from such a view. */
+  readonly unfilled: readonly string[];
+  /** Takes each line that `psql --echo-errors -f -` prints. */
+  readonly onLine: (line: string) => void;
+  /** The first error that isn't harmless. Later ones are mostly its consequences. */
+  readonly first: () => ScriptError | null;
+  /** An error is judged by the statement that follows it, so the last may still be open. */
+  readonly finish: () => void;
+}
+
+export function watchErrors(): ErrorWatch {
+  let [first, open]: (ScriptError | null)[] = [null, null];
+  const unfilled: string[] = [];
+  const judge = (statement: string): void => {
+    const error = open;
+    open = null;
+    if (error == null || HARMLESS.some(([states, pattern]) => states.includes(error.sqlState) && pattern.test(statement))) return;
+    const view = /^REFRESH MATERIALIZED VIEW (.*);/.exec(statement)?.[1];
+    if (view !== undefined && (needsOutside(error) || (unfilled.length > 0 && error.sqlState === "55000"))) unfilled.push(view);
+    else first ??= { ...error, statement };
+  };
+  const onLine = (printed: string): void => {
+    const [, label, text = ""] = /^psql:<stdin>:\d+: (ERROR|FATAL|PANIC|STATEMENT|error): +(.*)/.exec(printed) ?? [];
+    if (label === undefined) return;
+    // Only a failure is echoed, so one counts even where its error wasn't understood.
+    if (label === "STATEMENT") open ??= { sqlState: "", text: "ERROR", statement: "" };
+    judge(label === "STATEMENT" ? text : "");
+    if (label === "STATEMENT" || UNKNOWN_GUARD.test(text)) return;
+    open = { ...(parseSqlError(printed) ?? { sqlState: "", text }), statement: "" };
+  };
+  return { onLine, unfilled, first: () => first ?? null, finish: () => judge("") };
+}
+
+/** Null when the dump is at fault. `otherMajor` is the version that wrote it, where the server has another. */
+export function cureForScriptError({ sqlState, text, statement }: ScriptError, otherMajor: number | null): Text | null {
+  // An extension's script is this machine's, whatever it complains of.
+  const extension = /^CREATE EXTENSION (?:IF NOT EXISTS )?"?([\w-]+)/.exec(statement)?.[1];
+  if (extension !== undefined && sqlState !== "42601") return cureForLack(text) ?? installExtension(extension);
+  // The message of a bad row can quote anything.
+  const lack = /^2[23](?!023)/.test(sqlState) ? null : cureForLack(text);
+  // Another version may not know the syntax, functions or options; it knows bad rows.
+  const isUnknown = otherMajor !== null && /^(42|0A|22023)/.test(sqlState);
+  return lack ?? (isUnknown ? say`install PostgreSQL ${otherMajor}, which wrote the dump` : null);
+}
+
+/** Its verb and the name after it: the rest may be a row. */
+export function statementHead(statement: string): string {
+  return /^(?:COPY|INSERT INTO|(?:CREATE|ALTER|REFRESH|COMMENT)(?: [A-Z]+)+) (?:"[^"]*"|[\w.$])+/.exec(statement)?.[0] ?? "SQL";
+}

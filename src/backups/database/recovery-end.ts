@@ -1,0 +1,164 @@
+// Whether recovery reached the end of the WAL archive. PostgreSQL takes the first segment that it can't get or read for the end, and opens.
+import { z } from "zod";
+import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
+import type { Psql } from "../../core/data/database-check.ts";
+import { say } from "../../text/say.ts";
+import { readPart } from "../../util/files/read-part.ts";
+import { parseJson } from "../../util/json.ts";
+import { lastLines } from "./load.ts";
+import type { ScratchPostgres } from "./scratch-postgres.ts";
+
+export interface RecoveryEnd {
+  readonly lastCommitAt: Date | null;
+  readonly segmentBytes: number;
+  /** The segment of the last record that was replayed; null when there was none. */
+  readonly segment: number | null;
+  /** The timeline that recovery ended on, and before it those that it descends from. */
+  readonly timelines: readonly number[];
+  /** The recovery target that ended it, in PostgreSQL's words. */
+  readonly target: string | null;
+}
+
+type Archive = Pick<ScratchPostgres, "fetchWal" | "walRequests" | "log">;
+
+const SEGMENT_NAME = /^[0-9A-F]{24}$/;
+/** How far behind the first absent segment others are looked for, in an archive that can't be listed. */
+const PROBED_AHEAD = [1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 14, 16, 20, 24, 32, 48, 64, 128, 256, 1024];
+const LOG_END_BYTES = 64 * 1024;
+
+/** At the end of archive recovery PostgreSQL starts a timeline, and the last line of its history says where and why. */
+const READ_END = `SET search_path = pg_catalog; SELECT json_build_object(
+  'lastCommitAt', pg_last_xact_replay_timestamp(),
+  'segmentBytes', pg_size_bytes(current_setting('wal_segment_size')),
+  'replayedBytes', pg_last_wal_replay_lsn() - '0/0',
+  'history', pg_read_file('pg_wal/' || timeline || '.history', 0, 1000000, true))
+FROM left(pg_walfile_name(pg_current_wal_insert_lsn()), 8) timeline`;
+const endShape = z.object({
+  lastCommitAt: z.string().nullable(),
+  segmentBytes: z.number(),
+  replayedBytes: z.number().nullable(),
+  history: z.string().nullable(),
+});
+
+export async function readRecoveryEnd(psql: Psql): Promise<RecoveryEnd> {
+  const answer = await psql("template1", READ_END).catch(() => psql("postgres", READ_END));
+  const { lastCommitAt, segmentBytes, replayedBytes, history } = endShape.parse(parseJson(answer));
+  const switches = [...(history ?? "").matchAll(/^(\d+)\t\S+\t(.*)$/gm)];
+  const reason = switches.at(-1)?.[2] ?? "";
+  return {
+    lastCommitAt: lastCommitAt === null ? null : new Date(lastCommitAt),
+    segmentBytes,
+    segment: replayedBytes ? Math.floor((replayedBytes - 1) / segmentBytes) : null,
+    timelines: switches.map(([, timeline]) => Number(timeline)),
+    target: reason === "" || reason === "no recovery target specified" ? null : reason.trim(),
+  };
+}
+
+/** `knownEnds` are segments that were archived before the restore began. */
+export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly string[], archive: Archive): Promise<BackupFinding> {
+  const requests = archive.walRequests().filter(({ name }) => SEGMENT_NAME.test(name));
+  const timeline = end.timelines.at(-1);
+  if (requests.length === 0 || timeline === undefined)
+    return knownEnds.length === 0 && (await archive.fetchWal("00000001.history")) === null
+      ? finding("whole", "yes", say`it has no restore_command, so it was recovered from its own WAL alone`)
+      : finding("whole", "warning", say`the WAL archive was not read`, say`set restore_command, and create recovery.signal`);
+  if (end.target !== null) return finding("whole", "warning", say`recovery stopped at its target (${end.target}); later WAL was not read`);
+
+  const numberOf = (name: string): number => segmentNumber(name, end.segmentBytes);
+  const nameOf = (number: number): string => segmentName(timeline, number, end.segmentBytes);
+  const delivered = requests.filter(({ exitCode }) => exitCode === 0).map(({ name }) => numberOf(name));
+  // Recovery asks for a segment only once it has read the one before to its end.
+  const wanted = Math.max(...requests.map(({ name }) => numberOf(name)));
+  const isStuckInside = delivered.includes(wanted);
+  const cure = say`take a new backup now, then find out what happened to the archive`;
+  const refusal = requests.findLast(({ name }) => name === nameOf(wanted));
+  const isShort = knownEnds.some((last) => numberOf(last) >= wanted);
+  // An archive that doesn't answer looks like one that ends, so a segment that it delivered before has to come again.
+  if (isShort || knownEnds.length === 0) {
+    const control = requests.findLast(({ exitCode }) => exitCode === 0);
+    if (control === undefined) {
+      const note = say`its restore_command delivered no WAL segment: ${lastLines(refusal?.stderrTail ?? "", 1)}`;
+      return finding("whole", "unknown", note, say`check that it works on this machine`);
+    }
+    const again = await archive.fetchWal(control.name);
+    if (again?.exitCode !== 0) return unreadArchive(control.name, again?.stderrTail ?? "");
+  }
+  if (isShort && !isStuckInside && (await archive.fetchWal(nameOf(wanted)))?.exitCode === 0)
+    return unreadArchive(nameOf(wanted), refusal?.stderrTail ?? "");
+
+  for (const last of knownEnds) {
+    const lastTimeline = Number.parseInt(last.slice(0, 8), 16);
+    const isUnread = numberOf(last) >= wanted;
+    if (lastTimeline > timeline || (lastTimeline < timeline && (isUnread || !end.timelines.includes(lastTimeline)))) {
+      const note = say`recovery ended on timeline ${timeline}, but the newest WAL segment, ${last}, is on timeline ${lastTimeline}`;
+      return finding("whole", "no", note, cure);
+    }
+    if (isUnread)
+      return finding(
+        "whole",
+        "no",
+        say`recovery stopped at WAL segment ${nameOf(wanted)}, which is missing or damaged; the archive goes on to ${last}`,
+        cure,
+      );
+  }
+  const reached = nameOf(end.segment ?? wanted);
+  if (knownEnds.length > 0) return finding("whole", "yes", say`recovery reached the end of the WAL archive, in segment ${reached}`);
+
+  let absent: Awaited<ReturnType<Archive["fetchWal"]>> = null;
+  for (const ahead of PROBED_AHEAD) {
+    absent = await archive.fetchWal(nameOf(wanted + ahead));
+    if (absent?.exitCode !== 0) continue;
+    // The live server has gone on archiving, if the segment that was absent is there by now.
+    if (!isStuckInside && (await archive.fetchWal(nameOf(wanted)))?.exitCode === 0)
+      return finding("whole", "yes", say`recovery reached the end of the WAL archive, in segment ${reached}`);
+    const later = nameOf(wanted + ahead);
+    return finding(
+      "whole",
+      "no",
+      say`recovery stopped at WAL segment ${nameOf(wanted)}, which is missing or damaged; the archive goes on to ${later}`,
+      cure,
+    );
+  }
+  if (isStuckInside)
+    return (await endsInZeros(archive.log))
+      ? finding(
+          "whole",
+          "warning",
+          say`recovery ended inside WAL segment ${nameOf(wanted)}, whose rest is empty, as in one that is still being written`,
+        )
+      : finding("whole", "no", say`recovery stopped at a damaged record in WAL segment ${nameOf(wanted)}`, cure);
+  // A segment that can't be unpacked fails in another way than one that isn't there.
+  if (refusal !== undefined && absent !== null && failureKind(refusal) !== failureKind(absent)) {
+    const note = say`WAL segment ${nameOf(wanted)} could not be fetched: ${lastLines(refusal.stderrTail, 1)}`;
+    return finding("whole", refusal.exitCode === absent.exitCode ? "unknown" : "no", note, say`run the restore_command for it by hand`);
+  }
+  return finding(
+    "whole",
+    "yes",
+    say`recovery replayed the WAL archive up to segment ${reached}; ${PROBED_AHEAD.length} later segments were asked for, and none is there`,
+  );
+}
+
+export function unreadArchive(name: string, stderr: string): BackupFinding {
+  const note = say`the WAL archive could not be read at "${name}": ${lastLines(stderr, 1)}`;
+  return finding("whole", "unknown", note, say`check that the restore_command works on this machine, and run it again`);
+}
+
+function failureKind({ exitCode, stderrTail }: { readonly exitCode: number; readonly stderrTail: string }): string {
+  return `${exitCode} ${lastLines(stderrTail, 1).replace(/\S*\d\S*/g, "")}`;
+}
+
+async function endsInZeros(log: string): Promise<boolean> {
+  return /invalid record length at \S+ .*got 0|invalid magic number 0000 /.test((await readPart(log, -LOG_END_BYTES)).toString());
+}
+
+/** A name has three parts of eight digits: the timeline, the 4 GiB range, and the segment in that range. */
+function segmentNumber(name: string, segmentBytes: number): number {
+  return Number.parseInt(name.slice(8, 16), 16) * (2 ** 32 / segmentBytes) + Number.parseInt(name.slice(16, 24), 16);
+}
+
+function segmentName(timeline: number, number: number, segmentBytes: number): string {
+  const inRange = 2 ** 32 / segmentBytes;
+  const parts = [timeline, Math.floor(number / inRange), number % inRange];
+  return parts.map((part) => part.toString(16).toUpperCase().padStart(8, "0")).join("");
+}

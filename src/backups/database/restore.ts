@@ -1,0 +1,91 @@
+// A PostgreSQL backup restored on this machine and read: a dump, pgBackRest's, or whatever a program of the team's fetches.
+import { join } from "node:path";
+import { type BackupFinding, type BackupInspection, finding } from "../../core/backup/inspection.ts";
+import { type Restored, restored } from "../../core/backup/restored.ts";
+import { type DatabaseFacts, inspectDatabases, missingThings, type Psql } from "../../core/data/database-check.ts";
+import { errorWhat, FiredrillError } from "../../core/errors.ts";
+import { weakestIsolation } from "../../system/sandbox/isolation.ts";
+import { say } from "../../text/say.ts";
+import { deadline, monoMs, wallNow } from "../../util/clock.ts";
+import { findDumpGaps } from "./dump-gaps.ts";
+import { compareWithLive, readLiveServer } from "./live-original.ts";
+import { type BackupOrigin, type Load, type LoadContext, SESSION_ENV } from "./load.ts";
+import { loadByCommand } from "./load-command.ts";
+import { loadDump } from "./load-dump.ts";
+import { loadPgBackRest } from "./load-pgbackrest.ts";
+import { makeScratchPostgres, removeScratchPostgres, type ScratchPostgres } from "./scratch-postgres.ts";
+
+const LOADERS = { dump: loadDump, pgbackrest: loadPgBackRest, command: loadByCommand } satisfies Record<string, Load>;
+
+/** What is wrong with a backup, and what this machine lacks for it, are findings of the inspection. */
+export async function restoreDatabase(
+  op: LoadContext["op"],
+  { note, env }: { readonly note: string; readonly env: LoadContext["env"] },
+  signal: AbortSignal,
+): Promise<Restored & { readonly inspection: BackupInspection }> {
+  const [, scheme, place = ""] = /^(\w+):\/\/(.*)$/s.exec(op.from) ?? [];
+  const kind = scheme === "dump" || scheme === "pgbackrest" ? scheme : "command";
+  const [startedMs, startedAt] = [monoMs(), wallNow().toISOString()];
+  const findings: BackupFinding[] = [];
+  let origin: BackupOrigin = { source: op.from, picked: "newest", dataAt: null, datedBy: "recovery", seriesAt: [], isolation: null };
+  using limit = deadline(say`restoring the database`, op.timeoutMs, signal);
+  try {
+    const server = await makeScratchPostgres(note, op.user, op.timeoutMs, limit.signal);
+    const record: LoadContext["record"] = (...more) => void findings.push(...more);
+    const live = op.against === undefined ? null : await readLiveServer(op.against, record, limit.signal);
+    const describe: LoadContext["describe"] = (more) => {
+      origin = { ...origin, ...more };
+    };
+    const context = { op, env, server, live, describe, record, connect: (bin: string) => psqlOf(server, bin), signal: limit.signal };
+    const loaded = await LOADERS[kind](place, context).catch((error: unknown) => {
+      signal.throwIfAborted();
+      record(explainError(error, limit.expired()));
+      return null;
+    });
+    const tookMs = monoMs() - startedMs;
+    const notLoaded = missingThings("Database", findings);
+    let facts: DatabaseFacts | null = null;
+    if (loaded !== null) {
+      facts = await inspectDatabases(loaded.psql, op);
+      const compared = live === null ? null : await compareWithLive(facts, { live, holds: loaded.holds, dataAt: origin.dataAt });
+      if (loaded.holds !== "files") record(...(await findDumpGaps(loaded.psql, facts, compared?.indexed ?? [])));
+      facts = compared ?? facts;
+    }
+    signal.throwIfAborted();
+    if (loaded !== null && limit.expired())
+      record(finding("whole", "unknown", say`the time ran out while its tables were read`, say`allow more time with --within`));
+    const inspection: BackupInspection = {
+      kind,
+      ...origin,
+      startedAt,
+      schedule: null,
+      isolation: weakestIsolation([server.isolation(), origin.isolation]),
+      findings: [...findings, ...(facts?.findings ?? [])],
+      amounts: facts?.amounts == null ? null : [...facts.amounts],
+    };
+    const about = { of: "backup", source: origin.source, takenAt: origin.dataAt, tookMs } as const;
+    return { ...restored(about, [...notLoaded, ...(facts?.things ?? [])]), inspection };
+  } finally {
+    await removeScratchPostgres(note);
+  }
+}
+
+/** A restore that misses its time limit has failed. Throws what is neither that nor this machine's trouble with a program. */
+function explainError(error: unknown, isLate: boolean): BackupFinding {
+  if (isLate) return finding("whole", "no", errorWhat(error), say`find out what slows the restore, or allow more time with --within`);
+  if (error instanceof FiredrillError && (error.code === "TOOL_MISSING" || error.code === "TOOL_FAILED"))
+    return finding("whole", "unknown", errorWhat(error), error.code === "TOOL_MISSING" ? (error.cure ?? null) : null);
+  throw error;
+}
+
+/** Its error holds all that psql said, and not the command. */
+function psqlOf(server: ScratchPostgres, bin: string): Psql {
+  return async (database, sql) => {
+    const { exitCode, stdout, stderrTail } = await server.run(join(bin, "psql"), [...server.login(database), "-c", sql], {
+      allowFailure: true,
+      env: SESSION_ENV,
+    });
+    if (exitCode !== 0) throw new Error(stderrTail.trim() || `psql: exit code ${exitCode}`);
+    return stdout.trim();
+  };
+}

@@ -1,0 +1,57 @@
+// A backup that comes over a line, into a file: taken up where it broke, given up when nothing comes any more.
+import { open } from "node:fs/promises";
+import { reasonOf } from "../clients/s3/objects.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
+import { type Message, say } from "../text/say.ts";
+import { sleep } from "../util/clock.ts";
+
+export interface Download {
+  /** As messages name it. */
+  readonly name: string;
+  readonly sizeBytes: number;
+  /** What there is from this byte on. */
+  readonly read: (fromByte: number, signal: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
+  /** What to do when it does not come. */
+  readonly cure: Message;
+}
+
+/** Longest without a byte. */
+const SILENT_MS = 60_000;
+const TRIES = 5;
+const PAUSE_MS = 1_000;
+
+/** Writes it to `file`, which nobody else may read. Throws BACKUP_UNREACHABLE. */
+export async function download({ name, sizeBytes, read, cure }: Download, file: string, signal: AbortSignal): Promise<void> {
+  await using handle = await open(file, "wx", 0o600);
+  let done = 0;
+  for (let failures = 0; done < sizeBytes; ) {
+    const before = done;
+    try {
+      using silence = watchSilence(signal);
+      for await (const piece of await read(done, silence.signal)) {
+        silence.heard();
+        await handle.writeFile(piece);
+        done += piece.length;
+      }
+      if (done < sizeBytes) throw errorOf("DOWNLOAD_FAILED", say`it ended after ${`${done}`} of ${`${sizeBytes}`} bytes`);
+    } catch (error) {
+      signal.throwIfAborted();
+      if (isFinal(error)) throw error;
+      failures = done > before ? 1 : failures + 1;
+      if (failures >= TRIES) throw errorOf("BACKUP_UNREACHABLE", say`"${name}" cannot be fetched: ${reasonOf(error)}`, cure);
+      await sleep(PAUSE_MS * failures, signal);
+    }
+  }
+}
+
+/** A refusal does not get better by asking again. */
+function isFinal(error: unknown): boolean {
+  return error instanceof FiredrillError && (error.code === "BACKUP_UNREACHABLE" || error.code === "BUCKET_UNREACHABLE");
+}
+
+/** Aborts when nothing was heard for too long. */
+function watchSilence(outer: AbortSignal): Disposable & { readonly signal: AbortSignal; readonly heard: () => void } {
+  const silent = new AbortController();
+  const timer = setTimeout(() => silent.abort(errorOf("DOWNLOAD_FAILED", say`nothing came for ${`${SILENT_MS / 1000} s`}`)), SILENT_MS);
+  return { signal: AbortSignal.any([outer, silent.signal]), heard: () => timer.refresh(), [Symbol.dispose]: () => clearTimeout(timer) };
+}

@@ -1,0 +1,100 @@
+// Where backups are: a file, an object in a bucket, or a folder of either that a backup job fills.
+
+import type { Dirent } from "node:fs";
+import { mkdir, readdir, stat } from "node:fs/promises";
+import { join, normalize, posix } from "node:path";
+import type { Env } from "../clients/s3/aws-settings.ts";
+import { bucketPlace } from "../clients/s3/request.ts";
+import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
+import { readSnapshotTime } from "../operations/etcd/snapshot/time.ts";
+import { requireSpace } from "../system/free-space.ts";
+import { say } from "../text/say.ts";
+import { dataTime, isIgnoredFolder, MAX_DEPTH } from "./candidates.ts";
+import { type Content, type Peek, peekFile } from "./content.ts";
+import type { FoundBackup } from "./found.ts";
+import { chooseBackup } from "./newest.ts";
+import { fetchObject, objectsAt, peekObject } from "./s3.ts";
+
+export { bucketPlace };
+
+export interface Listing {
+  /** As the files' paths begin. */
+  readonly from: string;
+  readonly files: readonly FoundBackup[];
+  readonly peek: (backup: FoundBackup) => Peek;
+}
+
+/** Throws SNAPSHOT_INVALID when nothing is there, BACKUP_UNREACHABLE when the place cannot be read. */
+export async function listPlace(from: string, env: Env, signal: AbortSignal): Promise<Listing> {
+  const place = bucketPlace(from);
+  if (place === null) return { from: normalize(from), files: await filesAt(normalize(from)), peek: ({ file }) => peekFile(file) };
+  return { from, files: await objectsAt(place, env, signal), peek: (object) => peekObject(object, env, signal) };
+}
+
+/** The newest snapshot of etcd, as far as that shows without fetching or unpacking any. Throws as `listPlace`, also when no snapshot is there. */
+export async function findBackup(
+  address: string,
+  env: Env,
+  signal: AbortSignal,
+): Promise<FoundBackup & { readonly content: Content; readonly dataAt: Date }> {
+  const { files, from, peek } = await listPlace(address, env, signal);
+  const readTime = async ({ file }: FoundBackup): Promise<Date | null> => (bucketPlace(file) === null ? readSnapshotTime(file) : null);
+  const choice = await chooseBackup(files, { from, kind: "etcd", peek, readTime }, signal);
+  if (choice === undefined)
+    throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot in "${address}"`, say`check the path, and whether the backup job ran`);
+  return { ...choice.chosen.backup, content: choice.chosen.content, dataAt: dataTime(choice.chosen) };
+}
+
+/** The backup as a file or directory on this machine: itself, or fetched into `folder`. */
+export async function fetchBackup(backup: FoundBackup, folder: string, env: Env, signal: AbortSignal): Promise<string> {
+  if (bucketPlace(backup.file) === null) return backup.file;
+  await requireSpace(folder, backup.sizeBytes);
+  const fetched = join(folder, "fetched");
+  if (backup.parts === undefined) await fetchObject(backup, fetched, env, signal);
+  else await mkdir(fetched, { mode: 0o700 });
+  for (const part of backup.parts ?? []) await fetchObject(part, join(fetched, posix.basename(part.file)), env, signal);
+  return fetched;
+}
+
+async function filesAt(from: string): Promise<readonly FoundBackup[]> {
+  try {
+    const info = await stat(from);
+    if (!info.isDirectory()) return [{ file: from, sizeBytes: info.size, takenAt: info.mtime }];
+    return await filesIn(from, MAX_DEPTH);
+  } catch (error) {
+    throw unfindable(from, error);
+  }
+}
+
+async function filesIn(folder: string, deeper: number): Promise<readonly FoundBackup[]> {
+  const entries = await readdir(folder, { withFileTypes: true });
+  return (await Promise.all(entries.map((entry) => foundAt(folder, entry, deeper)))).flat();
+}
+
+async function foundAt(folder: string, entry: Dirent, deeper: number): Promise<readonly FoundBackup[]> {
+  const file = join(folder, entry.name);
+  if (entry.isDirectory()) return deeper > 0 && !isIgnoredFolder(entry.name) ? filesIn(file, deeper - 1) : [];
+  // A link to the newest one is common, and may lead nowhere after that was rotated away.
+  const info = await stat(file).catch(() => null);
+  // A linked folder is read one level deep, since it may lead back up.
+  if (info?.isDirectory() === true) return deeper > 0 && !isIgnoredFolder(entry.name) ? filesIn(file, 0) : [];
+  return info?.isFile() === true ? [{ file, sizeBytes: info.size, takenAt: info.mtime }] : [];
+}
+
+function unfindable(from: string, error: unknown): FiredrillError {
+  const code = error instanceof Error && "code" in error ? error.code : null;
+  const missing = code === "ENOENT" || code === "ENOTDIR";
+  if (missing)
+    return errorOf(
+      "SNAPSHOT_INVALID",
+      say`there is no file or folder "${from}"`,
+      say`check the path, and whether the backup was rotated away`,
+      error,
+    );
+  return errorOf(
+    "BACKUP_UNREACHABLE",
+    say`"${from}" cannot be read: ${errorText(error)}`,
+    say`run Firedrill as a user that may read it`,
+    error,
+  );
+}

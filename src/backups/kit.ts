@@ -1,0 +1,164 @@
+// "Could you open it on the day?": whether the keys kept beside a snapshot are the ones of its cluster. Only file names leave this module.
+// Source: kubeadm's certificate layout; k3s pkg/cluster/encrypt.go and pkg/clientaccess/token.go.
+import { createPrivateKey, createPublicKey, type KeyObject, verify, X509Certificate } from "node:crypto";
+import { readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { type BackupFinding, finding } from "../core/backup/inspection.ts";
+import { errorOf, errorText, errorWhat, FiredrillError } from "../core/errors.ts";
+import { joinTexts } from "../text/lists.ts";
+import { say, type Text } from "../text/say.ts";
+import { sha256 } from "../util/digest.ts";
+
+/** What a snapshot has to check a kit against. Empty where it has nothing, or holds it encrypted. */
+export type KitLocks =
+  | { readonly kind: "k3s"; readonly bootstrapKeys: readonly string[] }
+  | {
+      readonly kind: "kubeadm";
+      /** Certificates in PEM. */
+      readonly clusterCa: string;
+      readonly frontProxyCa: string;
+      /** Tokens of service accounts, which sa.key signed. */
+      readonly tokens: readonly string[];
+      readonly hasExternalEtcd: boolean;
+    };
+
+const MAX_KEY_BYTES = 1024 ** 2;
+const PKI_PATH = "etc/kubernetes/pki";
+const TOKEN_PATHS = ["var/lib/rancher/k3s/server/token", "var/lib/rancher/rke2/server/token"];
+
+/** `kit` is the folder with the keys, one above it, or k3s's token file. */
+export async function checkKit(kit: string, locks: KitLocks): Promise<readonly BackupFinding[]> {
+  try {
+    return locks.kind === "k3s" ? [await checkToken(kit, locks.bootstrapKeys)] : await checkPki(kit, locks);
+  } catch (error) {
+    if (!(error instanceof FiredrillError)) throw error;
+    return [finding("opens", "unknown", errorWhat(error), error.cure ?? null)];
+  }
+}
+
+/** Where `path` would be if the kit were a copy of any folder on the way to it, the nearest first. */
+function placesIn(kit: string, path: string): readonly string[] {
+  const names = path.split("/");
+  return [kit, ...names.map((_name, index) => join(kit, ...names.slice(-1 - index)))];
+}
+
+/** Null when no such file is there. */
+async function readKey(file: string): Promise<string | null> {
+  try {
+    const info = await stat(file);
+    if (!info.isFile()) return null;
+    return info.size > MAX_KEY_BYTES ? "" : (await readFile(file, "utf8")).replace(/^\uFEFF/, "");
+  } catch (error) {
+    if (error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR")) return null;
+    throw errorOf("BACKUP_UNREACHABLE", say`"${file}" cannot be read: ${errorText(error)}`, say`run Firedrill as a user that may read it`);
+  }
+}
+
+async function checkToken(kit: string, bootstrapKeys: readonly string[]): Promise<BackupFinding> {
+  const cure = say`keep a copy of server/token from the time of the snapshot`;
+  for (const file of TOKEN_PATHS.flatMap((path) => placesIn(kit, path))) {
+    const token = await readKey(file);
+    if (token === null) continue;
+    // k3s names its bootstrap data after the password in K10<CA hash>::<user>:<password>.
+    const key = `/bootstrap/${sha256(token.trim().replace(/^K10[0-9a-f]*::[^:]*:/, "")).slice(0, 12)}`;
+    return bootstrapKeys.includes(key)
+      ? finding("opens", "yes", say`the token in "${file}" fits this snapshot`)
+      : finding("opens", "no", say`the token in "${file}" does not fit this snapshot`, cure);
+  }
+  return finding("opens", "no", say`the kit "${kit}" lacks ${"server/token"}`, cure);
+}
+
+interface KeyPair {
+  /** The certificate or public key, and the private key. */
+  readonly files: readonly [string, string];
+  /** Whether the snapshot's cluster used this key; null when the snapshot doesn't show. */
+  readonly isUsed: (key: KeyObject) => boolean | null;
+}
+
+async function checkPki(kit: string, locks: Extract<KitLocks, { kind: "kubeadm" }>): Promise<readonly BackupFinding[]> {
+  const pairs: readonly KeyPair[] = [
+    { files: ["ca.crt", "ca.key"], isUsed: (key) => isAmong(key, locks.clusterCa) },
+    { files: ["front-proxy-ca.crt", "front-proxy-ca.key"], isUsed: (key) => isAmong(key, locks.frontProxyCa) },
+    // The authority of an external etcd stays on its own machines.
+    ...(locks.hasExternalEtcd ? [] : [{ files: ["etcd/ca.crt", "etcd/ca.key"] as const, isUsed: () => null }]),
+    {
+      files: ["sa.pub", "sa.key"],
+      isUsed: (key) => (locks.tokens.length === 0 ? null : locks.tokens.some((token) => hasSigned(key, token))),
+    },
+  ];
+  const names = pairs.flatMap(({ files }) => files);
+  const copies = await Promise.all(
+    placesIn(kit, PKI_PATH).map(
+      async (folder) => new Map(await Promise.all(names.map(async (name) => [name, await readKey(join(folder, name))] as const))),
+    ),
+  );
+  const lackingIn = (copy: ReadonlyMap<string, string | null> | undefined): readonly string[] =>
+    names.filter((name) => copy?.get(name) == null);
+  const [copy] = copies.toSorted((one, other) => lackingIn(one).length - lackingIn(other).length);
+  const cure = say`copy /etc/kubernetes/pki from a control plane node of this cluster`;
+  const lacking = lackingIn(copy);
+  const wrong: Text[] = lacking.length > 0 ? [say`the kit "${kit}" lacks ${joinTexts(lacking)}`] : [];
+  const [fitting, unchecked]: [string[], string[]] = [[], []];
+  for (const pair of pairs.filter(({ files }) => !files.some((name) => lacking.includes(name)))) {
+    const result = checkPair(pair, (name) => copy?.get(name) ?? "");
+    if (result === true) fitting.push(...pair.files);
+    else if (result === null) unchecked.push(...pair.files);
+    else wrong.push(result);
+  }
+  return [
+    wrong.length > 0 && finding("opens", "no", joinTexts(wrong, ";"), cure),
+    fitting.length > 0 && finding("opens", "yes", say`the kit's ${joinTexts(fitting)} fit this snapshot`),
+    unchecked.length > 0 &&
+      finding(
+        "opens",
+        "warning",
+        say`the snapshot holds nothing to check ${joinTexts(unchecked)} against; each key fits its own public half`,
+      ),
+    locks.hasExternalEtcd && finding("opens", "warning", say`the keys of its external etcd were not checked`),
+  ].filter((one) => one !== false);
+}
+
+/** True when it fits the snapshot, null when only its halves fit each other, or else what is wrong. */
+function checkPair({ files: [publicName, privateName], isUsed }: KeyPair, read: (name: string) => string): true | null | Text {
+  const shown = read(publicName);
+  const publicKeys = publicName.endsWith(".crt") ? certifiedKeys(shown) : orNone(() => createPublicKey(shown));
+  const [key] = orNone(() => createPublicKey(createPrivateKey(read(privateName))));
+  if (publicKeys.length === 0) return say`the kit's ${publicName} is damaged`;
+  if (key === undefined) return say`the kit's ${privateName} is damaged or protected by a passphrase`;
+  if (!publicKeys.some((one) => isSameKey(one, key))) return say`the kit's ${privateName} does not fit ${publicName}`;
+  const used = isUsed(key);
+  return used === false ? say`the kit's ${publicName} and ${privateName} are not the ones of this snapshot's cluster` : used;
+}
+
+/** Compares keys, since an authority that is renewed keeps its key and gets another certificate. */
+function isAmong(key: KeyObject, bundle: string): boolean | null {
+  const keys = certifiedKeys(bundle);
+  return keys.length === 0 ? null : keys.some((one) => isSameKey(one, key));
+}
+
+function certifiedKeys(bundle: string): readonly KeyObject[] {
+  const certificates = bundle.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return certificates.flatMap((pem) => orNone(() => new X509Certificate(pem).publicKey));
+}
+
+/** `KeyObject.equals` leaves an OpenSSL error behind when the types differ. */
+function isSameKey(one: KeyObject, other: KeyObject): boolean {
+  return one.asymmetricKeyType === other.asymmetricKeyType && one.equals(other);
+}
+
+function hasSigned(key: KeyObject, token: string): boolean {
+  const end = token.lastIndexOf(".");
+  const [signed, signature] = [Buffer.from(token.slice(0, end)), Buffer.from(token.slice(end + 1), "base64url")];
+  return ["sha256", "sha384", "sha512"].some(
+    (hash) => orNone(() => verify(hash, signed, { key, dsaEncoding: "ieee-p1363" }, signature))[0] === true,
+  );
+}
+
+/** The parser's error is dropped, since it may quote the key. */
+function orNone<T>(parse: () => T): readonly T[] {
+  try {
+    return [parse()];
+  } catch {
+    return [];
+  }
+}

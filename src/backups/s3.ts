@@ -1,0 +1,67 @@
+// Backups in a bucket: found, and fetched into a file.
+
+import type { Env } from "../clients/s3/aws-settings.ts";
+import { listObjects, patiently } from "../clients/s3/objects.ts";
+import { type BucketPlace, type BucketServer, bucketPlace, openBucketServer, REACH } from "../clients/s3/request.ts";
+import { errorAs, errorOf, FiredrillError } from "../core/errors.ts";
+import { say } from "../text/say.ts";
+import { firstBytes, type Peek } from "./content.ts";
+import { download } from "./download.ts";
+import type { FoundBackup } from "./found.ts";
+
+/** Every object that the key stands for: itself, or all that lie below it. Empty: there is none. Throws BACKUP_UNREACHABLE. */
+export async function objectsAt(place: BucketPlace, env: Env, signal: AbortSignal): Promise<readonly FoundBackup[]> {
+  const listed = await withServer(env, (server) => listObjects(server, place, false, signal));
+  // "backup" stands for "backup" and "backup/…", and not for "backup-of-something-else".
+  const isBelow = place.key === "" || place.key.endsWith("/");
+  return (
+    listed
+      // Consoles make empty objects that stand for folders.
+      .filter(({ key }) => !key.endsWith("/") && (isBelow || key === place.key || key.startsWith(`${place.key}/`)))
+      .map(({ key, sizeBytes, modifiedAt, etag }) => ({ file: `s3://${place.bucket}/${key}`, sizeBytes, takenAt: modifiedAt, etag }))
+  );
+}
+
+/** Writes an object to `file`. Throws BACKUP_UNREACHABLE. */
+export async function fetchObject(object: FoundBackup, file: string, env: Env, signal: AbortSignal): Promise<void> {
+  await withServer(env, (server) => {
+    const read = async (fromByte: number, inner: AbortSignal): Promise<AsyncIterable<Uint8Array>> => {
+      const { status, body } = await readRange(server, object, fromByte === 0 ? null : `${fromByte}-`, inner);
+      if (fromByte > 0 && status !== 206) throw errorOf("DOWNLOAD_FAILED", say`the server does not go on where the line broke`);
+      return body;
+    };
+    return download({ name: object.file, sizeBytes: object.sizeBytes, read, cure: REACH }, file, signal);
+  });
+}
+
+export function peekObject(object: FoundBackup, env: Env, signal: AbortSignal): Peek {
+  return (sizeBytes) =>
+    withServer(env, (server) =>
+      patiently(async (inner) => firstBytes((await readRange(server, object, `0-${sizeBytes - 1}`, inner)).body, sizeBytes), signal),
+    );
+}
+
+async function readRange(
+  server: BucketServer,
+  { file, etag }: FoundBackup,
+  range: string | null,
+  signal: AbortSignal,
+): Promise<{ readonly status: number; readonly body: AsyncIterable<Uint8Array> }> {
+  const place = bucketPlace(file) ?? { bucket: "", key: file };
+  // The ETag keeps a resumed download from joining two versions of the object.
+  const { status, body } = (await server.ask(
+    place,
+    { headers: range === null ? {} : { range: `bytes=${range}` }, etag },
+    signal,
+  )) as Response;
+  return { status, body: (body ?? []) as AsyncIterable<Uint8Array> };
+}
+
+async function withServer<T>(env: Env, work: (server: BucketServer) => Promise<T>): Promise<T> {
+  try {
+    using server = openBucketServer(env);
+    return await work(server);
+  } catch (error) {
+    throw error instanceof FiredrillError && error.code === "BUCKET_UNREACHABLE" ? errorAs("BACKUP_UNREACHABLE", error) : error;
+  }
+}

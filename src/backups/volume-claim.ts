@@ -1,0 +1,95 @@
+// The claim that a backup is in, as its cluster has it: whether it can be mounted, where, and with which image.
+import { isAbsolute, resolve } from "node:path";
+import { readKubeconfig } from "../clients/kube/config.ts";
+import { mergeKubeconfigs, readKubeconfigFiles } from "../clients/kube/kubeconfig-files.ts";
+import type { Env } from "../clients/s3/aws-settings.ts";
+import type { VolumeAccess, VolumePlace } from "../core/data/volume-access.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { KubeObject, Node, Pod } from "../core/kube/objects.ts";
+import { type Message, say } from "../text/say.ts";
+
+/** Which cluster: enough for another process to find it again. */
+export interface SourceCluster {
+  /** Whole paths, as KUBECONFIG lists them. */
+  readonly kubeconfig: string;
+  readonly context: string;
+  readonly front: string;
+}
+
+export interface ClaimLook {
+  /** Whoever uses the claim now is on this node: a volume that one node at a time can have is read there. Null: nobody uses it. */
+  readonly node: string | null;
+  readonly image: string;
+}
+
+interface Claim extends KubeObject {
+  readonly spec?: { readonly accessModes?: readonly string[] };
+  readonly status?: { readonly phase?: string };
+}
+
+/** Where no node has one that is known to do. */
+const IMAGE = "docker.io/library/busybox:1.37";
+/** With a shell and the tools of busybox or coreutils, the smallest first: k3s, RKE2 and kind have one for their own volumes. */
+const KNOWN = [/(^|[/-])busybox:/, /(^|\/)alpine:/, /\/local-path-helper:/, /(^|\/)(debian|ubuntu):/];
+
+/** The cluster of a context, by the kubeconfig that kubectl would use. Throws KUBECONFIG_INVALID. */
+export async function sourceCluster(env: Env, context: string | undefined): Promise<SourceCluster> {
+  const list = env["KUBECONFIG"] || `${env["HOME"] ?? ""}/.kube/config`;
+  const files = await readKubeconfigFiles(list);
+  const kubeconfig = files.map(({ file }) => (isAbsolute(file) ? file : resolve(file))).join(":");
+  const current = context ?? (await mergeKubeconfigs(files)).currentContext;
+  const { server } = await readKubeconfig({ kubeconfig, context: current });
+  return { kubeconfig, context: current, front: server };
+}
+
+/** Throws BACKUP_UNREACHABLE when the claim cannot be mounted, with the cure. Changes nothing. */
+export async function lookAtClaim(
+  kube: Pick<KubeClient, "get" | "list">,
+  { namespace, claim }: VolumePlace,
+  { image }: Pick<VolumeAccess, "image">,
+  signal: AbortSignal,
+): Promise<ClaimLook> {
+  const [found, pods] = await Promise.all([
+    kube.get<Claim>("persistentvolumeclaims", claim, { namespace }, signal),
+    kube.list<Pod>("pods", { namespace }, signal),
+  ]);
+  const unusable = (why: Message, cure: Message): FiredrillError =>
+    errorOf("BACKUP_UNREACHABLE", say`the claim "${claim}" in namespace "${namespace}" ${why}`, cure);
+  if (found === null) throw unusable(say`does not exist`, say`see what there is: ${`kubectl get pvc -n ${namespace}`}`);
+  const phase = found.status?.phase ?? "Pending";
+  if (phase !== "Bound") {
+    throw unusable(say`has no volume: it is ${phase}`, say`see why: ${`kubectl describe pvc -n ${namespace} ${claim}`}`);
+  }
+  const user = pods.items.find((pod) => isUsing(pod, claim));
+  if (user !== undefined && found.spec?.accessModes?.includes("ReadWriteOncePod") === true) {
+    throw unusable(
+      say`is in use by the pod "${user.metadata.name}", and only one pod at a time may have it (ReadWriteOncePod)`,
+      say`try again when that pod has ended`,
+    );
+  }
+  const node = user?.spec?.nodeName ?? null;
+  return { node, image: image ?? (await imageOn(kube, node, signal)) ?? IMAGE };
+}
+
+function isUsing({ spec, status }: Pod, claim: string): boolean {
+  if (spec?.nodeName === undefined || status?.phase === "Succeeded" || status?.phase === "Failed") return false;
+  return spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === claim) === true;
+}
+
+/** One that will do and is on the node, or on the most nodes. Null: none is known, or nodes may not be listed. */
+async function imageOn(kube: Pick<KubeClient, "list">, node: string | null, signal: AbortSignal): Promise<string | null> {
+  const nodes = await kube.list<Node>("nodes", {}, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return { items: [] };
+    throw error;
+  });
+  const there = nodes.items.filter(({ metadata, spec }) => (node === null ? spec?.unschedulable !== true : metadata.name === node));
+  const names = there.flatMap(({ status }) => status?.images?.flatMap((image) => image.names ?? []) ?? []);
+  const countOf = (name: string): number => names.filter((each) => each === name).length;
+  for (const known of KNOWN) {
+    const [most] = [...new Set(names.filter((name) => known.test(name)))].toSorted((one, other) => countOf(other) - countOf(one));
+    if (most !== undefined) return most;
+  }
+  return null;
+}

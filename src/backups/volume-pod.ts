@@ -1,0 +1,153 @@
+// The pod that reads a volume claim: it mounts it read-only, does nothing by itself, and ends by itself when nobody is left to delete it.
+import { readFile, rm } from "node:fs/promises";
+import { openKube } from "../clients/kube/client.ts";
+import { errorOf, FiredrillError } from "../core/errors.ts";
+import { canaryMeta, restrictedPod } from "../core/kube/canaries.ts";
+import type { KubeClient } from "../core/kube/client.ts";
+import type { KubeEvent, KubeObject, Pod } from "../core/kube/objects.ts";
+import { kubeStatusOf } from "../core/kube/status.ts";
+import { type Message, say, type Text } from "../text/say.ts";
+import { deadline } from "../util/clock.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import { isObject, parseJson } from "../util/json.ts";
+import { poll } from "../util/poll.ts";
+import { randomHex } from "../util/random.ts";
+import type { ClaimLook, SourceCluster } from "./volume-claim.ts";
+
+/** Where the claim is in the pod. */
+export const MOUNT = "/backups";
+/** Whoever is nobody's owner. */
+export const NOBODY = 65_535;
+/** 8 GiB at 2 MiB/s take that long. */
+const LIVES_S = 3600;
+/** A disk that has to be attached first takes a minute or two, and so may an image. */
+const STARTS_WITHIN_MS = 180_000;
+const LOOK_EVERY_MS = 500;
+const REMOVE_MS = 15_000;
+const RESOURCES = { requests: { cpu: "10m", memory: "16Mi" }, limits: { memory: "128Mi" } };
+
+export interface ReaderOptions extends ClaimLook {
+  readonly cluster: SourceCluster;
+  readonly namespace: string;
+  readonly claim: string;
+  /** What the pod is labelled with, as canaries are with their run. */
+  readonly run: string;
+  readonly user: number;
+  /** Where it is written down which pod there is, before there is one. */
+  readonly note: string;
+}
+
+/** Starts one and waits until it runs; it is deleted when it is disposed of. Throws BACKUP_UNREACHABLE with the reason and the cure. */
+export async function openReader(
+  kube: KubeClient,
+  options: ReaderOptions,
+  signal: AbortSignal,
+): Promise<AsyncDisposable & { readonly name: string }> {
+  const { namespace, cluster, note } = options;
+  const name = `firedrill-backup-${randomHex(4)}`;
+  writeFileAtomic(note, JSON.stringify({ cluster, namespace, name }));
+  const opened = { name, [Symbol.asyncDispose]: async () => removeReader(note).then(() => undefined) };
+  try {
+    await kube.create("pods", readerPod(name, options), { namespace }, signal).catch((error: unknown) => {
+      throw refusedPod(options, error) ?? error;
+    });
+    await untilRunning(kube, name, options, signal);
+    return opened;
+  } catch (error) {
+    // The undo of the step tries again, by the same note.
+    await opened[Symbol.asyncDispose]().catch(() => undefined);
+    throw error;
+  }
+}
+
+/** Deletes the pod that a note tells of, in whatever process; false when there is no note. */
+export async function removeReader(note: string): Promise<boolean> {
+  const noted = parseJson(await readFile(note, "utf8").catch(() => ""));
+  if (!isObject(noted)) return false;
+  const { cluster, namespace, name } = noted as unknown as {
+    readonly cluster: SourceCluster;
+    readonly namespace: string;
+    readonly name: string;
+  };
+  using limit = deadline(say`deleting the pod ${name} in namespace ${namespace}`, REMOVE_MS);
+  using kube = openKube({ ...cluster, servers: [] });
+  await kube.remove("pods", name, { namespace }, limit.signal);
+  await rm(note, { force: true });
+  return true;
+}
+
+function readerPod(name: string, { run, image, claim, node, user }: ReaderOptions): KubeObject & Readonly<Record<string, unknown>> {
+  const { containers, securityContext, ...rest } = restrictedPod("reader", image, RESOURCES);
+  const [container] = containers;
+  return {
+    metadata: canaryMeta({}, name, run),
+    spec: {
+      ...rest,
+      securityContext: { ...securityContext, runAsNonRoot: user !== 0, runAsUser: user },
+      ...(node === null ? {} : { nodeName: node }),
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: 1,
+      activeDeadlineSeconds: LIVES_S,
+      containers: [
+        {
+          ...container,
+          command: ["sleep", `${LIVES_S}`],
+          // Not the volume itself: its driver would mount it read-only for whoever shares the node.
+          volumeMounts: [{ name: "backups", mountPath: MOUNT, readOnly: true }],
+        },
+      ],
+      volumes: [{ name: "backups", persistentVolumeClaim: { claimName: claim } }],
+    },
+  };
+}
+
+/** Null: it is no rule of the cluster that refuses it. */
+function refusedPod({ namespace, user }: ReaderOptions, error: unknown): FiredrillError | null {
+  const status = kubeStatusOf(error);
+  if (status === undefined || !(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN") return null;
+  if (![400, 403, 422].includes(status.code) && !/denied (the )?request/.test(status.message)) return null;
+  const refused = say`the rules of namespace "${namespace}" refuse the pod that reads the claim: ${status.message}`;
+  return errorOf(
+    "BACKUP_UNREACHABLE",
+    refused,
+    user === 0
+      ? say`let others than root read the snapshots, and leave out --as-root`
+      : say`allow it there, or copy the snapshot to this machine with kubectl cp`,
+    error,
+  );
+}
+
+async function untilRunning(kube: KubeClient, name: string, options: ReaderOptions, signal: AbortSignal): Promise<void> {
+  const { namespace, claim, image } = options;
+  using limit = deadline(say`starting ${name}{@wait}`, STARTS_WITHIN_MS, signal);
+  const failed = (why: Text, cure: Message): FiredrillError =>
+    errorOf("BACKUP_UNREACHABLE", say`the pod that reads the claim "${claim}" in namespace "${namespace}" does not start: ${why}`, cure);
+  const seeEvents = say`see what there is: ${`kubectl get events -n ${namespace}`}`;
+  const look = async (): Promise<true | undefined> => {
+    const pod = await kube.get<Pod>("pods", name, { namespace }, limit.signal);
+    if (pod?.status?.phase === "Running") return true;
+    const [state] = pod?.status?.containerStatuses?.map((each) => each.state) ?? [];
+    const { reason = "", message = "" } = state?.waiting ?? state?.terminated ?? {};
+    if (/ImagePull|InvalidImage|ErrImage/.test(reason))
+      throw failed(`${reason}: ${message}`, say`name an image that the nodes can get: --image IMAGE`);
+    if (/CreateContainer|RunContainer|StartError/.test(reason))
+      throw failed(message || reason, say`name an image with a shell, in place of "${image}": --image IMAGE`);
+    if (pod === null || pod.status?.phase === "Failed" || pod.status?.phase === "Succeeded")
+      throw failed(pod?.status?.message ?? (message || say`it has ended`), seeEvents);
+    return undefined;
+  };
+  try {
+    await poll(look, { everyMs: LOOK_EVERY_MS, signal: limit.signal });
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!limit.expired()) throw error;
+    throw failed(await lastWarning(kube, namespace, name, signal), seeEvents);
+  }
+}
+
+/** What the cluster says of a pod that it cannot start: no node fits, a volume that cannot be attached. */
+async function lastWarning(kube: KubeClient, namespace: string, name: string, signal: AbortSignal): Promise<Text> {
+  const query = { namespace, fieldSelector: `involvedObject.name=${name}` };
+  const events = await kube.list<KubeEvent>("events", query, signal).catch(() => ({ items: [] }));
+  return events.items.findLast(({ type }) => type === "Warning")?.message ?? say`no reason given`;
+}

@@ -1,0 +1,57 @@
+// Users are part of a snapshot: with etcd's authentication on in it, whoever is not a user there is refused everything once it is restored.
+// A client certificate logs in as the user that its common name says. Source: etcd server/storage/schema/auth.go, api/authpb/auth.proto.
+import { X509Certificate } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { Connection } from "../../core/target/target.ts";
+import { type Message, say } from "../../text/say.ts";
+import { openDatabase } from "./database.ts";
+
+/** Who has to get in after a restore, by the common names of their certificates. */
+export interface EtcdLogins {
+  /** Firedrill itself, which writes, reads and manages members; null: it connects without a certificate. */
+  readonly own: string | null;
+  /** None without Kubernetes. */
+  readonly apiServers: readonly string[];
+}
+
+/** Throws GUARD_REFUSED when a snapshot would lock out whoever has to get in; `name` is what the user calls it. */
+export async function requireLogins(snapshot: string, name: string, { own, apiServers }: EtcdLogins): Promise<void> {
+  await using pages = await openDatabase(snapshot);
+  const auth = await pages.bucket("auth");
+  const enabled = auth === null ? null : await pages.find(auth, "authEnabled");
+  if (enabled?.bytes[0] !== 1) return;
+  const users = await pages.bucket("authUsers");
+  const userNamed = async (user: string): Promise<Buffer | null> =>
+    users === null ? null : ((await pages.find(users, user))?.bytes ?? null);
+  const refuse = (why: Message): FiredrillError =>
+    errorOf(
+      "GUARD_REFUSED",
+      say`"${name}" was taken with etcd's authentication on, and ${why}: it would be refused after the restore`,
+      say`restore it to an etcd of its own, run there: etcdctl auth disable, and save a new snapshot`,
+    );
+  if (own === null) throw refuse(say`Firedrill connects without a certificate`);
+  if ((await userNamed(own))?.includes(ROOT_ROLE) !== true)
+    throw refuse(say`Firedrill's certificate "${own}" is not a user with the role root there`);
+  for (const user of apiServers)
+    if ((await userNamed(user)) === null) throw refuse(say`an API server's certificate "${user}" is not a user there`);
+}
+
+/** Switches authentication off in a restored copy that is not in use, so that it can be read without the original's passwords. */
+export async function disableAuthentication(database: string): Promise<void> {
+  await using pages = await openDatabase(database);
+  const auth = await pages.bucket("auth");
+  const enabled = auth === null ? null : await pages.find(auth, "authEnabled");
+  if (enabled?.bytes[0] !== 1) return;
+  await using file = await open(database, "r+");
+  await file.write(Buffer.of(0), 0, 1, enabled.at);
+}
+
+/** Field 3 of a User, a text: a role. */
+const ROOT_ROLE: Buffer = Buffer.from("\x1a\x04root", "latin1");
+
+/** Whom a connection's certificate logs in. */
+export function loginOf({ tls }: Connection): string | null {
+  return tls?.certFile === undefined ? null : (/^CN=(.*)$/m.exec(new X509Certificate(readFileSync(tls.certFile)).subject)?.[1] ?? null);
+}

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { memoryTarget } from "../../../test/support/memory-target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { firstLook } from "./first-read.ts";
+
+const never = new AbortController().signal;
+
+/** A cluster in which only those answer who have been given the time once. Whom that was. */
+async function meet(silentMachines: boolean): Promise<readonly string[]> {
+  const memory = memoryTarget({ kubernetes: "kubeadm" });
+  await memory.perform({ op: "member.pause", member: "cp-2" }, never);
+  await memory.perform({ op: "component.stop", component: "apiserver-cp-3", how: "kill" }, never);
+  const asked: string[] = [];
+  const unknown = (node: string): boolean => silentMachines && !asked.includes(node);
+  const look = async (signal: AbortSignal): Promise<ClusterView> => {
+    const view = await memory.look(signal);
+    // Nothing is known to run on a machine that is silent.
+    const members = view.members.map((each) => ({ ...each, running: each.running && !unknown(each.name), answers: each.name === "cp-3" }));
+    const components = (view.kube?.components ?? [])
+      .filter(({ role }) => role === "apiserver")
+      .map((each) => ({ ...each, running: each.running && !unknown(each.name.replace("apiserver-", "")), ready: false, etcd: [] }));
+    const machines = (view.machines ?? []).map((each) => (unknown(each.name) ? { ...each, power: "silent" as const } : each));
+    return { ...view, members, machines, kube: { components, leases: [] } };
+  };
+  const ask = async (name: string): Promise<never> => {
+    asked.push(name);
+    throw new Error("it does not answer");
+  };
+  const clients = { of: (name: string) => ({ status: async () => ask(name) }) as never };
+  await firstLook({ look, clients, kube: { raw: async (_path, { server = "" }) => ask(server) }, askMachine: ask }, never);
+  return asked;
+}
+
+test("who runs and is silent is given the time to answer; who is down, frozen or answers is not asked again", async () => {
+  expect(await meet(false)).toEqual(["cp-1", "apiserver-cp-1", "apiserver-cp-2"]);
+});
+
+test("machines come first: they tell who runs on them", async () => {
+  const asked = await meet(true);
+  expect(asked.slice(0, 3)).toEqual(["cp-1", "cp-2", "cp-3"]);
+  expect(asked.slice(-3)).toEqual(["cp-1", "apiserver-cp-1", "apiserver-cp-2"]);
+});

@@ -1,0 +1,144 @@
+import { errorOf } from "../../core/errors.ts";
+import type { EtcdReader, ReadKey } from "../../core/target/target.ts";
+import { say } from "../../text/say.ts";
+import { deadline, monoMs } from "../../util/clock.ts";
+import { parseMetrics, valueOf } from "../../util/metrics/text.ts";
+import { randomHex } from "../../util/random.ts";
+import type { EtcdClients, MemberClient } from "./client.ts";
+import { EtcdCallError, GRPC } from "./errors.ts";
+
+/** Longest wait for one member before the next is asked. Above two default election time-outs (1 s), so that an election is sat out. */
+const READ_DEADLINE_MS = 2500;
+/** Hashing reads the whole key space of a member; etcd allows at most 8 GiB, usually far less. */
+const HASH_DEADLINE_MS = 15_000;
+const QUOTA = "etcd_server_quota_backend_bytes";
+const MOST_KEYS = 1000;
+/** Of a page whose values nobody knows yet: 32 of etcd's largest (1.5 MiB) are read within the deadline. */
+const FIRST_KEYS = 32;
+const PAGE_BYTES = 8 * 1024 ** 2;
+/** A member tells watchers of a compacted revision at the next turn of a loop that runs every 100 ms (watchableStore.syncWatchersLoop). */
+const WATCH_MS = 1000;
+
+/** etcd as a client sees it, through whichever member answers; the one that answered last is asked first. */
+export function etcdReader(clients: EtcdClients): EtcdReader {
+  let preferred = clients.names[0];
+
+  const anyMember = async <T>(signal: AbortSignal, call: (member: MemberClient) => Promise<T>): Promise<T> => {
+    let lastError: unknown = errorOf("TARGET_UNREACHABLE", say`there is no etcd member to ask`);
+    const order = [preferred, ...clients.names.filter((name) => name !== preferred)];
+    for (const name of order) {
+      signal.throwIfAborted();
+      if (name === undefined) continue;
+      try {
+        const answer = await call(clients.of(name));
+        preferred = name;
+        return answer;
+      } catch (error) {
+        lastError = error;
+      }
+    }
+    throw lastError;
+  };
+
+  const pages: EtcdReader["pages"] = async function* pages(prefix, signal) {
+    let revision = 0;
+    let limit = FIRST_KEYS;
+    let fromKey: Uint8Array | null | undefined;
+    while (fromKey !== null) {
+      const read = (most: number) => {
+        const options = { limit: most, revision, ...(fromKey === undefined || fromKey === null ? {} : { fromKey }) };
+        return anyMember(signal, (client) => client.rangePage(prefix, options, READ_DEADLINE_MS));
+      };
+      // Small values may be followed by large ones.
+      const page = await read(limit).catch((error: unknown) => {
+        if (limit <= FIRST_KEYS || !(error instanceof EtcdCallError) || error.grpcCode !== GRPC.deadlineExceeded) throw error;
+        return read(FIRST_KEYS);
+      });
+      if (revision === 0) revision = page.revision;
+      yield { revision, kvs: page.kvs };
+      const bytes = page.kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
+      limit = Math.max(1, Math.min(MOST_KEYS, Math.floor((PAGE_BYTES * page.kvs.length) / Math.max(1, bytes))));
+      fromKey = page.nextKey;
+    }
+  };
+
+  return {
+    hashKV: async (member, revision, signal) => {
+      signal.throwIfAborted();
+      const client = clients.of(member);
+      // An explicit revision even for "newest": the answer does not say which revision 0 stood for.
+      const at = revision === 0 ? (await client.status(READ_DEADLINE_MS)).revision : revision;
+      return hashAt(client, at);
+    },
+    get: async (key, options, signal) => {
+      signal.throwIfAborted();
+      const read = (client: MemberClient) => client.get(key, { serializable: options.serializable === true }, READ_DEADLINE_MS);
+      const found = options.member === undefined ? await anyMember(signal, read) : await read(clients.of(options.member));
+      return found === null ? null : { value: found.value, modRevision: found.modRevision };
+    },
+    range: async (prefix, signal) => {
+      const kvs: ReadKey[] = [];
+      let revision = 0;
+      for await (const page of pages(prefix, signal)) {
+        kvs.push(...page.kvs);
+        revision = page.revision;
+      }
+      return { revision, kvs };
+    },
+    pages,
+    revision: async (signal) => (await anyMember(signal, (client) => client.count("/firedrill/", READ_DEADLINE_MS))).revision,
+    count: async (prefix, signal) => (await anyMember(signal, (client) => client.count(prefix, READ_DEADLINE_MS))).count,
+    historyGone: (revision, signal) => anyMember(signal, (client) => refusesWatch(client, revision, signal)),
+    canary: async (signal) => {
+      const key = `/firedrill/canary/${randomHex(8)}`;
+      const startedMs = monoMs();
+      await anyMember(signal, (client) => client.put(key, "canary", READ_DEADLINE_MS));
+      const tookMs = monoMs() - startedMs;
+      await anyMember(signal, (client) => client.deletePrefix(key, READ_DEADLINE_MS));
+      return tookMs;
+    },
+    quotaBytes: async (member, signal) => {
+      signal.throwIfAborted();
+      const value = valueOf(
+        parseMetrics(await clients.of(member).metrics(READ_DEADLINE_MS), (name) => name === QUOTA),
+        QUOTA,
+      );
+      // etcd reports 0 while it has not set a quota up.
+      return value === undefined || value <= 0 ? null : value;
+    },
+  };
+}
+
+/**
+ * Up to 3.4.26 and 3.5.9 etcd refuses the very revision that it is compacted to (`rev <= compactRev` in kvstore.go). It does hash it when it is asked for
+ * the newest, as long as that is the one.
+ */
+async function hashAt(client: MemberClient, revision: number): ReturnType<MemberClient["hashKV"]> {
+  try {
+    return await client.hashKV(revision, HASH_DEADLINE_MS);
+  } catch (error) {
+    if (!(error instanceof EtcdCallError && error.details.includes("has been compacted"))) throw error;
+    const newest = await client.hashKV(0, HASH_DEADLINE_MS);
+    if (newest.revision !== revision) throw error;
+    return newest;
+  }
+}
+
+async function refusesWatch(client: MemberClient, fromRevision: number, signal: AbortSignal): Promise<boolean> {
+  using limit = deadline(say`watching from an old revision`, WATCH_MS, signal);
+  let watch: Disposable | undefined;
+  try {
+    const refused = await new Promise<boolean>((resolve, reject) => {
+      limit.signal.addEventListener("abort", () => resolve(false), { once: true });
+      watch = client.watch("", {
+        fromRevision,
+        onEvent: () => resolve(false),
+        onError: (error, compactRevision) => (compactRevision > 0 ? resolve(true) : reject(error)),
+      });
+    });
+    signal.throwIfAborted();
+    return refused;
+  } finally {
+    watch?.[Symbol.dispose]();
+  }
+}

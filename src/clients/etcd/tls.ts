@@ -1,0 +1,33 @@
+// How every client of ours speaks TLS to etcd.
+
+import { readFileSync } from "node:fs";
+import { isIP } from "node:net";
+import { checkServerIdentity } from "node:tls";
+import type { Connection } from "../../core/target/target.ts";
+import { hostOf } from "../../util/address.ts";
+import { savedBytes } from "../../util/files/decode-text.ts";
+
+export interface TlsFiles {
+  readonly ca: Buffer;
+  readonly cert?: Buffer;
+  readonly key?: Buffer;
+}
+
+export function readTlsFiles({ caFile, certFile, keyFile }: NonNullable<Connection["tls"]>): TlsFiles {
+  const ca = readPem(caFile);
+  return certFile === undefined || keyFile === undefined ? { ca } : { ca, cert: readPem(certFile), key: readPem(keyFile) };
+}
+
+function readPem(file: string): Buffer {
+  return savedBytes(readFileSync(file));
+}
+
+/** A member's certificate must name the host that was dialled, or "localhost": kubeadm's do, and so work through a tunnel or NAT. */
+export function serverIdentity(url: string): { readonly servername: string; readonly checkServerIdentity: typeof checkServerIdentity } {
+  const host = hostOf(url);
+  return {
+    // RFC 6066 forbids an address here, and Node warns of one.
+    servername: isIP(host) === 0 ? host : "localhost",
+    checkServerIdentity: (_, certificate) => checkServerIdentity("localhost", certificate) && checkServerIdentity(host, certificate),
+  };
+}

@@ -1,0 +1,174 @@
+// What an etcd cluster looks like just now, put together from its processes and what each member says. Nothing here needs quorum.
+import { quorumOf } from "../../core/kube/selector.ts";
+import type { ClusterView, MemberView, StrayMember } from "../../core/target/view.ts";
+import { hostOf, isLocalHost } from "../../util/address.ts";
+import type { EtcdClients, EtcdMember, MemberClient, MemberStatus } from "./client.ts";
+
+/** A member that takes longer does not answer. */
+export const LOOK_DEADLINE_MS = 800;
+
+/** A member as it should be: where clients reach it, and the peer URL by which the others know it. */
+export interface ExpectedMember {
+  readonly name: string;
+  readonly clientUrl: string;
+  readonly peerUrl: string;
+}
+
+/** The process of a member or of a component, as far as a view tells of it. */
+export interface SeenProcess {
+  readonly name: string;
+  readonly running: boolean;
+  readonly paused: boolean;
+  readonly pid: number | null;
+  readonly startTime: string | null;
+}
+
+/** One member's answers. */
+export interface Said {
+  readonly status: MemberStatus;
+  readonly list: readonly EtcdMember[];
+  readonly clusterId: string;
+}
+
+/** What a view tells of etcd. */
+export type EtcdView = Pick<ClusterView, "clusterId" | "leader" | "members" | "strays">;
+
+/** Asks one member; undefined when it does not answer, which is what the view will say. */
+export async function askMember(clients: EtcdClients, name: string): Promise<Said | undefined> {
+  return ask(clients.of(name));
+}
+
+/** What stray members answer at the addresses that the member list gives. */
+export async function askStrays(clients: EtcdClients, { strays = [] }: EtcdView): Promise<readonly Said[]> {
+  const answers = await Promise.all(
+    strays.map(async ({ id, clientUrl }) => {
+      const said = clientUrl === null ? undefined : await ask(clients.at(clientUrl));
+      // Another member may have taken over a dead one's address.
+      return said?.status.memberId === id ? [said] : [];
+    }),
+  );
+  return answers.flat();
+}
+
+async function ask(client: MemberClient): Promise<Said | undefined> {
+  try {
+    const [status, list] = await Promise.all([client.status(LOOK_DEADLINE_MS), client.memberList(LOOK_DEADLINE_MS)]);
+    return { status, list: list.members, clusterId: list.clusterId };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Pure: the view from what was heard. */
+export function combine(
+  members: readonly ExpectedMember[],
+  processes: readonly SeenProcess[],
+  answers: ReadonlyMap<string, Said>,
+  strayAnswers: readonly Said[] = [],
+): EtcdView {
+  const best = bestList(answers);
+  const names = new Map<string, string>();
+  for (const member of members) {
+    const entry = best?.list.find((each) => each.peerUrls.includes(member.peerUrl));
+    if (entry !== undefined) names.set(entry.id, member.name);
+  }
+  for (const [name, said] of answers) if (!names.has(said.status.memberId)) names.set(said.status.memberId, name);
+  const list = best?.list ?? [];
+  const isListed = (name: string): boolean => list.some(({ id }) => names.get(id) === name);
+  // One that is down, and listed under another peer URL than its settings give, still has its name.
+  for (const { id, name } of list) if (!names.has(id) && !isListed(name) && members.some((each) => each.name === name)) names.set(id, name);
+  const strays = list.filter(({ id }) => !names.has(id)).map((entry) => strayOf(entry, [...members, ...list], strayAnswers));
+  for (const { id, name } of strays) names.set(id, name);
+  const alarms = alarmsOf([...answers.values()].flatMap(({ status }) => status.errors));
+  return {
+    clusterId: best?.clusterId ?? null,
+    leader: agreedLeader(list, [...answers.values(), ...strayAnswers], names),
+    members: members.map((member) => {
+      const process = processes.find(({ name }) => name === member.name);
+      const view = memberView(member, process, answers.get(member.name), best, names, alarms);
+      return list.length === 0 || isListed(member.name) ? view : { ...view, unlisted: true };
+    }),
+    ...(strays.length === 0 ? {} : { strays }),
+  };
+}
+
+function strayOf(entry: EtcdMember, all: readonly { readonly name: string }[], answers: readonly Said[]): StrayMember {
+  const { id, name, learner, peerUrls, clientUrls } = entry;
+  return {
+    name: name === "" || all.some((other) => other !== entry && other.name === name) ? id : name,
+    id,
+    peerUrl: peerUrls[0] ?? "",
+    clientUrl: clientUrls.find((url) => !isLocalHost(hostOf(url))) ?? clientUrls[0] ?? null,
+    learner,
+    answers: answers.some(({ status }) => status.memberId === id),
+  };
+}
+
+function memberView(
+  member: ExpectedMember,
+  process: SeenProcess | undefined,
+  said: Said | undefined,
+  best: Said | undefined,
+  names: ReadonlyMap<string, string>,
+  alarms: ReadonlyMap<string, readonly string[]>,
+): MemberView {
+  const entry = best?.list.find((each) => each.peerUrls.includes(member.peerUrl));
+  const status = said?.status;
+  return {
+    name: member.name,
+    id: entry?.id ?? null,
+    clientUrl: member.clientUrl,
+    peerUrl: member.peerUrl,
+    running: process?.running ?? false,
+    paused: process?.paused ?? false,
+    pid: process?.pid ?? null,
+    startTime: process?.startTime ?? null,
+    answers: status !== undefined,
+    learner: entry?.learner ?? status?.learner ?? false,
+    believesLeader: status?.leaderId == null ? null : (names.get(status.leaderId) ?? status.leaderId),
+    term: status?.raftTerm ?? null,
+    raftIndex: status?.raftIndex ?? null,
+    revision: status?.revision ?? null,
+    dbSizeBytes: status?.dbSizeBytes ?? null,
+    version: status?.version ?? null,
+    alarms: alarms.get(entry?.id ?? "") ?? [],
+  };
+}
+
+/** The member list of the answer that knows most: one that sees a leader before one that does not, then the newest term and index. */
+function bestList(answers: ReadonlyMap<string, Said>): Said | undefined {
+  const rank = ({ status }: Said): readonly number[] => [status.leaderId === null ? 0 : 1, status.raftTerm, status.raftIndex];
+  return [...answers.values()].toSorted((a, b) => {
+    const [left, right] = [rank(a), rank(b)];
+    const index = left.findIndex((value, at) => value !== right[at]);
+    return index < 0 ? 0 : (right[index] ?? 0) - (left[index] ?? 0);
+  })[0];
+}
+
+/** The leader that a quorum of all voters names; null otherwise. An isolated old leader is not one. */
+function agreedLeader(list: readonly EtcdMember[], answers: readonly Said[], names: ReadonlyMap<string, string>): string | null {
+  const voters = list.filter((member) => !member.learner);
+  const votes = new Map<string, number>();
+  for (const { status } of answers) {
+    if (status.leaderId === null || !voters.some(({ id }) => id === status.memberId)) continue;
+    votes.set(status.leaderId, (votes.get(status.leaderId) ?? 0) + 1);
+  }
+  for (const [id, count] of votes) if (count >= quorumOf(voters.length)) return names.get(id) ?? id;
+  return null;
+}
+
+/**
+ * Alarms by member id in hex, from the `errors` of status answers: each is the text of an AlarmMember, "memberID:123 alarm:NOSPACE".
+ * The Alarm call would say the same but is answered through quorum only.
+ */
+export function alarmsOf(errors: readonly string[]): ReadonlyMap<string, readonly string[]> {
+  const found = new Map<string, readonly string[]>();
+  for (const text of errors) {
+    const match = /memberID:(\d+)\s+alarm:([A-Z]+)/.exec(text);
+    if (match?.[1] === undefined || match[2] === undefined) continue;
+    const id = BigInt(match[1]).toString(16);
+    const known = found.get(id) ?? [];
+    if (!known.includes(match[2])) found.set(id, [...known, match[2]]);
+  }
+  return found;
+}

@@ -1,0 +1,35 @@
+// Asking the API server what it would allow. Every user may ask that of himself (the role system:basic-user).
+import type { KubeClient } from "../../core/kube/client.ts";
+import { groupOf, type KubeAccess, resourceOf } from "../../core/kube/permission.ts";
+import { say } from "../../text/say.ts";
+import { retryingCall } from "./retry.ts";
+
+const AT_ONCE = 8;
+/** A question may be asked again; a busy API server drops connections. */
+const TRYING_MS = 15_000;
+
+/** Those that are refused, asked for one by one: lists of rules are incomplete where somebody else than RBAC decides as well. */
+export async function refusedAccesses(
+  kube: Pick<KubeClient, "allows">,
+  asked: readonly KubeAccess[],
+  signal: AbortSignal,
+): Promise<readonly KubeAccess[]> {
+  const refused = new Set<KubeAccess>();
+  const queue = [...asked];
+  const work = async (): Promise<void> => {
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+      const access = next;
+      const allowed = await retryingCall(say`asking the API what it allows`, signal, (within) => kube.allows(access, within), TRYING_MS);
+      if (!allowed) refused.add(access);
+    }
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, work));
+  return asked.filter((each) => refused.has(each));
+}
+
+/** The spec of a SelfSubjectAccessReview. */
+export function reviewOf({ verb, on, namespace, name }: KubeAccess): Readonly<Record<string, unknown>> {
+  if (on.startsWith("/")) return { nonResourceAttributes: { verb, path: on } };
+  const [resource = "", subresource] = resourceOf(on).split("/");
+  return { resourceAttributes: { verb, group: groupOf(on), resource, subresource, namespace, name } };
+}

@@ -1,0 +1,150 @@
+// Who a user of a kubeconfig is: certificate, token, password, plugin. Which of them wins is client-go's (tools/clientcmd/client_config.go).
+import { readFile } from "node:fs/promises";
+import { dirname, isAbsolute, resolve } from "node:path";
+import { objectsAt, textAt } from "../../../core/kube/api-signs.ts";
+import type { CredentialEnd } from "../../../core/target/credential-end.ts";
+import { say } from "../../../text/say.ts";
+import { wallNow } from "../../../util/clock.ts";
+import { savedBytes } from "../../../util/files/decode-text.ts";
+import { isObject } from "../../../util/json.ts";
+import { codeOf, type KubeconfigEntry, kubeconfigError } from "../kubeconfig-files.ts";
+import { authProvider } from "./auth-provider.ts";
+import { certificateLife, isPastRenewal, tokenLife } from "./credential-life.ts";
+import { type CredentialPlugin, credentialPlugin, type RenewalTimes } from "./credential-plugin.ts";
+
+export interface UserCredentials {
+  /** PEM. */
+  readonly cert: Buffer | string | null;
+  readonly key: Buffer | string | null;
+  /** The header. */
+  readonly authorization: string | null;
+  /** How long nobody has to look again, ms. */
+  readonly freshMs: number;
+}
+
+export interface UserSource {
+  /** What holds now. Reads files, and may run a credential plugin. */
+  readonly credentials: () => Promise<UserCredentials>;
+  /** A server did not take them. */
+  readonly refused: () => void;
+}
+
+/** Files are looked at again after this time: somebody may have renewed them. */
+const FRESH_MS = 5000;
+
+/** `clusterInfo`: what a plugin is told that wants to know. Nothing is read or run before it is asked. */
+export function userSource(
+  name: string,
+  entry: KubeconfigEntry,
+  clusterInfo: () => Promise<Readonly<Record<string, unknown>>>,
+  times: RenewalTimes,
+): UserSource {
+  const { value, file } = entry;
+  const exec = isObject(value["exec"]) ? value["exec"] : null;
+  const provider = isObject(value["auth-provider"]) ? authProvider(name, value["auth-provider"]) : null;
+  const inside = exec === null && provider === null && !["client-certificate", "client-key", "tokenFile"].some((key) => textAt(value, key));
+  let plugin: CredentialPlugin | null = null;
+  const openPlugin = async (config: Readonly<Record<string, unknown>>): Promise<CredentialPlugin> => {
+    const command = textAt(config, "command");
+    if (command === "")
+      throw kubeconfigError(file, say`names no command for the credential plugin of user "${name}"`, say`add it under exec`);
+    if (textAt(config, "interactiveMode") === "Always") {
+      throw kubeconfigError(
+        file,
+        say`has a credential plugin "${command}" that always asks a person, which no drill can wait for`,
+        say`set interactiveMode to "IfAvailable" if it can go on by itself once you are logged in, or use a token`,
+      );
+    }
+    return credentialPlugin(
+      {
+        user: name,
+        // One that is found on PATH has no folder.
+        command: command.includes("/") ? beside(file, command) : command,
+        args: Array.isArray(config["args"]) ? config["args"].map(String) : [],
+        env: Object.fromEntries(objectsAt(config, "env").map((each) => [textAt(each, "name"), textAt(each, "value")])),
+        apiVersion: textAt(config, "apiVersion") || "client.authentication.k8s.io/v1",
+        installHint: textAt(config, "installHint").split("\n")[0] || null,
+        cluster: config["provideClusterInfo"] === true ? await clusterInfo() : null,
+      },
+      times,
+    );
+  };
+  return {
+    refused: () => plugin?.refused(),
+    credentials: async () => {
+      const [cert, key, said] = await Promise.all([pemOf(entry, "client-certificate"), pemOf(entry, "client-key"), saidBy(entry)]);
+      // Whoever has a token needs no plugin, and no plugin is run for it.
+      if (exec === null || said !== null) {
+        return { cert, key, authorization: said ?? (await provider?.()) ?? null, freshMs: inside ? Number.POSITIVE_INFINITY : FRESH_MS };
+      }
+      plugin ??= await openPlugin(exec);
+      const given = await plugin.credential();
+      const leftMs = (given.expiresMs ?? Number.POSITIVE_INFINITY) - wallNow().getTime();
+      return {
+        cert: cert ?? given.cert,
+        key: key ?? given.key,
+        authorization: given.token === null ? null : `Bearer ${given.token}`,
+        freshMs: Math.min(FRESH_MS, Math.max(0, leftMs / 10)),
+      };
+    },
+  };
+}
+
+/** The API server takes either a certificate or a token, so the later end counts. Runs no plugin. */
+export async function userCredentialEnd(name: string, entry: KubeconfigEntry): Promise<CredentialEnd | null> {
+  const { value } = entry;
+  const [cert, header] = await Promise.all([pemOf(entry, "client-certificate"), saidBy(entry)]);
+  const provided = (key: string): string => textAt(value, "auth-provider", "config", key);
+  const canRenew =
+    isObject(value["exec"]) || (isObject(value["auth-provider"]) && (provided("refresh-token") !== "" || provided("id-token") === ""));
+  if (header === null && canRenew) return null;
+  const token = header?.replace(/^Bearer /, "") ?? provided("id-token");
+  const held = [
+    ...(cert === null
+      ? []
+      : [
+          {
+            what: say`the certificate of user "${name}"`,
+            life: certificateLife(cert),
+            isFile: textAt(value, "client-certificate-data") === "",
+          },
+        ]),
+    ...(token === ""
+      ? []
+      : [{ what: say`the token of user "${name}"`, life: tokenLife(token), isFile: textAt(value, "tokenFile") !== "" }]),
+  ];
+  const ends = held.flatMap(({ what, life, isFile }) =>
+    life === null ? [] : [{ what, at: new Date(life.untilMs), mayBeRenewed: isFile && !isPastRenewal(life, wallNow().getTime()) }],
+  );
+  return ends.length < held.length ? null : (ends.toSorted((a, b) => b.at.getTime() - a.at.getTime())[0] ?? null);
+}
+
+/** PEM from `KEY-data`, which wins, or from the file that `KEY` names. */
+export async function pemOf({ value, file }: KubeconfigEntry, key: string): Promise<Buffer | null> {
+  const data = textAt(value, `${key}-data`);
+  if (data !== "") return Buffer.from(data, "base64");
+  const path = textAt(value, key);
+  return path === "" ? null : await readBeside(file, path);
+}
+
+/** A token or a password of the file itself. A token's file wins over the token beside it, and ends in a line break more often than not. */
+async function saidBy({ value, file }: KubeconfigEntry): Promise<string | null> {
+  const tokenFile = textAt(value, "tokenFile");
+  const token = tokenFile === "" ? textAt(value, "token") : (await readBeside(file, tokenFile)).toString("utf8");
+  if (token.trim() !== "") return `Bearer ${token.trim()}`;
+  const user = textAt(value, "username");
+  return user === "" ? null : `Basic ${Buffer.from(`${user}:${textAt(value, "password")}`).toString("base64")}`;
+}
+
+async function readBeside(file: string, path: string): Promise<Buffer> {
+  const full = beside(file, path);
+  try {
+    return savedBytes(await readFile(full));
+  } catch (error) {
+    throw kubeconfigError(file, say`names a file that cannot be read: ${codeOf(error)}, "${full}"`, say`write it again, or log in again`);
+  }
+}
+
+function beside(file: string, path: string): string {
+  return isAbsolute(path) ? path : resolve(dirname(resolve(file)), path);
+}

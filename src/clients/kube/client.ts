@@ -1,0 +1,124 @@
+// A client of the API servers of one cluster: every call is made once, on a transport of our own.
+import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import { monoMs } from "../../util/clock.ts";
+import { reviewOf } from "./access-review.ts";
+import { listAll } from "./list.ts";
+import { askOf, pathOf, typeOf } from "./paths.ts";
+import { execInPod } from "./pod-exec.ts";
+import { openTransport } from "./transport.ts";
+import { openKubeWatch } from "./watch.ts";
+
+const DEADLINE_MS = 5000;
+/** The API server itself tries an eviction up to 20 times, 500 ms apart (pkg/registry/core/pod/storage/eviction.go, EvictionsRetry). */
+const EVICT_DEADLINE_MS = 15_000;
+
+/** A client of the API servers of one cluster, with sockets of its own. Nothing is loaded or dialled before the first call. */
+export function openKube(connection: KubeConnection): KubeClient & Disposable {
+  const transport = openTransport(connection);
+  const watches = new Set<Disposable>();
+  return {
+    servers: connection.servers.map(({ name }) => name),
+    ...(connection.canaries === undefined ? {} : { canaries: connection.canaries }),
+    list: async (resource, query, signal) => {
+      await transport.ready();
+      // The deadline is the whole list's.
+      const untilMs = monoMs() + (query.deadlineMs ?? DEADLINE_MS);
+      return listAll(transport, resource, query, () => untilMs - monoMs(), signal);
+    },
+    get: async <T extends KubeObject>(...[resource, name, query, signal]: Parameters<KubeClient["get"]>) => {
+      const { server, namespace, cached, deadlineMs = DEADLINE_MS } = query;
+      const place = { resource, namespace, name };
+      const path = pathOf(place, cached === true ? { resourceVersion: "0" } : {});
+      return orWhenGone<T | null>(null, transport.call({ ask: askOf("get", place, server), method: "GET", path }, deadlineMs, signal));
+    },
+    create: async (resource, object, query, signal) => {
+      const { server, namespace = object.metadata.namespace, dryRun, deadlineMs = DEADLINE_MS } = query;
+      const place = { resource, namespace };
+      const body = { ...typeOf(resource), ...object };
+      const path = pathOf(place, dryRun === true ? { dryRun: "All" } : {});
+      return transport.call({ ask: askOf("create", place, server), method: "POST", path, body }, deadlineMs, signal);
+    },
+    patch: async (resource, name, patch, query, signal) => {
+      const { server, namespace, subresource, deadlineMs = DEADLINE_MS } = query;
+      const place = { resource, namespace, name, ...(subresource === undefined ? {} : { subresource }) };
+      const contentType = "application/merge-patch+json";
+      const request = { ask: askOf("patch", place, server), method: "PATCH", path: pathOf(place), contentType, body: patch } as const;
+      return transport.call(request, deadlineMs, signal);
+    },
+    remove: async (resource, name, query, signal) => {
+      const { server, namespace, uid, deadlineMs = DEADLINE_MS } = query;
+      const place = { resource, namespace, name };
+      const body = { apiVersion: "v1", kind: "DeleteOptions", ...deleteOptions(uid, query.gracePeriodSeconds) };
+      const request = { ask: askOf("delete", place, server), method: "DELETE", path: pathOf(place), body } as const;
+      return orWhenGone(
+        false,
+        transport.call(request, deadlineMs, signal).then(() => true),
+      );
+    },
+    evict: async ({ namespace, name, uid }, query, signal) => {
+      const { server, deadlineMs = EVICT_DEADLINE_MS } = query;
+      const place = { resource: "pods", namespace, name, subresource: "eviction" } as const;
+      const options = { deleteOptions: deleteOptions(uid, query.gracePeriodSeconds) };
+      const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { namespace, name }, ...options };
+      const request = { ask: askOf("create", place, server, "evict"), method: "POST", path: pathOf(place), body } as const;
+      return orWhenGone(
+        false,
+        transport.call(request, deadlineMs, signal).then(() => true),
+      );
+    },
+    watch: (resource, query, handlers) => {
+      const watch = openKubeWatch(transport, resource, query, handlers);
+      watches.add(watch);
+      return {
+        [Symbol.dispose]: () => {
+          watches.delete(watch);
+          watch[Symbol.dispose]();
+        },
+      };
+    },
+    allows: async (access, signal) => {
+      const resource = "selfsubjectaccessreviews";
+      const ask = { verb: "create", what: resource, server: null, permission: { verb: "create", resource, namespace: null } };
+      const body = { apiVersion: "authorization.k8s.io/v1", kind: "SelfSubjectAccessReview", spec: reviewOf(access) };
+      const path = `/apis/authorization.k8s.io/v1/${resource}`;
+      const answer = await transport.call<{ readonly status?: { readonly allowed?: boolean } }>(
+        { ask, method: "POST", path, body },
+        DEADLINE_MS,
+        signal,
+      );
+      return answer.status?.allowed === true;
+    },
+    raw: async (path, { server, deadlineMs = DEADLINE_MS, as, post }, signal) => {
+      const [verb, method] = post === undefined ? (["get", "GET"] as const) : (["create", "POST"] as const);
+      const ask = { verb, what: path, server: server ?? null, permission: { verb, resource: path, namespace: null } };
+      const headers = as === undefined ? {} : { "Impersonate-User": as };
+      const { status, body } = await transport.send({ ask, method, path, headers, body: post }, deadlineMs, signal);
+      return { status, body };
+    },
+    exec: async (command, signal) => execInPod(transport, command, signal),
+    [Symbol.dispose]: () => {
+      for (const watch of watches) watch[Symbol.dispose]();
+      watches.clear();
+      transport[Symbol.dispose]();
+    },
+  };
+}
+
+function deleteOptions(uid: string | undefined, gracePeriodSeconds: number | undefined): object {
+  return { ...(uid === undefined ? {} : { preconditions: { uid } }), ...(gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds }) };
+}
+
+/** `otherwise` when there is no such object: none of that name (404), or another one (409, a precondition on the uid). */
+async function orWhenGone<T>(otherwise: T, answer: Promise<T>): Promise<T> {
+  try {
+    return await answer;
+  } catch (error) {
+    const status = kubeStatusOf(error);
+    // A 404 without a reason is no API server's word on an object: the path is not served.
+    if (status?.code === 404 && status.reason === "NotFound") return otherwise;
+    if (status?.code === 409 && /UID in (the )?precondition/.test(status.message)) return otherwise;
+    throw error;
+  }
+}

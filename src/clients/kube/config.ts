@@ -1,0 +1,138 @@
+// One context of a kubeconfig: where its API is, whom to trust there, and who we are.
+
+import { objectsAt, textAt, valueAt } from "../../core/kube/api-signs.ts";
+import type { KubeConnection } from "../../core/kube/client.ts";
+import type { CredentialEnd } from "../../core/target/credential-end.ts";
+import { say } from "../../text/say.ts";
+import { isObject } from "../../util/json.ts";
+import { RENEWAL, type RenewalTimes } from "./auth/credential-plugin.ts";
+import { pemOf, type UserCredentials, userCredentialEnd, userSource } from "./auth/user-credentials.ts";
+import { type KubeconfigEntry, kubeconfigError, mergeKubeconfigs, readKubeconfigFiles } from "./kubeconfig-files.ts";
+import { type KubeconfigParts, partsOfKubeconfig } from "./kubeconfig-text.ts";
+
+/** Whom to trust, and who we are, now. */
+export interface KubeSecurity extends UserCredentials {
+  /** PEM; null: the authorities that this machine trusts. */
+  readonly ca: Buffer | null;
+}
+
+/** One context of a kubeconfig. */
+export interface Kubeconfig {
+  /** The file that its user is from. */
+  readonly file: string;
+  readonly user: string;
+  /** URL of what clients use. */
+  readonly server: string;
+  /** The name that its certificate has to have, where that is another than the URL's. */
+  readonly tlsServerName: string | null;
+  /** The server's certificate is not looked at. */
+  readonly insecure: boolean;
+  /** `proxy-url`; null: the proxy variables decide; "none": never one. */
+  readonly proxy: string | null;
+  /** Headers of every request, besides who we are: whom we act for. */
+  readonly headers: Readonly<Record<string, string | readonly string[]>>;
+  /** PEM of whom to trust, which asks nobody who we are; null: the authorities that this machine trusts. */
+  readonly authority: () => Promise<Buffer | null>;
+  /** What holds now. Reads files, and may run a credential plugin. */
+  readonly security: () => Promise<KubeSecurity>;
+  /** A server did not take it. */
+  readonly refused: () => void;
+  /** Null where a plugin renews them, or their end can't be read. */
+  readonly credentialEnd: () => Promise<CredentialEnd | null>;
+}
+
+/** Reads a kubeconfig, or several as KUBECONFIG lists them, and picks the context. Throws KUBECONFIG_INVALID with the file and what is wrong. */
+export async function readKubeconfig(
+  { kubeconfig: list, context }: Pick<KubeConnection, "kubeconfig" | "context">,
+  times: RenewalTimes = RENEWAL,
+): Promise<Kubeconfig> {
+  const files = await readKubeconfigFiles(list);
+  const own = context === null && files.length === 1 ? partsOfKubeconfig(files[0]?.text ?? "") : null;
+  if (own !== null) return ownKubeconfig(own, list);
+  const { currentContext, contexts, clusters, users } = await mergeKubeconfigs(files);
+  const name = context ?? currentContext;
+  const found = contexts.get(name);
+  if (found === undefined) {
+    const names = [...contexts.keys()].map((each) => `"${each}"`).join(", ");
+    throw kubeconfigError(
+      list,
+      name === "" ? say`names no current context` : say`has no context "${name}"`,
+      names === "" ? say`it has no contexts at all` : say`its contexts are ${names}`,
+    );
+  }
+  const named = (kind: "cluster" | "user", all: ReadonlyMap<string, KubeconfigEntry>): readonly [string, KubeconfigEntry] => {
+    const wanted = textAt(found.value, kind);
+    const entry = all.get(wanted);
+    if (entry !== undefined) return [wanted, entry];
+    const what =
+      kind === "cluster"
+        ? say`has no cluster "${wanted}", which context "${name}" names`
+        : say`has no user "${wanted}", which context "${name}" names`;
+    throw kubeconfigError(list, what, say`create it again, e.g. with the tool that made the cluster`);
+  };
+  const [clusterName, cluster] = named("cluster", clusters);
+  const [userName, user] = named("user", users);
+  const server = textAt(cluster.value, "server").replace(/\/$/, "");
+  if (server === "") throw kubeconfigError(cluster.file, say`has no server for cluster "${clusterName}"`, say`add the URL of its API`);
+  const authority = async (): Promise<Buffer | null> => pemOf(cluster, "certificate-authority");
+  const { credentials, refused } = userSource(userName, user, async () => clusterInfo(cluster), times);
+  return {
+    file: user.file,
+    user: userName,
+    server,
+    tlsServerName: textAt(cluster.value, "tls-server-name") || null,
+    insecure: cluster.value["insecure-skip-tls-verify"] === true,
+    proxy: textAt(cluster.value, "proxy-url") || null,
+    headers: impersonation(user.value),
+    authority,
+    security: async () => ({ ...(await credentials()), ca: await authority() }),
+    refused,
+    credentialEnd: () => userCredentialEnd(userName, user),
+  };
+}
+
+/** One that we wrote ourselves: one certificate, in the file itself, for a cluster that no proxy is in front of. */
+function ownKubeconfig({ name, server, ca, cert, key }: KubeconfigParts, file: string): Kubeconfig {
+  const pem = (part: string): Buffer => Buffer.from(part, "base64");
+  const security = { ca: pem(ca), cert: pem(cert), key: pem(key), authorization: null, freshMs: Number.POSITIVE_INFINITY };
+  return {
+    file,
+    user: name,
+    server,
+    tlsServerName: null,
+    insecure: false,
+    proxy: "none",
+    headers: {},
+    authority: async () => security.ca,
+    security: async () => security,
+    refused: () => undefined,
+    credentialEnd: () => userCredentialEnd(name, { file, value: { "client-certificate-data": cert } }),
+  };
+}
+
+/** What a plugin is told of the cluster: fields of client.authentication.k8s.io, Cluster. */
+async function clusterInfo(cluster: KubeconfigEntry): Promise<Readonly<Record<string, unknown>>> {
+  const ca = await pemOf(cluster, "certificate-authority");
+  const same = ["server", "tls-server-name", "insecure-skip-tls-verify", "proxy-url", "disable-compression"];
+  const config = objectsAt(cluster.value, "extensions").find((each) => each["name"] === "client.authentication.k8s.io/exec");
+  return {
+    ...Object.fromEntries(same.flatMap((key) => (cluster.value[key] === undefined ? [] : [[key, cluster.value[key]]]))),
+    ...(ca === null ? {} : { "certificate-authority-data": ca.toString("base64") }),
+    ...(config === undefined ? {} : { config: valueAt(config, "extension") }),
+  };
+}
+
+function impersonation(user: Readonly<Record<string, unknown>>): Kubeconfig["headers"] {
+  const [as, uid, groups, extra] = [textAt(user, "as"), textAt(user, "as-uid"), user["as-groups"], user["as-user-extra"]];
+  return {
+    ...(as === "" ? {} : { "Impersonate-User": as }),
+    ...(uid === "" ? {} : { "Impersonate-Uid": uid }),
+    ...(Array.isArray(groups) ? { "Impersonate-Group": groups.map(String) } : {}),
+    ...Object.fromEntries(
+      Object.entries(isObject(extra) ? extra : {}).map(([key, values]) => [
+        `Impersonate-Extra-${encodeURIComponent(key)}`,
+        Array.isArray(values) ? values.map(String) : [String(values)],
+      ]),
+    ),
+  };
+}

@@ -1,0 +1,94 @@
+// What in a cluster's objects has a date: certificates that end, and leases that were renewed last when the backup was taken.
+import { X509Certificate } from "node:crypto";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { isObject } from "../../util/json.ts";
+import { pagesOf } from "./inventory.ts";
+
+export interface DatedCertificate {
+  /** "secret demo/web-tls, tls.crt" */
+  readonly where: string;
+  readonly notAfter: string;
+}
+
+export interface Certificates {
+  readonly checked: number;
+  readonly expired: readonly DatedCertificate[];
+}
+
+/** Secrets have up to 1 MiB each, so pages of them are small. */
+const SECRETS_A_PAGE = 20;
+const PAGE = 500;
+/** Named in full; the number of all is told besides. */
+const MOST_NAMED = 50;
+const PEM = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/;
+type Reader = Pick<KubeClient, "raw">;
+
+/**
+ * Reads every Secret and every ConfigMap: that they can be decoded, and which certificates in them have run out. Only names and dates leave this
+ * function. Throws KUBE_CALL_FAILED when they cannot be read.
+ */
+export async function readCertificates(kube: Reader, nowMs: number, signal: AbortSignal): Promise<Certificates> {
+  const seen = new Set<string>();
+  const expired: DatedCertificate[] = [];
+  const look = (where: string, text: string): void => {
+    const pem = PEM.exec(text)?.[0];
+    const certificate = pem === undefined ? null : parsed(pem);
+    // The same authority is in every namespace.
+    if (certificate === null || seen.has(certificate.fingerprint256)) return;
+    seen.add(certificate.fingerprint256);
+    const notAfterMs = Date.parse(certificate.validTo);
+    if (notAfterMs < nowMs && expired.length < MOST_NAMED) expired.push({ where, notAfter: new Date(notAfterMs).toISOString() });
+  };
+  for await (const page of pagesOf(kube, "/api/v1/secrets", SECRETS_A_PAGE, signal))
+    for (const { where, value } of page.flatMap((each) => entriesOf("secret", each)))
+      look(where, Buffer.from(value, "base64").toString("latin1"));
+  for await (const page of pagesOf(kube, "/api/v1/configmaps", SECRETS_A_PAGE, signal))
+    for (const { where, value } of page.flatMap((each) => entriesOf("configmap", each))) look(where, value);
+  return { checked: seen.size, expired };
+}
+
+/** What looks like a certificate by its name: the rest of a Secret is not even decoded here. */
+const CERTIFICATE_KEY = /\.(crt|pem|cert)$|-ca-file$/;
+
+function entriesOf(kind: string, object: unknown): readonly { readonly where: string; readonly value: string }[] {
+  const [metadata, data] = isObject(object) ? [object["metadata"], object["data"]] : [];
+  if (!isObject(metadata) || !isObject(data)) return [];
+  return Object.entries(data).flatMap(([key, value]) =>
+    CERTIFICATE_KEY.test(key) && typeof value === "string"
+      ? [{ where: `${kind} ${String(metadata["namespace"])}/${String(metadata["name"])}, ${key}`, value }]
+      : [],
+  );
+}
+
+function parsed(pem: string): X509Certificate | null {
+  try {
+    return new X509Certificate(pem);
+  } catch {
+    return null;
+  }
+}
+
+export interface Leases {
+  readonly count: number;
+  /** Held by nobody any more: their time was up when this was read. */
+  readonly outOfDate: number;
+  /** RFC 3339: the data cannot be older than that, nor much newer. */
+  readonly lastRenewed: string | null;
+}
+
+/** Those renewed since `untilMs` are of whoever reads: an API server has one itself. */
+export async function readLeases(kube: Reader, untilMs: number, signal: AbortSignal): Promise<Leases> {
+  let [count, outOfDate, lastMs] = [0, 0, 0];
+  for await (const page of pagesOf(kube, "/apis/coordination.k8s.io/v1/leases", PAGE, signal)) {
+    for (const lease of page) {
+      const spec = isObject(lease) && isObject(lease["spec"]) ? lease["spec"] : {};
+      const renewedMs = Date.parse(String(spec["renewTime"]));
+      if (renewedMs >= untilMs) continue;
+      count += 1;
+      if (!Number.isFinite(renewedMs)) continue;
+      if (renewedMs + Number(spec["leaseDurationSeconds"] ?? 0) * 1000 < untilMs) outOfDate += 1;
+      lastMs = Math.max(lastMs, renewedMs);
+    }
+  }
+  return { count, outOfDate, lastRenewed: lastMs === 0 ? null : new Date(lastMs).toISOString() };
+}

@@ -1,0 +1,57 @@
+// Which kind of cluster it is, by the API alone: whoever may only read a few things has to be told, too, why some drills are not on offer.
+
+import { type ApiSigns, type RawKube, readApiSigns, valueAt } from "../../core/kube/api-signs.ts";
+import { conventionsOf, type DistributionName, recognise } from "../../core/kube/distributions.ts";
+import type { Permission } from "../../core/kube/permission.ts";
+import { type Message, say } from "../../text/say.ts";
+
+export interface Distribution {
+  readonly name: DistributionName;
+  /** One sentence on why drills on its nodes are not offered, and which are; null where they are. */
+  readonly limit: Message | null;
+}
+
+/** Reads it from the API; for `target inspect` and for a target's limits. Throws as any call does when the API does not answer. */
+export async function distributionOf(kube: RawKube, signal: AbortSignal): Promise<Distribution> {
+  const signs = await readApiSigns(kube, signal);
+  const name = recognise(signs) ?? ((await isKubeadm(kube, signs, signal)) ? "kubeadm" : "unknown");
+  const otherwise = conventionsOf(name).datastore === "provider" ? say`the provider runs the control plane of ${name}` : WHY_NOT.unknown;
+  const why = DRILLED.has(name) ? undefined : (WHY_NOT[name] ?? otherwise);
+  return {
+    name,
+    limit:
+      why === undefined
+        ? null
+        : say`No drills on nodes: ${why}. Draining nodes, killing pods, stopping CoreDNS and measuring workloads go through the API and are offered.`,
+  };
+}
+
+/** Those that have a layout. */
+const DRILLED: ReadonlySet<DistributionName> = new Set(["kubeadm", "kind", "k3s", "RKE2"]);
+
+const WHY_NOT: Readonly<Partial<Record<Distribution["name"], Message>>> = {
+  OpenShift: say`OpenShift's operators put back what a drill changes on a control plane node`,
+  Talos: say`Talos has neither SSH nor a shell`,
+  EKS: say`${"AWS"} runs the control plane of ${"EKS"}, and gives no access to it`,
+  GKE: say`${"Google"} runs the control plane of ${"GKE"}, and gives no access to it`,
+  AKS: say`${"Azure"} runs the control plane of ${"AKS"}, and gives no access to it`,
+  MicroK8s: say`MicroK8s runs the API server and the kubelet as one process, over dqlite in place of etcd`,
+  unknown: say`this cluster was not made by kubeadm, and Firedrill does not know how it is laid out`,
+};
+
+/** What `distributionOf` tries besides what every look for healers takes. */
+export const DISTRIBUTION_PERMISSION: Permission = {
+  verbs: ["get"],
+  on: "configmaps",
+  namespace: "kube-system",
+  name: "kubeadm-config",
+  purpose: say`see whether kubeadm made the cluster`,
+  optional: true,
+};
+
+/** The ConfigMap may be forbidden to read; the annotation of its nodes is not. */
+async function isKubeadm(kube: RawKube, { nodes }: ApiSigns, signal: AbortSignal): Promise<boolean> {
+  if (nodes.some((node) => valueAt(node, "metadata", "annotations", "kubeadm.alpha.kubernetes.io/cri-socket") !== undefined)) return true;
+  const { status } = await kube.raw("/api/v1/namespaces/kube-system/configmaps/kubeadm-config", { deadlineMs: 5000 }, signal);
+  return status === 200;
+}

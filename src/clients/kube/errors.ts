@@ -1,0 +1,254 @@
+// Answers and socket errors of an API server, as sentences that say which verb on which resource at which server, and what to do next.
+import { connect } from "node:tls";
+import type { ErrorCode } from "../../core/errors.ts";
+import { KubeError, type KubeStatus } from "../../core/kube/status.ts";
+import { type Message, messageText, say, type Text } from "../../text/say.ts";
+import { DeadlineError, wallNow } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { redact } from "../../util/redact.ts";
+import type { KubeIdentity } from "./auth/credentials.ts";
+
+/** What was asked of whom. */
+export interface KubeAsk {
+  /** "evict", or as RBAC has it. */
+  readonly verb: string;
+  /** e.g. `pods/eviction in namespace demo`, `nodes`, `/readyz`. */
+  readonly what: Text;
+  /** Name of the API server; null is the front. */
+  readonly server: string | null;
+  /** What RBAC would have to allow. */
+  readonly permission: { readonly verb: string; readonly resource: string; readonly namespace: string | null };
+}
+
+/** A whole answer. */
+export interface KubeAnswer {
+  readonly status: number;
+  readonly retryAfter: string | undefined;
+  readonly body: string;
+}
+
+/** The status in an answer's body, or the like made from whatever the body is. */
+export function statusOf({ status, retryAfter, body }: KubeAnswer): KubeStatus {
+  const parsed = parseJson(body);
+  const said = isObject(parsed) && parsed["kind"] === "Status" ? parsed : null;
+  const details = said !== null && isObject(said["details"]) ? said["details"] : {};
+  const seconds = [retryAfter, details["retryAfterSeconds"]].map(Number).find((each) => Number.isFinite(each) && each > 0);
+  const causes = Array.isArray(details["causes"]) ? (details["causes"] as readonly unknown[]).filter(isObject) : [];
+  return {
+    code: typeof said?.["code"] === "number" && said["code"] > 0 ? said["code"] : status,
+    reason: text(said?.["reason"]),
+    message: redact(said === null ? body.trim().slice(0, 300) : text(said["message"])),
+    retryAfterS: seconds ?? null,
+    causes: causes.map((cause) => ({ reason: text(cause["reason"]), message: redact(text(cause["message"])) })),
+  };
+}
+
+/** The error for an answer that is a refusal. */
+export function refusedError(ask: KubeAsk, answer: KubeAnswer, identity: KubeIdentity | null): KubeError {
+  const status = statusOf(answer);
+  if (status.code === 401) return unauthorized(ask, status, identity);
+  // A webhook may say anything.
+  const byWebhook = status.message.includes("admission webhook ");
+  if (status.code === 403 && !byWebhook && /\bUser "[^"]*" cannot\b/.test(status.message)) return forbidden(ask, status, identity);
+  const said = [[status.code, status.reason].filter((part) => part !== "").join(" "), status.message];
+  return new KubeError("KUBE_CALL_FAILED", failing(ask, said.filter((part) => part !== "").join(": ")), status, cureFor(status));
+}
+
+function unauthorized(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | null): KubeError {
+  const what: Message = say`${place(ask)} does not accept ${credentialsOf(identity)}`;
+  return new KubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? say`see the kubeconfig` : renewal(identity));
+}
+
+/** RBAC's refusal. A 403 that is not one (a namespace going away, a quota, an admission plugin) has another way out and another code. */
+function forbidden(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | null): KubeError {
+  const { verb, resource, namespace } = ask.permission;
+  const anonymous = status.message.includes('"system:anonymous"');
+  const [name = "", subresource] = resource.startsWith("/") ? [resource] : resource.split("/");
+  const flags = `${subresource === undefined ? "" : ` --subresource=${subresource}`}${namespace === null ? "" : ` -n ${namespace}`}`;
+  const cure: Message = anonymous
+    ? say`the server did not see who you are: user "${identity?.user ?? ""}" of "${identity?.kubeconfig ?? ""}" sends no credentials it knows`
+    : say`allow the verb "${verb}" on "${resource}" by a role; \`${`kubectl auth can-i ${verb} ${name}${flags}`}\` tells`;
+  const what: Text = namespace === null ? resource : say`${resource} in namespace ${namespace}`;
+  return new KubeError("KUBE_FORBIDDEN", failing({ ...ask, what }, status.message), status, cure);
+}
+
+/** Where a call went, and the proxy it went through. */
+export interface KubeReach {
+  readonly url: URL;
+  readonly through: string | null;
+}
+
+/**
+ * The error for a call without an answer: `cause` is the socket's error, or the DeadlineError of a server that took its time.
+ * Reads the server's certificate when that is what is wrong, for as long as `signal` lets it.
+ */
+export async function unansweredError(
+  ask: KubeAsk,
+  { url, through }: KubeReach,
+  cause: unknown,
+  identity: KubeIdentity | null,
+  signal: AbortSignal,
+): Promise<KubeError> {
+  const code = isObject(cause) && typeof cause["code"] === "string" ? cause["code"] : "";
+  const why = reasonOf(cause, code);
+  const status: KubeStatus = { code: 0, reason: "", message: messageText(why), retryAfterS: null, causes: [] };
+  const fail = (kind: ErrorCode, what: Message, cure: Message): KubeError => new KubeError(kind, what, status, cure, cause);
+  if (cause instanceof DeadlineError) {
+    const late: Message = say`no answer within ${formatDuration(cause.budgetMs)}`;
+    return fail(
+      "KUBE_UNREACHABLE",
+      failing(ask, late),
+      say`it takes connections and does not answer: see whether it is paused, overloaded or without etcd`,
+    );
+  }
+  // The server's alert about our certificate: "certificate expired", "unknown ca", "certificate required", "bad certificate".
+  if (/_ALERT_.*(CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED)/.test(code)) {
+    const where = place(ask);
+    const what: Message =
+      identity?.certificate === null
+        ? say`${where} wants a client certificate, and user "${identity.user}" has none`
+        : say`${where} does not accept ${credentialsOf(identity)}`;
+    return fail("KUBE_UNAUTHORIZED", say`${what}: ${why}`, renewal(identity));
+  }
+  if (SERVER_CERTIFICATE.has(code)) {
+    const dated = through === null && (code === "CERT_HAS_EXPIRED" || code === "CERT_NOT_YET_VALID");
+    const dates = dated ? await serverValidity(url, signal) : null;
+    const withDates: Text = dates === null ? why : say`${why} (valid from ${dates.from} to ${dates.until})`;
+    const what: Message = say`the serving certificate of ${place(ask)} (${url.host}) is not accepted: ${withDates}`;
+    return fail(
+      "KUBE_UNAUTHORIZED",
+      what,
+      say`see that the kubeconfig's certificate authority is the one of this cluster, and renew the serving certificate if it has expired`,
+    );
+  }
+  if (through !== null && code !== "ECONNRESET") {
+    // Whoever goes through a proxy dials nothing else.
+    const said = status.message.replace("Bad response: ", "HTTP ");
+    if (/^Bad response: \d+|^Socks5 proxy rejected/.test(status.message)) {
+      const refused: Message = say`the proxy ${through} gave no connection to ${url.host}: ${said}`;
+      return fail(
+        "KUBE_UNREACHABLE",
+        failing(ask, refused),
+        say`see whether an API server runs at ${url.origin}, and whether the proxy may reach it`,
+      );
+    }
+    const unreachable: Message = say`the proxy ${through} cannot be reached: ${said}`;
+    return fail("KUBE_UNREACHABLE", failing(ask, unreachable), say`start the proxy, or correct proxy-url or HTTPS_PROXY`);
+  }
+  // A balancer that breaks off because of our certificate may do so before its alert is read.
+  const expired = identity?.certificate && identity.certificate.notAfter < wallNow();
+  const cure: Message = expired
+    ? say`see whether an API server runs at ${url.origin}, and ${renewal(identity)}`
+    : say`see whether an API server runs at ${url.origin}`;
+  return fail("KUBE_UNREACHABLE", failing(ask, why), cure);
+}
+
+function reasonOf(cause: unknown, code: string): Text {
+  // Node says "aborted" or "socket hang up" for these, which sounds like our doing.
+  if (code === "ECONNRESET") return say`the connection broke (ECONNRESET)`;
+  const line = cause instanceof Error ? (cause.message.split("\n")[0] ?? "") : "";
+  const alert = /\balert ([a-z ]+):/.exec(line)?.[1];
+  if (alert !== undefined) return say`TLS alert "${alert}"`;
+  // Node adds advice of its own to some certificate errors.
+  return line === "" ? code : redact(line.replace(/; if the root CA is installed locally.*$/, ""));
+}
+
+/** Verification failures of the server's certificate: https://nodejs.org/api/tls.html#x509-certificate-error-codes */
+const SERVER_CERTIFICATE: ReadonlySet<string> = new Set([
+  "CERT_HAS_EXPIRED",
+  "CERT_NOT_YET_VALID",
+  "CERT_REJECTED",
+  "CERT_REVOKED",
+  "CERT_SIGNATURE_FAILURE",
+  "CERT_UNTRUSTED",
+  "DEPTH_ZERO_SELF_SIGNED_CERT",
+  "ERR_TLS_CERT_ALTNAME_INVALID",
+  "INVALID_CA",
+  "INVALID_PURPOSE",
+  "SELF_SIGNED_CERT_IN_CHAIN",
+  "UNABLE_TO_GET_ISSUER_CERT",
+  "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
+  "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
+]);
+
+interface Validity {
+  readonly from: Text;
+  readonly until: Text;
+}
+
+/**
+ * When the server's certificate is good; null when it does not show. By the time Node reports a certificate as bad it no longer
+ * shows it, so it is looked at once more, on a connection that says nothing.
+ */
+async function serverValidity(url: URL, signal: AbortSignal): Promise<Validity | null> {
+  return new Promise((resolve) => {
+    const host = url.hostname.replace(/^\[|\]$/g, "");
+    const socket = connect({ host, port: url.port === "" ? 443 : Number(url.port), rejectUnauthorized: false });
+    const end = (found: Validity | null): void => {
+      socket.destroy();
+      signal.removeEventListener("abort", giveUp);
+      resolve(found);
+    };
+    const giveUp = (): void => end(null);
+    signal.addEventListener("abort", giveUp, { once: true });
+    if (signal.aborted) giveUp();
+    socket.on("error", giveUp);
+    socket.once("secureConnect", () => {
+      const { valid_from: from, valid_to: to } = socket.getPeerCertificate();
+      end({ from: day(new Date(from)), until: day(new Date(to)) });
+    });
+  });
+}
+
+function credentialsOf(identity: KubeIdentity | null): Message {
+  if (identity?.certificate) {
+    const { subject, notBefore, notAfter } = identity.certificate;
+    const now = wallNow();
+    if (notAfter < now) return say`the client certificate "${subject}", which expired at ${day(notAfter)}`;
+    if (notBefore > now) return say`the client certificate "${subject}", which is not valid before ${day(notBefore)}`;
+    return say`the client certificate "${subject}" (valid to ${day(notAfter)})`;
+  }
+  return identity?.token === true ? say`the token of user "${identity.user}"` : say`a client without credentials`;
+}
+
+function renewal(identity: KubeIdentity | null): Message {
+  const file: Message = identity === null ? say`the kubeconfig` : say`"${identity.kubeconfig}"`;
+  if (identity?.certificate && identity.certificate.notAfter < wallNow()) return say`renew the client certificate in ${file}`;
+  if (identity?.certificate) return say`see that the client certificate in ${file} belongs to this cluster`;
+  return identity?.token === true
+    ? say`see that the token in ${file} belongs to this cluster`
+    : say`see that the credentials in ${file} belong to this cluster`;
+}
+
+function cureFor(status: KubeStatus): Message {
+  const { code, retryAfterS } = status;
+  if (code === 404) return say`see that the object, and this version of its API, exist`;
+  if (code === 409) return say`another client changed or created it in between: read it again`;
+  if (code === 410) return say`the version asked for is no longer kept: list again`;
+  if (code === 422 || code === 400) return say`the API server finds the request wrong; its sentence says what`;
+  if (code === 429) {
+    if (status.causes.some(({ reason }) => reason === "DisruptionBudget"))
+      return say`a PodDisruptionBudget does not allow it now: see \`kubectl get pdb\``;
+    return retryAfterS === null ? say`it is overloaded, or asks to wait: try later` : say`try again in ${`${retryAfterS} s`}`;
+  }
+  if (code >= 500) return say`see the API server's log, and whether etcd has a quorum`;
+  return say`see the API server's log`;
+}
+
+/** e.g. `cannot evict pods/eviction "web-1" in namespace demo at "apiserver-1": …`; calls through the front name no server. */
+function failing({ verb, what, server }: KubeAsk, why: Text): Message {
+  return server === null ? say`cannot ${verb} ${what}: ${why}` : say`cannot ${verb} ${what} at "${server}": ${why}`;
+}
+
+function place({ server }: KubeAsk): Message {
+  return server === null ? say`the API server` : say`API server "${server}"`;
+}
+
+function day(date: Date): Text {
+  return Number.isNaN(date.getTime()) ? say`an unknown time` : date.toISOString().replace(".000Z", "Z");
+}
+
+function text(value: unknown): string {
+  return typeof value === "string" ? value : "";
+}

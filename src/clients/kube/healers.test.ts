@@ -1,0 +1,191 @@
+import { describe, expect, it } from "vitest";
+import { errorOf } from "../../core/errors.ts";
+import type { RawKube } from "../../core/kube/api-signs.ts";
+import { messageText, say } from "../../text/say.ts";
+import { distributionOf } from "./distribution.ts";
+import { healersOf } from "./healers.ts";
+import { kubeLimits } from "./limits.ts";
+
+const never = new AbortController().signal;
+const CONNECTION = { kubeconfig: "/nowhere", context: null, servers: [], front: "https://127.0.0.1:1" };
+
+interface Api {
+  readonly version?: string;
+  readonly node?: object;
+  /** Objects by `group/version/resource`; null: they may not be listed. */
+  readonly objects?: Readonly<Record<string, readonly object[] | null>>;
+  readonly deployments?: readonly object[];
+  readonly daemonSets?: readonly object[];
+  readonly kubeadmConfig?: boolean;
+}
+
+/** An API that answers what is asked about a cluster as a whole, and 404 to everything else. */
+function api({ version = "v1.34.4", node = {}, objects = {}, deployments = [], daemonSets = [], kubeadmConfig = false }: Api): RawKube {
+  const groups = Object.keys(objects).map((path) => {
+    const [name, preferred] = path.split("/");
+    return { name, preferredVersion: { version: preferred } };
+  });
+  const answers = new Map<string, unknown>([
+    ["/version", { gitVersion: version }],
+    ["/apis", { groups }],
+    ["/api/v1/nodes", { items: [node] }],
+    ["/apis/apps/v1/deployments", { items: deployments }],
+    ["/apis/apps/v1/daemonsets", { items: daemonSets }],
+    ...Object.entries(objects).map(([path, items]) => [`/apis/${path}`, items === null ? null : { items }] as const),
+    ...(kubeadmConfig ? [["/api/v1/namespaces/kube-system/configmaps/kubeadm-config", {}] as const] : []),
+  ]);
+  return {
+    raw: async (path) => {
+      const answer = answers.get(path.split("?")[0] ?? "");
+      return answer === undefined
+        ? { status: 404, body: "404 page not found" }
+        : { status: answer === null ? 403 : 200, body: JSON.stringify(answer) };
+    },
+  };
+}
+
+const labelled = (...labels: readonly string[]): object => ({
+  metadata: { labels: Object.fromEntries(labels.map((label) => [label, "x"])) },
+});
+
+describe("the kind of a cluster", () => {
+  it.each<[string, Api]>([
+    ["OpenShift", { objects: { "config.openshift.io/v1/infrastructures": [] } }],
+    ["Talos", { node: { status: { nodeInfo: { osImage: "Talos (v1.12.0)" } } }, kubeadmConfig: false }],
+    ["EKS", { version: "v1.34.1-eks-113cf36" }],
+    ["GKE", { version: "v1.34.1-gke.1279000" }],
+    ["AKS", { node: labelled("kubernetes.azure.com/role") }],
+    ["MicroK8s", { node: labelled("microk8s.io/cluster") }],
+    ["k0s", { version: "v1.34.1+k0s" }],
+    ["kOps", { node: labelled("kops.k8s.io/instancegroup") }],
+    ["unknown", {}],
+  ])("%s, and why its nodes are not drilled", async (name, signs) => {
+    const found = await distributionOf(api(signs), never);
+    expect([found.name, messageText(found.limit ?? "")]).toEqual([name, expect.stringMatching(/^No drills on nodes: .+\. Draining nodes/)]);
+  });
+
+  it.each<[string, Api]>([
+    ["kubeadm", { kubeadmConfig: true }],
+    ["kubeadm", { node: { metadata: { annotations: { "kubeadm.alpha.kubernetes.io/cri-socket": "/run/x" } } } }],
+    ["RKE2", { version: "v1.34.1+rke2r1" }],
+    ["k3s", { version: "v1.34.1+k3s1" }],
+    // Its nodes are kubeadm's, too.
+    ["kind", { node: { spec: { providerID: "kind://docker/lab/lab-worker" } }, kubeadmConfig: true }],
+  ])("%s, whose nodes are drilled", async (name, signs) => {
+    expect(await distributionOf(api(signs), never)).toEqual({ name, limit: null });
+  });
+});
+
+describe("healers", () => {
+  const check = (spec: object, annotations: object = {}): object => ({
+    apiVersion: "machine.openshift.io/v1beta1",
+    metadata: { name: "workers", namespace: "openshift-machine-api", annotations },
+    spec,
+  });
+  const ready = { type: "Ready", status: "Unknown" };
+
+  it("none where there are none", async () => {
+    expect(await healersOf(api({ kubeadmConfig: true }), never)).toEqual([]);
+  });
+
+  it("a MachineHealthCheck acts after its shortest time, in either way of writing it, unless it is paused", async () => {
+    const old = check({
+      unhealthyConditions: [
+        { ...ready, timeout: "10m0s" },
+        { ...ready, timeout: "300s" },
+      ],
+    });
+    const [found] = await healersOf(api({ objects: { "machine.openshift.io/v1beta1/machinehealthchecks": [old] } }), never);
+    expect(found).toEqual({
+      name: 'MachineHealthCheck "workers"',
+      actsOn: "silent-node",
+      actsAfterMs: 300_000,
+      deletes: true,
+      pause: say`run \`${'kubectl -n openshift-machine-api annotate machinehealthchecks.machine.openshift.io workers cluster.x-k8s.io/paused=""'}\``,
+    });
+    const now = check({ checks: { unhealthyNodeConditions: [{ ...ready, timeoutSeconds: 240 }] } });
+    const paused = check({ unhealthyConditions: [{ ...ready, timeout: "1s" }] }, { "cluster.x-k8s.io/paused": "" });
+    const both = await healersOf(api({ objects: { "cluster.x-k8s.io/v1beta2/machinehealthchecks": [now, paused] } }), never);
+    expect(both.map(({ actsAfterMs }) => actsAfterMs)).toEqual([240_000]);
+  });
+
+  it("one in a management cluster, which only the nodes tell of", async () => {
+    const node = { metadata: { annotations: { "cluster.x-k8s.io/machine": "w-1" } } };
+    expect(await healersOf(api({ node }), never)).toMatchObject([
+      { name: say`a MachineHealthCheck in the management cluster`, deletes: true },
+    ]);
+    const seen = api({ node, objects: { "cluster.x-k8s.io/v1beta1/machinehealthchecks": [check({})] } });
+    expect((await healersOf(seen, never)).map(({ name }) => name)).toEqual(['MachineHealthCheck "workers"']);
+  });
+
+  it("what may not be listed is told, not taken for nothing", async () => {
+    const [found] = await healersOf(api({ objects: { "karpenter.sh/v1/nodepools": null } }), never);
+    expect(found).toMatchObject({
+      actsAfterMs: null,
+      deletes: true,
+      pause: say`allow the verb "list" on "${"nodepools.karpenter.sh"}", so that Firedrill can tell`,
+    });
+  });
+
+  it("the cluster autoscaler with its own time, and none that is scaled to nothing", async () => {
+    const deployment = (replicas: number, command: readonly string[]): object => ({
+      metadata: { name: "ca", namespace: "kube-system" },
+      spec: {
+        replicas,
+        template: { spec: { containers: [{ image: "registry.k8s.io/autoscaling/cluster-autoscaler:v1.34.0", command }] } },
+      },
+    });
+    const timesOf = async (...deployments: readonly object[]) =>
+      (await healersOf(api({ deployments }), never)).map(({ actsAfterMs }) => actsAfterMs);
+    expect(await timesOf(deployment(1, ["./cluster-autoscaler"]), deployment(0, []))).toEqual([20 * 60_000]);
+    expect(await timesOf(deployment(1, ["./cluster-autoscaler", "--scale-down-unready-time=3m"]))).toEqual([180_000]);
+  });
+
+  it("kured, unless somebody holds its lock by hand", async () => {
+    const set = (annotations: object): object => ({ metadata: { name: "kured", namespace: "kured", annotations } });
+    expect(await healersOf(api({ daemonSets: [set({})] }), never)).toMatchObject([{ actsOn: "anything", deletes: false }]);
+    expect(await healersOf(api({ daemonSets: [set({ "weave.works/kured-node-lock": '{"nodeID":"manual"}' })] }), never)).toEqual([]);
+  });
+
+  it("GitOps that heals itself, and Karpenter; not what is switched off", async () => {
+    const of = (spec: object): object => ({ metadata: { name: "x", namespace: "n" }, spec });
+    const objects = {
+      "argoproj.io/v1alpha1/applications": [of({ syncPolicy: { automated: { selfHeal: true } } }), of({ syncPolicy: { automated: {} } })],
+      "kustomize.toolkit.fluxcd.io/v1/kustomizations": [of({ interval: "10m" }), of({ interval: "1m", suspend: true })],
+      "karpenter.sh/v1/nodepools": [of({ disruption: { consolidateAfter: "30s" } }), of({ disruption: { budgets: [{ nodes: "0" }] } })],
+    };
+    const found = await healersOf(api({ objects }), never);
+    expect(found.map(({ actsOn, actsAfterMs, deletes }) => [actsOn, actsAfterMs, deletes])).toEqual([
+      ["changed-workload", 5000, false],
+      ["drained-node", 30_000, true],
+      ["changed-workload", 600_000, false],
+    ]);
+  });
+
+  it.each([
+    ["v1.34.1-gke.1279000", {}, 10],
+    ["v1.34.1-eks-113cf36", labelled("eks.amazonaws.com/nodegroup"), 30],
+    ["v1.34.1", labelled("kubernetes.azure.com/cluster"), 10],
+  ])("a cloud's own repair: %s", async (version, node, minutes) => {
+    expect(await healersOf(api({ version, node }), never)).toMatchObject([{ actsAfterMs: minutes * 60_000, deletes: true }]);
+  });
+});
+
+it("limits of a target: the kind of cluster, and who replaces nodes; none when the API is down", async () => {
+  const limits = await kubeLimits(api({ version: "v1.34.1-gke.1279000" }), CONNECTION, never);
+  expect(limits.map((each) => messageText(each))).toEqual([
+    expect.stringContaining("No drills on nodes") as string,
+    expect.stringMatching(/^A node may be replaced after 10 min by GKE node auto-repair/) as string,
+  ]);
+  const down: RawKube = { raw: async () => Promise.reject(errorOf("KUBE_UNREACHABLE", say`connection refused`)) };
+  expect(await kubeLimits(down, CONNECTION, never)).toEqual([]);
+});
+
+it("Karpenter repairs nodes only with its feature gate, which is named", async () => {
+  const found = async (value: string) => {
+    const deployment = { spec: { template: { spec: { containers: [{ env: [{ name: "FEATURE_GATES", value }] }] } } } };
+    return (await healersOf(api({ deployments: [deployment] }), never)).map(({ pause }) => messageText(pause));
+  };
+  expect(await found("A=true,NodeRepair=true")).toEqual(["set NodeRepair=false in Karpenter's FEATURE_GATES"]);
+  expect(await found("A=true,NodeRepair=false")).toEqual([]);
+});

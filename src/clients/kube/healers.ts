@@ -1,0 +1,170 @@
+// Who would step in while a drill keeps something down, found by the API alone. A healer that replaces a silent machine takes the undo with it.
+
+import {
+  type AnyObject,
+  type ApiSigns,
+  listAny,
+  objectsAt,
+  type RawKube,
+  readApiSigns,
+  textAt,
+  valueAt,
+} from "../../core/kube/api-signs.ts";
+import type { Permission } from "../../core/kube/permission.ts";
+import type { Healer } from "../../core/target/precautions.ts";
+import { flagOf } from "../../system/flag-of.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
+import { parseDuration } from "../../util/duration.ts";
+import { HEALER_RESOURCES } from "./healer-resources.ts";
+
+const MINUTE_MS = 60_000;
+
+/** What `healersOf` takes. Kinds of add-ons that are not installed cost nothing. */
+export const HEALER_PERMISSIONS: readonly Permission[] = [
+  ...["/version", "/apis"].map(
+    (on): Permission => ({ verbs: ["get"], on: on as "/version", purpose: say`see what kind of cluster it is` }),
+  ),
+  { verbs: ["list"], on: "nodes", purpose: say`see who looks after nodes` },
+  { verbs: ["list"], on: "daemonsets", purpose: say`find kured, which reboots nodes` },
+  { verbs: ["list"], on: "deployments", purpose: say`find a cluster autoscaler` },
+  ...HEALER_RESOURCES.map(
+    ({ group, resource }): Permission => ({
+      verbs: ["list"],
+      on: `${resource}.${group}`,
+      purpose: say`see who would step in during a drill`,
+    }),
+  ),
+];
+
+/**
+ * Every healer that shows in the API; those that are paused are left out. What may not be read is told as a healer whose time is unknown.
+ * Throws as any call does when the API does not answer.
+ */
+export async function healersOf(kube: RawKube, signal: AbortSignal): Promise<readonly Healer[]> {
+  const signs = await readApiSigns(kube, signal);
+  const found = await Promise.all([
+    ...HEALER_RESOURCES.filter(({ group }) => signs.groups.has(group)).map(async ({ group, resource, healerOf }) => {
+      const objects = await listAny(kube, `/apis/${group}/${signs.groups.get(group)}/${resource}`, signal);
+      return objects === null ? [unreadable(`${resource}.${group}`)] : objects.flatMap((object) => healerOf(object) ?? []);
+    }),
+    kured(kube, signal),
+    listAny(kube, "/apis/apps/v1/deployments?limit=500", signal).then((all) => [
+      ...clusterAutoscaler(all ?? []),
+      ...karpenterRepair(all ?? []),
+    ]),
+  ]);
+  const healers = found.flat();
+  return [...healers, ...ownersOfNodes(signs, healers)].toSorted((a, b) => (a.actsAfterMs ?? 0) - (b.actsAfterMs ?? 0));
+}
+
+function unreadable(resource: string): Healer {
+  return {
+    name: say`whatever ${resource} stand for`,
+    actsOn: "anything",
+    actsAfterMs: null,
+    deletes: true,
+    pause: say`allow the verb "list" on "${resource}", so that Firedrill can tell`,
+  };
+}
+
+/** Those that no object in this cluster stands for: a cloud's own repair, and health checks in a management cluster. */
+function ownersOfNodes({ gitVersion, groups, nodes }: ApiSigns, healers: readonly Healer[]): readonly Healer[] {
+  const labelled = (label: string, value?: string): boolean =>
+    nodes.some((node) => {
+      const found = valueAt(node, "metadata", "labels", label);
+      return value === undefined ? found !== undefined : found === value;
+    });
+  const repair = (cloud: string, minutes: number, pause: Message): Healer => ({
+    name: say`${cloud} node auto-repair`,
+    actsOn: "silent-node",
+    actsAfterMs: minutes * MINUTE_MS,
+    deletes: true,
+    pause,
+  });
+  const managed = nodes.some((node) => textAt(node, "metadata", "annotations", "cluster.x-k8s.io/machine") !== "");
+  return [
+    ...(gitVersion.includes("-gke.")
+      ? [
+          repair(
+            "GKE",
+            10,
+            say`run \`${"gcloud container node-pools update POOL --cluster CLUSTER --no-enable-autorepair"}\` for each node pool`,
+          ),
+        ]
+      : []),
+    ...(labelled("eks.amazonaws.com/compute-type", "auto")
+      ? [repair("EKS Auto Mode", 30, say`keep the outage shorter: in Auto Mode it cannot be turned off`)]
+      : gitVersion.includes("-eks-")
+        ? [repair("EKS", 30, say`see that \`nodeRepairConfig\` of each managed node group is not enabled`)]
+        : []),
+    ...(labelled("kubernetes.azure.com/cluster") || labelled("kubernetes.azure.com/role")
+      ? [repair("AKS", 10, say`keep the outage shorter: it cannot be turned off`)]
+      : []),
+    ...(groups.has("self-node-remediation.medik8s.io")
+      ? [
+          {
+            name: say`self-node-remediation, which reboots a node that is cut off`,
+            actsOn: "silent-node" as const,
+            actsAfterMs: MINUTE_MS,
+            deletes: false,
+            pause: say`cut the node off from the control plane only, so that it still reaches other workers`,
+          },
+        ]
+      : []),
+    ...(managed && !healers.some(({ name }) => messageText(name).startsWith("MachineHealthCheck"))
+      ? [
+          {
+            name: say`a MachineHealthCheck in the management cluster`,
+            actsOn: "silent-node" as const,
+            actsAfterMs: null,
+            deletes: true,
+            pause: say`ask who runs the management cluster, and annotate the machines there with cluster.x-k8s.io/skip-remediation`,
+          },
+        ]
+      : []),
+  ];
+}
+
+async function kured(kube: RawKube, signal: AbortSignal): Promise<readonly Healer[]> {
+  const sets = await listAny(kube, "/apis/apps/v1/daemonsets?fieldSelector=metadata.name%3Dkured", signal);
+  return (sets ?? []).flatMap((set) => {
+    const lock = "weave.works/kured-node-lock";
+    if (textAt(set, "metadata", "annotations", lock).includes('"manual"')) return [];
+    const place = textAt(set, "metadata", "namespace");
+    const pause: Message = say`run \`${`kubectl -n ${place} annotate ds kured ${lock}='{"nodeID":"manual"}'`}\``;
+    return [{ name: say`kured, which reboots nodes`, actsOn: "anything" as const, actsAfterMs: null, deletes: false, pause }];
+  });
+}
+
+/** Charts give it any name; that of its image stays. */
+function clusterAutoscaler(deployments: readonly AnyObject[]): readonly Healer[] {
+  return deployments.flatMap((deployment) => {
+    const containers = objectsAt(deployment, "spec", "template", "spec", "containers");
+    const container = containers.find((each) => /\/cluster-autoscaler[^/]*$/.test(textAt(each, "image")));
+    if (container === undefined || valueAt(deployment, "spec", "replicas") === 0) return [];
+    const [namespace, name] = [textAt(deployment, "metadata", "namespace"), textAt(deployment, "metadata", "name")];
+    const words = ["command", "args"].flatMap((key) => valueAt(container, key) ?? []).map(String);
+    return [
+      {
+        name: say`cluster autoscaler "${`${namespace}/${name}`}"`,
+        actsOn: "silent-node" as const,
+        // Its own default: cluster-autoscaler/FAQ.md.
+        actsAfterMs: parseDuration(flagOf(words, "scale-down-unready-time") ?? "20m") ?? null,
+        deletes: true,
+        pause: say`run \`${`kubectl -n ${namespace} scale deployment ${name} --replicas=0`}\``,
+      },
+    ];
+  });
+}
+
+/** Off unless its feature gate is set. The time is that of its AWS provider. */
+function karpenterRepair(deployments: readonly AnyObject[]): readonly Healer[] {
+  const isOn = deployments
+    .filter((deployment) => valueAt(deployment, "spec", "replicas") !== 0)
+    .flatMap((deployment) => objectsAt(deployment, "spec", "template", "spec", "containers"))
+    .flatMap((container) => objectsAt(container, "env"))
+    .some((variable) => variable["name"] === "FEATURE_GATES" && /\bNodeRepair=true\b/.test(textAt(variable, "value")));
+  if (!isOn) return [];
+  const pause = say`set NodeRepair=false in Karpenter's FEATURE_GATES`;
+  return [{ name: say`${"Karpenter"} node auto-repair`, actsOn: "silent-node", actsAfterMs: 30 * MINUTE_MS, deletes: true, pause }];
+}

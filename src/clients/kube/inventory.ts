@@ -1,0 +1,135 @@
+// How many objects of each kind a cluster has, asked of its API a page at a time: nothing is held whole, and nothing is changed.
+
+import { errorOf } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { say } from "../../text/say.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+
+export interface Inventory {
+  /** By name and group, as kubectl writes it: "pods", "deployments.apps". */
+  readonly objects: Readonly<Record<string, number>>;
+  /** What is stored and cannot be read, and why. */
+  readonly unreadable: readonly { readonly what: string; readonly why: string }[];
+}
+
+const CALL_MS = 60_000;
+const PAGE = 500;
+/** Come and go all the time, so their number says nothing about a backup; and one that is stored nowhere. */
+const LEFT_OUT: ReadonlySet<string> = new Set(["events", "events.events.k8s.io", "leases.coordination.k8s.io", "componentstatuses"]);
+
+interface Kind {
+  readonly name: string;
+  /** "Deployment". */
+  readonly kind: string;
+  /** Paths of its collection, the preferred version first. */
+  readonly paths: readonly string[];
+}
+
+export async function countObjects(kube: Pick<KubeClient, "raw">, signal: AbortSignal): Promise<Inventory> {
+  const objects: Record<string, number> = {};
+  const unreadable: { what: string; why: string }[] = [];
+  for (const { name, paths } of await kindsOf(kube, signal)) {
+    const counted = await countFirst(kube, paths, signal);
+    if (typeof counted === "number") objects[name] = counted;
+    else if (counted !== null) unreadable.push({ what: name, why: counted });
+  }
+  return { objects, unreadable };
+}
+
+/** The id of the namespace kube-system: the same for one cluster all its life, and in every backup of it. Null when it has none. */
+export async function clusterUid(kube: Pick<KubeClient, "raw">, signal: AbortSignal): Promise<string | null> {
+  const { body } = await kube.raw("/api/v1/namespaces/kube-system", { deadlineMs: CALL_MS }, signal);
+  const found = field(field(parseJson(body), "metadata"), "uid");
+  return typeof found === "string" ? found : null;
+}
+
+/** Every object of a collection, page by page. Throws KUBE_CALL_FAILED with the server's own words when it refuses. */
+export async function* pagesOf(
+  kube: Pick<KubeClient, "raw">,
+  path: string,
+  pageSize: number,
+  signal: AbortSignal,
+): AsyncGenerator<readonly unknown[]> {
+  for (let from = ""; ; ) {
+    const next = from === "" ? "" : `&continue=${encodeURIComponent(from)}`;
+    const { status, body } = await kube.raw(`${path}?limit=${pageSize}${next}`, { deadlineMs: CALL_MS }, signal);
+    const answer = parseJson(body);
+    if (status !== 200) throw errorOf("KUBE_CALL_FAILED", say`${said(answer, status)}`);
+    const items = field(answer, "items");
+    yield Array.isArray(items) ? items : [];
+    const more = field(field(answer, "metadata"), "continue");
+    if (typeof more !== "string" || more === "") return;
+    from = more;
+  }
+}
+
+/** With `namespace`: only what can be created in it. */
+export async function kindsOf(kube: Pick<KubeClient, "raw">, signal: AbortSignal, namespace?: string): Promise<readonly Kind[]> {
+  const groups = field(await ask(kube, "/apis", signal), "groups");
+  const versions = [{ group: "", paths: ["/api/v1"] }, ...(Array.isArray(groups) ? groups : []).map(groupOf)];
+  const kinds = new Map<string, Kind>();
+  for (const { group, paths } of versions) {
+    for (const path of paths) {
+      // A group that another server serves is not in this etcd, and that server may be away.
+      const resources = field(await ask(kube, path, signal), "resources");
+      for (const resource of Array.isArray(resources) ? resources : []) {
+        const [name, verbs] = [field(resource, "name"), field(resource, "verbs")];
+        if (typeof name !== "string" || name.includes("/") || !Array.isArray(verbs) || !verbs.includes("list")) continue;
+        const full = group === "" ? name : `${name}.${group}`;
+        if (namespace !== undefined && (field(resource, "namespaced") !== true || !verbs.includes("create"))) continue;
+        const collection = `${path}/${namespace === undefined ? "" : `namespaces/${namespace}/`}${name}`;
+        kinds.set(full, { name: full, kind: String(field(resource, "kind")), paths: [...(kinds.get(full)?.paths ?? []), collection] });
+      }
+    }
+  }
+  return [...kinds.values()].filter(({ name }) => !LEFT_OUT.has(name)).toSorted((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+function groupOf(value: unknown): { readonly group: string; readonly paths: readonly string[] } {
+  const preferred = field(field(value, "preferredVersion"), "groupVersion");
+  const versions = field(value, "versions");
+  const all = (Array.isArray(versions) ? versions : []).map((each) => field(each, "groupVersion"));
+  const names = [...new Set([preferred, ...all])].filter((each) => typeof each === "string");
+  const group = field(value, "name");
+  return { group: typeof group === "string" ? group : "", paths: names.map((each) => `/apis/${each}`) };
+}
+
+/** By the first version that can be read: another one may need a conversion webhook. Null: it is not served. */
+async function countFirst(kube: Pick<KubeClient, "raw">, paths: readonly string[], signal: AbortSignal): Promise<number | string | null> {
+  let why: string | null = null;
+  for (const path of paths) {
+    const { status, body } = await kube.raw(`${path}?limit=1`, { deadlineMs: CALL_MS }, signal);
+    const answer = parseJson(body);
+    if (status === 200) return countIn(kube, path, answer, signal);
+    if (status !== 404 && status !== 405 && status !== 503) why ??= said(answer, status);
+  }
+  return why;
+}
+
+/** A first page of one tells how many follow; servers that leave it out are asked for all. */
+async function countIn(kube: Pick<KubeClient, "raw">, path: string, first: unknown, signal: AbortSignal): Promise<number> {
+  const metadata = field(first, "metadata");
+  const items = field(first, "items");
+  const more = field(metadata, "continue");
+  const remaining = field(metadata, "remainingItemCount");
+  const shown = Array.isArray(items) ? items.length : 0;
+  if (typeof more !== "string" || more === "") return shown;
+  if (typeof remaining === "number") return shown + remaining;
+  let count = 0;
+  for await (const page of pagesOf(kube, path, PAGE, signal)) count += page.length;
+  return count;
+}
+
+async function ask(kube: Pick<KubeClient, "raw">, path: string, signal: AbortSignal): Promise<unknown> {
+  const { status, body } = await kube.raw(path, { deadlineMs: CALL_MS }, signal);
+  return status === 200 ? parseJson(body) : null;
+}
+
+export function said(answer: unknown, status: number): string {
+  const message = field(answer, "message");
+  return typeof message === "string" ? message.slice(0, 300) : `status ${status}`;
+}
+
+function field(value: unknown, name: string): unknown {
+  return isObject(value) ? value[name] : undefined;
+}

@@ -1,0 +1,92 @@
+// Kubeconfigs as kubectl reads them: KUBECONFIG may name several, and the first that knows a name decides all of it (client-go,
+// tools/clientcmd/loader.go). Paths in an entry are relative to the file it is from.
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { delimiter } from "node:path";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { savedText } from "../../util/files/decode-text.ts";
+import { isObject } from "../../util/json.ts";
+import { redact } from "../../util/redact.ts";
+
+/** A cluster, user or context, and where it is written. */
+export interface KubeconfigEntry {
+  readonly value: Readonly<Record<string, unknown>>;
+  readonly file: string;
+}
+
+export interface KubeconfigFiles {
+  /** Empty when none names one. */
+  readonly currentContext: string;
+  readonly contexts: ReadonlyMap<string, KubeconfigEntry>;
+  readonly clusters: ReadonlyMap<string, KubeconfigEntry>;
+  readonly users: ReadonlyMap<string, KubeconfigEntry>;
+}
+
+/** The files of a list as KUBECONFIG has them, with their texts. Of several some may be missing; one alone may not. */
+export async function readKubeconfigFiles(list: string): Promise<readonly { readonly file: string; readonly text: string }[]> {
+  // A single file may have the separator in its name.
+  const files = existsSync(list) ? [list] : [...new Set(list.split(delimiter))].filter((file) => file !== "");
+  const found = await Promise.all(
+    files.map(async (file) => {
+      try {
+        return { file, text: savedText(await readFile(file)) };
+      } catch (error) {
+        if (files.length > 1 && codeOf(error) === "ENOENT") return null;
+        throw kubeconfigError(file, say`cannot be read: ${codeOf(error)}`, say`see that the path is right and the file is yours`);
+      }
+    }),
+  );
+  const there = found.filter((each) => each !== null);
+  if (there.length > 0) return there;
+  throw kubeconfigError(list, say`names no file that exists`, say`see that the paths in KUBECONFIG are right`);
+}
+
+/** Merges them. Throws KUBECONFIG_INVALID for one that is damaged, and quotes nothing of it. */
+export async function mergeKubeconfigs(files: readonly { readonly file: string; readonly text: string }[]): Promise<KubeconfigFiles> {
+  const { loadAll } = await import("js-yaml");
+  const parsed = files.map(({ file, text }) => {
+    try {
+      const [value = {}, second] = loadAll(text).filter((document) => document !== null);
+      if (second !== undefined || !isObject(value)) throw new TypeError("no mapping");
+      return { file, value };
+    } catch (error) {
+      throw kubeconfigError(file, say`is damaged: ${damageOf(error)}`, say`create it again, e.g. with the tool that made the cluster`);
+    }
+  });
+  const entries = (list: string, key: string): ReadonlyMap<string, KubeconfigEntry> => {
+    const all = new Map<string, KubeconfigEntry>();
+    for (const { file, value } of parsed) {
+      const named = Array.isArray(value[list]) ? (value[list] as readonly unknown[]).filter(isObject) : [];
+      for (const { name, [key]: entry } of named)
+        if (typeof name === "string" && !all.has(name)) all.set(name, { file, value: isObject(entry) ? entry : {} });
+    }
+    return all;
+  };
+  const current = parsed.map(({ value }) => value["current-context"]).find((each) => typeof each === "string" && each !== "");
+  return {
+    currentContext: typeof current === "string" ? current : "",
+    contexts: entries("contexts", "context"),
+    clusters: entries("clusters", "cluster"),
+    users: entries("users", "user"),
+  };
+}
+
+/** The error for a kubeconfig that cannot be used: `why` follows its name. */
+export function kubeconfigError(file: string, why: Message, cure: Message): FiredrillError {
+  return errorOf("KUBECONFIG_INVALID", say`kubeconfig "${file}" ${why}`, cure);
+}
+
+/** The code of a system error, else its first line. */
+export function codeOf(error: unknown): string {
+  if (isObject(error) && typeof error["code"] === "string") return error["code"];
+  return (error instanceof Error ? error.message : String(error)).split("\n")[0]?.slice(0, 200) ?? "";
+}
+
+/** The parser's reason and line; its message also quotes the text around, which may be a key. */
+function damageOf(error: unknown): Text {
+  if (!(error instanceof Error)) return say`it cannot be parsed`;
+  const { reason, mark } = error as { reason?: unknown; mark?: { line?: unknown } };
+  if (typeof reason === "string") return typeof mark?.line === "number" ? say`${reason} (line ${mark.line + 1})` : reason;
+  return error instanceof TypeError ? say`it is not a kubeconfig` : redact(codeOf(error));
+}

@@ -1,0 +1,48 @@
+// What the API tells against some drills, as sentences for a target's facts.
+
+import { FiredrillError } from "../../core/errors.ts";
+import type { RawKube } from "../../core/kube/api-signs.ts";
+import type { KubeConnection } from "../../core/kube/client.ts";
+import type { Healer } from "../../core/target/precautions.ts";
+import { proxyFor, proxyName } from "../../system/proxy.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { readKubeconfig } from "./config.ts";
+import { distributionOf } from "./distribution.ts";
+import { healersOf } from "./healers.ts";
+
+/** None of what cannot be read now: a cluster that is down has facts, too. */
+export async function kubeLimits(kube: RawKube, connection: KubeConnection, signal: AbortSignal, byPod = false): Promise<readonly Text[]> {
+  const asked: readonly Promise<readonly Text[]>[] = [
+    wayLimits(connection),
+    distributionOf(kube, signal).then(({ limit }) => (limit === null || byPod ? [] : [limit])),
+    healersOf(kube, signal).then((healers) => healers.filter(({ deletes }) => deletes).map(limitOf)),
+  ];
+  const found = await Promise.all(
+    asked.map(async (each) =>
+      each.catch((error: unknown) => {
+        signal.throwIfAborted();
+        if (error instanceof FiredrillError) return [];
+        throw error;
+      }),
+    ),
+  );
+  return found.flat();
+}
+
+/** What the way to the API takes away from what is measured, or from being sure whom one speaks with. */
+async function wayLimits(connection: KubeConnection): Promise<readonly Text[]> {
+  const { insecure, proxy } = await readKubeconfig(connection);
+  const through = proxyFor(new URL(connection.front), proxy);
+  return [
+    ...(insecure ? [say`The kubeconfig says insecure-skip-tls-verify: the API server's identity is not verified.`] : []),
+    ...(through === null
+      ? []
+      : [say`The API is reached through the proxy ${proxyName(through)}: its delays and outages are measured, too.`]),
+  ];
+}
+
+function limitOf({ name, actsAfterMs, pause }: Healer): Text {
+  const when: Text = actsAfterMs === null ? say`at any time` : say`after ${formatDuration(actsAfterMs)}`;
+  return say`A node may be replaced ${when} by ${name}, and what was done to it cannot be undone then. To pause that, ${pause}.`;
+}

@@ -1,0 +1,37 @@
+import type { KubeList, KubeQuery } from "../../core/kube/client.ts";
+import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
+import { askOf, pathOf } from "./paths.ts";
+import type { KubeTransport } from "./transport.ts";
+
+/** Objects a page: kubectl's. */
+const PAGE = 500;
+
+interface ListBody<T> {
+  readonly metadata: { readonly resourceVersion: string; readonly continue?: string };
+  readonly items: readonly T[] | null;
+}
+
+/** A whole list, page by page, all of one version; or, `cached`, at once: an API server gives its cache in one piece. */
+export async function listAll<T extends KubeObject>(
+  transport: KubeTransport,
+  resource: KubeResource,
+  query: KubeQuery & { readonly cached?: boolean },
+  /** Budget of the next page. */
+  deadlineMs: () => number,
+  signal: AbortSignal,
+): Promise<KubeList<T>> {
+  const { namespace, labelSelector, fieldSelector, server, cached = false } = query;
+  const place = { resource, namespace };
+  const items: T[] = [];
+  for (let from: string | undefined; ; ) {
+    const how = cached ? { resourceVersion: "0" } : { limit: PAGE, continue: from };
+    const page = await transport.call<ListBody<T>>(
+      { ask: askOf("list", place, server), method: "GET", path: pathOf(place, { labelSelector, fieldSelector, ...how }) },
+      deadlineMs(),
+      signal,
+    );
+    for (const item of page.items ?? []) items.push(item);
+    from = page.metadata.continue;
+    if (from === undefined || from === "") return { items, resourceVersion: page.metadata.resourceVersion };
+  }
+}

@@ -1,0 +1,59 @@
+// Metrics pages that the Kubernetes API gives: the API servers' own, and those it fetches from kubelets and pods.
+import { errorLine } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
+import type { MetricsPage } from "../../core/target/metrics.ts";
+import { unlessAborted } from "../../util/deferred.ts";
+
+/** Of any page. An API server of a large cluster takes seconds for its own. */
+export const METRICS_MS = 15_000;
+/** Pages fetched at once, and kubelets read when none is named. */
+const AT_ONCE = 10;
+const MOST_KUBELETS = 100;
+
+/** A page, or the reason why there is none. */
+export async function pageOf(process: string, read: () => Promise<string>, signal: AbortSignal): Promise<MetricsPage> {
+  try {
+    return { process, text: await unlessAborted(read(), signal), why: null };
+  } catch (error) {
+    signal.throwIfAborted();
+    return { process, text: null, why: errorLine(error) };
+  }
+}
+
+/** Each API server asked directly. */
+export async function apiServerPages(kube: KubeClient, process: string | null, signal: AbortSignal): Promise<readonly MetricsPage[]> {
+  const servers = kube.servers.filter((name) => process === null || name === process);
+  return Promise.all(servers.map((server) => pageOf(server, () => getThroughApi(kube, "/metrics", server, signal), signal)));
+}
+
+/** Each kubelet through the API, which connects to it with credentials of its own. `nameOf` gives a node's kubelet its name. */
+export async function kubeletPages(
+  kube: KubeClient,
+  process: string | null,
+  nameOf: (node: string) => string,
+  signal: AbortSignal,
+): Promise<readonly MetricsPage[]> {
+  const { items } = await kube.list<KubeObject>("nodes", { cached: true }, signal);
+  const nodes = items
+    .map(({ metadata }) => metadata.name)
+    .filter((node) => process === null || process === node || process === nameOf(node));
+  if (nodes.length > MOST_KUBELETS) {
+    return [{ process: "kubelet", text: null, why: `there are ${nodes.length} kubelets, at most ${MOST_KUBELETS} are read: name one` }];
+  }
+  const pages: MetricsPage[] = [];
+  for (let at = 0; at < nodes.length; at += AT_ONCE) {
+    const read = (node: string): Promise<MetricsPage> =>
+      pageOf(nameOf(node), () => getThroughApi(kube, `/api/v1/nodes/${encodeURIComponent(node)}/proxy/metrics`, null, signal), signal);
+    pages.push(...(await Promise.all(nodes.slice(at, at + AT_ONCE).map(read))));
+  }
+  return pages;
+}
+
+/** A path of one API server, or of the front. */
+export async function getThroughApi(kube: KubeClient, path: string, server: string | null, signal: AbortSignal): Promise<string> {
+  const { status, body } = await kube.raw(path, { ...(server === null ? {} : { server }), deadlineMs: METRICS_MS }, signal);
+  if (status === 200) return body;
+  if (status === 401 || status === 403) throw new Error(`HTTP ${status}: these credentials may not read ${path}`);
+  throw new Error(`HTTP ${status} for ${path}`);
+}

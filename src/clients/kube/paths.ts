@@ -1,0 +1,44 @@
+// Where things are in the API, and how to speak of a request for them.
+import { KUBE_RESOURCES, type KubeResource } from "../../core/kube/objects.ts";
+import { say, type Text } from "../../text/say.ts";
+import type { KubeAsk } from "./errors.ts";
+
+/** What a request is about. */
+export interface KubePlace {
+  readonly resource: KubeResource;
+  readonly namespace?: string | undefined;
+  readonly name?: string;
+  readonly subresource?: string;
+}
+
+/** Path of a collection, an object or a subresource, with its query. */
+export function pathOf(place: KubePlace, query: Readonly<Record<string, string | number | undefined>> = {}): string {
+  const { group, version } = KUBE_RESOURCES[place.resource];
+  const parts = group === "" ? ["api", version] : ["apis", group, version];
+  if (place.namespace !== undefined) parts.push("namespaces", place.namespace);
+  parts.push(place.resource.replace(/\..*/, ""));
+  if (place.name !== undefined) parts.push(place.name);
+  if (place.subresource !== undefined) parts.push(place.subresource);
+  const given = Object.entries(query).filter((entry): entry is [string, string | number] => entry[1] !== undefined);
+  const search = new URLSearchParams(given.map(([key, value]): [string, string] => [key, String(value)])).toString();
+  return `/${parts.map(encodeURIComponent).join("/")}${search === "" ? "" : `?${search}`}`;
+}
+
+/** `apiVersion` and `kind` of a resource. */
+export function typeOf(resource: KubeResource): { readonly apiVersion: string; readonly kind: string } {
+  const { group, version, kind } = KUBE_RESOURCES[resource];
+  return { apiVersion: group === "" ? version : `${group}/${version}`, kind };
+}
+
+/** The request in words. `verb` as people say it where RBAC has another. */
+export function askOf(rbacVerb: string, place: KubePlace, server: string | undefined, verb: string = rbacVerb): KubeAsk {
+  const { resource, namespace, name, subresource } = place;
+  const full = subresource === undefined ? resource : `${resource}/${subresource}`;
+  const which: Text = name === undefined ? full : say`${full} "${name}"`;
+  return {
+    verb,
+    what: namespace === undefined ? which : say`${which} in namespace ${namespace}`,
+    server: server ?? null,
+    permission: { verb: rbacVerb, resource: full, namespace: namespace ?? null },
+  };
+}

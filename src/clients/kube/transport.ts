@@ -1,0 +1,219 @@
+// HTTP/1.1 over our own keep-alive agents, one per server: a call is one request on one socket, with a deadline, and a socket that let us
+// wait in vain is never used again. Behind a load balancer that is how a client leaves a dead server: the next call dials anew.
+import type { IncomingMessage } from "node:http";
+import { type Agent, request as httpsRequest } from "node:https";
+import type { WebSocket } from "ws";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { KubeConnection } from "../../core/kube/client.ts";
+import { proxyFor, proxyName } from "../../system/proxy.ts";
+import { say } from "../../text/say.ts";
+import { DeadlineError, deadline } from "../../util/clock.ts";
+import { deferred, unlessAborted } from "../../util/deferred.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { agentFor, closeIdle, hostOf } from "./agents.ts";
+import { type KubeCredentialSource, type KubeCredentials, kubeCredentialSource } from "./auth/credentials.ts";
+import { type KubeAnswer, type KubeAsk, refusedError, unansweredError } from "./errors.ts";
+import { dialSocket } from "./socket.ts";
+
+/** One request, and how to speak of it. */
+export interface KubeRequest {
+  readonly ask: KubeAsk;
+  readonly method: "GET" | "POST" | "PATCH" | "DELETE";
+  /** Path and query. */
+  readonly path: string;
+  readonly contentType?: string;
+  readonly body?: unknown;
+  /** Besides those of the credentials; these count. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+export interface KubeTransport extends Disposable {
+  /** A whole answer, whatever its status. Throws a KubeError when there is none within the deadline, or the signal's reason. */
+  readonly send: (request: KubeRequest, deadlineMs: number, signal: AbortSignal) => Promise<KubeAnswer>;
+  /** The object in an answer. Throws as `send` does, and for every answer that is not 2xx. */
+  readonly call: <T>(request: KubeRequest, deadlineMs: number, signal: AbortSignal) => Promise<T>;
+  /** The head of an answer; the signal ends the body too. Errors are as they come from the socket: `unanswered` makes sentences of them. */
+  readonly open: (request: KubeRequest, signal: AbortSignal) => Promise<IncomingMessage>;
+  /** A WebSocket that is open. Throws as `send` does, and for every answer that is no upgrade. */
+  readonly upgrade: (request: KubeRequest, protocol: string, deadlineMs: number, signal: AbortSignal) => Promise<WebSocket>;
+  /** The error for a call without an answer, or with half of one. Gives up the idle sockets to that server. */
+  readonly unanswered: (request: KubeRequest, error: unknown, signal: AbortSignal) => Promise<FiredrillError>;
+  /** The error for an answer that is a refusal. */
+  readonly refused: (request: KubeRequest, answer: KubeAnswer) => FiredrillError;
+  /** Reads the kubeconfig if it has not been read. */
+  readonly ready: () => Promise<void>;
+}
+
+interface Link {
+  readonly agent: Promise<Agent>;
+  readonly credentials: KubeCredentials;
+}
+
+/** Connects to the servers of one cluster. Nothing is read or dialled before the first call. */
+export function openTransport(connection: KubeConnection, source: KubeCredentialSource = kubeCredentialSource(connection)): KubeTransport {
+  const links = new Map<string, Link>();
+  /** Also those that were replaced and still carry a stream. */
+  const agents = new Set<Agent>();
+  let closed: FiredrillError | null = null;
+
+  /** The agent for these credentials; another one when certificate or key changed. */
+  const agentOf = async (url: URL, credentials: KubeCredentials): Promise<Agent> => {
+    const known = links.get(url.origin);
+    if (known?.credentials === credentials) return known.agent;
+    const keep = known?.credentials.secureContext === credentials.secureContext;
+    const link = { agent: keep && known !== undefined ? known.agent : agentFor(credentials, url, urlOf(connection, null)), credentials };
+    // Before anybody waits: calls that begin together share their connections.
+    links.set(url.origin, link);
+    if (known !== undefined && !keep) closeIdle(await known.agent);
+    const agent = await link.agent;
+    if (closed !== null) throw closed;
+    agents.add(agent);
+    return agent;
+  };
+  const exchange = async (request: KubeRequest, credentials: KubeCredentials, signal: AbortSignal): Promise<IncomingMessage> => {
+    const { ask, method, path, contentType = "application/json", body } = request;
+    const url = urlOf(connection, ask.server);
+    const agent = await agentOf(url, credentials);
+    signal.throwIfAborted();
+    const payload = body === undefined ? undefined : JSON.stringify(body);
+    const answered = deferred<IncomingMessage>();
+    const sent = httpsRequest(
+      {
+        agent,
+        signal,
+        method,
+        // Said for an agent that would have to guess it, and guesses otherwise when a connection comes back.
+        protocol: "https:",
+        hostname: hostOf(url),
+        port: url.port === "" ? 443 : Number(url.port),
+        path: `${url.pathname.replace(/\/$/, "")}${path}`,
+        headers: {
+          Accept: "application/json",
+          "User-Agent": "firedrill",
+          // Node does not add a length to a DELETE.
+          ...(payload === undefined ? {} : { "Content-Type": contentType, "Content-Length": Buffer.byteLength(payload) }),
+          ...(credentials.headers as Record<string, string | string[]>),
+          ...request.headers,
+        },
+      },
+      answered.resolve,
+    );
+    // Stays for the life of the request: what goes wrong after the head is told by the response.
+    sent.on("error", answered.reject);
+    sent.end(payload);
+    return answered.promise;
+  };
+  const dial = async (request: KubeRequest, protocol: string, credentials: KubeCredentials, signal: AbortSignal) => {
+    const server = urlOf(connection, request.ask.server);
+    const url = new URL(`wss://${server.host}${server.pathname.replace(/\/$/, "")}${request.path}`);
+    return dialSocket(url, protocol, { agent: await agentOf(server, credentials), headers: credentials.headers }, signal);
+  };
+  const asOurselves = async <T extends IncomingMessage | WebSocket>(
+    ask: (credentials: KubeCredentials) => Promise<T>,
+    signal: AbortSignal,
+  ): Promise<T> => {
+    const credentials = await patiently(source.credentials(), signal);
+    const answer = await ask(credentials);
+    if (!("statusCode" in answer) || answer.statusCode !== 401) return answer;
+    // Nothing was done yet, whatever was asked for: with renewed credentials it is asked again, once.
+    const renewed = await patiently(source.instead(credentials), signal);
+    if (renewed === null) return answer;
+    answer.resume();
+    return ask(renewed);
+  };
+  const open: KubeTransport["open"] = async (request, signal) =>
+    asOurselves((credentials) => exchange(request, credentials, signal), signal);
+  const unanswered: KubeTransport["unanswered"] = async ({ ask }, error, signal) => {
+    if (closed !== null) return closed;
+    if (error instanceof FiredrillError) return error;
+    const url = urlOf(connection, ask.server);
+    const link = links.get(url.origin);
+    // Whatever else is idle may be connected to the same dead server.
+    if (link !== undefined) closeIdle(await link.agent);
+    const proxy = link === undefined ? null : proxyFor(url, link.credentials.config.proxy);
+    const through = proxy === null ? null : proxyName(proxy);
+    const failed = await unansweredError(ask, { url, through }, error, link?.credentials.identity ?? null, signal);
+    if (failed.code === "KUBE_UNAUTHORIZED") source.rejected();
+    return failed;
+  };
+  const refused: KubeTransport["refused"] = ({ ask }, answer) => {
+    if (answer.status === 401) source.rejected();
+    return refusedError(ask, answer, links.get(urlOf(connection, ask.server).origin)?.credentials.identity ?? null);
+  };
+  const within = async <T>(
+    request: KubeRequest,
+    deadlineMs: number,
+    signal: AbortSignal,
+    ask: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> => {
+    // Not part of the deadline: reading a file and running a credential plugin says nothing about the server.
+    await unlessAborted(source.load(), signal);
+    using limit = deadline(say`${request.ask.verb} ${request.ask.what}{@wait}`, Math.max(1, deadlineMs), signal);
+    try {
+      return await ask(limit.signal);
+    } catch (error) {
+      if (!limit.expired()) signal.throwIfAborted();
+      const late = limit.expired() && !(error instanceof FiredrillError);
+      throw await unanswered(request, late ? limit.signal.reason : error, limit.signal);
+    }
+  };
+  const send: KubeTransport["send"] = async (request, deadlineMs, signal) =>
+    within(request, deadlineMs, signal, async (inner) => readAnswer(await open(request, inner)));
+  return {
+    open,
+    unanswered,
+    refused,
+    send,
+    upgrade: async (request, protocol, deadlineMs, signal) =>
+      within(request, deadlineMs, signal, async (inner) => {
+        const answer = await asOurselves((credentials) => dial(request, protocol, credentials, inner), inner);
+        if (!("terminate" in answer)) throw refused(request, await readAnswer(answer));
+        return answer;
+      }),
+    ready: async () => source.load(),
+    call: async <T>(request: KubeRequest, deadlineMs: number, signal: AbortSignal) => {
+      const answer = await send(request, deadlineMs, signal);
+      const body = answer.status < 300 ? parseJson(answer.body) : undefined;
+      if (!isObject(body)) throw refused(request, answer);
+      return body as T;
+    },
+    [Symbol.dispose]: () => {
+      closed ??= errorOf("KUBE_UNREACHABLE", say`the Kubernetes client is closed`);
+      for (const agent of agents) agent.destroy();
+    },
+  };
+}
+
+/** The whole body of an answer. */
+export async function readAnswer(response: IncomingMessage): Promise<KubeAnswer> {
+  const pieces: Buffer[] = [];
+  for await (const piece of response) pieces.push(piece as Buffer);
+  return { status: response.statusCode ?? 0, retryAfter: response.headers["retry-after"], body: Buffer.concat(pieces).toString("utf8") };
+}
+
+function urlOf({ servers, front }: KubeConnection, server: string | null): URL {
+  const text = server === null ? front : servers.find(({ name }) => name === server)?.url;
+  if (text === undefined) {
+    const names = servers.map(({ name }) => name).join(", ");
+    throw errorOf("KUBE_UNREACHABLE", say`no API server is named "${server ?? ""}"`, say`API servers are ${names}`);
+  }
+  const url = URL.parse(text);
+  // Credentials are not sent where anybody could read them.
+  if (url?.protocol !== "https:") throw errorOf("KUBE_UNREACHABLE", say`the API server's address "${text}" is not an https URL`);
+  return url;
+}
+
+/** Credentials within a call's deadline. When they are what it ran out for, that is said: the server was not even asked. */
+async function patiently<T>(credentials: Promise<T>, signal: AbortSignal): Promise<T> {
+  try {
+    return await unlessAborted(credentials, signal);
+  } catch (error) {
+    if (!(error instanceof DeadlineError)) throw error;
+    throw errorOf(
+      "KUBE_UNAUTHORIZED",
+      say`the kubeconfig's credentials have ended, and its plugin has not given new ones yet`,
+      say`run \`kubectl get nodes\` to see how long it takes`,
+      error,
+    );
+  }
+}

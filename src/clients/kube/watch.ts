@@ -1,0 +1,193 @@
+// A watch that goes on: lists, follows from there, and starts again from the last version seen whenever the stream ends, breaks or is silent
+// beyond what was agreed. Only when the server no longer has that version does it list again.
+
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import type { KubeQuery, KubeWatchHandlers } from "../../core/kube/client.ts";
+import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
+import { type KubeStatus, kubeStatusOf } from "../../core/kube/status.ts";
+import { say } from "../../text/say.ts";
+import { type Deadline, deadline, monoMs, sleep } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { freshSeed, seeded } from "../../util/random.ts";
+import { statusOf } from "./errors.ts";
+import { lineSplitter } from "./lines.ts";
+import { listAll } from "./list.ts";
+import { askOf, pathOf } from "./paths.ts";
+import { type KubeRequest, type KubeTransport, readAnswer } from "./transport.ts";
+
+/** Times of a watch, ms. */
+export interface WatchTimes {
+  /** Longest until a list page or the head of a stream. */
+  readonly callMs: number;
+  /** How long a stream is asked to last: at random between the two. */
+  readonly lastsMs: readonly [number, number];
+  /** A stream that is not over this long after its time is half-open. */
+  readonly graceMs: number;
+  /** First and longest pause before trying again. */
+  readonly backoffMs: readonly [number, number];
+}
+
+/** A server that has not got a version waits 3 s for it before it says so (apiserver, cacher: blockTimeout). */
+const CONFIRM_MS = 5000;
+
+const TIMES: WatchTimes = { callMs: 5000, lastsMs: [20_000, 30_000], graceMs: 3000, backoffMs: [50, 1000] };
+
+/** Starts at once and goes on until disposed. */
+export function openKubeWatch<T extends KubeObject>(
+  transport: KubeTransport,
+  resource: KubeResource,
+  query: KubeQuery,
+  handlers: KubeWatchHandlers<T>,
+  times: WatchTimes = { ...TIMES, ...(query.deadlineMs === undefined ? {} : { callMs: query.deadlineMs }) },
+): Disposable {
+  const disposed = new AbortController();
+  const { signal } = disposed;
+  const random = seeded(freshSeed());
+  let version: string | null = null;
+  let connected: boolean | null = null;
+
+  /** A handler's exception is a bug of its own: it must surface, and the watch must not stand still for it. */
+  const tell = (call: () => void): void => {
+    if (signal.aborted) return;
+    try {
+      call();
+    } catch (error) {
+      queueMicrotask(() => {
+        throw error;
+      });
+    }
+  };
+  const become = (state: "connected" | "lost", why: string): void => {
+    if (connected === (state === "connected")) return;
+    connected = state === "connected";
+    tell(() => handlers.onState?.(state, why));
+  };
+  const list = async (): Promise<string> => {
+    const found = await listAll<T>(transport, resource, query, () => times.callMs, signal);
+    tell(() => handlers.onSync?.(found));
+    return found.resourceVersion;
+  };
+  /**
+   * After a loss: fails as stale when the server's store is older than what we have seen, as after a restore without a revision bump. A watch
+   * from a version that is yet to come is no error to an API server: it is silent until that version is reached. A list is refused (504).
+   */
+  const confirm = async (seen: string): Promise<void> => {
+    const { namespace, server } = query;
+    const place = { resource, namespace };
+    const path = pathOf(place, { resourceVersion: seen, resourceVersionMatch: "NotOlderThan", limit: 1 });
+    await transport.call({ ask: askOf("list", place, server), method: "GET", path }, Math.max(times.callMs, CONFIRM_MS), signal);
+  };
+  /** Takes one line of the stream; gives how the stream is to end, or null to go on. */
+  const receive = (line: string): "stale" | FiredrillError | null => {
+    const event = parseJson(line);
+    const object = isObject(event) ? event["object"] : undefined;
+    if (!isObject(event) || !isObject(object)) return errorOf("KUBE_CALL_FAILED", say`the server sent a line that is not an event`);
+    const { type } = event;
+    if (type === "ERROR") {
+      const answer = { status: 500, retryAfter: undefined, body: JSON.stringify(object) };
+      return isStale(statusOf(answer)) ? "stale" : transport.refused(requestFrom(""), answer);
+    }
+    const metadata = object["metadata"];
+    if (isObject(metadata) && typeof metadata["resourceVersion"] === "string") version = metadata["resourceVersion"];
+    if (type === "ADDED" || type === "MODIFIED" || type === "DELETED") tell(() => handlers.onEvent?.(type, object as unknown as T));
+    return null;
+  };
+  const requestFrom = (from: string, lastsMs: number = 0): KubeRequest => {
+    const { namespace, labelSelector, fieldSelector, server } = query;
+    const place = { resource, namespace };
+    const path = pathOf(place, {
+      labelSelector,
+      fieldSelector,
+      watch: "true",
+      allowWatchBookmarks: "true",
+      resourceVersion: from,
+      timeoutSeconds: Math.max(1, Math.ceil(lastsMs / 1000)),
+    });
+    return { ask: askOf("watch", place, server), method: "GET", path };
+  };
+  /** One stream from a version on, until the server ends it ("over") or has not got the version ("stale"). Else throws a FiredrillError. */
+  const follow = async (from: string): Promise<"over" | "stale"> => {
+    const [shortest, longest] = times.lastsMs;
+    const lastsMs = shortest + random() * (longest - shortest);
+    const request = requestFrom(from, lastsMs);
+    const ending = new AbortController();
+    using head = endingAfter(ending, "the head of a watch", times.callMs, signal);
+    let life: Deadline | null = null;
+    try {
+      const response = await transport.open(request, ending.signal);
+      // The server counts from here.
+      head[Symbol.dispose]();
+      life = endingAfter(ending, "a watch that was to end", lastsMs + times.graceMs, signal);
+      if (response.statusCode !== 200) {
+        const answer = await readAnswer(response);
+        if (isStale(statusOf(answer))) return "stale";
+        throw transport.refused(request, answer);
+      }
+      become("connected", "connected");
+      const stop: { how: ReturnType<typeof receive> } = { how: null };
+      const split = lineSplitter((line) => (stop.how ??= receive(line)));
+      for await (const chunk of response) {
+        split(chunk as Buffer);
+        if (stop.how !== null) break;
+      }
+      if (stop.how instanceof FiredrillError) throw stop.how;
+      return stop.how ?? "over";
+    } catch (error) {
+      if (error instanceof FiredrillError) throw error;
+      throw await transport.unanswered(
+        request,
+        life?.expired() === true ? halfOpen(lastsMs) : ending.signal.aborted ? ending.signal.reason : error,
+        signal,
+      );
+    } finally {
+      life?.[Symbol.dispose]();
+    }
+  };
+  const run = async (): Promise<void> => {
+    const [firstMs, longestMs] = times.backoffMs;
+    for (let backoffMs = firstMs; !signal.aborted; ) {
+      const startedMs = monoMs();
+      try {
+        if (connected === false && version !== null) await confirm(version);
+        version ??= await list();
+        if ((await follow(version)) === "stale") version = null;
+      } catch (error) {
+        if (signal.aborted) return;
+        if (!(error instanceof FiredrillError)) throw error;
+        if (isStale(kubeStatusOf(error))) version = null;
+        become("lost", errorLine(error));
+      }
+      // What held for a while may start again at once; what ends as soon as it starts must not spin.
+      if (monoMs() - startedMs > longestMs) backoffMs = firstMs;
+      if (connected !== true || monoMs() - startedMs <= longestMs) {
+        await sleep(backoffMs * (0.5 + random() / 2), signal).catch(() => undefined);
+        backoffMs = Math.min(longestMs, backoffMs * 2);
+      }
+    }
+  };
+  void run();
+  return { [Symbol.dispose]: () => disposed.abort(errorOf("INTERRUPTED", say`the watch is closed`)) };
+}
+
+/** A deadline that aborts `ending`, as its parent does. */
+function endingAfter(ending: AbortController, what: string, ms: number, parent: AbortSignal): Deadline {
+  const limit = deadline(what, ms, parent);
+  limit.signal.addEventListener("abort", () => ending.abort(limit.signal.reason), { once: true });
+  if (limit.signal.aborted) ending.abort(limit.signal.reason);
+  return limit;
+}
+
+function halfOpen(lastsMs: number): Error {
+  return new Error(`the connection is half-open: the stream did not end after ${formatDuration(lastsMs)} as agreed`);
+}
+
+/** The version asked for is compacted away (410), or the store was set back to before it (a restore without a revision bump). */
+function isStale(status: KubeStatus | undefined): boolean {
+  if (status === undefined) return false;
+  return (
+    status.code === 410 ||
+    status.causes.some(({ reason }) => reason === "ResourceVersionTooLarge") ||
+    /too large resource version/i.test(status.message)
+  );
+}

@@ -1,0 +1,182 @@
+// One signed request to an S3 server, and what its refusals mean.
+import { isIP } from "node:net";
+import { errorOf, errorText, type FiredrillError } from "../../core/errors.ts";
+import { openWebPool, webRequest } from "../../system/web-request.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { monoMs, wallNow } from "../../util/clock.ts";
+import { trimVariables } from "../../util/pasted.ts";
+import { type BucketAccess, bucketAccess, type Env } from "./aws-settings.ts";
+import { bareEtag } from "./etag.ts";
+import { type Credentials, encodePart, signedHeaders } from "./sign-v4.ts";
+import { workloadCredentials } from "./workload-identity.ts";
+import { textIn } from "./xml.ts";
+
+export interface BucketPlace {
+  readonly bucket: string;
+  /** A key, or what keys begin with. */
+  readonly key: string;
+}
+
+/** Null when it is not an s3:// address. */
+export function bucketPlace(from: string): BucketPlace | null {
+  const [, bucket, key = ""] = /^s3:\/\/([^/]+)\/?(.*)$/s.exec(from) ?? [];
+  return bucket === undefined ? null : { bucket, key };
+}
+
+export interface BucketRequest {
+  readonly query?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Makes it a PUT. */
+  readonly body?: Buffer;
+  /** Codes of refusals that are answers, such as NoSuchKey. */
+  readonly expected?: readonly string[];
+  /** For a read: the ETag that the object must still have, so that its parts belong together. */
+  readonly etag?: string | undefined;
+}
+
+export interface BucketServer extends Disposable {
+  /** Gives the code of an expected refusal. Throws BUCKET_UNREACHABLE for any other, and anything else where asking again may help. */
+  readonly ask: (place: BucketPlace, request: BucketRequest, signal: AbortSignal) => Promise<Response | string>;
+  /** The time by the server's clock, once it has answered. */
+  readonly now: () => Date;
+}
+
+export const REACH: Message = say`check AWS_ENDPOINT_URL, and that this machine reaches it`;
+const UNTRUSTED = /self.signed certificate|issuer certificate|verify the first certificate/;
+/** The shortest life that STS gives credentials is 15 min. */
+const RENEW_MS = 600_000;
+/** The Date header has whole seconds, and an answer may be slow. */
+const SAME_CLOCK_MS = 30_000;
+
+/** Throws BUCKET_UNREACHABLE when the settings cannot be used. */
+export function openBucketServer(env: Env): BucketServer {
+  const settings = bucketAccess(env);
+  const pool = openWebPool();
+  let aheadMs = 0;
+  let borrowed: { readonly credentials: Promise<Credentials | null>; readonly atMs: number } | null = null;
+  const now = (): Date => new Date(wallNow().getTime() + aheadMs);
+  const borrow = (signal: AbortSignal): Promise<Credentials | null> => {
+    if (borrowed === null || monoMs() - borrowed.atMs > RENEW_MS)
+      borrowed = { credentials: workloadCredentials(trimVariables(env), settings, signal), atMs: monoMs() };
+    return borrowed.credentials.catch((error: unknown) => {
+      borrowed = null;
+      throw error;
+    });
+  };
+  const ask: BucketServer["ask"] = async (place, request, signal) => {
+    const { query = {}, body, expected = [] } = request;
+    const etag = bareEtag(request.etag ?? "");
+    const headers = { ...request.headers, ...(etag !== "" && { "if-match": `"${etag}"` }) };
+    const access = { ...settings, credentials: settings.credentials ?? (await borrow(signal)) };
+    const { credentials, region } = access;
+    const url = addressOf(place, access);
+    url.search = Object.entries(query)
+      .map(([name, value]) => `${encodePart(name)}=${encodePart(value)}`)
+      .join("&");
+    const [method, signedAheadMs] = [body === undefined ? "GET" : "PUT", aheadMs] as const;
+    const signed = credentials === null ? headers : signedHeaders({ method, url, headers, body, region, at: now() }, credentials);
+    const response = await webRequest(url, { method, headers: signed, body, signal, pool, ca: access.ca ?? undefined }).catch(
+      (error: unknown) => {
+        throw UNTRUSTED.test(String(error)) ? untrusted(url, error) : error;
+      },
+    );
+    const apartMs = Date.parse(response.headers.get("date") ?? "") - wallNow().getTime();
+    if (Math.abs(apartMs - aheadMs) > SAME_CLOCK_MS) aheadMs = apartMs;
+    if (etag !== "" && isOtherVersion(response, etag)) {
+      await response.body?.cancel();
+      throw replaced(place);
+    }
+    if (response.ok) return response;
+    const text = await response.text();
+    const code = textIn(text, "Code") ?? STATUS_CODES[response.status] ?? "";
+    if (expected.includes(code)) return code;
+    const isBusy = (response.status >= 500 && response.status !== FULL) || response.status === 429 || code === "RequestTimeout";
+    if (isBusy || (code === "RequestTimeTooSkewed" && aheadMs !== signedAheadMs))
+      throw errorOf("DOWNLOAD_FAILED", say`status ${`${response.status}`}`);
+    throw refused(place, method, response, text, access);
+  };
+  return { ask, now, [Symbol.dispose]: () => pool[Symbol.dispose]() };
+}
+
+/** A server that ignores If-Match still names the version that it sends. */
+function isOtherVersion({ status, ok, headers }: Response, etag: string): boolean {
+  return status === 412 || (ok && bareEtag(headers.get("etag") ?? etag) !== etag);
+}
+
+function replaced({ bucket, key }: BucketPlace): FiredrillError {
+  return errorOf(
+    "BUCKET_UNREACHABLE",
+    say`"${`s3://${bucket}/${key}`}" was replaced while it was being read`,
+    say`wait until its writer has finished, then run the command again`,
+  );
+}
+
+/** For proxies and servers that refuse without an S3 error document. */
+const STATUS_CODES: Readonly<Record<number, string>> = { 412: "PreconditionFailed", 501: "NotImplemented" };
+/** Insufficient Storage. */
+const FULL = 507;
+
+function untrusted(url: URL, error: unknown): FiredrillError {
+  return errorOf(
+    "BUCKET_UNREACHABLE",
+    say`the certificate of "${url.host}" is not trusted: ${errorText(error)}`,
+    say`set AWS_CA_BUNDLE to the file with its certificate authority`,
+    error,
+  );
+}
+
+/** Alibaba OSS, Tencent COS, Huawei OBS and Volcengine TOS take buckets only as host names. */
+const VIRTUAL_ONLY = /\.(aliyuncs|myqcloud|myhuaweicloud|volces)\.com$/;
+
+/** The bucket is part of the host name where settings or the provider want that, else the first part of the path. */
+export function addressOf({ bucket, key }: BucketPlace, { endpoint, region, addressingStyle }: BucketAccess): URL {
+  const path = key.split("/").map(encodePart).join("/");
+  const server = new URL(endpoint ?? `https://s3.${region}.amazonaws.com${region.startsWith("cn-") ? ".cn" : ""}`);
+  const isUsual = (endpoint === null || VIRTUAL_ONLY.test(server.hostname)) && !bucket.includes(".");
+  const isWanted = addressingStyle === "virtual" || (addressingStyle !== "path" && isUsual);
+  const isVirtual = isWanted && /^[a-z0-9.-]+$/.test(bucket) && isIP(server.hostname.replace(/[[\]]/g, "")) === 0;
+  if (isVirtual && !server.hostname.startsWith(`${bucket}.`)) server.hostname = `${bucket}.${server.hostname}`;
+  return new URL(`${server.href.replace(/\/+$/, "")}/${isVirtual ? "" : `${encodePart(bucket)}/`}${path}`);
+}
+
+const USE_VIRTUAL = say`run: aws configure set s3.addressing_style virtual`;
+
+const MAY_READ = say`check the name of the bucket, and that these credentials may list and read it (s3:ListBucket, s3:GetObject)`;
+const MAY_WRITE = say`check that the bucket has room, allows this encryption and lock, and that these credentials may write to it (s3:PutObject)`;
+
+/** What to do about refusals that say what is wrong. */
+const CURES: Readonly<Record<string, Message>> = {
+  SignatureDoesNotMatch: say`check AWS_SECRET_ACCESS_KEY, or the secret key in your AWS profile`,
+  InvalidAccessKeyId: say`check AWS_ACCESS_KEY_ID, or the key in your AWS profile, and that AWS_ENDPOINT_URL is the server that it is for`,
+  ExpiredToken: say`these credentials have expired: get new ones`,
+  RequestTimeTooSkewed: say`set the clock of this machine`,
+  SecondLevelDomainForbidden: USE_VIRTUAL,
+  PathStyleDomainForbidden: USE_VIRTUAL,
+  NoSuchBucket: say`check the name of the bucket, and AWS_ENDPOINT_URL`,
+};
+
+function refused(
+  { bucket, key }: BucketPlace,
+  method: string,
+  response: Response,
+  body: string,
+  { credentials, region }: BucketAccess,
+): FiredrillError {
+  const code = textIn(body, "Code");
+  if (code === "InvalidObjectState")
+    return errorOf(
+      "BUCKET_UNREACHABLE",
+      say`"${`s3://${bucket}/${key}`}" is archived (${textIn(body, "StorageClass") ?? code}) and can't be read`,
+      say`restore it from the archive first, which can take hours: aws s3api restore-object`,
+    );
+  const said = [code, textIn(body, "Message")].filter((text) => text !== null).join(": ");
+  const why: Text = said.slice(0, 300) || say`status ${`${response.status}`}`;
+  const other = response.headers.get("x-amz-bucket-region");
+  const cure: Message =
+    other !== null && other !== region
+      ? say`set AWS_REGION=${other}`
+      : credentials === null
+        ? say`set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE`
+        : (CURES[code ?? ""] ?? (method === "PUT" ? MAY_WRITE : MAY_READ));
+  return errorOf("BUCKET_UNREACHABLE", say`the bucket "${bucket}" refuses: ${why}`, cure);
+}

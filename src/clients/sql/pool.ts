@@ -1,0 +1,157 @@
+// Connections through a database's front door. Nothing is ever repeated, and a connection that failed once is closed: the next one may lead elsewhere.
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { connect } from "node:net";
+import { resolve } from "node:path";
+import type { Duplex } from "node:stream";
+import type { Database, Engine } from "../../core/data/database.ts";
+import { errorOf, errorText } from "../../core/errors.ts";
+import type { KubeConnection } from "../../core/kube/client.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
+import { say } from "../../text/say.ts";
+import { unlessAborted } from "../../util/deferred.ts";
+import { pastedValue, savedText } from "../../util/files/decode-text.ts";
+import { opened } from "../../util/opened.ts";
+import { openKube } from "../kube/client.ts";
+import { openForwarder } from "../kube/port-forward.ts";
+import type { Driver, Login, Query } from "./session.ts";
+
+/** A database that hangs must not run out of connections because of us. */
+const MAX_CONNECTIONS = 8;
+
+export interface Around {
+  readonly kube: KubeConnection | null;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly folder: string;
+}
+
+/** The statement certainly had no effect. */
+export class NotExecuted extends Error {
+  override readonly name = "NotExecuted";
+}
+
+export interface Pool extends AsyncDisposable {
+  readonly query: (sql: string, signal: AbortSignal) => ReturnType<Query>;
+  readonly meaning: Driver["meaning"];
+}
+
+export async function openPool(engine: Engine, database: Database, around: Around, signal: AbortSignal): Promise<Pool> {
+  const driver = engine === "postgres" ? (await import("./postgres.ts")).postgres : (await import("./mysql.ts")).mysql;
+  await using opening = opened();
+  const { dial, login } = await wayIn(database, driver.port, around, opening, signal);
+  const mayFallBack = tlsMode(database) === "prefer";
+  let { tls } = login;
+  const streams = new Set<Duplex>();
+  const idle: { readonly stream: Duplex; readonly query: Query }[] = [];
+  let busy = 0;
+  const connection = async (within: AbortSignal): Promise<(typeof idle)[number]> => {
+    for (let known = idle.pop(); known !== undefined; known = idle.pop()) if (known.stream.readable) return known;
+    const stream = await dial(within);
+    streams.add(stream);
+    stream.on("error", () => undefined).once("close", () => streams.delete(stream));
+    const asked = tls;
+    try {
+      return { stream, query: await unlessAborted(driver.logIn(stream, { ...login, tls: asked }), within) };
+    } catch (error) {
+      stream.destroy();
+      if (!mayFallBack || asked === null || driver.meaning(error) !== "noTls") throw error;
+      tls = null;
+      return connection(within);
+    }
+  };
+  const close = opening.keep();
+  return {
+    meaning: driver.meaning,
+    query: async (sql, within) => {
+      if (busy >= MAX_CONNECTIONS) throw new NotExecuted(`${MAX_CONNECTIONS} statements are still unanswered`);
+      busy += 1;
+      let used: (typeof idle)[number] | undefined;
+      try {
+        used = await connection(within);
+        const rows = await unlessAborted(used.query(sql), within);
+        idle.push(used);
+        return rows;
+      } catch (error) {
+        used?.stream.destroy();
+        throw used === undefined || driver.meaning(error) === "readOnly" ? new NotExecuted(reasonOf(error), { cause: error }) : error;
+      } finally {
+        busy -= 1;
+      }
+    },
+    [Symbol.asyncDispose]: async () => {
+      for (const stream of streams) stream.destroy();
+      await close();
+    },
+  };
+}
+
+/** A connection that tried several addresses has no message of its own. */
+function reasonOf(error: unknown): string {
+  return error instanceof AggregateError ? reasonOf(error.errors[0]) : error instanceof Error ? error.message : String(error);
+}
+
+async function wayIn(
+  database: Database,
+  usualPort: number,
+  { kube: api, env, folder }: Around,
+  opening: ReturnType<typeof opened>,
+  signal: AbortSignal,
+): Promise<{ readonly dial: (signal: AbortSignal) => Promise<Duplex>; readonly login: Login }> {
+  const { host = "localhost", service, port = usualPort, secret, passwordVariable, passwordKey, caFile } = database;
+  if (api === null && (service ?? secret) !== undefined)
+    throw errorOf("TARGET_LACKS_CAPABILITY", say`service and secret need a target with Kubernetes`, say`use host and passwordVariable`);
+  const kube = api === null ? null : opening.use(openKube(api));
+  const [namespace = "", name = ""] = secret?.split("/") ?? [];
+  const found =
+    secret === undefined ? null : await kube?.get<KubeObject & { data?: Record<string, string> }>("secrets", name, { namespace }, signal);
+  const valueOf = (key: string): string | undefined => found?.data?.[key] && pastedValue(savedText(Buffer.from(found.data[key], "base64")));
+  const password = passwordVariable === undefined ? (secret === undefined ? "" : valueOf(passwordKey)) : env[passwordVariable];
+  if (password === undefined) {
+    throw passwordVariable === undefined
+      ? errorOf(
+          "USAGE",
+          say`the Secret "${secret ?? ""}" is missing, or lacks the key "${passwordKey}"`,
+          say`correct secret or passwordKey`,
+        )
+      : errorOf("USAGE", say`the variable ${passwordVariable} is not set`, say`export the database's password in it`);
+  }
+  const user = database.user ?? valueOf("username") ?? valueOf("user");
+  if (user === undefined) throw errorOf("USAGE", say`the database's user is not named`, say`set user`);
+  const mode = tlsMode(database);
+  const certified = service === undefined ? host : `${service.split("/").toReversed().join(".")}.svc`;
+  const tls = { rejectUnauthorized: mode === "verify-full", ...(caFile !== undefined && { ca: authority(folder, caFile) }) };
+  const login = {
+    database: database.database,
+    user,
+    password: pastedValue(password),
+    host: certified,
+    tls: mode === "disable" ? null : tls,
+  };
+  if (service !== undefined && api !== null && kube !== null) {
+    const forwarder = opening.use(openForwarder(api, kube));
+    return { login, dial: (within) => forwarder.dial(service, port, within) };
+  }
+  return {
+    login,
+    dial: async (within) => {
+      const socket = connect({ host, port, noDelay: true });
+      await once(socket, "connect", { signal: within }).catch((error: unknown) => {
+        socket.destroy();
+        throw error;
+      });
+      return socket;
+    },
+  };
+}
+
+function authority(folder: string, file: string): string {
+  try {
+    return savedText(readFileSync(resolve(folder, file)));
+  } catch (error) {
+    throw errorOf("USAGE", say`"${file}" cannot be read: ${errorText(error)}`, say`correct caFile`);
+  }
+}
+
+function tlsMode({ tls, caFile }: Database): NonNullable<Database["tls"]> {
+  return tls ?? (caFile === undefined ? "prefer" : "verify-full");
+}

@@ -1,0 +1,95 @@
+// Answers "Is it recent?" for every kind of backup.
+import { counted, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { type BackupFinding, type BackupInspection, finding } from "./inspection.ts";
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+/** A weekly backup, and a day's grace. */
+const DEFAULT_LIMIT_MS = 8 * DAY_MS;
+/** Backups closer than this are one job's files, or its retries. */
+const MIN_GAP_MS = 2 * MINUTE_MS;
+/** Retention thins out older backups, so only the newest gaps show the schedule. */
+const MAX_GAPS = 7;
+/** Formats without a time zone can be off by this much. */
+const MAX_CLOCK_SKEW_MS = 14 * HOUR_MS;
+
+export interface Age {
+  readonly ageMs: number | null;
+  readonly limitMs: number | null;
+  readonly findings: readonly BackupFinding[];
+}
+
+export function judgeAge(inspection: BackupInspection, maxAgeMs: number | null): Age {
+  const { dataAt, startedAt, picked, schedule } = inspection;
+  const limit = ageLimit(inspection, maxAgeMs);
+  const limitMs = limit?.ms ?? null;
+  const paused =
+    schedule?.paused === true && picked === "newest"
+      ? [finding("recent", "no", say`the schedule "${schedule.name}" is paused`, say`resume it`)]
+      : [];
+  const sinceMs = Date.parse(startedAt) - Date.parse(dataAt ?? "");
+  if (Number.isNaN(sinceMs))
+    return { ageMs: null, limitMs, findings: [finding("recent", "unknown", say`nothing shows when its data is from`), ...paused] };
+  if (sinceMs < -MAX_CLOCK_SKEW_MS) {
+    const note = say`it is dated ${formatAge(-sinceMs)} in the future`;
+    const cure = say`check the clocks of this machine and of the one that wrote it`;
+    return { ageMs: null, limitMs, findings: [finding("recent", "unknown", note, cure), ...paused] };
+  }
+  const ageMs = Math.max(0, sinceMs);
+  const age = say`it is ${formatAge(ageMs)} old ${DATED_BY[inspection.datedBy]}`;
+  if (limit === null) return { ageMs, limitMs, findings: [finding("recent", "yes", say`${age}; no limit was set`)] };
+  const note = say`${age} (limit ${formatAge(limit.ms)}, ${limit.origin})`;
+  const cure = say`check the job that takes it, or set another limit with --max-age`;
+  return {
+    ageMs,
+    limitMs,
+    findings: [ageMs <= limit.ms ? finding("recent", "yes", note) : finding("recent", "no", note, cure), ...paused],
+  };
+}
+
+const DATED_BY: Readonly<Record<BackupInspection["datedBy"], Text>> = {
+  content: say`by its content`,
+  recovery: say`at the point that recovery reached`,
+  name: say`by the date in its name`,
+  file: say`by its file's time`,
+};
+
+function ageLimit(
+  { picked, schedule, seriesAt }: BackupInspection,
+  maxAgeMs: number | null,
+): { readonly ms: number; readonly origin: Text } | null {
+  if (maxAgeMs !== null) return { ms: maxAgeMs, origin: say`as stated` };
+  if (picked === "named") return null;
+  if (schedule?.intervalMs != null) return { ms: 2 * schedule.intervalMs, origin: say`twice the schedule's interval` };
+  const gapMs = usualGapMs(seriesAt);
+  return gapMs === null
+    ? { ms: DEFAULT_LIMIT_MS, origin: say`the default` }
+    : { ms: 2 * gapMs, origin: say`twice the usual gap between backups` };
+}
+
+/** The lower median of the newest gaps. Null with fewer than two: one gap may be the very outage that the limit has to catch. */
+function usualGapMs(seriesAt: readonly string[]): number | null {
+  const times = seriesAt
+    .map((at) => Date.parse(at))
+    .filter(Number.isFinite)
+    .toSorted((a, b) => b - a);
+  const gaps = times
+    .slice(1)
+    .map((time, index) => (times[index] ?? time) - time)
+    .filter((gap) => gap >= MIN_GAP_MS)
+    .slice(0, MAX_GAPS)
+    .toSorted((a, b) => a - b);
+  return gaps.length < 2 ? null : (gaps[Math.floor((gaps.length - 1) / 2)] ?? null);
+}
+
+/** "40 s", "12 min", "26 h", "3 days 4 h", "21 days". */
+export function formatAge(ms: number): Text {
+  if (ms < 2 * MINUTE_MS) return `${Math.round(ms / 1000)} s`;
+  if (ms < 6 * HOUR_MS) return formatDuration(Math.round(ms / MINUTE_MS) * MINUTE_MS);
+  const hours = Math.round(ms / HOUR_MS);
+  if (hours < 48) return `${hours} h`;
+  const days = say`${counted(Math.floor(hours / 24), "day")}`;
+  return hours % 24 === 0 || hours >= 240 ? days : say`${days} ${hours % 24} h`;
+}

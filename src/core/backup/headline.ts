@@ -1,0 +1,70 @@
+// A backup's verdict in one or two sentences, always with its age.
+import { sentence } from "../../text/layout.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { recordedText } from "../records/recorded.ts";
+import { formatAge } from "./age.ts";
+import { describeContents } from "./contents.ts";
+import type { BackupFinding, Question } from "./inspection.ts";
+import { type BackupAnswer, type BackupVerdict, blockingAnswers } from "./verdict.ts";
+
+const MAX_WARNINGS = 2;
+
+const REFUTED: Readonly<Record<Question, Message>> = {
+  right: say`this is not the right backup`,
+  recent: say`the backup is not recent`,
+  whole: say`the backup is not whole`,
+  enough: say`the backup lacks data`,
+  opens: say`the kit does not open the backup`,
+};
+
+const UNCHECKED: Readonly<Record<Question, Message>> = {
+  right: say`could not check that this is the right backup`,
+  recent: say`could not check that the backup is recent`,
+  whole: say`could not check that the backup is whole`,
+  enough: say`could not check that the backup holds enough`,
+  opens: say`could not check that the kit opens the backup`,
+};
+
+export function backupHeadline(verdict: BackupVerdict): Text {
+  const blocking = blockingAnswers(verdict);
+  // A backup that could not be read leaves every other question open; that cause comes first.
+  const first = blocking.find(({ question, answer }) => question === "whole" && answer === "unknown") ?? blocking[0];
+  const age = first?.question === "recent" && first.findings[0]?.cure != null && isTooOld(verdict) ? [] : ageSentence(verdict);
+  const sentences =
+    first === undefined
+      ? [say`The backup restores, with ${describeContents(verdict.contents)}.`, ...age, ...warnings(verdict)]
+      : [problemSentence(first), ...age];
+  return sentences.reduce((text, next) => say`${text} ${next}{@sentences}`);
+}
+
+function isTooOld({ ageMs, limitMs }: BackupVerdict): boolean {
+  return ageMs !== null && limitMs !== null && ageMs > limitMs;
+}
+
+function problemSentence({ question, answer, findings: [gravest] }: BackupAnswer): Text {
+  const lead = (answer === "no" ? REFUTED : UNCHECKED)[question];
+  return sentence(gravest === undefined ? lead : say`${lead}: ${findingText(gravest)}`);
+}
+
+function ageSentence({ ageMs, limitMs }: BackupVerdict): readonly Text[] {
+  if (ageMs === null) return [say`Its age is unknown.`];
+  return [limitMs === null ? say`It is ${formatAge(ageMs)} old.` : say`It is ${formatAge(ageMs)} old (limit ${formatAge(limitMs)}).`];
+}
+
+function warnings({ answers }: BackupVerdict): readonly Text[] {
+  const all = answers.flatMap(({ findings }) => findings).filter(({ answer }) => answer === "warning");
+  if (all.length === 0) return [];
+  const shown = joinTexts(
+    all.slice(0, MAX_WARNINGS).map(({ note, message }) => recordedText(note, message)),
+    ";",
+  );
+  const more = all.length - MAX_WARNINGS;
+  return [sentence(say`warning: ${more > 0 ? say`${shown}; and ${more} more` : shown}`)];
+}
+
+/** The note, followed by its cure. */
+export function findingText({ note, message, cure, cureMessage }: BackupFinding): Text {
+  const what = recordedText(note, message);
+  return cure === null ? what : say`${what}; ${recordedText(cure, cureMessage)}`;
+}

@@ -1,0 +1,69 @@
+// What came back from a backup of the user's own data, or from git, thing by thing.
+import { z } from "zod";
+import { counted, isMessage, type Message, say, type Text } from "../../text/say.ts";
+import { storedMessage } from "../../text/stored.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { Json } from "../../util/json.ts";
+import { recorded } from "../records/recorded.ts";
+
+/** So many that are back are listed; the rest are counted. */
+const MOST_LISTED = 2000;
+
+const thingShape = z.object({
+  /** "Deployment shop/web", "Volume shop/data", "Database app". */
+  what: z.string(),
+  state: z.enum(["missing", "leftOut", "back"]),
+  note: z.string(),
+  message: z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null),
+});
+export type Thing = z.output<typeof thingShape>;
+
+const shape = z.object({
+  of: z.enum(["backup", "git"]),
+  source: z.string(),
+  /** RFC 3339; null where the source doesn't tell. */
+  takenAt: z.string().nullable(),
+  /** Until the copy was ready, or given up. */
+  tookMs: z.number(),
+  back: z.number(),
+  things: z.array(thingShape),
+});
+export type Restored = z.output<typeof shape>;
+
+export const ignoreField: z.ZodDefault<z.ZodArray<z.ZodString>> = z
+  .array(z.string().min(1))
+  .default([])
+  .describe('What may be missing, as the report names it: "Secret shop/tls", "Volume shop/cache".');
+
+export function thing(what: string, state: Thing["state"], note: Text = ""): Thing {
+  return { what, state, message: null, ...recorded("note", note) };
+}
+
+/** Missing things come first. */
+export function restored(about: Omit<Restored, "back" | "things">, all: readonly Thing[], ignore: readonly string[] = []): Restored {
+  const judged = all.map((one) =>
+    one.state === "missing" && ignore.includes(one.what)
+      ? thing(one.what, "leftOut", say`${one.message ?? one.note}; the playbook ignores that`)
+      : one,
+  );
+  const back = thingsThatAre("back", { things: judged });
+  const things = [...thingsThatAre("missing", { things: judged }), ...thingsThatAre("leftOut", { things: judged })];
+  return { ...about, tookMs: Math.round(about.tookMs), back: back.length, things: [...things, ...back.slice(0, MOST_LISTED)] };
+}
+
+export function thingsThatAre(state: Thing["state"], { things }: Pick<Restored, "things">): readonly Thing[] {
+  return things.filter((one) => one.state === state);
+}
+
+/** Null for the evidence of any other operation. */
+export function restoredEvidence(evidence: Json | undefined): Restored | null {
+  return shape.safeParse(evidence).data ?? null;
+}
+
+/** For one of which nothing is missing. */
+export function restoredText(found: Restored): Message {
+  const back = say`${counted(found.back, "item")} came back in ${formatDuration(found.tookMs)}`;
+  const leftOut = thingsThatAre("leftOut", found).length;
+  const all = leftOut === 0 ? back : say`${back}, ${leftOut} left out`;
+  return found.of === "git" ? say`rebuilt from git: ${all}` : say`the backup restores: ${all}`;
+}

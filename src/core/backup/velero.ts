@@ -1,0 +1,97 @@
+// Velero's backups, as far as a rehearsal needs them. Fields are those of pkg/apis/velero/v1 in Velero 1.18.
+import { say } from "../../text/say.ts";
+import { wallNow } from "../../util/clock.ts";
+import { sha256 } from "../../util/digest.ts";
+import { errorOf } from "../errors.ts";
+import type { KubeClient } from "../kube/client.ts";
+import type { KubeObject, LabelSelector } from "../kube/objects.ts";
+import { kubeStatusOf } from "../kube/status.ts";
+
+export const VELERO_ADDRESS = /^velero:\/\/(schedule\/)?([a-z0-9][a-z0-9.-]*)$/;
+/** idle: no container of the backup starts. isolated: they start once a pod is shown to reach nothing outside. open: they reach everything. */
+export const COPY_MODES = ["idle", "isolated", "open"] as const;
+
+export const SCRATCH_PREFIX = "firedrill-copy-";
+
+export const RESTORE_LABEL = "velero.io/restore-name";
+export const SCHEDULE_LABEL = "velero.io/schedule-name";
+export const EXCLUDED_LABEL = "velero.io/exclude-from-backup";
+
+/** What is compared with the live original. */
+export const COMPARED_RESOURCES = [
+  "persistentvolumeclaims",
+  "deployments",
+  "statefulsets",
+  "daemonsets",
+  "cronjobs.batch",
+  "services",
+  "serviceaccounts",
+  "configmaps",
+  "secrets",
+] as const;
+
+const LIST_MS = 30_000;
+const LONGEST_NAME = 63;
+const RESTORABLE = ["Completed", "PartiallyFailed"];
+const ENDED = new Set([...RESTORABLE, "Failed", "FailedValidation"]);
+
+export interface VeleroJob extends KubeObject {
+  readonly spec?: {
+    readonly storageLocation?: string;
+    readonly includedNamespaces?: readonly string[];
+    readonly labelSelector?: LabelSelector;
+    readonly orLabelSelectors?: readonly LabelSelector[];
+  };
+  readonly status?: {
+    readonly phase?: string;
+    readonly startTimestamp?: string;
+    readonly progress?: { readonly itemsRestored?: number; readonly totalItems?: number };
+    readonly expiration?: string;
+    readonly failureReason?: string;
+    readonly validationErrors?: readonly string[];
+  };
+}
+
+export function hasEnded({ status }: VeleroJob): boolean {
+  return ENDED.has(status?.phase ?? "");
+}
+
+/** RFC 3339. A backup that failed validation never started. */
+export function startOf({ status, metadata }: VeleroJob): string {
+  return status?.startTimestamp ?? metadata.creationTimestamp ?? "";
+}
+
+/** Why it failed as a whole; null when it didn't. */
+export function failureOf({ status }: VeleroJob): string | null {
+  if (RESTORABLE.includes(status?.phase ?? "")) return null;
+  return [status?.phase ?? "New", ...(status?.validationErrors ?? []), ...(status?.failureReason ? [status.failureReason] : [])].join(": ");
+}
+
+/** A playbook's checks have to name it, so it depends on nothing but the original's name. */
+export function scratchNamespace(original: string): string {
+  const name = `${SCRATCH_PREFIX}${original}`;
+  return name.length <= LONGEST_NAME ? name : `${name.slice(0, LONGEST_NAME - 7)}-${sha256(original).slice(0, 6)}`;
+}
+
+/** Of a schedule it takes the newest that has ended, however it ended: Velero itself would fall back to an older one in silence. */
+export async function findVeleroBackup(kube: KubeClient, namespace: string, from: string, signal: AbortSignal): Promise<VeleroJob> {
+  const [, schedule, name] = VELERO_ADDRESS.exec(from) ?? [];
+  const { items } = await kube.list<VeleroJob>("backups.velero.io", { namespace, deadlineMs: LIST_MS }, signal).catch((error: unknown) => {
+    if (kubeStatusOf(error)?.code !== 404) throw error;
+    throw errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`${"Velero"} is not installed in this cluster`,
+      say`name the cluster that has it with --target`,
+    );
+  });
+  const [backup] = items
+    .filter((one) => (schedule ? one.metadata.labels?.[SCHEDULE_LABEL] === name && hasEnded(one) : one.metadata.name === name))
+    .toSorted((a, b) => startOf(b).localeCompare(startOf(a)));
+  const see = say`see what there is: ${`velero backup get -n ${namespace}`}`;
+  if (backup === undefined) throw errorOf("NOTHING_PICKED", say`Velero in namespace "${namespace}" has no backup for "${from}"`, see);
+  const { phase = "New", expiration = "" } = backup.status ?? {};
+  if (Date.parse(expiration) < wallNow().getTime())
+    throw errorOf("NOTHING_PICKED", say`backup "${backup.metadata.name}" expired at ${expiration}`, see);
+  if (!hasEnded(backup)) throw errorOf("NOTHING_PICKED", say`backup "${backup.metadata.name}" is in phase ${phase}`, see);
+  return backup;
+}

@@ -1,0 +1,104 @@
+// CloudNativePG's clusters and backups. Fields are those of api/v1 in its version 1.30.
+import { say } from "../../text/say.ts";
+import { longestIntervalMs } from "../../util/cron.ts";
+import type { BackupInspection } from "../backup/inspection.ts";
+import { errorOf } from "../errors.ts";
+import type { KubeClient } from "../kube/client.ts";
+import type { Condition, KubeObject } from "../kube/objects.ts";
+import { kubeStatusOf } from "../kube/status.ts";
+
+export const CNPG_ADDRESS = /^cnpg:\/\/([a-z0-9-]+)\/([a-z0-9.-]+)$/;
+
+const MAX_SERIES = 20;
+
+type Fields = Readonly<Record<string, unknown>>;
+type Metadata = { readonly labels?: Fields; readonly annotations?: Fields };
+
+export interface CnpgCluster extends KubeObject {
+  readonly spec?: Fields & {
+    readonly postgresql?: {
+      readonly parameters?: Fields;
+      readonly shared_preload_libraries?: readonly string[];
+      readonly extensions?: unknown;
+    };
+    readonly plugins?: readonly { readonly name: string; readonly parameters?: object }[];
+    readonly inheritedMetadata?: Metadata;
+    readonly serviceAccountTemplate?: { readonly metadata?: Metadata };
+    readonly tablespaces?: readonly Fields[];
+  };
+  readonly status?: {
+    readonly phase?: string;
+    readonly phaseReason?: string;
+    readonly currentPrimary?: string;
+    readonly conditions?: readonly Condition[];
+  };
+}
+
+export interface CnpgBackup extends KubeObject {
+  readonly spec?: {
+    readonly cluster?: { readonly name?: string };
+    readonly method?: string;
+    readonly pluginConfiguration?: { readonly name?: string };
+  };
+  readonly status?: { readonly phase?: string; readonly backupId?: string; readonly startedAt?: string; readonly stoppedAt?: string };
+}
+
+interface ScheduledBackup extends KubeObject {
+  readonly spec?: { readonly cluster?: { readonly name?: string }; readonly schedule?: string; readonly suspend?: boolean };
+}
+
+interface FoundBackup {
+  readonly cluster: CnpgCluster;
+  /** The newest completed one. */
+  readonly backup: CnpgBackup;
+  /** Those begun after it, none of which is completed. */
+  readonly newer: readonly CnpgBackup[];
+  readonly seriesAt: readonly string[];
+}
+
+export function cnpgPlace(from: string): { readonly namespace: string; readonly name: string } {
+  const [, namespace = "", name = ""] = CNPG_ADDRESS.exec(from) ?? [];
+  return { namespace, name };
+}
+
+export async function findCnpgBackup(kube: KubeClient, from: string, signal: AbortSignal): Promise<FoundBackup> {
+  const { namespace, name } = cnpgPlace(from);
+  const { items } = await kube.list<CnpgBackup>("backups.postgresql.cnpg.io", { namespace }, signal).catch((error: unknown) => {
+    if (kubeStatusOf(error)?.code !== 404) throw error;
+    const absent = say`${"CloudNativePG"} is not installed in this cluster`;
+    throw errorOf("TARGET_LACKS_CAPABILITY", absent, say`name the cluster that has it with --target`);
+  });
+  const cluster = await kube.get<CnpgCluster>("clusters.postgresql.cnpg.io", name, { namespace }, signal);
+  const own = items.filter(({ spec }) => spec?.cluster?.name === name);
+  const completed = own
+    .filter(({ status }) => status?.phase === "completed")
+    .toSorted((a, b) => (b.status?.stoppedAt ?? "").localeCompare(a.status?.stoppedAt ?? ""));
+  const [backup] = completed;
+  if (cluster !== null && backup !== undefined) {
+    const begunAt = ({ status, metadata }: CnpgBackup): string => status?.startedAt ?? metadata.creationTimestamp ?? "";
+    const newer = own.filter((each) => !completed.includes(each) && begunAt(each) >= begunAt(backup));
+    return { cluster, backup, newer, seriesAt: completed.slice(0, MAX_SERIES).flatMap(({ status }) => status?.stoppedAt ?? []) };
+  }
+  const see = say`see what there is: ${`kubectl get clusters.postgresql.cnpg.io,backups.postgresql.cnpg.io -n ${namespace}`}`;
+  throw errorOf("NOTHING_PICKED", say`"${from}" names no Cluster with a completed Backup`, see);
+}
+
+/** Of a Cluster's schedules, the most frequent one that runs; a suspended one only when all are. */
+export async function findCnpgSchedule(kube: KubeClient, cluster: CnpgCluster, signal: AbortSignal): Promise<BackupInspection["schedule"]> {
+  const { name, namespace = "" } = cluster.metadata;
+  const { items } = await kube.list<ScheduledBackup>("scheduledbackups.postgresql.cnpg.io", { namespace }, signal);
+  const [first] = items
+    .filter(({ spec }) => spec?.cluster?.name === name)
+    .map(({ metadata, spec }) => ({
+      name: metadata.name,
+      intervalMs: longestIntervalMs(withWeekday(spec?.schedule ?? "")),
+      paused: spec?.suspend === true,
+    }))
+    .toSorted((a, b) => Number(a.paused) - Number(b.paused) || (a.intervalMs ?? Number.MAX_VALUE) - (b.intervalMs ?? Number.MAX_VALUE));
+  return first ?? null;
+}
+
+/** The operator reads the first field as seconds, also when there are only five. */
+function withWeekday(schedule: string): string {
+  return schedule.trim().split(/\s+/).length === 5 ? `${schedule} *` : schedule;
+}

@@ -1,0 +1,159 @@
+// Whether a restored PostgreSQL holds what it should.
+import { z } from "zod";
+import { counted, messageText, say } from "../../text/say.ts";
+import { parseJson } from "../../util/json.ts";
+import { type Amount, type BackupFinding, finding } from "../backup/inspection.ts";
+import { type Thing, thing } from "../backup/restored.ts";
+import { errorText } from "../errors.ts";
+import { cureForLack, describeSqlError, parseSqlError, type SqlError } from "./database-errors.ts";
+import { READ_TABLES, tablesShape } from "./database-tables.ts";
+
+export const databaseCheck = {
+  database: z.string().min(1).optional().describe("Where the query runs. Without it: the database with the most tables."),
+  query: z.string().default("").describe("SQL that must succeed in the copy. The first 80 characters of its answer go into the report."),
+  prints: z.string().default("").describe("What it must answer, as `psql -At` prints it. Without it: anything."),
+};
+export type DatabaseCheck = z.output<z.ZodObject<typeof databaseCheck>>;
+
+/** Runs `psql -c` with `psqlArgs`, and gives what it prints. The error of a failure holds what psql said. */
+export type Psql = (database: string, sql: string) => Promise<string>;
+
+const MAX_ANSWER_CHARS = 80;
+const MAX_FAILURE_CHARS = 200;
+/** In each database. */
+const MAX_PROBLEMS = 20;
+/** A limit of -2 marks a database whose DROP was interrupted. */
+const LIST_DATABASES = `SELECT coalesce(json_agg(json_build_array(datname, datallowconn) ORDER BY datname), '[]') FROM pg_catalog.pg_database
+WHERE datname NOT IN ('template0', 'template1') AND datconnlimit <> -2`;
+const listShape = z.array(z.tuple([z.string(), z.boolean()]));
+const DAMAGE_STATES = /^(XX|22|58P01)/;
+/** An error at login has no SQLSTATE. */
+const DAMAGE_TEXTS = /\b(base|global|pg_tblspc|pg_xact|pg_multixact)\/\w|^database ".*" does not exist|^index ".*" (contains|is not)/;
+
+/** psql takes a name with an equals sign for settings, such as another host. */
+export function psqlArgs(database: string, user: string): readonly string[] {
+  return ["-XAtwq", "--set=VERBOSITY=verbose", "-U", user, "-d", `dbname='${database.replace(/['\\]/g, "\\$&")}'`];
+}
+
+export interface DatabaseFacts {
+  readonly things: readonly Thing[];
+  /** For the questions `whole` and `enough`. */
+  readonly findings: readonly BackupFinding[];
+  /** Null when a database could not be opened. */
+  readonly amounts: readonly Amount[] | null;
+  /** Also those without a table. */
+  readonly databases: readonly string[];
+}
+
+interface DatabaseRead {
+  readonly name: string;
+  /** Rows by table; null when the database could not be opened. */
+  readonly rows: ReadonlyMap<string, number> | null;
+  readonly problems: readonly BackupFinding[];
+  readonly checksums: boolean;
+}
+
+/** Reads every table of every database, then runs the user's query. A failing `psql` becomes a finding, so check your signal afterwards. */
+export async function inspectDatabases(psql: Psql, check: DatabaseCheck): Promise<DatabaseFacts> {
+  let listed: z.output<typeof listShape>;
+  try {
+    listed = listShape.parse(parseJson(await psql("template1", LIST_DATABASES).catch(() => psql("postgres", LIST_DATABASES))));
+  } catch (error) {
+    const problem = unreadable("postgres", failureOf(error));
+    return { things: missingThings("Database", [problem]), findings: [problem], amounts: null, databases: [] };
+  }
+  const reads: DatabaseRead[] = [];
+  for (const [name, isOpen] of listed) if (isOpen) reads.push(await readDatabase(psql, name));
+  const amounts = reads.flatMap(({ name: database, rows }) =>
+    [...(rows ?? [])].map(([name, count]): Amount => ({ part: databasePart(database), name, unit: "rows", count, live: null })),
+  );
+  const closed = listed
+    .filter(([, isOpen]) => !isOpen)
+    .map(([name]) => finding("whole", "warning", say`database "${name}" allows no connections and was not read`));
+  const problems = reads.flatMap((read) => read.problems);
+  const [fullest] = reads.toSorted((a, b) => (b.rows?.size ?? 0) - (a.rows?.size ?? 0));
+  const empty = problems.length === 0 && amounts.length === 0 ? [finding("enough", "no", say`no database has a table`)] : [];
+  const asks = check.query !== "" && amounts.length > 0 && problems.length === 0;
+  const answers = asks ? [await runQuery(psql, check.database ?? fullest?.name ?? "postgres", check)] : [];
+  return {
+    things: [
+      ...reads.flatMap(databaseThings),
+      ...missingThings("Database", empty),
+      ...answers.map(({ answer, message, note }) => thing("Query", answer === "yes" ? "back" : "missing", message ?? note)),
+    ],
+    findings: [...(problems.length === 0 ? [allRead(reads, amounts)] : problems), ...closed, ...empty, ...answers],
+    amounts: reads.some(({ rows }) => rows === null) ? null : amounts,
+    databases: listed.map(([name]) => name),
+  };
+}
+
+export function databasePart(name: string): string {
+  return `Database ${name}`;
+}
+
+/** The findings that fail a backup, as the list of what came back shows them. */
+export function missingThings(what: string, findings: readonly BackupFinding[]): readonly Thing[] {
+  return findings.filter(({ answer }) => answer === "no").map(({ message, note }) => thing(what, "missing", message ?? note));
+}
+
+async function readDatabase(psql: Psql, name: string): Promise<DatabaseRead> {
+  try {
+    const { tables, problems, checksums } = tablesShape.parse(parseJson(await psql(name, READ_TABLES)));
+    const rows = new Map<string, number>();
+    for (const [table, count] of tables.toSorted(([a], [b]) => (a < b ? -1 : 1))) rows.set(table, (rows.get(table) ?? 0) + count);
+    for (const [, , , table] of problems) rows.delete(table);
+    const found = problems.map(([relation, sqlState, text]) => unreadable(`${name}.${relation}`, { sqlState, text }));
+    const damageFirst = found.toSorted((a, b) => Number(b.answer === "no") - Number(a.answer === "no"));
+    return { name, rows, problems: damageFirst.slice(0, MAX_PROBLEMS), checksums };
+  } catch (error) {
+    return { name, rows: null, problems: [unreadable(name, failureOf(error))], checksums: false };
+  }
+}
+
+/** Only the end of the text counts for an error of the connection: it begins with the command, which holds our SQL. */
+function failureOf(error: unknown): SqlError {
+  const output = errorText(error);
+  const text = messageText(output);
+  const { sqlState = "", text: reason = text.slice(-MAX_FAILURE_CHARS) } = parseSqlError(text) ?? {};
+  return { sqlState, text: [reason, /DETAIL: +(The database was initialized with .*)/.exec(text)?.[1] ?? ""].join(" ").trim() };
+}
+
+function unreadable(name: string, error: SqlError): BackupFinding {
+  const isOtherUser = /^role ".*" (does not exist|is not permitted)/.test(error.text) || error.sqlState === "42501";
+  const cure = isOtherUser ? say`name the backup's superuser in the parameter "user"` : cureForLack(error.text);
+  const isDamage = cure === null && (DAMAGE_STATES.test(error.sqlState) || DAMAGE_TEXTS.test(error.text));
+  // Reading calls no function on a value, so its internal errors hold none.
+  const why = /^(XX000)?$/.test(error.sqlState) ? error.text : describeSqlError(error);
+  return isDamage
+    ? finding("whole", "no", say`"${name}" is damaged: ${why}`)
+    : finding("whole", "unknown", say`"${name}" could not be read: ${why}`, cure);
+}
+
+function allRead(reads: readonly DatabaseRead[], amounts: readonly Amount[]): BackupFinding {
+  const rows = amounts.reduce((sum, { count }) => sum + count, 0);
+  const read = say`every table was read to its end: ${counted(amounts.length, "table")}, ${counted(rows, "row")}`;
+  const hasChecksums = reads.every(({ checksums }) => checksums);
+  return finding("whole", "yes", hasChecksums ? read : say`${read}; data checksums are off, so damage inside a row can go unnoticed`);
+}
+
+function databaseThings({ name, rows, problems }: DatabaseRead): readonly Thing[] {
+  if (rows === null || rows.size === 0 || problems.length > 0) return missingThings(databasePart(name), problems);
+  const total = [...rows.values()].reduce((sum, count) => sum + count, 0);
+  return [thing(databasePart(name), "back", say`${counted(rows.size, "table")}, ${counted(total, "row")}`)];
+}
+
+async function runQuery(psql: Psql, database: string, { query, prints }: DatabaseCheck): Promise<BackupFinding> {
+  try {
+    const answer = await psql(database, query);
+    const seen = say`"${query}" answered "${answer.slice(0, MAX_ANSWER_CHARS)}"`;
+    return prints === "" || answer === prints
+      ? finding("enough", "yes", seen)
+      : finding("enough", "no", say`${seen}, ${`"${prints}"`} expected`);
+  } catch (error) {
+    const failure = parseSqlError(messageText(errorText(error)));
+    if (failure === null) return finding("enough", "unknown", say`"${query}" got no answer`);
+    const cure = cureForLack(failure.text);
+    const why = failure.sqlState === "" ? failure.text : describeSqlError(failure);
+    return finding("enough", cure === null ? "no" : "unknown", say`"${query}" failed: ${why}`, cure);
+  }
+}

@@ -1,0 +1,54 @@
+// How a playbook names the front door of a database.
+import { z } from "zod";
+import { say } from "../../text/say.ts";
+import type { Permission } from "../kube/permission.ts";
+
+export type Engine = "postgres" | "mysql";
+
+const inNamespace = (what: string): z.ZodString =>
+  z.string().regex(/^[a-z0-9-]+\/[a-z0-9.-]+$/, { error: `write it as NAMESPACE/NAME of the ${what}` });
+export const serviceName = inNamespace("Service").meta({ examples: ["shop/db-rw"] });
+
+export const databaseFields = {
+  host: z.string().min(1).optional().describe("Name or address that applications write to. Without it and service: localhost."),
+  service: serviceName.optional().describe("Instead of host: NAMESPACE/NAME of a Service, whose ready pods are reached through the API."),
+  port: z.int().min(1).max(65_535).optional().describe("Without it: 5432 for PostgreSQL, 3306 for MySQL."),
+  database: z.string().min(1).describe("Name of the database."),
+  user: z.string().min(1).optional().describe("Without it: the Secret's key username or user."),
+  passwordVariable: z
+    .string()
+    .regex(/^[A-Za-z_]\w*$/, { error: "name an environment variable, such as PGPASSWORD; the password itself has no place in a playbook" })
+    .optional()
+    .meta({ examples: ["PGPASSWORD"] })
+    .describe("Environment variable that has the password."),
+  secret: inNamespace("Secret")
+    .optional()
+    .meta({ examples: ["shop/db-app"] })
+    .describe("Instead of passwordVariable: NAMESPACE/NAME of a Secret."),
+  passwordKey: z.string().min(1).default("password").describe("The password's key in that Secret."),
+  tls: z
+    .enum(["disable", "prefer", "require", "verify-full"])
+    .optional()
+    .describe("As libpq's sslmode: only verify-full checks the certificate. Without it: verify-full with caFile, else prefer."),
+  caFile: z.string().min(1).optional().describe("The authority of the server's certificate, from the playbook's folder."),
+};
+export type Database = z.output<z.ZodObject<typeof databaseFields>>;
+
+export function databasePermissions({ service, secret }: Pick<Database, "service" | "secret">): readonly Permission[] {
+  const [namespace, name] = service?.split("/") ?? [];
+  const [secretNamespace, secretName] = secret?.split("/") ?? [];
+  const purpose = say`reach a database through the API`;
+  const reach: readonly Permission[] = [
+    { verbs: ["get"], on: "services", namespace, name, purpose },
+    { verbs: ["list"], on: "endpointslices", namespace, purpose },
+    { verbs: ["get", "create"], on: "pods/portforward", namespace, purpose },
+  ];
+  const login: Permission = {
+    verbs: ["get"],
+    on: "secrets",
+    namespace: secretNamespace,
+    name: secretName,
+    purpose: say`log in to a database`,
+  };
+  return [...(service === undefined ? [] : reach), ...(secret === undefined ? [] : [login])];
+}

@@ -1,0 +1,10 @@
+import type { KubeObject, LabelSelector } from "../kube/objects.ts";
+
+export interface PersistentVolume extends KubeObject {
+  readonly spec?: {
+    readonly claimRef?: { readonly namespace?: string; readonly name?: string; readonly uid?: string };
+    readonly persistentVolumeReclaimPolicy?: "Retain" | "Delete" | "Recycle";
+    /** Nodes that can attach it: those that fit one of the terms. Absent: all. */
+    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly LabelSelector[] } };
+  };
+}

@@ -1,0 +1,63 @@
+// What the PostgreSQL servers in some pods say of themselves, asked with their own psql.
+
+import { z } from "zod";
+import type { Text } from "../../text/say.ts";
+import { errorText } from "../errors.ts";
+import type { KubeClient } from "../kube/client.ts";
+import type { Pod } from "../kube/objects.ts";
+import { outputIn } from "../kube/pod-output.ts";
+import { isProbingPod } from "../records/customers.ts";
+
+export const databasePods = {
+  namespace: z.string().min(1).describe("The database's namespace."),
+  selector: z.string().min(1).describe("Label selector that picks the primary and its replicas, and no other pod."),
+  container: z
+    .string()
+    .min(1)
+    .optional()
+    .describe("Where `psql -U postgres` works without a password. Without it: the pod's default container."),
+};
+export type DatabasePods = z.output<z.ZodObject<typeof databasePods>>;
+
+const ASK_MS = 5000;
+const QUESTION =
+  "SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'primary' WHEN EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming') THEN 'replica' ELSE 'apart' END," +
+  " CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END - '0/0'";
+
+/** apart: a standby that follows nobody. `position` is in bytes of WAL. */
+export type Server = { readonly name: string } & (
+  | { readonly role: "primary" | "replica" | "apart"; readonly position: number }
+  | { readonly role: "silent"; readonly why: Text }
+);
+
+export async function podsOf(kube: KubeClient, { namespace, selector }: DatabasePods, signal: AbortSignal): Promise<readonly Pod[]> {
+  return (await kube.list<Pod>("pods", { namespace, labelSelector: selector }, signal)).items.filter((pod) => !isProbingPod(pod));
+}
+
+export function askServers(
+  kube: KubeClient,
+  pods: readonly Pod[],
+  container: string | undefined,
+  signal: AbortSignal,
+): Promise<readonly Server[]> {
+  const argv = ["psql", "-XAtw", "-U", "postgres", "-d", "postgres", "-c", QUESTION];
+  return Promise.all(
+    pods.map(async (pod): Promise<Server> => {
+      const { name } = pod.metadata;
+      try {
+        const said = await outputIn(kube, pod, { argv, container, withinMs: ASK_MS }, signal);
+        const [role, position] = said.split("|");
+        return role === "primary" || role === "replica" || role === "apart"
+          ? { name, role, position: Number(position) }
+          : { name, role: "silent", why: said };
+      } catch (error) {
+        signal.throwIfAborted();
+        return { name, role: "silent", why: errorText(error) };
+      }
+    }),
+  );
+}
+
+export function primariesOf(servers: readonly Server[]): readonly string[] {
+  return servers.filter(({ role }) => role === "primary").map(({ name }) => name);
+}

@@ -1,0 +1,52 @@
+// How a backup in a PersistentVolumeClaim is read: pvc://NAMESPACE/CLAIM/PATH.
+import { z } from "zod";
+import { say } from "../../text/say.ts";
+import type { Permission } from "../kube/permission.ts";
+
+/** Kubernetes' own rules for names. */
+const ADDRESS = /^pvc:\/\/([a-z0-9][a-z0-9-]{0,62})\/([a-z0-9][a-z0-9.-]{0,252})(?:\/(.*))?$/s;
+
+export interface VolumePlace {
+  readonly namespace: string;
+  readonly claim: string;
+  /** Below the volume's root; empty: the root itself. */
+  readonly path: string;
+}
+
+/** Null: it is no address of a claim. */
+export function volumePlace(from: string): VolumePlace | null {
+  const [, namespace, claim, path = ""] = ADDRESS.exec(from) ?? [];
+  return namespace === undefined || claim === undefined ? null : { namespace, claim, path };
+}
+
+export const volumeAccess = z.strictObject({
+  context: z
+    .string()
+    .min(1)
+    .optional()
+    .describe("The context of your kubeconfig whose cluster has the claim. Without it: the current one."),
+  image: z
+    .string()
+    .regex(/^[^\s"']+$/, { error: "an image is written registry/name:tag, without spaces" })
+    .optional()
+    .meta({ examples: ["registry.example.org/mirror/busybox:1.37"] })
+    .describe("Image of the pod that reads it, with `sh` and the tools of busybox. Without it: one that the nodes have, else busybox."),
+  asRoot: z
+    .boolean()
+    .default(false)
+    .describe("Read as root, for snapshots that only root may read. The namespace must allow such pods (Pod Security `baseline`)."),
+});
+export type VolumeAccess = z.output<typeof volumeAccess>;
+
+/** What reading a claim asks of the API of its cluster. */
+export function volumePermissions({ namespace, claim }: VolumePlace): readonly Permission[] {
+  const purpose = say`read a backup in a volume claim`;
+  return [
+    { verbs: ["get"], on: "persistentvolumeclaims", namespace, name: claim, purpose },
+    { verbs: ["list", "get", "create", "delete"], on: "pods", namespace, purpose },
+    // A stream is asked for with GET, and newer API servers want to see the right to create it as well.
+    { verbs: ["get", "create"], on: "pods/exec", namespace, purpose },
+    { verbs: ["list"], on: "nodes", purpose: say`see which images the nodes have`, optional: true },
+    { verbs: ["list"], on: "events", namespace, purpose: say`say why a pod does not start`, optional: true },
+  ];
+}

@@ -1,0 +1,60 @@
+// Which pods of a node a drain evicts, leaves alone, or may not touch: the rules of kubectl drain, in its order (kubectl/pkg/drain/filters.go).
+
+import { type Message, say } from "../../text/say.ts";
+import { isProbingPod } from "../records/customers.ts";
+import { RUN_LABEL } from "./client.ts";
+import { isNodePod } from "./node-pods.ts";
+import { isMirrorPod, type OwnerReference, type Pod } from "./objects.ts";
+
+/** What the person who drains consents to. */
+export interface DrainConsent {
+  readonly ignoreDaemonSets: boolean;
+  readonly deleteEmptyDirData: boolean;
+  readonly force: boolean;
+}
+
+export interface DrainFilterOptions extends DrainConsent {
+  /** Whether a pod's DaemonSet still exists; without it every one does. An orphan goes only with `force`. */
+  readonly daemonSetExists?: (namespace: string, name: string) => boolean;
+}
+
+/** `consent`: the parameter that would allow it. */
+export type DrainVerdict =
+  | { readonly action: "evict" }
+  | { readonly action: "skip"; readonly why: Message }
+  | { readonly action: "refuse"; readonly why: Message; readonly consent: keyof DrainConsent };
+
+const EVICT: DrainVerdict = { action: "evict" };
+
+/**
+ * What becomes of one pod. A pod that is terminating already is treated as any other, as kubectl does by default: the drain is not over
+ * while it is there. What Firedrill itself made (a probe's canary) needs nobody's consent.
+ */
+export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict {
+  if (isNodePod(pod.metadata.name)) return { action: "skip", why: say`is how Firedrill reaches the node` };
+  // A budget that selects its labels could refuse the eviction for good.
+  if (isProbingPod(pod)) return { action: "skip", why: say`is Firedrill's probing pod` };
+  const owner = controllerOf(pod);
+  const finished = pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed";
+  if (owner?.kind === "DaemonSet" && !finished) {
+    const exists = options.daemonSetExists?.(pod.metadata.namespace ?? "", owner.name) ?? true;
+    if (exists && options.ignoreDaemonSets) return { action: "skip", why: say`belongs to DaemonSet ${owner.name}` };
+    if (exists) return { action: "refuse", why: say`belongs to DaemonSet ${owner.name}`, consent: "ignoreDaemonSets" };
+    if (!options.force) return { action: "refuse", why: say`belongs to DaemonSet ${owner.name}, which is gone`, consent: "force" };
+  }
+  if (isMirrorPod(pod)) return { action: "skip", why: say`is a static pod of the node` };
+  if (finished || pod.metadata.labels?.[RUN_LABEL] !== undefined) return EVICT;
+  const scratch = pod.spec?.volumes?.find((volume) => volume.emptyDir !== undefined);
+  if (scratch !== undefined && !options.deleteEmptyDirData) {
+    return { action: "refuse", why: say`keeps data in the emptyDir volume "${scratch.name}"`, consent: "deleteEmptyDirData" };
+  }
+  if (owner === undefined && !options.force) {
+    return { action: "refuse", why: say`has no controller that would recreate it`, consent: "force" };
+  }
+  return EVICT;
+}
+
+/** The owner that manages an object; undefined when nobody does. */
+export function controllerOf(pod: Pod): OwnerReference | undefined {
+  return pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
+}

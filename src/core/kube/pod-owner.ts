@@ -1,0 +1,10 @@
+import { objectName, type Pod } from "./objects.ts";
+
+/** "demo/web": the Deployment where a ReplicaSet has one; a pod without a controller stands for itself. */
+export function ownerOf(pod: Pod): string {
+  const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true);
+  if (owner === undefined) return objectName(pod);
+  const hash = pod.metadata.labels?.["pod-template-hash"];
+  const name = hash !== undefined && owner.name.endsWith(`-${hash}`) ? owner.name.slice(0, -hash.length - 1) : owner.name;
+  return `${pod.metadata.namespace ?? ""}/${name}`;
+}

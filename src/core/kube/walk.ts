@@ -1,0 +1,66 @@
+// Every object of a cluster that can be deleted, a page at a time. A kind that can't be read is an error, since a guard relies on the whole.
+import { z } from "zod";
+import { say } from "../../text/say.ts";
+import { mapAtOnce } from "../../util/at-once.ts";
+import { parseJson } from "../../util/json.ts";
+import { errorOf } from "../errors.ts";
+import type { KubeClient } from "./client.ts";
+import type { KubeObject } from "./objects.ts";
+
+const CALL_MS = 60_000;
+const PAGE = 500;
+const MAX_CALLS_AT_ONCE = 4;
+
+const groupsShape = z.object({
+  groups: z.array(z.object({ name: z.string(), versions: z.array(z.object({ groupVersion: z.string() })) })),
+});
+const resourcesShape = z.object({
+  resources: z.array(z.object({ name: z.string(), kind: z.string(), verbs: z.array(z.string()).nullish() })).nullish(),
+});
+const pageShape = z.object({
+  items: z.array(z.custom<KubeObject>()).nullish(),
+  metadata: z.object({ continue: z.string().optional() }).optional(),
+});
+
+export interface ObjectType {
+  /** "" is the core group. */
+  readonly group: string;
+  readonly kind: string;
+}
+
+export async function walkObjects(
+  kube: Pick<KubeClient, "raw">,
+  visit: (type: ObjectType, object: KubeObject) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const read = async <T>(path: string, shape: z.ZodType<T>): Promise<T> => {
+    const { status, body } = await kube.raw(path, { deadlineMs: CALL_MS }, signal);
+    const answer = status === 200 ? shape.safeParse(parseJson(body)).data : undefined;
+    if (answer !== undefined) return answer;
+    throw errorOf(
+      status === 403 ? "KUBE_FORBIDDEN" : "KUBE_CALL_FAILED",
+      say`what the deletion reaches can't be listed: "${path.replace(/\?.*/, "")}" answered with status ${status}`,
+      status === 403 ? say`apply the roles that this prints: firedrill rbac` : say`repair that API first: kubectl get apiservices`,
+    );
+  };
+  const { groups } = await read("/apis", groupsShape);
+  const versions = [
+    { group: "", path: "/api/v1" },
+    ...groups.flatMap(({ name, versions: all }) => all.map(({ groupVersion }) => ({ group: name, path: `/apis/${groupVersion}` }))),
+  ];
+  const served = await mapAtOnce(versions, MAX_CALLS_AT_ONCE, async ({ group, path }) =>
+    ((await read(path, resourcesShape)).resources ?? [])
+      .filter(({ name, verbs }) => name !== "events" && !name.includes("/") && verbs?.includes("list") && verbs.includes("delete"))
+      .map(({ name, kind }) => [`${name}.${group}`, { group, kind, path: `${path}/${name}` }] as const),
+  );
+  // A group names its preferred version first.
+  const collections = [...new Map(served.flat().toReversed()).values()];
+  await mapAtOnce(collections, MAX_CALLS_AT_ONCE, async ({ path, ...type }) => {
+    let from = "";
+    do {
+      const { items, metadata } = await read(`${path}?limit=${PAGE}&continue=${encodeURIComponent(from)}`, pageShape);
+      for (const object of items ?? []) visit(type, object);
+      from = metadata?.continue ?? "";
+    } while (from !== "");
+  });
+}

@@ -1,0 +1,109 @@
+// One API server's watch cache against what is stored. Pure, but for asking.
+//
+// A list without a resourceVersion is not enough to compare with: since 1.31 an API server answers it from that same cache, once the cache
+// is at etcd's revision (ConsistentListFromCache); after a restore to an older revision a stale cache is "there" at once. Seen with 1.34.4:
+// the list through quorum showed 40 of 40 objects that etcd no longer had. A GET of one object goes to etcd in every version.
+
+import type { EtcdReader } from "../target/target.ts";
+import type { KubeClient } from "./client.ts";
+import { type KubeObject, type KubeResource, objectName } from "./objects.ts";
+
+/** What is stored, by object name. `whole`: what is not in the map is not stored; else it is not known. Null: known to be absent. */
+export interface Stored {
+  readonly whole: boolean;
+  readonly objects: ReadonlyMap<string, { readonly uid: string | null; readonly version: string } | null>;
+}
+
+/** "phantom": in the cache, not stored. "missing": stored, not in the cache. "outdated": another version than is stored. */
+export interface Difference {
+  readonly kind: "phantom" | "missing" | "outdated";
+  readonly what: string;
+  /** Same in the next look unless the cache moved. */
+  readonly key: string;
+}
+
+/** Newest objects that are looked up one by one. After a restore to an older revision whatever is newer than it is the newest of a cache. */
+const NEWEST = 100;
+const GETS_AT_ONCE = 8;
+/** Keys beyond which a whole prefix is not read from etcd. */
+const MOST_KEYS = 5000;
+const PREFIX = "/registry/";
+/** Where a resource's objects are in etcd, when not under its own name (pkg/registry, storage_core.go). */
+const ETCD_NAMES: Readonly<Partial<Record<KubeResource, string>>> = { nodes: "minions", services: "services/specs" };
+
+/** How a cache differs from what is stored. */
+export function compareCache(resource: KubeResource, cached: readonly KubeObject[], stored: Stored): readonly Difference[] {
+  const names = new Set<string>();
+  const differences: Difference[] = [];
+  for (const object of cached) {
+    const name = objectName(object);
+    const { uid = "", resourceVersion = "" } = object.metadata;
+    names.add(name);
+    const truth = stored.objects.get(name);
+    if (truth === undefined && !stored.whole) continue;
+    const other = truth === undefined || truth === null || (truth.uid !== null && truth.uid !== uid);
+    if (!other && truth.version === resourceVersion) continue;
+    const kind = other ? "phantom" : "outdated";
+    differences.push({ kind, what: `${resource} ${name}`, key: `${kind} ${resource} ${name} ${uid} ${resourceVersion}` });
+  }
+  if (!stored.whole) return differences;
+  for (const [name, truth] of stored.objects)
+    if (truth !== null && !names.has(name))
+      differences.push({ kind: "missing", what: `${resource} ${name}`, key: `missing ${resource} ${name}` });
+  return differences;
+}
+
+/** What etcd itself holds; null when its keys are not where the API server's default puts them, or too many. */
+export async function storedInEtcd(etcd: EtcdReader, resource: KubeResource, signal: AbortSignal): Promise<Stored | null> {
+  const prefix = `${PREFIX}${ETCD_NAMES[resource] ?? resource}/`;
+  if ((await etcd.count(`${PREFIX}namespaces/`, signal)) === 0 || (await etcd.count(prefix, signal)) > MOST_KEYS) return null;
+  const { kvs } = await etcd.range(prefix, signal);
+  // An object's resourceVersion is its key's revision.
+  const entries = kvs.map(({ key, modRevision }) => [key.slice(prefix.length), { uid: null, version: String(modRevision) }] as const);
+  return { whole: true, objects: new Map(entries) };
+}
+
+/** What the API says is stored: the list through quorum, and one by one the newest objects of the caches. */
+export async function storedByApi(
+  kube: KubeClient,
+  resource: KubeResource,
+  caches: readonly (readonly KubeObject[])[],
+  signal: AbortSignal,
+): Promise<readonly Stored[]> {
+  const listed = await kube.list(resource, {}, signal);
+  const newest = new Map<string, KubeObject>();
+  for (const cache of caches) for (const object of newestOf(cache)) newest.set(objectName(object), object);
+  const queue = [...newest];
+  const single = new Map<string, { readonly uid: string; readonly version: string } | null>();
+  const next = async (): Promise<void> => {
+    for (let taken = queue.shift(); taken !== undefined; taken = queue.shift()) {
+      const [name, { metadata }] = taken;
+      const found = await kube.get(
+        resource,
+        metadata.name,
+        metadata.namespace === undefined ? {} : { namespace: metadata.namespace },
+        signal,
+      );
+      single.set(name, found === null ? null : asStored(found));
+    }
+  };
+  await Promise.all(Array.from({ length: GETS_AT_ONCE }, next));
+  return [
+    { whole: true, objects: new Map(listed.items.map((object) => [objectName(object), asStored(object)])) },
+    { whole: false, objects: single },
+  ];
+}
+
+function newestOf(cache: readonly KubeObject[]): readonly KubeObject[] {
+  return cache.toSorted((a, b) => versionNumber(b.metadata.resourceVersion) - versionNumber(a.metadata.resourceVersion)).slice(0, NEWEST);
+}
+
+function asStored(object: KubeObject): { readonly uid: string; readonly version: string } {
+  return { uid: object.metadata.uid ?? "", version: object.metadata.resourceVersion ?? "" };
+}
+
+/** A resourceVersion as a number, 0 for none: with etcd behind it, it is a revision. */
+export function versionNumber(version: string | undefined): number {
+  const number = Number(version);
+  return Number.isSafeInteger(number) ? number : 0;
+}

@@ -1,0 +1,138 @@
+import { expect, test } from "vitest";
+import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
+import type { EtcdReader } from "../target/target.ts";
+import type { KubeClient } from "./client.ts";
+import type { KubeObject } from "./objects.ts";
+import { checkWatchCaches, type WatchFreshOptions } from "./watch-fresh.ts";
+
+const { signal } = new AbortController();
+const options: WatchFreshOptions = { resources: ["configmaps", "nodes"], canary: true, runId: "ab12" };
+
+function cluster(): FakeKube {
+  const kube = fakeKube();
+  for (const name of ["a", "b"]) kube.put("configmaps", { metadata: { name, namespace: "demo" } });
+  kube.put("nodes", { metadata: { name: "node-1" } });
+  return kube;
+}
+
+const ghost = (n: number): KubeObject => ({
+  metadata: { name: `ghost-${n}`, namespace: "demo", uid: `ghost-${n}`, resourceVersion: String(9000 + n) },
+});
+
+/** An API server of 1.31 or later: the list through quorum comes from the stale cache as well; only a GET reaches etcd. */
+function answersListsFromCache(kube: FakeKube): KubeClient {
+  return {
+    ...kube,
+    list: (resource, query, given) => kube.list(resource, { ...query, server: query.server ?? "apiserver-1", cached: true }, given),
+  };
+}
+
+test("fresh caches hold, and the canary is taken away", async () => {
+  const kube = cluster();
+  const finding = await checkWatchCaches(kube, options, signal);
+  expect(finding).toMatchObject({ ok: true });
+  expect(finding.observed).toContain("the caches of apiserver-1, apiserver-2, apiserver-3 hold the configmaps, nodes (3 objects)");
+  expect(kube.all("configmaps").map(({ metadata }) => metadata.name)).toEqual(["a", "b"]);
+  expect(kube.all("namespaces")).toMatchObject([{ metadata: { name: "firedrill-ab12", labels: { "firedrill.dev/run": "ab12" } } }]);
+});
+
+test("phantoms, missing and outdated objects are counted and named by server", async () => {
+  const kube = cluster();
+  const [a] = kube.all<KubeObject>("configmaps");
+  kube.stale.set("apiserver-2/configmaps", [{ ...(a as KubeObject) }, ghost(1), ghost(2), ghost(3), ghost(4)]);
+  kube.put("configmaps", { metadata: { name: "a", namespace: "demo" } });
+  const finding = await checkWatchCaches(kube, { ...options, canary: false }, signal);
+  expect(finding).toMatchObject({
+    ok: false,
+    observed: [
+      "apiserver-2: 4 objects are in the cache but not stored: configmaps demo/ghost-1, configmaps demo/ghost-2, configmaps demo/ghost-3 and 1 more",
+      "1 object is stored but not in the cache: configmaps demo/b",
+      "1 object is in the cache in an outdated version: configmaps demo/a",
+    ].join(", "),
+  });
+});
+
+test("a list through quorum that comes from the same stale cache hides nothing: newest objects are looked up in etcd", async () => {
+  const kube = cluster();
+  const real = [...kube.all<KubeObject>("configmaps")];
+  for (const server of kube.servers) kube.stale.set(`${server}/configmaps`, [...real, ghost(1)]);
+  const finding = await checkWatchCaches(answersListsFromCache(kube), { ...options, canary: false }, signal);
+  expect(finding).toMatchObject({
+    ok: false,
+    observed: "apiserver-1, apiserver-2, apiserver-3: 1 object is in the cache but not stored: configmaps demo/ghost-1",
+  });
+});
+
+test("etcd's own keys are the truth where they can be read", async () => {
+  const kube = cluster();
+  const kvs = kube.all<KubeObject>("configmaps").map(({ metadata }) => ({
+    key: `/registry/configmaps/demo/${metadata.name}`,
+    value: "",
+    modRevision: Number(metadata.resourceVersion),
+  }));
+  const held = [...kvs, { key: "/registry/configmaps/demo/restored", value: "", modRevision: 3 }];
+  const etcd = {
+    count: async (prefix: string) => (prefix === "/registry/namespaces/" ? 1 : 2),
+    range: async (prefix: string) => ({
+      revision: 200,
+      kvs: prefix === "/registry/configmaps/" ? held : [{ key: "/registry/minions/node-1", value: "", modRevision: 103 }],
+    }),
+  } as unknown as EtcdReader;
+  const finding = await checkWatchCaches(kube, { ...options, canary: false, etcd }, signal);
+  expect(finding.observed).toBe("apiserver-1, apiserver-2, apiserver-3: 1 object is stored but not in the cache: configmaps demo/restored");
+  expect(kube.calls.filter((call) => call.startsWith("get"))).toEqual([]);
+});
+
+test("a cache that is ahead of etcd is from before a restore", async () => {
+  const kube = cluster();
+  const ahead: KubeClient = {
+    ...kube,
+    list: async (resource, query, given) =>
+      ({
+        ...(await kube.list(resource, query, given)),
+        ...(query.server === "apiserver-3" ? { resourceVersion: "5000" } : {}),
+      }) as never,
+  };
+  const finding = await checkWatchCaches(ahead, options, signal);
+  expect(finding.ok).toBe(false);
+  expect(finding.observed).toMatch(/^apiserver-3: its cache is at version 5000, which is after \d+ that etcd has only now reached$/);
+});
+
+test("a difference that is gone at the next look is none", async () => {
+  const kube = cluster();
+  kube.stale.set("apiserver-1/configmaps", []);
+  const finding = checkWatchCaches(kube, { ...options, canary: false }, signal);
+  await new Promise((resolve) => setTimeout(resolve, 100));
+  kube.stale.clear();
+  expect(await finding).toMatchObject({ ok: true });
+});
+
+test("a cache that is a little behind, with something else in every look, is a fresh one", async () => {
+  const kube = cluster();
+  let lists = 0;
+  const busy: KubeClient = {
+    ...kube,
+    list: async (resource, query, given) => {
+      lists += 1;
+      const real = await kube.list<KubeObject>(resource, query, given);
+      return (query.cached === true ? { ...real, items: [...real.items, ghost(lists)] } : real) as never;
+    },
+  };
+  expect(await checkWatchCaches(busy, { ...options, canary: false }, signal)).toMatchObject({ ok: true });
+});
+
+test("a server whose watches are deaf is named, after the canary was written three times", { timeout: 30_000 }, async () => {
+  const kube = cluster();
+  kube.deaf.add("apiserver-2");
+  const finding = await checkWatchCaches(kube, options, signal);
+  expect(finding).toMatchObject({ ok: false, observed: "apiserver-2: a watch does not deliver a ConfigMap written 4.5 s ago" });
+  expect(kube.calls.filter((call) => call.startsWith("patch configmaps"))).toHaveLength(2);
+});
+
+test("a server that does not answer is a finding, and so is an API that takes no write", { timeout: 30_000 }, async () => {
+  const kube = cluster();
+  kube.down.add("apiserver-1");
+  const finding = await checkWatchCaches(kube, { ...options, canary: false }, signal);
+  expect(finding.ok).toBe(false);
+  expect(finding.observed).toContain("apiserver-1: does not give its configmaps: apiserver-1 does not answer");
+});

@@ -1,0 +1,224 @@
+// Whether every API server's watch cache is what etcd holds, and delivers what is written now. Controllers, schedulers and kubelets live on
+// these caches: after a restore to an older revision they can be wrong for ever while /readyz says ok.
+
+import { joinTexts, some } from "../../text/lists.ts";
+import { counted, type Message, messageText, say, type Text } from "../../text/say.ts";
+import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { holdsWithin } from "../../util/holds-within.ts";
+import { randomHex } from "../../util/random.ts";
+import { together } from "../../util/together.ts";
+import { errorText, FiredrillError } from "../errors.ts";
+import { type FromMessage, recorded } from "../records/recorded.ts";
+import type { EtcdReader } from "../target/target.ts";
+import { canaryMeta } from "./canaries.ts";
+import type { KubeClient } from "./client.ts";
+import { type KubeObject, type KubeResource, objectName } from "./objects.ts";
+import { ensureNamespace } from "./run-namespace.ts";
+import { compareCache, type Difference, storedByApi, storedInEtcd, versionNumber } from "./watch-cache.ts";
+
+/** Caches and store are read one after the other, so a difference counts only when it is the same in so many looks. */
+const LOOKS = 3;
+const LOOK_EVERY_MS = 300;
+/** A cache that moves is a few milliseconds behind; the canary is written so often before a watch counts as deaf. */
+const CANARY_WRITES = 3;
+const CANARY_WAIT_MS = 1500;
+const WATCH_OPEN_MS = 3000;
+const REMOVE_BUDGET_MS = 3000;
+
+export interface WatchFreshOptions {
+  readonly resources: readonly KubeResource[];
+  /** Also write a ConfigMap and wait until a new watch on every server sees it. */
+  readonly canary: boolean;
+  /** Whose canary it is. */
+  readonly runId: string;
+  /** Where etcd can be read, its keys are what the caches are compared with; else the API's own answers. */
+  readonly etcd?: EtcdReader | null;
+}
+
+interface Problem {
+  /** Null: the API as such. */
+  readonly server: string | null;
+  readonly text: Message;
+  /** It could not be asked, which says nothing about its cache. */
+  readonly unanswered?: true;
+}
+
+/** Looks at all API servers; what is wrong is a finding, and so is an API server that cannot be asked. */
+export async function checkWatchCaches(
+  kube: KubeClient,
+  options: WatchFreshOptions,
+  signal: AbortSignal,
+): Promise<{ readonly ok: boolean; readonly observed: string; readonly unanswered?: true } & FromMessage> {
+  if (kube.servers.length === 0) return { ok: false, ...recorded("observed", say`no API server is known by name, so none can be asked`) };
+  const compared = await compareAll(kube, options, signal);
+  const canary = options.canary ? await deliver(kube, options, compared.versions, signal) : { problems: [], tookMs: 0 };
+  const problems = [...compared.problems, ...canary.problems];
+  const isUnanswered = problems.every(({ unanswered }) => unanswered === true);
+  if (problems.length > 0)
+    return { ok: false, ...(isUnanswered ? { unanswered: true } : {}), ...recorded("observed", problemsText(problems)) };
+  const [servers, resources] = [kube.servers.join(", "), options.resources.join(", ")];
+  const seen: Message = say`the caches of ${servers} hold the ${resources} (${compared.objects} objects) that are stored`;
+  return {
+    ok: true,
+    ...recorded(
+      "observed",
+      options.canary ? say`${seen}, and a ConfigMap written now reached a watch on each within ${formatDuration(canary.tookMs)}` : seen,
+    ),
+  };
+}
+
+/** Who has the same problems is named once. */
+function problemsText(problems: readonly Problem[]): Text {
+  const byServer = [...groupBy(problems, ({ server }) => server)].map(([server, of]) => ({
+    server: server ?? say`the API`,
+    items: joinTexts(of.map(({ text }) => text)),
+  }));
+  const alike = [...groupBy(byServer, ({ items }) => messageText(items)).values()].map(
+    (of) => say`${joinTexts(of.map(({ server }) => server))}: ${of[0]?.items ?? ""}`,
+  );
+  return joinTexts(alike, ";");
+}
+
+interface Compared {
+  readonly problems: readonly Problem[];
+  readonly objects: number;
+  /** Highest version of a list from each server's cache. */
+  readonly versions: ReadonlyMap<string, number>;
+}
+
+async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: AbortSignal): Promise<Compared> {
+  const versions = new Map<string, number>();
+  let last = new Map<string, ReadonlyMap<string, Difference>>();
+  let silent: readonly Problem[] = [];
+  let objects = 0;
+  for (let look = 1; look <= LOOKS; look += 1) {
+    if (look > 1) await sleep(LOOK_EVERY_MS, signal);
+    const now = new Map<string, Map<string, Difference>>();
+    const problems: Problem[] = [];
+    objects = 0;
+    for (const resource of options.resources) {
+      const caches = await Promise.all(
+        kube.servers.map(async (server) => ({
+          server,
+          list: await attempt(kube.list(resource, { server, cached: true }, signal), signal),
+        })),
+      );
+      const answered = caches.flatMap(({ server, list }) => (list.ok ? [{ server, ...list.value }] : []));
+      for (const { server, list } of caches)
+        if (!list.ok) problems.push({ server, unanswered: true, text: say`does not give its ${resource}: ${list.why}` });
+      for (const { server, resourceVersion } of answered)
+        versions.set(server, Math.max(versions.get(server) ?? 0, versionNumber(resourceVersion)));
+      const all = answered.map(({ items }) => items);
+      const inEtcd = options.etcd === undefined || options.etcd === null ? null : await storedInEtcd(options.etcd, resource, signal);
+      const stored = inEtcd === null ? await storedByApi(kube, resource, all, signal) : [inEtcd];
+      const names = new Set(all.flatMap((items: readonly KubeObject[]) => items.map((object) => objectName(object))));
+      objects += names.size;
+      for (const { server, items } of answered) {
+        const found = now.get(server) ?? new Map<string, Difference>();
+        for (const truth of stored) for (const each of compareCache(resource, items, truth)) found.set(each.key, each);
+        now.set(server, found);
+      }
+    }
+    silent = problems;
+    last = look === 1 ? now : new Map([...now].map(([server, found]) => [server, sameIn(found, last.get(server))]));
+    if ([...last.values()].every(({ size }) => size === 0)) break;
+  }
+  const differing = [...last].flatMap(([server, found]) => differencesText(server, [...found.values()]));
+  return { problems: [...silent, ...differing], objects, versions };
+}
+
+function sameIn(found: ReadonlyMap<string, Difference>, before: ReadonlyMap<string, Difference> | undefined): Map<string, Difference> {
+  return new Map([...found].filter(([key]) => before?.has(key) === true));
+}
+
+function differencesText(server: string, differences: readonly Difference[]): readonly Problem[] {
+  return (["phantom", "missing", "outdated"] as const).flatMap((kind) => {
+    const names = differences.filter((each) => each.kind === kind).map(({ what }) => what);
+    const listed = some(names.toSorted());
+    const text = {
+      phantom: say`${counted(names.length, "object is", "objects are")} in the cache but not stored: ${listed}`,
+      missing: say`${counted(names.length, "object is", "objects are")} stored but not in the cache: ${listed}`,
+      outdated: say`${counted(names.length, "object is", "objects are")} in the cache in an outdated version: ${listed}`,
+    }[kind];
+    return names.length === 0 ? [] : [{ server, text }];
+  });
+}
+
+/** Writes a canary and waits until a watch on every server delivers it. What a watch lists does not count: a list is no delivery. */
+async function deliver(
+  kube: KubeClient,
+  { runId }: WatchFreshOptions,
+  versions: ReadonlyMap<string, number>,
+  signal: AbortSignal,
+): Promise<{ readonly problems: readonly Problem[]; readonly tookMs: number }> {
+  const name = `watch-fresh-${randomHex(4)}`;
+  const opened = new Set<string>();
+  const delivered = new Map<string, number>();
+  const ready = await attempt(ensureNamespace(kube, runId, signal), signal);
+  if (!ready.ok)
+    return { problems: [{ server: null, unanswered: true, text: say`there is no namespace for a ConfigMap: ${ready.why}` }], tookMs: 0 };
+  const namespace = ready.value;
+  using _watches = together(
+    kube.servers.map((server) =>
+      kube.watch(
+        "configmaps",
+        { server, namespace, fieldSelector: `metadata.name=${name}` },
+        {
+          onSync: () => void opened.add(server),
+          onEvent: () => void (delivered.has(server) || delivered.set(server, monoMs())),
+        },
+      ),
+    ),
+  );
+  await holdsWithin(WATCH_OPEN_MS, () => opened.size === kube.servers.length, signal);
+  const startedMs = monoMs();
+  const created = await attempt(
+    kube.create<KubeObject>("configmaps", { metadata: canaryMeta(kube, name, runId) }, { namespace }, signal),
+    signal,
+  );
+  if (!created.ok)
+    return { problems: [{ server: null, unanswered: true, text: say`no ConfigMap can be written: ${created.why}` }], tookMs: 0 };
+  try {
+    for (let written = 1; written <= CANARY_WRITES; written += 1) {
+      if (await holdsWithin(CANARY_WAIT_MS, () => [...opened].every((server) => delivered.has(server)), signal)) break;
+      if (written < CANARY_WRITES) {
+        await attempt(kube.patch("configmaps", name, { data: { written: String(written + 1) } }, { namespace }, signal), signal);
+      }
+    }
+  } finally {
+    using budget = deadline(say`removing the canary`, REMOVE_BUDGET_MS);
+    // The whole namespace goes at the end of the run.
+    await kube.remove("configmaps", name, { namespace }, budget.signal).catch(() => false);
+  }
+  const storedAt = versionNumber(created.value.metadata.resourceVersion);
+  const problems = kube.servers.flatMap((server): readonly Problem[] => {
+    const version = versions.get(server) ?? 0;
+    const ahead: readonly Problem[] =
+      storedAt > 0 && version > storedAt
+        ? [{ server, text: say`its cache is at version ${version}, which is after ${storedAt} that etcd has only now reached` }]
+        : [];
+    if (!opened.has(server))
+      return [...ahead, { server, unanswered: true, text: say`no watch opened within ${formatDuration(WATCH_OPEN_MS)}` }];
+    if (delivered.has(server)) return ahead;
+    return [
+      ...ahead,
+      { server, text: say`a watch does not deliver a ConfigMap written ${formatDuration(CANARY_WRITES * CANARY_WAIT_MS)} ago` },
+    ];
+  });
+  return { problems, tookMs: Math.max(0, ...[...delivered.values()].map((atMs) => atMs - startedMs)) };
+}
+
+type Attempt<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly why: Text };
+
+/** The value, or why there is none. Only expected failures: an abort and our own faults are thrown. */
+async function attempt<T>(work: Promise<T>, signal: AbortSignal): Promise<Attempt<T>> {
+  try {
+    return { ok: true, value: await work };
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof FiredrillError)) throw error;
+    return { ok: false, why: errorText(error) };
+  }
+}

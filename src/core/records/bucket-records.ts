@@ -1,0 +1,101 @@
+// What a bucket holds beside the runs, so that a fleet can be judged without reading them. Fields of newer versions are kept.
+import { z } from "zod";
+import { figuresShape } from "../backup/figures.ts";
+import { ENVIRONMENTS } from "../target/environment.ts";
+import type { RunRecord } from "./record.ts";
+import { isRehearsal, lastingTarget, runSubject, runTarget } from "./subject.ts";
+
+export const RECORDS_FORMAT = 1;
+
+/** Becomes a folder's name. */
+const safeName = z.string().regex(/^[A-Za-z0-9][\w-]*$/);
+
+export const attemptShape = z.looseObject({
+  run: safeName,
+  /** Names the ledger that lists it. */
+  writer: safeName,
+  playbook: z.string(),
+  /** The backup, database or service that it drilled; empty where the playbook says it all. Absent where unknown, as in records of 0.3. */
+  subject: z.string().optional(),
+  /** "TYPE:NAME" of a target that outlasts the run. */
+  target: z.string().optional(),
+  cadence: z.string().nullable(),
+  /** Its start, by the bucket's clock. */
+  at: z.iso.datetime(),
+  /** Lines about it in its ledger, or in an exercise's journal. Of two copies, the one with more is the newer. */
+  lines: z.int(),
+  /** Null while it is open. */
+  outcome: z.string().nullable(),
+  exitCode: z.int().nullable(),
+  /** It passed or failed, and nothing cut it short. */
+  hasResult: z.boolean(),
+  hasFolder: z.boolean(),
+  text: z.string(),
+  restoredBackup: z.boolean().optional(),
+  /** It was meant to restore a backup that it had not taken itself. */
+  isRehearsal: z.boolean().optional(),
+  backup: figuresShape.optional(),
+  /** Until it is closed and undone: where `recover` has to go. */
+  openOn: z.object({ type: z.string(), name: z.string(), fingerprint: z.string() }).optional(),
+  approval: z.object({ nonce: safeName, usedBy: z.string() }).optional(),
+  /** The fleet's round that it belongs to. */
+  round: z.string().optional(),
+  /** Of an exercise: the digest of its plan. */
+  exercise: z.string().optional(),
+});
+export type Attempt = Readonly<z.infer<typeof attemptShape>>;
+
+export type SubjectFields = Pick<Attempt, "subject" | "target" | "isRehearsal">;
+
+export function subjectFields(record: Pick<RunRecord, "run" | "plan">): SubjectFields {
+  const target = runTarget(record.run.target);
+  return { subject: runSubject(record), ...(target !== "" && { target }), ...(isRehearsal(record) && { isRehearsal: true }) };
+}
+
+/** clusters/NAME.json. Oldest first. */
+export const clusterRecordShape = z.looseObject({ attempts: z.array(attemptShape) });
+
+/** fleets/NAME.json: what should happen, since silence leaves no record of its own. */
+export const fleetRecordShape = z.looseObject({
+  withinMs: z.number(),
+  backupWithinMs: z.number(),
+  roundMs: z.number(),
+  retired: z.array(z.string()),
+  clusters: z.array(
+    z.looseObject({
+      name: z.string(),
+      environment: z.enum(ENVIRONMENTS),
+      playbooks: z.array(z.string()),
+      hasBackup: z.boolean(),
+      /** When it was first listed. */
+      since: z.iso.datetime(),
+      /** Its Secret is gone. */
+      isMissing: z.boolean(),
+    }),
+  ),
+});
+export type FleetRecord = Readonly<z.infer<typeof fleetRecordShape>>;
+
+/** Under which name a target's attempts are filed. Disposable clusters come and go, so each type has one name. */
+export function filedUnder(target: string): string {
+  const [type = "", name = ""] = target.split(":");
+  // Rehearsals on this machine ran on a disposable local target up to 0.3, and their history goes on.
+  if (type === "standalone") return lastingTarget(target) === "" ? "local-targets" : name;
+  return type === "cluster" && name !== "" ? name : `${type || "local"}-targets`;
+}
+
+export function clusterPage(cluster: string): string {
+  return `cluster-${cluster}.html`;
+}
+
+/** Both lists as one; an attempt keeps its first time and round. */
+export function mergeAttempts(known: readonly Attempt[], added: readonly Attempt[]): readonly Attempt[] {
+  const merged = new Map(known.map((attempt) => [attempt.run, attempt]));
+  for (const attempt of added) {
+    const old = merged.get(attempt.run);
+    if (old === undefined) merged.set(attempt.run, attempt);
+    else if (attempt.lines > old.lines || (attempt.lines === old.lines && attempt.hasFolder))
+      merged.set(attempt.run, { ...old, openOn: undefined, ...attempt, at: old.at, round: old.round });
+  }
+  return [...merged.values()].toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at));
+}

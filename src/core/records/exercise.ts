@@ -1,0 +1,209 @@
+// An exercise: several drills under one plan, one approval and one report. Its journal names the runs; each run keeps its own.
+import { z } from "zod";
+import type { Text } from "../../text/say.ts";
+import type { Outcome } from "../outcome.ts";
+import type { Plan } from "../plan.ts";
+import type { Environment } from "../target/environment.ts";
+import type { UsedApproval } from "./approval.ts";
+
+const words = (description: string): z.ZodString => z.string().min(1).max(2000).meta({ description });
+const people = z.array(z.strictObject({ name: words("A person or a team."), role: words("What they do in the exercise.").optional() }));
+const testedAssumption = z.strictObject({
+  assumption: words("An assumption."),
+  testedBy: z.array(words("A playbook's metadata.name.")).min(1).meta({ description: "The drills whose results answer it in the report." }),
+});
+
+/** `spec.exercise` of a suite: what people state about it. Firedrill records this and checks none of it. */
+export const briefShape = z.strictObject({
+  scenario: words("What is assumed to have happened.").optional(),
+  risk: words("The risk that the scenario comes from, as your risk register names it.").optional(),
+  owner: words("Who follows up findings. Without it, each playbook's owner does.").optional(),
+  participants: people.default([]).meta({ description: "Who takes part." }),
+  absent: people.default([]).meta({ description: "Who stays out on purpose, to show that recovery doesn't depend on them." }),
+  providers: z.array(words("A provider.")).default([]).meta({ description: "Providers that the scenario concerns." }),
+  assumptions: z
+    .array(z.union([words("An assumption."), testedAssumption]))
+    .default([])
+    .meta({ description: "Assumptions that the exercise tests." }),
+  recoveryPlan: words("The recovery plan that is rehearsed, with its revision.").optional(),
+});
+export type ExerciseBrief = Readonly<z.infer<typeof briefShape>>;
+
+export function assumptionText(stated: ExerciseBrief["assumptions"][number]): string {
+  return typeof stated === "string" ? stated : stated.assumption;
+}
+
+/** What a drill gives up on purpose. */
+export type Danger = "data" | "quorum" | "api";
+
+export interface PlannedDrill {
+  readonly title: string;
+  readonly file: string;
+  /** Parameters that were set or found on the cluster. The run takes these, and looks nothing up again. */
+  readonly set: Readonly<Record<string, string>>;
+  readonly dangers: readonly Danger[];
+  /** With its undo. */
+  readonly longestMs: number;
+  /** Its objectives in words. Absent without any, and in plans up to 0.3.0. */
+  readonly limits?: readonly string[];
+  /** Its victims are those of the day of planning. The run picks again, by the same rule. */
+  readonly plan: Plan;
+}
+
+/** Unlike a single run's plan, all of this is covered by its digest. */
+export interface ExercisePlan {
+  readonly name: string;
+  readonly title: string;
+  /** The suites and playbooks on the planner's command line. */
+  readonly named: readonly string[];
+  readonly brief: ExerciseBrief | null;
+  readonly target: {
+    readonly type: string;
+    readonly name: string;
+    readonly environment: Environment;
+    readonly fingerprint: string;
+    readonly versions: Readonly<Record<string, string>>;
+  };
+  readonly plannedBy: string;
+  readonly plannedAt: string;
+  readonly drills: readonly PlannedDrill[];
+  /** Playbooks that can't run on this cluster. */
+  readonly leftOut: readonly { readonly playbook: string; readonly title: string; readonly reasons: readonly Text[] }[];
+}
+
+const strings = z.record(z.string(), z.string());
+const planShape = z.object({
+  name: z.string().regex(/^[a-z0-9-]+$/),
+  title: z.string(),
+  named: z.array(z.string()),
+  brief: briefShape.nullable(),
+  target: z.object({ type: z.string(), name: z.string(), environment: z.string(), fingerprint: z.string(), versions: strings }),
+  plannedBy: z.string(),
+  plannedAt: z.string(),
+  drills: z
+    .array(
+      z.object({
+        title: z.string(),
+        file: z.string(),
+        set: strings,
+        dangers: z.array(z.string()),
+        longestMs: z.number(),
+        limits: z.array(z.string()).optional(),
+      }),
+    )
+    .min(1),
+  leftOut: z.array(z.object({ playbook: z.string(), title: z.string(), reasons: z.array(z.unknown()) })),
+});
+
+/** Apart from each drill's own plan. */
+export function isExercisePlan(value: unknown): value is ExercisePlan {
+  return planShape.safeParse(value).success;
+}
+
+/** What an exercise's digest is made of. With these, one run shows that the approval covered it. */
+export interface ExerciseDigests {
+  readonly content: string;
+  /** For each drill: its playbook, parameters, seed and cluster. */
+  readonly rules: readonly string[];
+}
+
+/** What a run records of its exercise. Drills count from 1. */
+export interface PartOfExercise extends ExerciseDigests {
+  readonly id: string;
+  readonly drill: number;
+}
+
+export const ANSWERS = ["go", "skip", "stop"] as const;
+export type Answer = (typeof ANSWERS)[number];
+
+/** `broken`: by a drill. `incident`: by something else. `guard`: a window, a freeze, an unhealthy cluster, a runner that slept. */
+export type PauseCause = "stopped" | "guard" | "incident" | "broken" | "error";
+
+/** What the next exercise is compared with. */
+export interface ExerciseResult {
+  readonly id: string;
+  readonly startedAt: string;
+  readonly drills: readonly DrillResult[];
+}
+
+export interface DrillResult {
+  readonly playbook: string;
+  readonly status: Outcome | "skipped" | "interrupted" | "not run";
+  /** By objective; 0 where no interruption was seen. */
+  readonly recoveriesMs: Readonly<Record<string, number>>;
+  readonly lostWrites: number | null;
+}
+
+interface Session {
+  readonly by: string;
+  readonly host: string;
+  readonly version: string;
+  readonly approval: UsedApproval | null;
+}
+
+interface EventData {
+  readonly "exercise.started": Session & {
+    readonly id: string;
+    readonly digest: string;
+    readonly plan: ExercisePlan;
+    readonly previous: ExerciseResult | null;
+  };
+  readonly "exercise.continued": Session;
+  readonly "drill.asked": { readonly drill: number };
+  readonly "drill.answered": { readonly drill: number; readonly answer: Answer; readonly by: string; readonly reason?: string };
+  readonly "drill.started": { readonly drill: number; readonly run: string };
+  /** `events` and `head` pin the run's journal as it stood. An interrupted drill runs again when the exercise continues. */
+  readonly "drill.ended": {
+    readonly drill: number;
+    readonly run: string;
+    readonly interrupted: boolean;
+    readonly events: number;
+    readonly head: string;
+  };
+  readonly note: { readonly kind: "note" | "decision"; readonly text: string; readonly by: string };
+  /** `voids`: a drill that an incident disturbed, as was found after it. */
+  readonly "exercise.paused": { readonly cause: PauseCause; readonly why: Text; readonly voids?: number };
+  readonly "exercise.finished": { readonly health: Text };
+}
+
+export type ExerciseEventBody = { [Type in keyof EventData]: { readonly type: Type; readonly data: EventData[Type] } }[keyof EventData];
+export type ExerciseEvent = { readonly seq: number; readonly ts: string; readonly prev: string } & ExerciseEventBody;
+export type ExerciseStarted = Extract<ExerciseEvent, { type: "exercise.started" }>;
+export type ExerciseEvents = readonly [ExerciseStarted, ...ExerciseEvent[]];
+
+export interface DrillProgress {
+  readonly drill: number;
+  readonly planned: PlannedDrill;
+  readonly state: "waiting" | "running" | "interrupted" | "skipped" | "done";
+  /** Its runs, oldest first. */
+  readonly runs: readonly string[];
+}
+
+/** How far each drill has come. */
+export function progressOf(events: ExerciseEvents): readonly DrillProgress[] {
+  return events[0].data.plan.drills.map((planned, index) => {
+    const drill = index + 1;
+    const runs: string[] = [];
+    let state: DrillProgress["state"] = "waiting";
+    for (const { type, data } of events) {
+      if (type === "exercise.paused" && data.voids === drill) state = "interrupted";
+      if (!("drill" in data) || data.drill !== drill) continue;
+      if (type === "drill.answered" && data.answer === "skip") state = "skipped";
+      if (type === "drill.ended") state = data.interrupted ? "interrupted" : "done";
+      if (type === "drill.started") {
+        state = "running";
+        runs.push(data.run);
+      }
+    }
+    return { drill, planned, state, runs };
+  });
+}
+
+export function drillsLeft(events: ExerciseEvents): readonly DrillProgress[] {
+  return progressOf(events).filter(({ state }) => state !== "done" && state !== "skipped");
+}
+
+/** The last thing that the runner did: notes and answers come from people, at any time. */
+export function lastStep(events: ExerciseEvents): ExerciseEvent {
+  return events.findLast(({ type }) => type !== "note" && type !== "drill.answered") ?? events[0];
+}

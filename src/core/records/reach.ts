@@ -1,0 +1,66 @@
+// What a fault takes from the cluster's workloads, read just before it.
+import { counted, type Message, say } from "../../text/say.ts";
+import { RUN_LABEL } from "../kube/client.ts";
+import { isNodePod } from "../kube/node-pods.ts";
+import { isMirrorPod, isPodHealthy, type Pod } from "../kube/objects.ts";
+import { ownerOf } from "../kube/pod-owner.ts";
+import type { ProbeSpec } from "../probe.ts";
+
+export type LostWorkload = {
+  /** "shop/cart" */
+  readonly name: string;
+  readonly pods: number;
+  /** The cluster has no other ready DNS pod. */
+  readonly isDns?: true;
+};
+
+export type Reach = {
+  /** Workloads that lose all of their ready pods, cluster DNS first. */
+  readonly lost: readonly LostWorkload[];
+  /** How many more there are than a journal line holds. */
+  readonly moreLost?: number;
+  /** No ready pod is spared, so spreading a workload would not have helped. */
+  readonly isEverywhere?: true;
+  /** Ids of the `workload-ready` probes whose workloads have no pod on the fault's nodes. */
+  readonly missedProbes?: readonly string[];
+  /** A few nodes that do hold their pods. */
+  readonly watchedNodes?: readonly string[];
+  /** The fault also takes etcd members or API servers, which may be what the playbook is about. */
+  readonly hitsControlPlane?: true;
+  /** The pods could not be listed, so nothing above is known. */
+  readonly isUnread?: true;
+};
+
+const OWN_LABEL_PREFIX = RUN_LABEL.slice(0, RUN_LABEL.indexOf("/") + 1);
+const OWNER_KINDS: Readonly<Record<string, string>> = { ReplicaSet: "deployments", StatefulSet: "statefulsets", DaemonSet: "daemonsets" };
+
+export function watchingProbes(probes: readonly ProbeSpec[]): readonly ProbeSpec[] {
+  return probes.filter(({ type }) => type === "workload-ready");
+}
+
+export function ownerKind({ metadata }: Pod): string | undefined {
+  return metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
+}
+
+/** Ready, and neither a static pod nor one of Firedrill's own. */
+export function isWorkloadPod(pod: Pod): boolean {
+  const isOwn = isNodePod(pod.metadata.name) || Object.keys(pod.metadata.labels ?? {}).some((key) => key.startsWith(OWN_LABEL_PREFIX));
+  return isPodHealthy(pod) && !isMirrorPod(pod) && !isOwn;
+}
+
+export function isDnsPod({ metadata: { labels = {} } }: Pod): boolean {
+  return labels["k8s-app"] === "kube-dns" || labels["dns.operator.openshift.io/daemonset-dns"] !== undefined;
+}
+
+/** Whether a `workload-ready` probe counts this pod. */
+export function isWatchedBy({ params: { namespace, name, kind = "all" } }: ProbeSpec, pod: Pod): boolean {
+  const own = OWNER_KINDS[ownerKind(pod) ?? ""];
+  if (own === undefined || (kind !== "all" && kind !== own)) return false;
+  if (namespace !== undefined && namespace !== pod.metadata.namespace) return false;
+  return typeof name !== "string" || ownerOf(pod) === `${pod.metadata.namespace ?? ""}/${name}`;
+}
+
+export function describeLost({ name, pods, isDns }: LostWorkload): Message {
+  const count = say`${counted(pods, "pod")}`;
+  return isDns === true ? say`cluster DNS (${name}, ${count})` : say`${name} (${count})`;
+}

@@ -1,0 +1,126 @@
+// What people found in a run and decided about it, written beside it afterwards. The run's own files do not change for it. The file holds
+// the latest revision and, under `history`, every one before it with its signature.
+import { z } from "zod";
+import { sha256 } from "../../util/digest.ts";
+
+export const SEVERITIES = ["critical", "high", "medium", "low"] as const;
+export const DECISIONS = ["accepted", "accepted-with-findings", "rejected"] as const;
+const STATUSES = ["open", "fixed", "accepted"] as const;
+/** In place of a digest where nothing came before. */
+const NONE_BEFORE = "0".repeat(64);
+const DAY_MS = 86_400_000;
+/** More than any drill finds, and few enough that checking every revision stays quick. */
+export const MOST = 200;
+
+const digest = z.string().regex(/^[0-9a-f]{64}$/, { error: "a SHA-256 is 64 hex digits" });
+const text = z.string().min(1).max(2000);
+const instant = z.iso.datetime();
+
+/** What may be said of a finding when it is written down; the same in review.json and in the file it is read from. */
+export const findingFields = {
+  title: text.meta({ description: "What was found, in one line." }),
+  severity: z.enum(SEVERITIES).meta({ description: "How bad it is." }),
+  owner: text.meta({ description: "Who sees to it." }),
+  due: z.iso.date({ error: 'a day is written "2026-12-31"' }).meta({ description: "By when, a day in UTC." }),
+  ticket: text.meta({ description: "Where it is worked on." }),
+  note: text.meta({ description: "More, when there is more to say." }),
+} as const;
+
+/** How a finding is called: letters, digits, dot, dash, underscore. */
+export const findingId = z
+  .string()
+  .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, { error: "an id is letters, digits, dots, dashes and underscores, 64 at most" })
+  .meta({ description: "How it is called; F1, F2 and so on without one." });
+
+/** Who reviewed, and to whom it went. */
+export const personName = text;
+
+const findingSchema = z.strictObject({
+  id: findingId,
+  ...findingFields,
+  owner: findingFields.owner.nullable(),
+  due: findingFields.due.nullable(),
+  ticket: findingFields.ticket.nullable(),
+  note: findingFields.note.nullable(),
+  status: z.enum(STATUSES),
+  /** When the revision was made that first had it. */
+  openedAt: instant,
+  /** When it was fixed or accepted; null while open. */
+  closedAt: instant.nullable(),
+  /** Reviewer of the revision that closed it. */
+  closedBy: personName.nullable(),
+  /** Id of the run that showed it fixed. */
+  retestedBy: text.nullable(),
+});
+
+const revisionFields = {
+  /** 1, 2, 3… */
+  revision: z.int().min(1),
+  /** SHA-256 of review.json as it was before; 64 zeros in the first. */
+  previous: digest,
+  reviewer: personName,
+  decision: z.enum(DECISIONS),
+  /** By the reviewer's clock. */
+  reviewedAt: instant,
+  reportedTo: personName.nullable(),
+  /** Id of the run whose findings this run was made to look at again. */
+  retestOf: text.nullable(),
+  /** Of the key that signs this revision; null: not signed. */
+  keyId: digest.nullable(),
+  /** The signer says that this key signed the run, too. */
+  sameKey: z.boolean(),
+  findings: z.array(findingSchema).max(MOST),
+} as const;
+
+export const reviewSchema = z.strictObject({
+  schema: z.literal("firedrill.dev/review/v1"),
+  run: text,
+  /** SHA-256 of run.json. */
+  runDigest: digest,
+  /** SHA-256 of SHA256SUMS; null when there was none. */
+  sums: digest.nullable(),
+  ...revisionFields,
+  /** `signature`: base64 of the review.json.sig of that revision; null when it had none. */
+  history: z.array(z.strictObject({ ...revisionFields, signature: z.base64().nullable() })).max(MOST),
+});
+
+export type Review = Readonly<z.infer<typeof reviewSchema>>;
+export type ReviewFinding = Readonly<z.infer<typeof findingSchema>>;
+export type ReviewDecision = (typeof DECISIONS)[number];
+export type FindingStatus = (typeof STATUSES)[number];
+
+/** review.json's text. Only these bytes are a review: what is parsed and written again must not differ. */
+export function renderReview(review: Review): string {
+  return `${JSON.stringify(review, null, 1)}\n`;
+}
+
+/** The `previous` of the revision that follows. */
+export function digestOfReview(review: Review | null): string {
+  return review === null ? NONE_BEFORE : sha256(renderReview(review));
+}
+
+/** The review as it was at a revision from 1 to the latest, and the signature that it had, when that was kept in `history`. */
+export function reviewAt(review: Review, revision: number): { readonly review: Review; readonly signature: string | null } {
+  const earlier = review.history[revision - 1];
+  if (earlier === undefined) return { review, signature: null };
+  const { schema, run, runDigest, sums } = review;
+  const { signature, ...fields } = earlier;
+  return { review: { schema, run, runDigest, sums, ...fields, history: review.history.slice(0, revision - 1) }, signature };
+}
+
+/** Findings that nobody has closed, in their order. */
+export function openFindings(review: Pick<Review, "findings">): readonly ReviewFinding[] {
+  return review.findings.filter(({ status }) => status === "open");
+}
+
+/** Whole days a finding was or has been open, 0 or more. */
+export function ageDays(finding: Pick<ReviewFinding, "openedAt" | "closedAt">, now: Date): number {
+  const until = finding.closedAt === null ? now.getTime() : Date.parse(finding.closedAt);
+  return Math.max(0, Math.floor((until - Date.parse(finding.openedAt)) / DAY_MS));
+}
+
+/** Days past the due day (UTC; the day itself counts in full), 0 when it is not past; null when closed or without a due day. */
+export function overdueDays(finding: Pick<ReviewFinding, "status" | "due">, now: Date): number | null {
+  if (finding.status !== "open" || finding.due === null) return null;
+  return Math.max(0, Math.floor((now.getTime() - Date.parse(`${finding.due}T00:00:00Z`)) / DAY_MS));
+}

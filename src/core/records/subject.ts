@@ -1,0 +1,118 @@
+// A result belongs to a playbook, its target and its subject: the backup, database or service that was drilled.
+// A parameter names the subject unless it is known to be tuning, because merging two subjects would let one's pass hide the other's failure.
+import { sha256 } from "../../util/digest.ts";
+import { isObject } from "../../util/json.ts";
+import { redactDeep } from "../../util/redact.ts";
+import { backupSubject } from "../backup/subject.ts";
+import type { Playbook } from "../playbook.ts";
+import type { RunRecord } from "./record.ts";
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** Settings of how hard, how long and through which member or node a subject is drilled, and of how the result is checked. */
+const TUNING: ReadonlySet<string> = new Set(
+  [
+    "hold within timeout deadline every delay jitter rate clients exempt force fence direction how afterwards controlplane workloads",
+    "query prints expect expected rto rpo limit threshold availability ignore against comparewith",
+    "pods image user kit fetch encryptionconfig prometheus receiver alertmanager",
+  ].flatMap((names) => names.split(" ")),
+);
+/** A drill's settings that pick its victim. A parameter of such a name may as well be a database's host, so its use decides. */
+const VICTIMS: ReadonlySet<string> = new Set(["node", "nodes", "member", "members", "server", "version"]);
+/** Settings whose value never tells a subject, unlike a user or a Secret that is named after its database. */
+const NEUTRAL: ReadonlySet<string> = new Set(["query", "prints", "how", "image", "clients", "pods", "zones", "scheme", ...VICTIMS]);
+const TUNING_NAME = /^(max|min)([A-Z_-]|$)|(Query|Timeout|Limit|Image)$|[-_](query|timeout|limit|image)$/;
+const CREDENTIAL_NAME = /passw|secret|token|credential/i;
+/** A duration, a share, a size or a number of writes. */
+const QUANTITY = /^(?:(?:\d+(?:\.\d+)?(?:ms|s|m|h|d|w) ?)+|\d+(?:\.\d+)? ?(?:%|writes?|[KMGT]i?B))$/;
+const BACKUP_ADDRESS = /^(?:\/|[a-z][a-z0-9+.-]*:\/\/)/;
+/** A subject is a label of metrics. */
+export const MAX_SUBJECT_LENGTH = 200;
+const DIGEST_LENGTH = 12;
+
+/** The field for a journal or a ledger: absent where the playbook and its target say it all. */
+export function subjectField({ parameters = {}, method = [], probes = [] }: Partial<Playbook>): { readonly subject?: string } {
+  const values = Object.fromEntries(Object.entries(parameters).map(([name, { value }]) => [name, value]));
+  const steps = method.flatMap((step) => (step.kind === "drill" ? [step.with] : []));
+  const probeSettings = probes.map(({ params }) => params);
+  const subject = describeSubject(redactDeep(values), redactDeep(steps), redactDeep(probeSettings));
+  return subject === "" ? {} : { subject };
+}
+
+/** Runs up to 0.3 did not record a subject, so theirs follows from their parameters and plan. */
+export function runSubject(record: Pick<RunRecord, "run" | "plan">): string {
+  return record.run.subject ?? describeSubject(record.run.parameters, plannedSettings(record), []);
+}
+
+/** Whether a run was meant to restore a backup that it had not taken itself, however far it got. */
+export function isRehearsal(record: Pick<RunRecord, "run" | "plan">): boolean {
+  return backupsIn(record.run.parameters, plannedSettings(record)).length > 0;
+}
+
+/** "TYPE:NAME" of a target that lasts; empty for one without a name, or made for a single run. */
+export function lastingTarget(target: string): string {
+  return /^(?:[^:]*:?|(?:local|kind|standalone):run-[0-9a-f]{6})$/.test(target) ? "" : target;
+}
+
+export function runTarget({ type, name, throwAway }: RunRecord["run"]["target"]): string {
+  return throwAway ? "" : lastingTarget(`${type}:${name}`);
+}
+
+/** As --target names it. Targets made for one run have random names, so their type stands for them; both kinds on this machine count as one. */
+export function placeOf({ type, name, throwAway }: RunRecord["run"]["target"]): string {
+  return throwAway ? (type === "standalone" ? "local" : type) : `${type}:${name}`;
+}
+
+function plannedSettings({ plan }: Pick<RunRecord, "plan">): readonly Values[] {
+  return (plan?.steps ?? []).flatMap((step) => (isObject(step.with) ? [step.with] : []));
+}
+
+function backupsIn(parameters: Values, steps: readonly Values[]): readonly string[] {
+  const addresses = (values: readonly unknown[]): readonly string[] =>
+    values.filter((value): value is string => typeof value === "string" && BACKUP_ADDRESS.test(value));
+  const restored = addresses(steps.map((step) => step["from"]));
+  return restored.length > 0 ? restored : addresses([parameters["backup"]]);
+}
+
+function describeSubject(parameters: Values, steps: readonly Values[], probes: readonly Values[]): string {
+  const backups = backupsIn(parameters, steps);
+  // One claim's name means another claim in each cluster.
+  const contexts = steps.flatMap(({ volume }) => (isObject(volume) && typeof volume["context"] === "string" ? [volume["context"]] : []));
+  const named = Object.entries(parameters).flatMap(([name, value]) => {
+    const text = typeof value === "string" ? value.trim() : typeof value === "number" ? String(value) : "";
+    const isInAddress =
+      backups.some((backup) => mentions(backup, text)) && (name === "backup" || backupSubject(text) !== text || backups.includes(text));
+    // A copy's storage class says where it is restored, not what.
+    const isSilent = text === "" || text === name || isInAddress || (name === "storageClass" && backups.length > 0);
+    return isSilent || isTuning(name) || QUANTITY.test(text) || onlyTunes(name, text, [...steps, ...probes])
+      ? []
+      : [`${name}=${sortList(text)}`];
+  });
+  const parts = [...backups.map(backupSubject), ...contexts.map((context) => `context=${context}`), ...named.toSorted()];
+  return shorten([...new Set(parts)].join(" ").replace(/\p{C}+/gu, " "));
+}
+
+function isTuning(name: string): boolean {
+  return TUNING.has(name.toLowerCase().replace(/[-_]/g, "")) || TUNING_NAME.test(name) || CREDENTIAL_NAME.test(name);
+}
+
+/** A parameter of any name is tuning when its value shows in tuning settings alone, such as a row count in `prints`. */
+function onlyTunes(name: string, text: string, settings: readonly Values[]): boolean {
+  const uses = settings.flatMap(Object.entries).filter(([, value]) => [value].flat().some((each) => mentions(String(each), text)));
+  return (uses.length > 0 || VICTIMS.has(name)) && uses.every(([setting]) => NEUTRAL.has(setting) || TUNING_NAME.test(setting));
+}
+
+function mentions(setting: string, text: string): boolean {
+  return new RegExp(`(?<![A-Za-z0-9])${text.replace(/[^\w]/g, "\\$&")}(?![A-Za-z0-9])`).test(setting);
+}
+
+/** "b, a" and "a,b" are the same namespaces, or the same selector. */
+function sortList(text: string): string {
+  const items = text.split(",").map((item) => item.trim());
+  return /[()]/.test(text) ? text : items.toSorted().join(",");
+}
+
+function shorten(subject: string): string {
+  if (subject.length <= MAX_SUBJECT_LENGTH) return subject;
+  return `${subject.slice(0, MAX_SUBJECT_LENGTH - DIGEST_LENGTH - 1).replace(/\p{Cs}$/u, "")}…${sha256(subject).slice(0, DIGEST_LENGTH)}`;
+}

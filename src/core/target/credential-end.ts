@@ -1,0 +1,10 @@
+import type { Text } from "../../text/say.ts";
+
+/** When a target stops accepting Firedrill's credentials. Holds no secret. */
+export interface CredentialEnd {
+  /** Such as `the token of user "sre"`. */
+  readonly what: Text;
+  readonly at: Date;
+  /** It is read from a file that another program appears to keep current. */
+  readonly mayBeRenewed: boolean;
+}

@@ -1,0 +1,35 @@
+// Processes of a cluster that serve metrics, and their pages.
+
+import { say } from "../../text/say.ts";
+import { KUBE_ROLES } from "../kube/client.ts";
+import type { Permission } from "../kube/permission.ts";
+
+export const METRIC_COMPONENTS = ["etcd", ...KUBE_ROLES] as const;
+export type MetricComponent = (typeof METRIC_COMPONENTS)[number];
+
+const throughPods: readonly Permission[] = [
+  { verbs: ["list"], on: "pods", namespace: "kube-system", purpose: say`find the pods whose metrics are read` },
+  { verbs: ["get"], on: "pods/proxy", namespace: "kube-system", purpose: say`read their metrics through the API` },
+];
+
+/** What reading the pages of a component asks of the Kubernetes API, where nobody gets to the nodes. */
+export const METRIC_PERMISSIONS: Readonly<Record<MetricComponent, readonly Permission[]>> = {
+  etcd: [],
+  apiserver: [{ verbs: ["get"], on: "/metrics", purpose: say`read the API servers' metrics` }],
+  kubelet: [
+    { verbs: ["list"], on: "nodes", purpose: say`find the kubelets whose metrics are read` },
+    { verbs: ["get"], on: "nodes/proxy", purpose: say`read kubelets' metrics through the API` },
+  ],
+  "controller-manager": throughPods,
+  scheduler: throughPods,
+};
+
+/** One process: its page in the Prometheus text format, or why it cannot be read. */
+export type MetricsPage =
+  | { readonly process: string; readonly text: string; readonly why: null }
+  | { readonly process: string; readonly text: null; readonly why: string };
+
+/**
+ * Reads the pages of all processes of a component, or of one by its name. Never throws because a process is down. Empty: the cluster has none.
+ */
+export type ReadMetrics = (component: MetricComponent, process: string | null, signal: AbortSignal) => Promise<readonly MetricsPage[]>;

@@ -1,0 +1,61 @@
+// Why a probe or a check can't work on a cluster, found by reading alone.
+
+import { some } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+import { canariesOf } from "../kube/canaries.ts";
+import type { KubeClient } from "../kube/client.ts";
+import type { Node, Taint, Toleration } from "../kube/objects.ts";
+import { listWorkloads, type WorkloadQuery } from "../kube/workload-status.ts";
+
+/** Gives the reason with its cure; null when nothing stands in the way. */
+export type FindObstacle<P = Readonly<Record<string, unknown>>> = (
+  kube: KubeClient,
+  params: P,
+  signal: AbortSignal,
+) => Promise<Message | null>;
+
+/** Where a check looked: "in namespace "shop" with app=web". */
+export function placeText(picked: {
+  readonly namespace?: string | undefined;
+  readonly selector?: string | undefined;
+  readonly name?: string | undefined;
+}): Message {
+  const { namespace, selector, name } = picked;
+  const where: Message = namespace === undefined ? say`in any namespace` : say`in namespace "${namespace}"`;
+  const selected: Message = selector === undefined ? where : say`${where} with ${selector}`;
+  return name === undefined ? selected : say`${selected} named "${name}"`;
+}
+
+export async function missingWorkloads(kube: KubeClient, query: WorkloadQuery, signal: AbortSignal): Promise<Message | null> {
+  if ((await listWorkloads(kube, query, signal)).length > 0) return null;
+  return say`there are no ${query.kinds.join(", ")} ${placeText(query)}; name a workload that exists`;
+}
+
+/** Kubernetes sets and removes these as a node's conditions change. */
+const CONDITION_TAINT = "node.kubernetes.io/";
+
+export const noNodeForCanaries: FindObstacle = async (kube, _params, signal) => {
+  const { tolerations = [] } = canariesOf(kube);
+  const { items } = await kube.list<Node>("nodes", { cached: true }, signal);
+  const taintsByNode = items.filter(({ spec }) => spec?.unschedulable !== true).map((node) => repellingTaints(node, tolerations));
+  if (taintsByNode.some((keys) => keys.length === 0)) return null;
+  const easiest = taintsByNode.find((keys) => !keys.includes("node-role.kubernetes.io/control-plane")) ?? taintsByNode[0];
+  if (easiest === undefined) return say`no node takes new pods; add or uncordon one`;
+  const cure = `tolerations: [${easiest.map((key) => `{ key: ${key}, operator: Exists }`).join(", ")}]`;
+  return say`every schedulable node has a taint that canary pods don't tolerate (${some([...new Set(taintsByNode.flat())])}); add to spec.canaries: ${cure}`;
+};
+
+/** Keys of the lasting taints that keep a pod with these tolerations off the node. */
+export function repellingTaints({ spec }: Node, tolerations: readonly Toleration[]): readonly string[] {
+  const repels = (taint: Taint): boolean =>
+    taint.effect !== "PreferNoSchedule" && !taint.key.startsWith(CONDITION_TAINT) && !tolerations.some((each) => tolerates(each, taint));
+  return (spec?.taints ?? []).filter(repels).map(({ key }) => key);
+}
+
+function tolerates({ key, operator, value = "", effect }: Toleration, taint: Taint): boolean {
+  return (
+    (key ?? taint.key) === taint.key &&
+    (effect ?? taint.effect) === taint.effect &&
+    (operator === "Exists" || value === (taint.value ?? ""))
+  );
+}

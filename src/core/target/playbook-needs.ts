@@ -1,0 +1,55 @@
+import { withoutLimit } from "../limits.ts";
+import type { Playbook, Registry } from "../playbook.ts";
+import type { ProbeSpec } from "../probe.ts";
+import type { Capability, TargetFacts } from "./target.ts";
+
+export interface PartNeeds {
+  readonly part: "drill" | "assertion" | "probe";
+  readonly id: string;
+  readonly needs: readonly Capability[];
+}
+
+/** What each part of a playbook needs a target to be able to do: drills in the method, then assertions, then probes. */
+export function needsOf(playbook: Playbook, registry: Registry): readonly PartNeeds[] {
+  const { method, steadyState, after, probes } = playbook;
+  const expectations = [...steadyState, ...after.expect, ...method.flatMap((step) => (step.kind === "check" ? step.expect : []))];
+  const named = (
+    part: PartNeeds["part"],
+    ids: readonly string[],
+    known: readonly { readonly id: string; readonly needs: readonly Capability[] }[],
+  ): readonly PartNeeds[] => ids.map((id) => ({ part, id, needs: known.find((each) => each.id === id)?.needs ?? [] }));
+  return [
+    ...named(
+      "drill",
+      method.flatMap((step) => (step.kind === "drill" ? [step.drill] : [])),
+      registry.drills,
+    ),
+    ...named(
+      "assertion",
+      expectations.map(({ assertion }) => assertion),
+      registry.assertions,
+    ),
+    ...named(
+      "probe",
+      probes.filter((probe) => !isOptionalProbe(probe, registry)).map(({ type }) => type),
+      registry.probes,
+    ),
+  ];
+}
+
+export function isOptionalProbe({ type, params }: ProbeSpec, registry: Registry): boolean {
+  return registry.probes.find(({ id }) => id === type)?.isOptional?.(params) === true;
+}
+
+/** Whether it only restores copies of backups. Such a run injects no fault, so nothing about a cluster's recovery is measured or reported. */
+export function onlyRestoresCopies({ method, probes, objectives }: Playbook, registry: Registry): boolean {
+  const drills = method.flatMap((step) => (step.kind === "drill" ? [registry.drills.find(({ id }) => id === step.drill)] : []));
+  return drills.length > 0 && drills.every((drill) => drill?.rehearsesBackup === true) && probes.length + objectives.length === 0;
+}
+
+/** Leaves out limits that can't bear on a playbook. A copy uses neither etcd nor nodes, but the local programs may restore it. */
+export function relevantFacts(facts: TargetFacts, playbook: Playbook, registry: Registry): TargetFacts {
+  const needs = needsOf(playbook, registry).flatMap((part) => part.needs);
+  if (onlyRestoresCopies(playbook, registry) && !needs.includes("backup")) return { ...facts, limits: [], limitTexts: [] };
+  return needs.some((need) => /^(etcd|peer)/.test(need)) ? facts : { ...facts, ...withoutLimit(facts, "No etcd drills") };
+}

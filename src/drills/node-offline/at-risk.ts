@@ -1,0 +1,146 @@
+// What a cluster has on some of its nodes and nowhere else: what is gone when they go together.
+
+import type { PersistentVolume } from "../../core/data/persistent-volume.ts";
+import type { LookContext } from "../../core/drill.ts";
+import { electorateOf } from "../../core/etcd/voters.ts";
+import { type Node, type Pod, type Service, selectorFits } from "../../core/kube/objects.ts";
+import type { Permission } from "../../core/kube/permission.ts";
+import { ownerOf } from "../../core/kube/pod-owner.ts";
+import { quorumOf } from "../../core/kube/selector.ts";
+import { isWorkloadPod } from "../../core/records/reach.ts";
+import type { StandsThere } from "../../core/target/at-risk.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { counted, type Message, oneOrMany, say } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { componentsOf } from "../shared/component-view.ts";
+import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
+import type { StandingTogether } from "../shared/nodes.ts";
+
+/** Rows of one kind; a zone of a large cluster has thousands. */
+const MOST_ROWS = 15;
+
+/** What finding it takes. */
+export const SEE_STANDS: readonly Permission[] = (["pods", "services", "persistentvolumes"] as const).map((on) => ({
+  verbs: ["list"],
+  on,
+  purpose: say`see what the cluster has on these nodes alone`,
+}));
+
+interface Objects {
+  readonly nodes: readonly Node[];
+  readonly pods: readonly Pod[];
+  readonly services: readonly Service[];
+  readonly volumes: readonly PersistentVolume[];
+}
+
+/** Everything that it takes to say what stands on some nodes alone. */
+export async function objectsThere(context: LookContext): Promise<Objects> {
+  const kube = kubeOf(context);
+  const query = { deadlineMs: LIST_WITHIN_MS };
+  const [nodes, pods, services, volumes] = await Promise.all([
+    kube.list<Node>("nodes", query, context.signal),
+    kube.list<Pod>("pods", query, context.signal),
+    kube.list<Service>("services", query, context.signal),
+    kube.list<PersistentVolume>("persistentvolumes", query, context.signal),
+  ]);
+  return { nodes: nodes.items, pods: pods.items, services: services.items, volumes: volumes.items };
+}
+
+/** Pure: etcd and API servers where the machines go, then ways in, workloads and volumes that are on these nodes alone. */
+export function standsOn(
+  lost: readonly string[],
+  machines: { readonly view: ClusterView; readonly standing: StandingTogether } | null,
+  objects: Objects,
+): readonly StandsThere[] {
+  return [
+    ...(machines === null ? [] : controlPlaneRows(machines.view, machines.standing)),
+    ...workloadRows(lost, objects),
+    ...atMost(say`volume`, volumeRows(lost, objects)),
+  ];
+}
+
+function controlPlaneRows(view: ClusterView, { members, ready }: StandingTogether): readonly StandsThere[] {
+  const { all: voters, up } = electorateOf(view);
+  const down = voters.filter((name) => members.includes(name) || !up.includes(name)).length;
+  const there = voters.filter((name) => members.includes(name)).length;
+  const servers = componentsOf(view, "apiserver");
+  const left = servers.filter((server) => server.ready === true && !ready.includes(server.name)).length;
+  const kept = voters.length - down >= quorumOf(voters.length);
+  return [
+    ...row(there, say`etcd`, members, say`${there} of ${counted(voters.length, "voting member")}`, [
+      kept ? say`quorum is kept` : say`quorum is LOST: no writes`,
+    ]),
+    ...row(ready.length, say`API servers`, ready, say`${ready.length} of ${counted(servers.length, "API server")}`, [
+      left === 0 ? say`no Kubernetes API` : say`${left} left`,
+    ]),
+  ];
+}
+
+function row(count: number, what: Message, names: readonly string[], there: Message, [fate]: readonly [Message]): readonly StandsThere[] {
+  return count === 0 ? [] : [{ what, name: names.join(", "), there, fate }];
+}
+
+/** Workloads that have all of their ready pods there. A DaemonSet has some everywhere; where it has not, it counts as a way in alone. */
+function workloadRows(lost: readonly string[], { pods, services }: Objects): readonly StandsThere[] {
+  const outside = services.filter(({ spec }) => spec?.type === "LoadBalancer" || spec?.type === "NodePort");
+  const owned = groupBy(pods.filter(isWorkloadPod), ownerOf);
+  const rows = [...owned].flatMap(([name, mine]): readonly { readonly isEntry: boolean; readonly stands: StandsThere }[] => {
+    if (!mine.every(({ spec }) => lost.includes(spec?.nodeName ?? ""))) return [];
+    const isEntry = mine.some((pod) => hasHostPort(pod) || outside.some((service) => sendsTo(service, pod)));
+    if (!isEntry && mine[0]?.metadata.ownerReferences?.some(({ kind }) => kind === "DaemonSet") === true) return [];
+    const there: Message = say`${oneOrMany(mine.length, "its only ready pod", "all # ready pods")}`;
+    const what: Message = isEntry ? say`way in for clients` : say`workload`;
+    return [
+      {
+        isEntry,
+        stands: { what, name, there, fate: isEntry ? say`clients outside can't reach it` : say`down until its pods run elsewhere` },
+      },
+    ];
+  });
+  const of = (wanted: boolean): readonly StandsThere[] => rows.filter(({ isEntry }) => isEntry === wanted).map(({ stands }) => stands);
+  return [...atMost(say`way in for clients`, of(true)), ...atMost(say`workload`, of(false))];
+}
+
+/** Claims that pods there use. */
+function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects): readonly StandsThere[] {
+  const others = nodes.filter(({ metadata }) => !lost.includes(metadata.name));
+  const used = groupBy(
+    pods
+      .filter(({ spec }) => lost.includes(spec?.nodeName ?? ""))
+      .flatMap((pod) =>
+        (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>
+          claim === undefined ? [] : [`${pod.metadata.namespace ?? ""}/${claim.claimName}`],
+        ),
+      ),
+    (claim) => claim,
+  );
+  return [...used].map(([name, { length: count }]) => {
+    const volume = volumes.find(({ spec }) => `${spec?.claimRef?.namespace ?? ""}/${spec?.claimRef?.name ?? ""}` === name);
+    const terms = volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms;
+    const canMove = terms === undefined || others.some(({ metadata }) => terms.some((term) => selectorFits(term, metadata.labels)));
+    return {
+      what: say`volume`,
+      name,
+      there: say`used by ${counted(count, "pod")}`,
+      fate: canMove ? say`moves only after the node is fenced or back` : say`no other node can attach it`,
+    };
+  });
+}
+
+function atMost(what: Message, rows: readonly StandsThere[]): readonly StandsThere[] {
+  const sorted = rows.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const more = rows.length - MOST_ROWS;
+  if (more <= 0) return sorted;
+  return [...sorted.slice(0, MOST_ROWS), { what, name: "…", there: say`${more} more`, fate: "" }];
+}
+
+function hasHostPort({ spec }: Pod): boolean {
+  return (spec?.containers ?? []).some(({ ports = [] }) => ports.some(({ hostPort }) => hostPort !== undefined && hostPort > 0));
+}
+
+function sendsTo({ metadata, spec }: Service, pod: Pod): boolean {
+  const { selector } = spec ?? {};
+  return (
+    selector !== undefined && metadata.namespace === pod.metadata.namespace && selectorFits({ matchLabels: selector }, pod.metadata.labels)
+  );
+}

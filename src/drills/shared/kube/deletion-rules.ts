@@ -1,0 +1,124 @@
+// Whether deleting a namespace acts outside it. Only what is listed here is known to stay inside.
+import { type ApplierObject, appliedName, appliedOutside } from "../../../core/backup/gitops.ts";
+import type { KubeObject } from "../../../core/kube/objects.ts";
+import type { ObjectType } from "../../../core/kube/walk.ts";
+import { some } from "../../../text/lists.ts";
+import { say, type Text } from "../../../text/say.ts";
+
+/** Groups, or GROUP/KIND, whose controllers remove nothing elsewhere that they don't make again from the same object. */
+const CONTAINED: ReadonlySet<string> = new Set([
+  "",
+  "apps",
+  "autoscaling",
+  "batch",
+  "coordination.k8s.io",
+  "discovery.k8s.io",
+  "networking.k8s.io",
+  "policy",
+  "rbac.authorization.k8s.io",
+  "storage.k8s.io",
+  "autoscaling.k8s.io",
+  "monitoring.coreos.com",
+  "cert-manager.io",
+  "acme.cert-manager.io",
+  "bitnami.com/SealedSecret",
+  "source.toolkit.fluxcd.io",
+  "external-secrets.io/ExternalSecret",
+  "external-secrets.io/SecretStore",
+  ...["HTTPRoute", "GRPCRoute", "ReferenceGrant"].map((kind) => `gateway.networking.k8s.io/${kind}`),
+  "cilium.io/CiliumEndpoint",
+  "cilium.io/CiliumNetworkPolicy",
+  "networking.istio.io",
+  "security.istio.io",
+  "wgpolicyk8s.io",
+  "openreports.io",
+  "reports.kyverno.io",
+  "aquasecurity.github.io",
+]);
+const CONTAINED_FINALIZERS: ReadonlySet<string> = new Set([
+  "kubernetes",
+  "orphan",
+  "foregroundDeletion",
+  "kubernetes.io/pvc-protection",
+  "batch.kubernetes.io/job-tracking",
+  "finalizers.fluxcd.io",
+  "externalsecrets.external-secrets.io/externalsecret-cleanup",
+]);
+/** These make DNS records or copies in other namespaces, and remove them without a finalizer. */
+const MIRRORING =
+  /^(external-dns\.(alpha\.)?kubernetes\.io\/|reflector\.v1\.k8s\.emberstack\.com\/reflection-auto|replicator\.v1\.mittwald\.de\/replicate-to|kubed\.appscode\.com\/sync)/;
+
+interface Served {
+  readonly service?: { readonly namespace?: string };
+}
+
+/** The fields of all kinds that the rules read. */
+interface Examined extends KubeObject {
+  readonly webhooks?: readonly { readonly clientConfig?: Served }[];
+  readonly spec?: Served & {
+    readonly type?: string;
+    readonly finalizers?: readonly string[];
+    readonly storageNamespace?: string;
+    readonly conversion?: { readonly webhook?: { readonly clientConfig?: Served } };
+  };
+}
+
+export interface Deleted {
+  readonly namespaces: readonly string[];
+  /** Of those namespaces. */
+  readonly uids: readonly string[];
+}
+
+/** For an object that is deleted. Null when its deletion stays inside. */
+export function whyItReachesOut({ group, kind }: ObjectType, object: Examined, { namespaces }: Deleted): Text | null {
+  const isNamespace = group === "" && kind === "Namespace";
+  if (group === "" && kind === "Service" && object.spec?.type === "LoadBalancer") return say`its load balancer and address are given up`;
+  const isRelease = group === "helm.toolkit.fluxcd.io" && kind === "HelmRelease";
+  if (!isRelease && !CONTAINED.has(group) && !CONTAINED.has(`${group}/${kind}`))
+    return say`Firedrill doesn't know what the controller of ${group} deletes with it`;
+  const finalizers = [...(object.metadata.finalizers ?? []), ...((isNamespace && object.spec?.finalizers) || [])];
+  const unknown = finalizers.find((name) => !CONTAINED_FINALIZERS.has(name));
+  if (unknown !== undefined) return say`Firedrill doesn't know what its finalizer ${unknown} does`;
+  const mirrored = Object.keys(object.metadata.annotations ?? {}).find((key) => MIRRORING.test(key));
+  if (mirrored !== undefined) return say`what its annotation ${mirrored} made elsewhere is removed`;
+  return isRelease ? whyReleaseReachesOut(object, namespaces) : null;
+}
+
+/** A release without an inventory is still found, by the labels on its objects. */
+function whyReleaseReachesOut(release: Examined, namespaces: readonly string[]): Text | null {
+  const { spec } = release as ApplierObject;
+  if (spec?.kubeConfig !== undefined) return say`it uninstalls a release in another cluster`;
+  const elsewhere = [spec?.targetNamespace, release.spec?.storageNamespace].find((name) => name && !namespaces.includes(name));
+  if (elsewhere !== undefined) return say`it uninstalls a release in namespace "${elsewhere}"`;
+  const outside = appliedOutside(release as ApplierObject, namespaces).map(appliedName);
+  return outside.length === 0 ? null : say`it uninstalls ${some(outside)}`;
+}
+
+/** For an object outside. Null when the deletion leaves it alone. */
+export function whyItIsReached({ group }: ObjectType, object: Examined, { namespaces, uids }: Deleted): Text | null {
+  const { metadata } = object;
+  const owner = metadata.ownerReferences?.find(({ uid }) => uids.includes(uid));
+  if (owner !== undefined) return say`it is deleted with its owner, namespace "${owner.name}"`;
+  const { "helm.toolkit.fluxcd.io/namespace": from = "", "helm.toolkit.fluxcd.io/name": release = "" } = metadata.labels ?? {};
+  // Helm never uninstalls what is in a chart's folder crds, which lacks this annotation.
+  if (namespaces.includes(from) && metadata.annotations?.["meta.helm.sh/release-name"] !== undefined)
+    return say`it is uninstalled with HelmRelease ${`${from}/${release}`}`;
+  const source = copiedFrom(metadata).find((name) => namespaces.includes(name));
+  if (source !== undefined) return say`it is a copy that is emptied or deleted with its source in namespace "${source}"`;
+  const server = serversOf(group, object)
+    .map((each) => each?.service?.namespace ?? "")
+    .find((name) => namespaces.includes(name));
+  return server === undefined ? null : say`the whole cluster calls it, and it is served from namespace "${server}"`;
+}
+
+/** The namespaces from which kubernetes-replicator or Kyverno keep this object in step. The source carries no sign of it. */
+function copiedFrom({ annotations, labels }: KubeObject["metadata"]): readonly string[] {
+  const replicated = annotations?.["replicator.v1.mittwald.de/replicate-from"]?.split("/")[0];
+  return [replicated, labels?.["generate.kyverno.io/source-namespace"]].filter((name) => name !== undefined);
+}
+
+function serversOf(group: string, { spec, webhooks = [] }: Examined): readonly (Served | undefined)[] {
+  if (group === "admissionregistration.k8s.io") return webhooks.map(({ clientConfig }) => clientConfig);
+  if (group === "apiextensions.k8s.io") return [spec?.conversion?.webhook?.clientConfig];
+  return group === "apiregistration.k8s.io" ? [spec] : [];
+}

@@ -1,0 +1,57 @@
+// Reading the Kubernetes API while something is broken: the load balancer may still send us to a server that is paused, or that has lost its etcd.
+import { FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { sleep } from "../../../util/clock.ts";
+
+/** After this long without an answer the servers are asked one by one as well. A list of 20,000 pods takes a healthy one less, ms. */
+const PATIENCE_MS = 10_000;
+
+/** The same client, whose reads go to each API server when the way they usually take gives no answer; the first answer counts. */
+export function readsAnywhere(kube: KubeClient, patienceMs: number = PATIENCE_MS): KubeClient {
+  return {
+    ...kube,
+    list: async (resource, query, signal) =>
+      anywhere(kube, query.server, patienceMs, signal, async (server, inner) => kube.list(resource, { ...query, ...to(server) }, inner)),
+    get: async (resource, name, query, signal) =>
+      anywhere(kube, query.server, patienceMs, signal, async (server, inner) =>
+        kube.get(resource, name, { ...query, ...to(server) }, inner),
+      ),
+  };
+}
+
+function to(server: string | undefined): { readonly server?: string } {
+  return server === undefined ? {} : { server };
+}
+
+async function anywhere<T>(
+  { servers }: KubeClient,
+  wanted: string | undefined,
+  patienceMs: number,
+  signal: AbortSignal,
+  ask: (server: string | undefined, signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  if (wanted !== undefined || servers.length < 2) return ask(wanted, signal);
+  const over = new AbortController();
+  const inner = AbortSignal.any([signal, over.signal]);
+  const first = ask(undefined, inner);
+  try {
+    const late = await Promise.race([
+      first.then(
+        () => false,
+        (error: unknown) => isSilence(error),
+      ),
+      sleep(patienceMs, inner).then(() => true),
+    ]);
+    // What it answered, be it a refusal, is the answer.
+    if (!late) return await first;
+    signal.throwIfAborted();
+    return await Promise.any([first, ...servers.map(async (server) => ask(server, inner))]).catch(async () => first);
+  } finally {
+    over.abort(new Error("another server has answered"));
+    first.catch(() => undefined);
+  }
+}
+
+function isSilence(error: unknown): boolean {
+  return error instanceof FiredrillError && (error.code === "KUBE_UNREACHABLE" || error.code === "TIMED_OUT");
+}

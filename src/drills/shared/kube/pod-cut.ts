@@ -1,0 +1,141 @@
+// Proof that a cut parts pods too: their packets may take a way that the node's packet filter never sees. Connections start on the cut node, which
+// Firedrill has entered anyway.
+import type { LookContext, Proof } from "../../../core/drill.ts";
+import { FiredrillError } from "../../../core/errors.ts";
+import { isMeshed } from "../../../core/kube/mesh.ts";
+import { HIDDEN_CONTROL_PLANE } from "../../../core/kube/node-pods.ts";
+import { isPodHealthy, type Pod } from "../../../core/kube/objects.ts";
+import { isDnsPod } from "../../../core/records/reach.ts";
+import { recorded } from "../../../core/records/recorded.ts";
+import { some } from "../../../text/lists.ts";
+import { counted, type Message, say } from "../../../text/say.ts";
+import { isObject, type Json } from "../../../util/json.ts";
+import { machinesOf } from "../nodes.ts";
+import { unproved } from "../unproved.ts";
+import { podsOn } from "./kube.ts";
+
+type PodEnd = { readonly namespace: string; readonly pod: string; readonly address: string; readonly port: number };
+/** A pod on a cut node, and the pods on other nodes that answered it before the cut. */
+type PodPath = { readonly from: PodEnd; readonly to: readonly PodEnd[] };
+/** The paths from one node, or why it has none. */
+export type PodPaths = readonly PodPath[] | "noPod" | "meshed" | "noAnswer" | "noTool";
+/** A path that was tried during the cut, and the pods that still answer. */
+export type PodsTried = { readonly from: string; readonly tried: number; readonly answering: readonly string[] };
+
+const MAX_PEERS = 10;
+const MAX_PODS_PER_PEER = 2;
+const MAX_SOURCES = 4;
+const DIAL_MS = 2_000;
+/** Dialled where a pod names no port: a refusal shows as much as an answer. */
+const ANY_PORT = 80;
+
+/** By cut node: which of its pods reach pods on the peers now. */
+export async function findPodPaths(
+  context: LookContext,
+  nodes: readonly string[],
+  peers: readonly string[],
+): Promise<{ readonly [node: string]: PodPaths }> {
+  const asked = peers.filter((peer) => peer !== HIDDEN_CONTROL_PLANE).slice(0, MAX_PEERS);
+  const there = await Promise.all(asked.map((peer) => networkedPods(context, peer)));
+  // Network policies that deny everything else still let pods reach DNS.
+  const dnsFirst = (a: Pod, b: Pod): number => Number(isDnsPod(b)) - Number(isDnsPod(a));
+  const targets = there.flatMap((pods) => pods.toSorted(dnsFirst).slice(0, MAX_PODS_PER_PEER).map(podEnd));
+  return Object.fromEntries(await Promise.all(nodes.map(async (node) => [node, await pathsFrom(context, node, targets)] as const)));
+}
+
+export async function tryAllPodPaths(
+  context: LookContext,
+  paths: { readonly [node: string]: PodPaths },
+): Promise<{ readonly [node: string]: PodsTried | null }> {
+  const tries = Object.entries(paths).map(async ([node, own]) => [node, await tryPodPaths(context, node, own)] as const);
+  return Object.fromEntries(await Promise.all(tries));
+}
+
+/** Tries the first path whose pod still runs. Null when there is none. */
+async function tryPodPaths(context: LookContext, node: string, paths: PodPaths): Promise<PodsTried | null> {
+  for (const { from, to } of typeof paths === "string" ? [] : paths) {
+    let answering = await dial(context, node, from, to);
+    // One silence may be a busy machine's.
+    if (answering?.length === 0) answering = await dial(context, node, from, to);
+    if (answering !== null) return { from: podName(from), tried: to.length, answering: answering.map(podName) };
+  }
+  return null;
+}
+
+export function provePodsCut(node: string, paths: PodPaths, seen: PodsTried | null, evidence: readonly Json[]): Proof {
+  const uncut = findUncutPods([node], evidence);
+  if (uncut !== null) return uncut;
+  if (typeof paths === "string") {
+    const untried = say`the cut was not tried from pod to pod: ${whyUntried(node, paths)}`;
+    return paths === "noPod" ? { proved: true, ...recorded("because", untried) } : unproved(untried);
+  }
+  if (seen === null) return unproved(say`no pod on ${node} is left to try the cut from`);
+  const { from, tried, answering } = seen;
+  const bypass = say`its packets bypass the cut's rules, as with eBPF host routing`;
+  if (answering.length > 0) return unproved(say`pod ${from} on ${node} still reaches ${some(answering, 3)}: ${bypass}`);
+  return { proved: true, ...recorded("because", say`pod ${from} on ${node} no longer reaches ${counted(tried, "pod")} on other nodes`) };
+}
+
+/** Null unless `network.cut` set no rules for the peers' pods on one of these nodes. Where a gateway routes pods, those keep talking. */
+function findUncutPods(nodes: readonly string[], evidence: readonly Json[]): Proof | null {
+  const cuts = evidence.flatMap((each): readonly Json[] => (isObject(each) && Array.isArray(each["nodes"]) ? each["nodes"] : []));
+  for (const node of nodes) {
+    const [reason] = cuts.flatMap((each) => (isObject(each) && each["node"] === node ? [each["podsUncut"]] : []));
+    if (reason === undefined) continue;
+    const why =
+      reason === "tooMany" ? say`the other nodes have too many pods to cut one by one` : say`the API did not list the pods to cut`;
+    return unproved(say`pods on ${node} may still reach other nodes' pods: ${why}`);
+  }
+  return null;
+}
+
+async function pathsFrom(context: LookContext, node: string, targets: readonly PodEnd[]): Promise<PodPaths> {
+  const pods = await networkedPods(context, node);
+  if (!pods.some(isPodHealthy)) return "noPod";
+  // A mesh's proxy accepts every connection inside the pod, whether the other end is reachable or not.
+  const sources = pods.filter((pod) => !isMeshed(pod)).slice(0, MAX_SOURCES);
+  if (sources.length === 0) return "meshed";
+  if (targets.length === 0) return "noAnswer";
+  const paths: PodPath[] = [];
+  try {
+    for (const from of sources.map(podEnd)) {
+      const to = (await dial(context, node, from, targets)) ?? [];
+      if (to.length > 0) paths.push({ from, to });
+    }
+  } catch (error) {
+    if (error instanceof FiredrillError && error.code === "TOOL_MISSING") return "noTool";
+    throw error;
+  }
+  return paths.length === 0 ? "noAnswer" : paths.toSorted((a, b) => b.to.length - a.to.length);
+}
+
+/** The pods that answer. Null when the pod doesn't even reach itself: it has ended, and silence shows nothing. */
+async function dial(context: LookContext, node: string, from: PodEnd, to: readonly PodEnd[]): Promise<readonly PodEnd[] | null> {
+  const reached = await machinesOf(context).reachesPods({ ...from, node }, [from, ...to], DIAL_MS, context.signal);
+  return reached.includes(from.address) ? to.filter(({ address }) => reached.includes(address)) : null;
+}
+
+function whyUntried(node: string, reason: Extract<PodPaths, string>): Message {
+  if (reason === "noPod") return say`${node} has no ready pod outside the host's network`;
+  if (reason === "meshed") return say`all pods on ${node} are in a service mesh; run one without it there`;
+  if (reason === "noTool") return say`${node} lacks nsenter, bash or timeout; install them`;
+  return say`no pod on another node answered the pods on ${node}; run a DaemonSet whose pods may reach each other`;
+}
+
+/** Ready pods come first. The others answer too, and their status lags after an earlier fault. */
+async function networkedPods(context: LookContext, node: string): Promise<readonly Pod[]> {
+  return (await podsOn(context, node))
+    .filter(({ metadata, status }) => status?.phase === "Running" && metadata.deletionTimestamp === undefined)
+    .filter(({ spec, status }) => spec?.hostNetwork !== true && status?.podIP !== undefined)
+    .toSorted((a, b) => Number(isPodHealthy(b)) - Number(isPodHealthy(a)));
+}
+
+function podEnd({ metadata, spec, status }: Pod): PodEnd {
+  const ports = (spec?.containers ?? []).flatMap((container) => container.ports ?? []);
+  const port = ports.find(({ protocol = "TCP" }) => protocol === "TCP")?.containerPort ?? ANY_PORT;
+  return { namespace: metadata.namespace ?? "", pod: metadata.name, address: status?.podIP ?? "", port };
+}
+
+function podName({ namespace, pod }: PodEnd): string {
+  return `${namespace}/${pod}`;
+}

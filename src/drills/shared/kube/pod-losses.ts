@@ -1,0 +1,17 @@
+import { controllerOf } from "../../../core/kube/drain-filter.ts";
+import { isMirrorPod, objectName, type Pod } from "../../../core/kube/objects.ts";
+
+const MOST_NAMED = 10;
+
+/** For a plan: what no undo brings back when these pods go. */
+export function podLosses(pods: readonly Pod[]): readonly string[] {
+  const all = pods.flatMap((pod) => lossesOf(pod).map((loss) => `${objectName(pod)} ${loss}`));
+  return all.length <= MOST_NAMED ? all : [...all.slice(0, MOST_NAMED), `and ${all.length - MOST_NAMED} more like these`];
+}
+
+function lossesOf(pod: Pod): readonly string[] {
+  if (isMirrorPod(pod) || pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed") return [];
+  const owner = controllerOf(pod);
+  if (owner === undefined) return ["has no controller and is deleted for good"];
+  return owner.kind === "Job" ? [`belongs to Job "${owner.name}", which fails for good if its backoffLimit allows no retry`] : [];
+}

@@ -1,0 +1,162 @@
+// A revision of a review from the one before it and what is to change. Pure: nothing that was written down is ever taken away.
+
+import { errorOf } from "../../core/errors.ts";
+import {
+  digestOfReview,
+  type FindingStatus,
+  MOST,
+  openFindings,
+  type Review,
+  type ReviewDecision,
+  type ReviewFinding,
+} from "../../core/records/review.ts";
+import { say } from "../../text/say.ts";
+
+/** A finding as it was read: without an id it is a new one, with a known id it changes what it gives. */
+export interface FindingInput {
+  readonly id?: string | undefined;
+  readonly title: string;
+  readonly severity: ReviewFinding["severity"];
+  readonly owner?: string | undefined;
+  readonly due?: string | undefined;
+  readonly ticket?: string | undefined;
+  readonly note?: string | undefined;
+}
+
+/** A finding that is closed or opened again. */
+export interface FindingMove {
+  readonly id: string;
+  readonly to: FindingStatus;
+  readonly note: string | null;
+  /** Id of the run that showed it fixed. */
+  readonly retestedBy: string | null;
+}
+
+export interface ReviewChange {
+  readonly reviewer: string;
+  /** Null keeps what was decided before. */
+  readonly decision: ReviewDecision | null;
+  readonly reportedTo: string | null;
+  readonly retestOf: string | null;
+  readonly findings: readonly FindingInput[];
+  readonly moves: readonly FindingMove[];
+}
+
+/** What a review is of. */
+export type Reviewed = Pick<Review, "run" | "runDigest" | "sums">;
+
+/** The latest review, and base64 of its signature. */
+export interface SignedReview {
+  readonly review: Review;
+  readonly signature: string | null;
+}
+
+/** The next revision, at `at` (ISO time). Throws USAGE for a change that makes no sense. */
+export function nextRevision(
+  before: SignedReview | null,
+  of: Reviewed,
+  change: ReviewChange,
+  signing: Pick<Review, "keyId" | "sameKey">,
+  at: string,
+): Review {
+  const last = before?.review ?? null;
+  const decision = change.decision ?? last?.decision;
+  if (decision === undefined) throw errorOf("USAGE", say`the decision is missing`, say`add --decision, or decision: to the file`);
+  const findings = move(merge(last?.findings ?? [], change.findings, at), change, at);
+  refuseContradiction(decision, findings);
+  const history = last === null || before === null ? [] : [...last.history, { ...revisionOf(last), signature: before.signature }];
+  if (findings.length > MOST || history.length > MOST)
+    throw errorOf("USAGE", say`a review has at most ${MOST} findings and as many revisions before the latest`);
+  return {
+    schema: "firedrill.dev/review/v1",
+    run: of.run,
+    runDigest: of.runDigest,
+    sums: of.sums,
+    revision: (last?.revision ?? 0) + 1,
+    previous: digestOfReview(last),
+    reviewer: change.reviewer,
+    decision,
+    reviewedAt: at,
+    reportedTo: change.reportedTo ?? last?.reportedTo ?? null,
+    retestOf: change.retestOf ?? last?.retestOf ?? null,
+    keyId: signing.keyId,
+    sameKey: signing.sameKey,
+    findings: [...findings],
+    history,
+  };
+}
+
+function revisionOf(review: Review): Omit<Review["history"][number], "signature"> {
+  const { schema: _schema, run: _run, runDigest: _runDigest, sums: _sums, history: _history, ...fields } = review;
+  return fields;
+}
+
+function merge(known: readonly ReviewFinding[], given: readonly FindingInput[], at: string): readonly ReviewFinding[] {
+  const findings = new Map(known.map((finding) => [finding.id, finding]));
+  const taken = new Set([...findings.keys(), ...given.flatMap(({ id }) => (id === undefined ? [] : [id]))]);
+  for (const input of given) {
+    const id = input.id ?? freeId(taken);
+    taken.add(id);
+    const old = findings.get(id);
+    findings.set(id, {
+      id,
+      title: input.title,
+      severity: input.severity,
+      owner: input.owner ?? old?.owner ?? null,
+      due: input.due ?? old?.due ?? null,
+      ticket: input.ticket ?? old?.ticket ?? null,
+      note: input.note ?? old?.note ?? null,
+      status: old?.status ?? "open",
+      openedAt: old?.openedAt ?? at,
+      closedAt: old?.closedAt ?? null,
+      closedBy: old?.closedBy ?? null,
+      retestedBy: old?.retestedBy ?? null,
+    });
+  }
+  return [...findings.values()];
+}
+
+function freeId(taken: ReadonlySet<string>): string {
+  let number = 1;
+  while (taken.has(`F${number}`)) number++;
+  return `F${number}`;
+}
+
+function move(findings: readonly ReviewFinding[], change: ReviewChange, at: string): readonly ReviewFinding[] {
+  const moves = new Map(change.moves.map((one) => [one.id, one]));
+  if (moves.size < change.moves.length) throw errorOf("USAGE", say`a finding is named twice`, say`close, accept or reopen each once`);
+  for (const { id, to } of moves.values()) {
+    const finding = findings.find((one) => one.id === id);
+    if (finding === undefined) {
+      const hint = findings.length === 0 ? "the review has none" : `there are ${findings.map((one) => one.id).join(", ")}`;
+      throw errorOf("USAGE", say`there is no finding "${id}"`, hint);
+    }
+    if (finding.status === to) throw errorOf("USAGE", say`finding "${id}" is ${to} already`);
+  }
+  return findings.map((finding) => {
+    const to = moves.get(finding.id);
+    if (to === undefined) return finding;
+    const closed = to.to !== "open";
+    return {
+      ...finding,
+      note: to.note ?? finding.note,
+      status: to.to,
+      closedAt: closed ? at : null,
+      closedBy: closed ? change.reviewer : null,
+      retestedBy: closed ? to.retestedBy : null,
+    };
+  });
+}
+
+// A signature under "accepted" must not hide that something is open.
+function refuseContradiction(decision: ReviewDecision, findings: readonly ReviewFinding[]): void {
+  const open = openFindings({ findings: [...findings] }).map(({ id }) => id);
+  if (decision === "accepted" && open.length > 0)
+    throw errorOf(
+      "USAGE",
+      say`the decision is "accepted", but findings are open: ${open.join(", ")}`,
+      say`decide accepted-with-findings, or close or accept the findings`,
+    );
+  if (decision === "accepted-with-findings" && findings.length === 0)
+    throw errorOf("USAGE", say`"accepted-with-findings" without a finding`, say`name them in a file: --file review.yaml`);
+}

@@ -1,0 +1,114 @@
+// Adds a revision to the review beside a run. The run's own files are read and never written.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { errorOf } from "../../core/errors.ts";
+import { type Review, renderReview } from "../../core/records/review.ts";
+import { isExercise } from "../../journal/exercise-journal.ts";
+import { withFileLock } from "../../journal/file-lock.ts";
+import { type Message, say } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
+import { systemCode, writeHint } from "../../util/files/write-error.ts";
+import type { Signer } from "../keys.ts";
+import { SUMS_FILE } from "../sums.ts";
+import { nextRevision, type ReviewChange, type Reviewed } from "./change.ts";
+import { readReview, settleReview, writeReview } from "./file.ts";
+import { type ReviewSubject, recordFileOf, reviewSubject } from "./subject.ts";
+import { signedRun } from "./verify.ts";
+
+/** A run as it is reviewed: its record, and what it is told by. */
+export interface ReviewedRun {
+  readonly of: Reviewed;
+  readonly record: ReviewSubject;
+}
+
+/** Reads what a review is about. RUN_UNKNOWN without a run.json. */
+export function reviewedRun(dir: string): ReviewedRun {
+  const record = reviewSubject(dir);
+  const sums = join(dir, SUMS_FILE);
+  if (isExercise(dir) && !existsSync(sums))
+    throw errorOf("RUN_UNKNOWN", say`The exercise is still running, or its runner died.`, say`continue it with: firedrill run --plan FILE`);
+  if (record === null)
+    throw errorOf(
+      "RUN_UNKNOWN",
+      say`"${dir}" holds no ${recordFileOf(dir)} to review`,
+      say`write it from the journal with: firedrill report render`,
+    );
+  return { of: { run: record.id, runDigest: record.digest, sums: existsSync(sums) ? sha256(readFileSync(sums)) : null }, record };
+}
+
+/**
+ * Why one of two runs cannot have looked again at what the other found; null when it can. `isRetest`: `other` is the one that came later and has
+ * to have passed; otherwise it is the earlier one.
+ */
+export function retestProblem(reviewed: ReviewSubject, other: ReviewSubject, isRetest: boolean): Message | null {
+  const run = other.id;
+  if (run === reviewed.id) return say`a run cannot be its own retest`;
+  if (isRetest && other.outcome !== "passed") return say`run ${run} is ${other.outcome}, and only a passed one closes a finding`;
+  const [earlier, later] = isRetest ? [reviewed, other] : [other, reviewed];
+  if (Date.parse(later.startedAt) >= Date.parse(earlier.startedAt)) return null;
+  return isRetest
+    ? say`run ${run} is older than the reviewed one, and cannot have retested it`
+    : say`run ${run} is newer than the reviewed one, which cannot have retested it`;
+}
+
+export interface RecordOptions {
+  /** Null: the review is not signed. */
+  readonly signer: Signer | null;
+  /** The run's own key may sign: on a disposable target only, and the review says so. */
+  readonly allowSameKey: boolean;
+  readonly now: Date;
+}
+
+/** Writes the next revision. Throws REVIEW_REFUSED when the review or the run is not what it was, or for a key that may not sign. */
+export function recordReview(dir: string, run: ReviewedRun, change: ReviewChange, options: RecordOptions): Review {
+  const { signer } = options;
+  const sameKey = signer !== null && signedRun(dir, signer.keyId, signer.publicPem);
+  if (sameKey) refuseSameKey(run.record, options.allowSameKey);
+  return writing(dir, () => {
+    settleReview(dir);
+    const { review: last, signature, problem } = readReview(dir);
+    if (problem !== null) throw errorOf("REVIEW_REFUSED", problem, say`put back review.json and review.json.sig as they were`);
+    if (last !== null) refuseOtherThan(last, run.of);
+    if (last?.keyId != null && signer === null)
+      throw errorOf("REVIEW_REFUSED", say`the review was signed until now`, say`sign this revision, too: --key FILE`);
+    const before = last === null ? null : { review: last, signature: signature?.toString("base64") ?? null };
+    const next = nextRevision(before, run.of, change, { keyId: signer?.keyId ?? null, sameKey }, options.now.toISOString());
+    const text = renderReview(next);
+    writeReview(dir, text, signer === null ? null : signer.sign(Buffer.from(text)));
+    return next;
+  });
+}
+
+/** One writer at a time; a folder that cannot be written is no bug of ours. */
+function writing(dir: string, work: () => Review): Review {
+  try {
+    return withFileLock(join(dir, "review.json.lock"), work);
+  } catch (error) {
+    const code = systemCode(error);
+    if (code === null) throw error;
+    throw errorOf(
+      "DATA_DIR_UNUSABLE",
+      say`review.json cannot be written in "${dir}" (${code})`,
+      writeHint(code, say`another folder`),
+      error,
+    );
+  }
+}
+
+function refuseSameKey({ isDisposable }: ReviewSubject, allowed: boolean): void {
+  if (allowed && isDisposable) return;
+  throw errorOf(
+    "REVIEW_REFUSED",
+    say`the key that signed the run cannot sign its review`,
+    isDisposable
+      ? say`use another key, or --same-key: the review says so then`
+      : say`use another key; --same-key is for disposable targets`,
+  );
+}
+
+function refuseOtherThan(last: Review, of: Reviewed): void {
+  const differs =
+    last.run !== of.run || last.runDigest !== of.runDigest ? "run.json" : last.sums !== of.sums && last.sums !== null ? SUMS_FILE : null;
+  if (differs !== null)
+    throw errorOf("REVIEW_REFUSED", say`${differs} is not the one that was reviewed`, say`see what changed with: firedrill report verify`);
+}

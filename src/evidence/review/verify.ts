@@ -1,0 +1,105 @@
+// What holds of a review: that it is of this run, that no revision was changed or lost, who signed it, and that the run was signed by another.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Review, renderReview, reviewAt } from "../../core/records/review.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { parsePublicKey } from "../keys.ts";
+import { judgeKey, type KnownKey } from "../known-keys.ts";
+import { BUNDLE_FILE, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
+import type { Check, Checked } from "../verify/check.ts";
+import { type ReadReview, readReview } from "./file.ts";
+import { recordFileOf, reviewSubject } from "./subject.ts";
+
+export const NOT_REVIEWED: Message = say`whether the run was reviewed (there is no review.json)`;
+
+/** Checks review.json of a run's folder. Of `keys` those count that may sign reviews; without one, who signed is not checked. Never throws for content. */
+export function verifyReview(dir: string, keys: readonly KnownKey[]): Checked {
+  const read = readReview(dir);
+  if (read.review === null && read.problem === null) return { checks: [], notChecked: [NOT_REVIEWED] };
+  if (read.review === null || read.problem !== null)
+    return { checks: [{ name: "review", ok: false, detail: read.problem ?? "" }], notChecked: [] };
+  const { review } = read;
+  const notChecked: Text[] = [say`whether later revisions of review.json were removed together with their signature`];
+  const checks: Check[] = [
+    { name: "review", ok: true, detail: say`review.json: ${counted(review.revision, "revision")}, hash chain intact` },
+    subject(dir, review, notChecked),
+  ];
+  if (!keys.some(({ roles }) => roles.includes("review"))) notChecked.push(unknownSigner(read));
+  else checks.push(signatures(read, review, keys));
+  checks.push(secondKey(dir, review, keys));
+  return { checks, notChecked };
+}
+
+function subject(dir: string, review: Review, notChecked: Text[]): Check {
+  const name = "reviewed run";
+  const [file, reviewed] = [recordFileOf(dir), reviewSubject(dir)];
+  if (reviewed?.digest !== review.runDigest) return { name, ok: false, detail: say`${file} changed after the review` };
+  if (reviewed.id !== review.run) return { name, ok: false, detail: say`review.json is about another run` };
+  if (review.sums === null) {
+    notChecked.push(say`whether other files than run.json changed since the review (there was no SHA256SUMS yet)`);
+    return { name, ok: true, detail: say`run.json has not changed since the review` };
+  }
+  const sums = textOf(dir, SUMS_FILE);
+  if (sums === null || sha256(sums) !== review.sums) return { name, ok: false, detail: say`${SUMS_FILE} changed after the review` };
+  return { name, ok: true, detail: say`${file} and SHA256SUMS have not changed since the review` };
+}
+
+function unknownSigner({ review, signature }: ReadReview): Message {
+  if (review?.keyId == null || signature === null)
+    return say`who wrote review.json, and whether its latest revision was edited (it is not signed)`;
+  return say`who signed review.json, and whether its latest revision was edited (it names key ${review.keyId}, but no public key for reviews was given)`;
+}
+
+function signatures(read: ReadReview, review: Review, keys: readonly KnownKey[]): Check {
+  const name = "review signature";
+  let signer = "";
+  for (let revision = 1; revision <= review.revision; revision++) {
+    const { review: then, signature: kept } = reviewAt(review, revision);
+    const signature = revision === review.revision ? read.signature : kept === null ? null : Buffer.from(kept, "base64");
+    const bad = (what: Message): Check => ({ name, ok: false, detail: say`review.json, revision ${revision}: ${what}` });
+    if (then.keyId === null || signature === null) return bad(say`not signed`);
+    const { key, problem } = judgeKey(keys, then.keyId, "review", Date.parse(then.reviewedAt));
+    // What was changed is named before when it was signed: an edited time is no expiry.
+    if (key !== null && !key.publicKey.verify(Buffer.from(renderReview(then)), signature))
+      return bad(say`edited, or signed with another key than it names`);
+    if (problem !== null) return bad(problem);
+    signer = key?.name ?? "";
+  }
+  return { name, ok: true, detail: say`"${signer}" signed it at ${review.reviewedAt} by the reviewer's clock (key ${review.keyId ?? ""})` };
+}
+
+function secondKey(dir: string, review: Review, keys: readonly KnownKey[]): Check {
+  const name = "review key";
+  const revisions = [...review.history, review];
+  for (const { keyId, sameKey, revision } of revisions) {
+    if (keyId === null || (sameKey && reviewSubject(dir)?.isDisposable === true)) continue;
+    if (signedRun(dir, keyId, keys.find((key) => key.keyId === keyId)?.publicKey.pem ?? null))
+      return { name, ok: false, detail: say`review.json, revision ${revision}: ${say`the run's own key signed the review`}` };
+  }
+  const same = revisions.filter(({ sameKey }) => sameKey).map(({ revision }) => revision);
+  if (same.length > 0)
+    return { name, ok: true, detail: say`the run's own key signed revision ${same.join(", ")}, which a disposable target allows` };
+  return { name, ok: true, detail: say`not the run's own key, as far as the keys given show` };
+}
+
+/**
+ * Whether a key signed the run in a folder: its id is in the bundle, or its public key (PEM, when there is one) verifies SHA256SUMS.sig. Not
+ * by the id alone, which anybody can edit.
+ */
+export function signedRun(dir: string, keyId: string, publicPem: string | null): boolean {
+  const bundle = parseJson(textOf(dir, BUNDLE_FILE)?.toString("utf8") ?? "");
+  const material = isObject(bundle) ? bundle["verificationMaterial"] : undefined;
+  const publicKey = isObject(material) ? material["publicKey"] : undefined;
+  if (isObject(publicKey) && publicKey["hint"] === keyId) return true;
+  const sums = textOf(dir, SUMS_FILE);
+  const signature = textOf(dir, SUMS_SIGNATURE_FILE);
+  if (publicPem === null || sums === null || signature === null) return false;
+  return parsePublicKey(publicPem, "the review's key").verify(sums, signature);
+}
+
+function textOf(dir: string, name: string): Buffer | null {
+  const file = join(dir, name);
+  return existsSync(file) ? readFileSync(file) : null;
+}

@@ -1,0 +1,93 @@
+// Who approved a run: somebody else than its operator, this plan, for this cluster, in time; and whether their signatures hold.
+import { isOnePerson, type UsedApproval } from "../../core/records/approval.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { exerciseDigest, ruleDigest } from "../../runner/exercise/rule.ts";
+import { planDigest } from "../../runner/plan/plan.ts";
+import { type Message, say } from "../../text/say.ts";
+import type { SignerRole } from "../approval/open-signature.ts";
+import type { ApprovalSignatures, SignedThen } from "../approval/signed-then.ts";
+import type { Check, Checked } from "./check.ts";
+
+export interface ApprovalRequest {
+  /** Null: nobody looked at them. */
+  readonly signatures: ApprovalSignatures | null;
+  /** The allowed signers that whoever verifies gave, as messages name them; null: none. */
+  readonly allowedSigners: string | null;
+}
+
+const NOT_READ: ApprovalRequest = { signatures: null, allowedSigners: null };
+
+/** Nothing to say of a run that has no approval, unless allowed signers were given and it broke something in production. */
+export function checkApproval(record: RunRecord, { signatures, allowedSigners } = NOT_READ): Checked {
+  const { approval, run } = record;
+  if (approval === undefined) {
+    const wanted = allowedSigners !== null && run.target.environment === "production" && firstFaultAt(record) !== null;
+    return {
+      checks: wanted
+        ? [{ name: "approval", ok: false, detail: say`this run was not approved, although it broke something in production` }]
+        : [],
+      notChecked: [],
+    };
+  }
+  const problem = problemOf(record, approval);
+  const holds: Message = say`${approval.approver.name} approved this plan for this cluster, and ${approval.operator.name} ran it`;
+  const plan: Check = { name: "approval", ok: problem === null, detail: problem ?? holds };
+  const unread: readonly Message[] =
+    problem === null && planHolds(record) === null
+      ? [say`whether the journal's plan is the approved one, word for word (secrets were taken out of it)`]
+      : [];
+  if (signatures === null)
+    return { checks: [plan], notChecked: [...unread, say`the approval's signatures (this takes ssh-keygen and: firedrill report verify)`] };
+  const signed = (role: SignerRole): Check => signerCheck(role, approval, signatures[role], allowedSigners);
+  return {
+    checks: [plan, signed("approver"), signed("operator")],
+    notChecked: [
+      ...unread,
+      ...(allowedSigners === null ? [say`whose keys approved the run (no allowed signers were given: use --allowed-signers)`] : []),
+    ],
+  };
+}
+
+/** Whether the journal's plan has the digest that is written beside it; null: nobody can tell, because secrets were taken out of the plan. */
+function planHolds({ plan, planDigest: digest }: RunRecord): boolean | null {
+  if (plan !== null && planDigest(plan) === digest) return true;
+  return JSON.stringify(plan).includes("[redacted") ? null : false;
+}
+
+/** Whether the digest is that of the run's plan, or of an exercise that has the run's rule. */
+function isCovered(record: RunRecord, digest: string): boolean {
+  const { exercise } = record.run;
+  if (exercise === undefined) return record.planDigest === digest;
+  if (exerciseDigest(exercise) !== digest || record.plan === null) return false;
+  return planHolds(record) === null || exercise.rules[exercise.drill - 1] === ruleDigest(record.plan);
+}
+
+function problemOf(record: RunRecord, { approved, approver, operator }: UsedApproval): Message | null {
+  if (!isCovered(record, approved.plan) || planHolds(record) === false) return say`the approval is for another plan than the one that ran`;
+  if (record.run.target.fingerprint !== approved.cluster) return say`the approval is for another cluster`;
+  if (isOnePerson(approver, operator)) return say`${approver.name} approved this run and ran it`;
+  const { notBefore, notAfter } = approved;
+  const at = firstFaultAt(record);
+  if (at === null || (at >= Date.parse(notBefore) && at <= Date.parse(notAfter))) return null;
+  return say`the approval was valid from ${notBefore} until ${notAfter}, but the first fault was at ${new Date(at).toISOString()}`;
+}
+
+/** Unix ms by the runner's clock; null: nothing was broken. */
+function firstFaultAt({ startedAt, steps }: RunRecord): number | null {
+  const faults = steps.flatMap(({ faultAtMs }) => (faultAtMs === null ? [] : [faultAtMs]));
+  return faults.length === 0 ? null : Date.parse(startedAt) + Math.min(...faults);
+}
+
+function signerCheck(role: SignerRole, approval: UsedApproval, { key, allowed }: SignedThen, file: string | null): Check {
+  const { name, key: named } = approval[role];
+  const check = (ok: boolean, detail: Message): Check => ({ name: role, ok, detail });
+  if (key === null) return check(false, say`the signature does not fit what was approved: one of them was changed`);
+  if (key !== named) return check(false, say`signed with key ${key}, but the run names ${named}`);
+  if (file === null) return check(true, say`signed with key ${key}`);
+  return check(
+    allowed === true,
+    allowed === true
+      ? say`${name} signed it (key ${key}, allowed by ${file})`
+      : say`${file} did not allow ${name} to sign this with key ${key} when the run began`,
+  );
+}

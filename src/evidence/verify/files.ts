@@ -1,0 +1,138 @@
+// Files: all there, as listed, nothing beside them, and the derived ones as the journal gives them.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { some } from "../../text/lists.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { digestFile, filesOf, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
+import type { Check, Checked } from "./check.ts";
+
+/** What Explorer leaves in a folder, and a download's mark of origin once it is copied to Linux. */
+const WINDOWS_FILE = /(^|\/)(thumbs\.db|ehthumbs\.db|desktop\.ini)$|[:\uf03a]Zone\.Identifier$/i;
+
+export interface FilesChecked {
+  readonly checks: readonly Check[];
+  readonly notChecked: readonly Text[];
+  /** What SHA256SUMS lists; empty when there is none that can be read. */
+  readonly listed: ReadonlyMap<string, string>;
+}
+
+/** The version that made a run, and this one. */
+interface Versions {
+  readonly ran: string | null;
+  readonly now: string;
+}
+
+/** SHA256SUMS against the folder. `rebuilt` are the files that the journal gives; a file beside SHA256SUMS may be there when it is one of them. */
+export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | null, sealed: boolean, versions: Versions): FilesChecked {
+  if (!existsSync(join(dir, SUMS_FILE))) {
+    const detail: Message = sealed
+      ? say`SHA256SUMS is missing`
+      : say`SHA256SUMS is missing and the journal has no seal: the run is still going, or its runner was killed (see: firedrill status)`;
+    return {
+      checks: [{ name: "complete", ok: false, detail }],
+      notChecked: [say`whether files changed (there is no SHA256SUMS)`],
+      listed: new Map(),
+    };
+  }
+  const { digests, problem } = parseSums(readFileSync(join(dir, SUMS_FILE), "utf8"));
+  const files = filesOf(dir);
+  const missing = [...digests.keys()].filter((name) => !files.listed.includes(name));
+  const differing = [...digests].filter(([name, digest]) => files.listed.includes(name) && digestFile(join(dir, name)) !== digest);
+  const foreign = files.later.filter((name) => isForeign(dir, name, rebuilt));
+  // Another version words a translated report differently, and no digest covers it.
+  const reworded = versions.ran === versions.now ? [] : foreign.filter((name) => rebuilt?.has(name));
+  const unlisted = files.listed.filter((name) => !digests.has(name));
+  const added = [
+    ...unlisted.filter((name) => !WINDOWS_FILE.test(name)),
+    ...files.odd,
+    ...foreign.filter((name) => !reworded.includes(name)),
+  ];
+  return {
+    checks: [
+      { name: "complete", ok: problem === null, detail: problem ?? say`SHA256SUMS lists ${counted(digests.size, "file")}` },
+      {
+        name: "files present",
+        ok: missing.length === 0,
+        detail: missing.length === 0 ? say`all listed files are here` : say`SHA256SUMS lists files that are missing: ${some(missing)}`,
+      },
+      {
+        name: "files unchanged",
+        ok: differing.length === 0,
+        detail:
+          differing.length === 0
+            ? say`all listed files match their digests`
+            : say`files changed after SHA256SUMS was written: ${some(differing.map(([name]) => name))}`,
+      },
+      {
+        name: "nothing added",
+        ok: added.length === 0,
+        detail: added.length === 0 ? say`no other files` : say`files that SHA256SUMS does not list: ${some(added)}`,
+      },
+    ],
+    notChecked: [
+      ...reworded.map((name) => say`${name} (another version made the run; regenerate it before you rely on it)`),
+      ...unlisted
+        .filter((name) => WINDOWS_FILE.test(name))
+        .map((name) => say`${name} (Windows leaves such files; it is not part of the run)`),
+      ...files.ignored.map((name) => say`${name} (SHA256SUMS leaves out hidden, lock and partial files)`),
+    ],
+    listed: digests,
+  };
+}
+
+/** Of what is made later, signatures, timestamps and reviews have checks of their own; a report in a language has to be what the journal gives. */
+function isForeign(dir: string, name: string, rebuilt: ReadonlyMap<string, string> | null): boolean {
+  if (name === SUMS_FILE || name === SUMS_SIGNATURE_FILE || /^SHA256SUMS\.ts[qr]$/.test(name)) return false;
+  if (!name.startsWith("report.")) return name.startsWith(SUMS_FILE);
+  const text = rebuilt?.get(name);
+  return text === undefined || !readFileSync(join(dir, name)).equals(Buffer.from(text));
+}
+
+/** Each file that the journal gives, byte for byte. Where another version made the run, a difference is told, and is no fault. */
+export function checkRebuilt(dir: string, rebuilt: ReadonlyMap<string, string>, versions: Versions): Checked {
+  const differences = [...rebuilt].flatMap(([name, text]) => {
+    const there = existsSync(join(dir, name));
+    const place: Message | null = there ? firstDifference(readFileSync(join(dir, name)), Buffer.from(text)) : say`missing`;
+    return place === null ? [] : [{ name, place }];
+  });
+  const record = differences.filter(({ name }) => name === "run.json");
+  const others = differences.filter(({ name }) => name !== "run.json");
+  const compared: readonly Check[] = [
+    { name: "run.json", ok: record.length === 0, detail: differing(record) ?? say`matches the journal` },
+    {
+      name: "reports",
+      ok: others.length === 0,
+      detail:
+        differing(others) ??
+        say`${counted(rebuilt.size - Number(rebuilt.has("run.json")), "file")} made from the journal again, all the same`,
+    },
+  ];
+  const same = versions.ran === versions.now;
+  return {
+    checks: compared.filter(({ ok }) => ok || same),
+    notChecked: compared
+      .filter(({ ok }) => !ok && !same)
+      .map(
+        ({ detail }) =>
+          say`whether it was edited: ${detail}, but version ${versions.ran ?? say`unknown`} made the run and this is version ${versions.now}`,
+      ),
+  };
+}
+
+/** The first of some differences, and how many more there are; null when there is none. */
+function differing(found: readonly { readonly name: string; readonly place: Message }[]): Message | null {
+  const [first, ...others] = found;
+  if (first === undefined) return null;
+  const names: Message = say`${first.name} does not match the journal (${first.place})`;
+  return others.length === 0 ? names : say`${names} and ${others.length} more`;
+}
+
+/** Where the first byte differs; null when none does. */
+function firstDifference(is: Buffer, wanted: Buffer): Message | null {
+  if (is.equals(wanted)) return null;
+  const shorter = Math.min(is.length, wanted.length);
+  let at = 0;
+  while (at < shorter && is[at] === wanted[at]) at += 1;
+  const line = is.subarray(0, at).filter((byte) => byte === 0x0a).length + 1;
+  return at === shorter ? say`${is.length} bytes instead of ${wanted.length}` : say`line ${line}, byte ${at}`;
+}

@@ -1,0 +1,111 @@
+// Reads a journal as a stranger would: bytes, digests, numbers. It shares no code with the writer on purpose; docs/verify.py is the same again.
+import { createHash } from "node:crypto";
+import { type Message, say } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { breakAt, type ChainLine } from "./journal-break.ts";
+
+/** `prev` of a journal's first line. */
+const START = "0".repeat(64);
+
+export interface JournalCheck {
+  /** Lines whose chain holds. */
+  readonly lines: number;
+  /** Digest of the last line that holds. */
+  readonly head: string;
+  /** First thing that does not hold, naming the line; null when all of it does. */
+  readonly problem: Message | null;
+  /** The last line is a seal that counts the lines before it. */
+  readonly sealed: boolean;
+  /** What the file was at each seal: a run that was left broken and recovered later has two. */
+  readonly seals: readonly { readonly line: number; readonly digest: string }[];
+  /** From the first line; null when it is not there. */
+  readonly run: string | null;
+  readonly ledgerHead: string | null;
+  readonly toolVersion: string | null;
+  /** Of the last `run.finished`, Unix ms. */
+  readonly finishedAt: number | null;
+}
+
+/** Checks a journal's bytes line by line: whole lines, numbers, the chain, one run, seals where they belong. Never throws for content. */
+export function checkJournal(bytes: Buffer): JournalCheck {
+  const lines = chainLines(bytes);
+  const whole = createHash("sha256");
+  const seals: { line: number; digest: string }[] = [];
+  let head = START;
+  let problem: Message | null = lines.length === 0 ? say`the journal is empty` : null;
+  let held = 0;
+  for (const [index, line] of lines.entries()) {
+    problem = breakAt(lines, index, head) ?? outOfPlace(lines, index);
+    if (problem !== null) break;
+    whole.update(bytes.subarray(line.from, line.to + 1));
+    head = line.digest;
+    held = index + 1;
+    if (typeOf(line) !== "run.sealed") continue;
+    if (dataOf(line)["events"] !== index) {
+      problem = say`line ${index + 1} seals ${String(dataOf(line)["events"])} lines, but ${index} come before it`;
+      break;
+    }
+    seals.push({ line: index + 1, digest: whole.copy().digest("hex") });
+  }
+  const last = lines.at(-1);
+  const first = lines[0];
+  const data = first === undefined ? {} : dataOf(first);
+  return {
+    lines: held,
+    head,
+    problem,
+    sealed: problem === null && last !== undefined && typeOf(last) === "run.sealed",
+    seals,
+    run: textIn(data, "run"),
+    ledgerHead: textIn(data, "ledgerHead"),
+    toolVersion: isObject(data["tool"]) ? textIn(data["tool"], "version") : null,
+    finishedAt: finishedAt(lines.slice(0, held)),
+  };
+}
+
+function chainLines(bytes: Buffer): readonly ChainLine[] {
+  const lines: ChainLine[] = [];
+  for (let from = 0; from < bytes.length; ) {
+    const end = bytes.indexOf(0x0a, from);
+    const to = end < 0 ? bytes.length : end;
+    const raw = bytes.subarray(from, to);
+    const event = parseJson(raw.toString("utf8"));
+    lines.push({ from, to, whole: end >= 0, digest: sha256(raw), event: isObject(event) ? event : null });
+    from = to + 1;
+  }
+  return lines;
+}
+
+/** What may follow what: one run's start, first; after a seal nothing but a recovery. */
+function outOfPlace(lines: readonly ChainLine[], index: number): Message | null {
+  const line = lines[index];
+  const before = lines[index - 1];
+  if (line === undefined) return null;
+  if (index === 0 && typeOf(line) !== "run.started") return say`line 1 does not start a run`;
+  if (index > 0 && typeOf(line) === "run.started")
+    return say`line ${index + 1} starts another run (${textIn(dataOf(line), "run") ?? say`unknown`})`;
+  if (before !== undefined && typeOf(before) === "run.sealed" && typeOf(line) !== "recover.started")
+    return say`line ${index + 1} comes after the seal in line ${index}`;
+  return null;
+}
+
+function finishedAt(lines: readonly ChainLine[]): number | null {
+  const ts = lines.findLast((line) => typeOf(line) === "run.finished")?.event?.["ts"];
+  const ms = typeof ts === "string" ? Date.parse(ts) : Number.NaN;
+  return Number.isNaN(ms) ? null : ms;
+}
+
+function typeOf(line: ChainLine): unknown {
+  return line.event?.["type"];
+}
+
+function dataOf(line: ChainLine): Readonly<Record<string, unknown>> {
+  const data = line.event?.["data"];
+  return isObject(data) ? data : {};
+}
+
+function textIn(object: Readonly<Record<string, unknown>>, key: string): string | null {
+  const value = object[key];
+  return typeof value === "string" ? value : null;
+}

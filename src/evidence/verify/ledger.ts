@@ -1,0 +1,56 @@
+// The run in the ledger of attempts: announced before it began, closed with the journal that is here.
+
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import type { Checked } from "./check.ts";
+import type { JournalCheck } from "./journal-check.ts";
+
+/** What a ledger says, read and checked by whoever knows its format. */
+export interface LedgerView {
+  readonly file: string;
+  /** First thing in it that does not hold. */
+  readonly problem: Text | null;
+  /** Lines of a redacted copy, of which only the digest is known. */
+  readonly redactedLines: number;
+  /** Its lines, each with the SHA-256 that a journal's `ledgerHead` names it by. */
+  readonly lines: readonly {
+    readonly digest: string;
+    readonly entry: { readonly event: "opened" | "closed"; readonly run: string; readonly journalHead: string | null };
+  }[];
+}
+
+/** What a run's journal says of its ledger, and what the ledger is to say of the journal. */
+export type LedgerClaim = Pick<JournalCheck, "run" | "ledgerHead" | "head">;
+
+/** The original text of redacted lines, which nobody can check here; none when no line of the file is redacted. */
+export function notShown(file: string, redactedLines: number): readonly Message[] {
+  return redactedLines === 0
+    ? []
+    : [say`the original text of ${counted(redactedLines, "redacted line")} in ${file} (only digests are known)`];
+}
+
+/** The run's lines in the ledger. Without a ledger that is told as not checked. */
+export function checkLedger(ledger: LedgerView | null, journal: LedgerClaim): Checked {
+  if (ledger === null)
+    return { checks: [], notChecked: [say`the ledger of attempts (none was given, and none lies beside the run's folder)`] };
+  const problem = ledgerProblem(ledger, journal);
+  return {
+    checks: [{ name: "ledger", ok: problem === null, detail: problem ?? say`lists the run from its start to its end` }],
+    notChecked: notShown(ledger.file, ledger.redactedLines),
+  };
+}
+
+const UNKNOWN: Message = say`unknown`;
+
+function ledgerProblem({ file, problem, lines }: LedgerView, { run, ledgerHead, head }: LedgerClaim): Message | null {
+  if (problem !== null) return say`${file}: ${problem}`;
+  const mine = lines.filter(({ entry }) => entry.run === run);
+  const opened = mine.find(({ entry }) => entry.event === "opened");
+  if (opened === undefined)
+    return say`${file} does not list the start of run ${run ?? UNKNOWN}; if it comes from another runner or CI job, join the ledgers with firedrill ledger merge`;
+  if (opened.digest !== ledgerHead)
+    return say`the journal names ledger line ${ledgerHead ?? UNKNOWN}, but ${file} lists the run's start in line ${opened.digest}`;
+  const closed = mine.findLast(({ entry }) => entry.event === "closed");
+  if (closed === undefined) return say`${file} does not list the end of run ${run ?? UNKNOWN}: its runner died, or the line was removed`;
+  if (closed.entry.journalHead === head) return null;
+  return say`${file} lists the run's end with journal digest ${closed.entry.journalHead ?? UNKNOWN}, but this journal has ${head}`;
+}

@@ -1,0 +1,127 @@
+// Who signed: SHA256SUMS.sig and the attestation, by a key that whoever verifies brought along.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { some } from "../../text/lists.ts";
+import { isMessage, type Message, say } from "../../text/say.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { type OpenedBundle, openBundle, PAYLOAD_TYPE, preAuthEncoding } from "../bundle.ts";
+import { judgeKey, type KnownKey } from "../known-keys.ts";
+import { PREDICATE_TYPE, resultOf, STATEMENT_TYPE, type Statement } from "../statement.ts";
+import { BUNDLE_FILE, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
+import type { Check, Checked } from "./check.ts";
+
+export interface SignatureRequest {
+  readonly keys: readonly KnownKey[];
+  /** When the run ended by its own clock, Unix ms. */
+  readonly finishedAt: number | null;
+  /** What SHA256SUMS lists. */
+  readonly listed: ReadonlyMap<string, string>;
+  /** What this version attests of the run; null when the run cannot be rebuilt or another version made it. */
+  readonly statement: ((keyId: string) => Statement) | null;
+  readonly result: ReturnType<typeof resultOf> | null;
+}
+
+/** Signature, key and attestation. Without keys the attestation is compared with the files, and nothing is said about who made it. */
+export function checkSignatures(dir: string, request: SignatureRequest): Checked {
+  const there = [SUMS_SIGNATURE_FILE, BUNDLE_FILE].filter((name) => existsSync(join(dir, name)));
+  if (there.length === 0) {
+    if (request.keys.length === 0) return { checks: [], notChecked: [say`who signed the run (it is not signed)`] };
+    return {
+      checks: [{ name: "signature", ok: false, detail: say`${SUMS_SIGNATURE_FILE} is missing: the run is not signed` }],
+      notChecked: [say`the key, the envelope and the attestation (${BUNDLE_FILE} is missing)`],
+    };
+  }
+  if (there.length === 1) {
+    const missing = there[0] === BUNDLE_FILE ? SUMS_SIGNATURE_FILE : BUNDLE_FILE;
+    return {
+      checks: [{ name: "signature", ok: false, detail: say`${missing} is missing, although ${there[0] ?? ""} is here` }],
+      notChecked: [say`the key, the envelope and the attestation (${missing} is missing)`],
+    };
+  }
+  const opened = openBundle(readFileSync(join(dir, BUNDLE_FILE), "utf8"));
+  const attested: Check = {
+    name: "attestation",
+    ...verdict(isMessage(opened) ? inBundle(opened) : contentProblem(opened, request), say`describes these files and this result`),
+  };
+  if (request.keys.length === 0) {
+    const unknown: Message = isMessage(opened)
+      ? say`who signed the run (no public key was given: use --key or --keys)`
+      : say`who signed the run (it names key ${opened.keyId}, but no public key was given: use --key or --keys)`;
+    return { checks: [attested], notChecked: [unknown] };
+  }
+  const signed = keyChecks(dir, opened, request);
+  return { checks: [...signed.checks, attested], notChecked: signed.notChecked };
+}
+
+function verdict(problem: Message | null, fine: Message): Pick<Check, "ok" | "detail"> {
+  return { ok: problem === null, detail: problem ?? fine };
+}
+
+function inBundle(what: Message): Message {
+  return say`${BUNDLE_FILE}: ${what}`;
+}
+
+function keyChecks(dir: string, opened: OpenedBundle | Message, request: SignatureRequest): Checked {
+  const sums = existsSync(join(dir, SUMS_FILE)) ? readFileSync(join(dir, SUMS_FILE)) : Buffer.alloc(0);
+  const signature = readFileSync(join(dir, SUMS_SIGNATURE_FILE));
+  const signedBy = request.keys.find(({ publicKey }) => publicKey.verify(sums, signature));
+  const claimed = isMessage(opened) ? null : opened.keyId;
+  if (signedBy === undefined) {
+    const known = claimed !== null && request.keys.some(({ keyId }) => keyId === claimed);
+    const detail: Message =
+      claimed === null || known
+        ? say`${SUMS_SIGNATURE_FILE} does not fit ${SUMS_FILE}: one of them was changed, or another key than those given signed it`
+        : say`${SUMS_SIGNATURE_FILE} names key ${claimed}, which is not among the keys given`;
+    return {
+      checks: [{ name: "signature", ok: false, detail }],
+      notChecked: [
+        say`whether the key was valid when the run ended (none of the keys given made the signature)`,
+        say`who signed ${BUNDLE_FILE} (none of the keys given made the signature)`,
+      ],
+    };
+  }
+  const { problem } = judgeKey(request.keys, signedBy.keyId, "run", request.finishedAt);
+  const checks: readonly Check[] = [
+    { name: "signature", ok: true, detail: say`"${signedBy.name}" signed ${SUMS_FILE} (key ${signedBy.keyId})` },
+    { name: "key", ...verdict(problem, say`may sign runs, and was valid when this one ended by the runner's clock`) },
+    { name: "envelope", ...verdict(envelopeProblem(opened, signedBy), say`signed with the same key`) },
+  ];
+  return { checks, notChecked: [] };
+}
+
+function envelopeProblem(opened: OpenedBundle | Message, key: KnownKey): Message | null {
+  if (isMessage(opened)) return inBundle(opened);
+  if (opened.keyId !== key.keyId) return say`${BUNDLE_FILE} names key ${opened.keyId}, but another key made ${SUMS_SIGNATURE_FILE}`;
+  const holds = key.publicKey.verify(preAuthEncoding(PAYLOAD_TYPE, opened.payload), opened.signature);
+  return holds ? null : say`${BUNDLE_FILE}: the signature does not fit its payload`;
+}
+
+/** What the statement says, against what is here. cosign does not look at the predicate's type on every path, so it is done here. */
+function contentProblem({ payload, keyId }: OpenedBundle, { listed, statement, result }: SignatureRequest): Message | null {
+  const stated = parseJson(payload.toString("utf8"));
+  if (!isObject(stated)) return inBundle(say`${"payload"} is missing or malformed`);
+  if (stated["_type"] !== STATEMENT_TYPE) return inBundle(say`${"_type"} is not ${STATEMENT_TYPE}`);
+  if (stated["predicateType"] !== PREDICATE_TYPE) return inBundle(say`${"predicateType"} is not ${PREDICATE_TYPE}`);
+  const subjects = subjectsOf(stated["subject"]);
+  if (subjects === null) return inBundle(say`${"subject"} is missing or malformed`);
+  const differing = [...new Set([...subjects.keys(), ...listed.keys()])].filter((name) => subjects.get(name) !== listed.get(name));
+  if (differing.length > 0) return say`${BUNDLE_FILE} and SHA256SUMS disagree about ${some(differing)}`;
+  const predicate = stated["predicate"];
+  const says = isObject(predicate) ? predicate["result"] : undefined;
+  if (result !== null && says !== result) return say`${BUNDLE_FILE} says ${String(says)}, but run.json says ${result}`;
+  if (statement !== null && JSON.stringify(statement(keyId)) !== payload.toString("utf8"))
+    return say`${BUNDLE_FILE} does not describe this run`;
+  return null;
+}
+
+function subjectsOf(value: unknown): ReadonlyMap<string, string> | null {
+  if (!Array.isArray(value)) return null;
+  const subjects = new Map<string, string>();
+  for (const subject of value as readonly unknown[]) {
+    if (!isObject(subject) || typeof subject["name"] !== "string" || !isObject(subject["digest"])) return null;
+    const { sha256 } = subject["digest"];
+    if (typeof sha256 !== "string") return null;
+    subjects.set(subject["name"], sha256);
+  }
+  return subjects;
+}

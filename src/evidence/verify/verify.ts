@@ -1,0 +1,157 @@
+// Looks whether a run's folder still is what it was: every check is made, the first that fails is named, and what was not checked is said.
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { errorLine } from "../../core/errors.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import type { KnownKey } from "../known-keys.ts";
+import { verifyReview } from "../review/verify.ts";
+import { resultOf, statementOf } from "../statement.ts";
+import { type ApprovalRequest, checkApproval } from "./approval.ts";
+import type { Check, Checked } from "./check.ts";
+import { checkFiles, checkRebuilt } from "./files.ts";
+import { checkJournal, type JournalCheck } from "./journal-check.ts";
+import { checkLedger, type LedgerView } from "./ledger.ts";
+import { checkSignatures } from "./signatures.ts";
+
+export interface VerifyOptions {
+  /** Whose signatures count; empty: none was given, and who signed is not checked. */
+  readonly keys: readonly KnownKey[];
+  readonly ledger: LedgerView | null;
+  /** Absent: nobody looked at the approval's signatures. */
+  readonly approval?: ApprovalRequest | undefined;
+  /** Every file that the journal in a folder gives, run.json first. Throws when it gives none. */
+  readonly rebuild: (dir: string) => ReadonlyMap<string, string>;
+  /** Of the program that rebuilds. */
+  readonly version: string;
+}
+
+export interface VerifyResult {
+  /** The run's id; null when no journal says it. */
+  readonly run: string | null;
+  readonly ok: boolean;
+  /** Changed line endings kept it from being checked; `ok` is false. */
+  readonly unreadable?: true;
+  readonly checks: readonly Check[];
+  /** Detail of the first check that does not hold. */
+  readonly firstProblem: Text | null;
+  /** Never empty. */
+  readonly notChecked: readonly Text[];
+}
+
+/** What no file can show, whoever signs it. */
+export const LIMITS: readonly Message[] = [
+  say`the times (they come from the runner's own clock)`,
+  say`who ran the drill (whoever holds the key can write and sign a run)`,
+];
+
+/** Checks a run's folder. Throws only when the folder itself cannot be read. */
+export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
+  const journalFile = join(dir, "events.jsonl");
+  const journal: JournalCheck = existsSync(journalFile)
+    ? checkJournal(readFileSync(journalFile))
+    : { ...checkJournal(Buffer.alloc(0)), problem: say`missing` };
+  const made = journal.problem === null ? rebuiltOf(dir, options) : null;
+  const rebuilt = made !== null && typeof made !== "string" ? made : null;
+  const versions = { ran: journal.toolVersion, now: options.version };
+  const files = checkFiles(dir, rebuilt, journal.sealed || !existsSync(journalFile), versions);
+  const same = versions.ran === versions.now;
+  const compared = rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
+  const record = rebuilt === null ? null : recordIn(rebuilt);
+  const identity = identityOf(dir, journal);
+  const ledger = checkLedger(options.ledger, journal);
+  const signatures = checkSignatures(dir, {
+    keys: options.keys,
+    finishedAt: journal.finishedAt,
+    listed: files.listed,
+    statement: record !== null && same ? (keyId) => statementOf(record, files.listed, keyId) : null,
+    result: record === null ? null : resultOf(record),
+  });
+  const approval = record === null ? { checks: [], notChecked: [] } : checkApproval(record, options.approval);
+  const review = reviewOf(dir, options);
+  const checks = [
+    ...files.checks,
+    ...journalChecks(journal),
+    ...(typeof made === "string" ? [notRebuilt(made)] : []),
+    ...compared.checks,
+    ...identity.checks,
+    ...ledger.checks,
+    ...signatures.checks,
+    ...approval.checks,
+    ...review.checks,
+  ];
+  const failed = checks.find(({ ok }) => !ok);
+  return {
+    run: journal.run,
+    ok: failed === undefined,
+    checks,
+    firstProblem: failed?.detail ?? null,
+    notChecked: [
+      ...files.notChecked,
+      ...(rebuilt === null ? [say`whether the reports match the journal (the journal is damaged)`] : []),
+      ...compared.notChecked,
+      ...identity.notChecked,
+      ...ledger.notChecked,
+      ...signatures.notChecked,
+      ...approval.notChecked,
+      ...review.notChecked,
+      ...LIMITS,
+    ],
+  };
+}
+
+function rebuiltOf(dir: string, { rebuild }: VerifyOptions): ReadonlyMap<string, string> | string {
+  try {
+    return rebuild(dir);
+  } catch (error) {
+    // Lines with a whole chain can still hold nonsense, when somebody wrote them so.
+    return errorLine(error);
+  }
+}
+
+function notRebuilt(why: string): Check {
+  return { name: "run.json", ok: false, detail: say`the journal cannot be turned into a report: ${why}` };
+}
+
+function recordIn(rebuilt: ReadonlyMap<string, string>): RunRecord | null {
+  const text = rebuilt.get("run.json");
+  // Made by this program a moment ago.
+  return text === undefined ? null : (JSON.parse(text) as RunRecord);
+}
+
+function journalChecks({ problem, lines, sealed, seals }: JournalCheck): readonly Check[] {
+  if (problem !== null) return [{ name: "journal", ok: false, detail: say`${"events.jsonl"}: ${problem}` }];
+  const earlier = seals.slice(0, -1).map(({ line }) => line);
+  return [
+    { name: "journal", ok: true, detail: say`events.jsonl: ${counted(lines, "line")}, hash chain intact` },
+    {
+      name: "sealed",
+      ok: sealed,
+      detail: sealed
+        ? sealText(lines - 1, earlier)
+        : say`events.jsonl ends at line ${lines} without a seal: it was cut off, or the run never finished`,
+    },
+  ];
+}
+
+function sealText(lines: number, earlier: readonly number[]): Message {
+  return earlier.length === 0
+    ? say`sealed after ${counted(lines, "line")}`
+    : say`sealed after ${counted(lines, "line")}; a recovery continued it after line ${earlier.join(", ")}`;
+}
+
+/** The run's id in the journal against the folder's name, where that is an id. */
+function identityOf(dir: string, { run }: JournalCheck): Checked {
+  const folder = basename(dir);
+  if (run === null) return { checks: [], notChecked: [] };
+  if (!/^\d{8}T\d{6}Z-/.test(folder))
+    return { checks: [], notChecked: [say`which run this is (the folder's name "${folder}" is not a run's id)`] };
+  const detail: Message =
+    folder === run ? say`folder and journal are of run ${run}` : say`the folder is named ${folder}, but its journal is of run ${run}`;
+  return { checks: [{ name: "identity", ok: folder === run, detail }], notChecked: [] };
+}
+
+function reviewOf(dir: string, { keys }: VerifyOptions): Checked {
+  if (existsSync(join(dir, "review.json")) || !existsSync(join(dir, "review.json.sig"))) return verifyReview(dir, keys);
+  return { checks: [{ name: "review", ok: false, detail: say`review.json is missing, although its signature is here` }], notChecked: [] };
+}

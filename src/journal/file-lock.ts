@@ -1,0 +1,50 @@
+import { closeSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
+import { errorOf } from "../core/errors.ts";
+import { say } from "../text/say.ts";
+import { blockBriefly, takeLock } from "../util/files/kernel-lock.ts";
+import { processStartTime } from "../util/process-identity.ts";
+
+const ATTEMPTS = 200;
+
+/** Runs a short synchronous piece of work while holding `file`; a lock left by a dead process is taken over. */
+export function withFileLock<T>(file: string, work: () => T): T {
+  using held = takeLock(`${file}.kernel.lock`, ATTEMPTS);
+  if (held === null) throw heldByAnother(file);
+  // The file with the pid is the lock that 0.1 and 0.2 know.
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    let handle: number;
+    try {
+      handle = openSync(file, "wx", 0o600);
+    } catch (error) {
+      if (!(error instanceof Error) || (error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
+      if (isStale(file, attempt > ATTEMPTS / 2)) rmSync(file, { force: true });
+      blockBriefly();
+      continue;
+    }
+    try {
+      writeSync(handle, `${process.pid} ${processStartTime(process.pid) ?? ""}`);
+      return work();
+    } finally {
+      closeSync(handle);
+      rmSync(file, { force: true });
+    }
+  }
+  throw heldByAnother(file);
+}
+
+function heldByAnother(file: string): Error {
+  return errorOf("LOCKED", say`"${file}" is held by another process`, say`remove it if no firedrill runs`);
+}
+
+function isStale(file: string, hasWaited: boolean): boolean {
+  let text: string;
+  try {
+    text = readFileSync(file, "utf8");
+  } catch {
+    return false;
+  }
+  const [pid, startTime] = text.split(" ");
+  // One that stays empty was left by a process killed before it wrote its pid.
+  if (pid === undefined || pid === "" || startTime === undefined) return hasWaited;
+  return processStartTime(Number(pid)) !== startTime;
+}

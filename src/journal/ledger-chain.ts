@@ -1,0 +1,183 @@
+// Reads a ledger's lines and names what does not hold: a changed line, a gap, a torn tail, an attempt that was closed and never opened.
+// Every whole line is returned, also those around the damage: one changed line must not hide the rest.
+import type { Outcome } from "../core/outcome.ts";
+import { isMarked, markOf } from "../core/records/redaction-mark.ts";
+import { type Message, say } from "../text/say.ts";
+import { sha256 } from "../util/digest.ts";
+import { isObject, parseJson } from "../util/json.ts";
+import { CHAIN_START } from "./journal.ts";
+
+export interface LedgerEntry {
+  readonly seq: number;
+  readonly ts: string;
+  readonly event: "opened" | "closed";
+  readonly run: string;
+  readonly playbook: string;
+  readonly target: string;
+  /** The backup, database or service. Absent without one, where it is not known, and up to 0.3. */
+  readonly subject?: string;
+  readonly operator: string;
+  /** Only of closed ones. */
+  readonly outcome: Outcome | null;
+  readonly exitCode: number | null;
+  readonly detail: string | null;
+  /** Digest of the run's last journal line, when it has a journal. */
+  readonly journalHead: string | null;
+  readonly prev: string;
+}
+
+export interface ReadLine {
+  readonly entry: LedgerEntry;
+  /** Of the (original) line's bytes without its newline: what the next line's `prev` and a journal's `ledgerHead` name. */
+  readonly digest: string;
+}
+
+export interface Chain {
+  /** Lines that can be read, in the file's order. */
+  readonly lines: readonly ReadLine[];
+  /** Digest of the last line that ends in a newline. */
+  readonly head: string;
+  /** Number of the next line. */
+  readonly nextSeq: number;
+  /** What does not hold, first thing first. */
+  readonly problems: readonly Message[];
+  /** Characters behind the last newline: a line that its writer did not finish. */
+  readonly torn: string;
+  /** Lines that count with the digest they state: nobody vouches for what they show. */
+  readonly redactedLines: number;
+}
+
+/** Any chained file: `parse` gives a line's number, its `prev` and its value, or undefined when it is not such a line. */
+export interface Linked<T> {
+  readonly seq: number;
+  readonly prev: string;
+  readonly value: T;
+  readonly mark: LineMark;
+}
+
+/** What a line's mark of redaction, or its absence, comes to. */
+export interface LineMark {
+  /** Digest of the line that this one stands for; null when it is whole. */
+  readonly stated: string | null;
+  readonly problem: ((line: number) => Message) | null;
+}
+
+/** Reads a line's mark. `redacted`: the file is a redacted copy; in any other a mark would make a changed line look right. */
+export function lineMark(line: Readonly<Record<string, unknown>>, redacted: boolean): LineMark {
+  if (!isMarked(line)) return { stated: null, problem: null };
+  if (!redacted)
+    return { stated: null, problem: (line) => say`line ${line} is marked as redacted, but this ledger is not a redacted copy` };
+  const stated = markOf(line)?.line ?? "";
+  return /^[0-9a-f]{64}$/.test(stated)
+    ? { stated, problem: null }
+    : { stated: null, problem: (line) => say`line ${line} has an invalid redaction mark` };
+}
+
+export interface Followed<T> {
+  readonly lines: readonly { readonly value: T; readonly digest: string }[];
+  readonly head: string;
+  readonly nextSeq: number;
+  readonly problems: readonly Message[];
+  readonly redactedLines: number;
+}
+
+/** Whether a ledger is one merged from several: its lines carry the lines of their sources. */
+export function isMerged(text: string): boolean {
+  const first = parseJson(text.split("\n", 1)[0] ?? "");
+  return isObject(first) && typeof first["source"] === "string" && typeof first["line"] === "string";
+}
+
+/** Follows a chain from line to line. Line numbers in problems count from 1, as editors do. */
+export function followChain<T>(texts: readonly string[], parse: (text: string) => Linked<T> | undefined): Followed<T> {
+  const lines: { value: T; digest: string }[] = [];
+  const problems: Message[] = [];
+  let head = CHAIN_START;
+  let seq = 0;
+  let unreadable = false;
+  let redactedLines = 0;
+  for (const [index, text] of texts.entries()) {
+    const line = index + 1;
+    const linked = parse(text);
+    const digest = linked?.mark.stated ?? sha256(text);
+    if (linked === undefined) {
+      problems.push(say`line ${line} is not a ledger entry`);
+      unreadable = true;
+    } else {
+      const broken = breakAt(line, linked, { seq, head, first: index === 0, unreadable });
+      if (linked.mark.problem !== null) problems.push(linked.mark.problem(line));
+      if (broken !== null) problems.push(broken);
+      if (linked.mark.stated !== null) redactedLines += 1;
+      lines.push({ value: linked.value, digest });
+      unreadable = false;
+    }
+    seq = (linked?.seq ?? seq) + 1;
+    head = digest;
+  }
+  return { lines, head, nextSeq: seq, problems, redactedLines };
+}
+
+interface Expected {
+  readonly seq: number;
+  readonly head: string;
+  readonly first: boolean;
+  /** The line before could not be read, and has been named. */
+  readonly unreadable: boolean;
+}
+
+function breakAt(line: number, { seq, prev }: Linked<unknown>, expected: Expected): Message | null {
+  if (seq === expected.seq + 1) return say`entry ${expected.seq} is missing before line ${line}`;
+  if (seq > expected.seq) return say`entries ${expected.seq} to ${seq - 1} are missing before line ${line}`;
+  if (seq < expected.seq) return say`line ${line} holds entry ${seq} instead of ${expected.seq}: it was moved or inserted`;
+  if (prev === expected.head || expected.unreadable) return null;
+  return expected.first
+    ? say`line ${line} does not begin a hash chain: earlier lines are missing`
+    : say`line ${line} does not follow the line before it: one of them was edited or replaced`;
+}
+
+/** Reads a ledger's text. `redacted`: the ledger is a redacted copy. */
+export function readChain(text: string, redacted = false): Chain {
+  const end = text.lastIndexOf("\n") + 1;
+  const texts = end === 0 ? [] : text.slice(0, end - 1).split("\n");
+  const torn = text.slice(end);
+  const followed = followChain(texts, (line) => {
+    const value = parseJson(line);
+    const entry = ledgerEntry(value);
+    if (entry === undefined || !isObject(value)) return undefined;
+    return { seq: entry.seq, prev: entry.prev, value: entry, mark: lineMark(value, redacted) };
+  });
+  const lines = followed.lines.map(({ value, digest }) => ({ entry: value, digest }));
+  const half: readonly Message[] = torn === "" ? [] : [say`line ${texts.length + 1} is cut off`];
+  const problems = [...followed.problems, ...half, ...pairProblems(lines)];
+  return { lines, head: followed.head, nextSeq: followed.nextSeq, problems, torn, redactedLines: followed.redactedLines };
+}
+
+/** An attempt is opened once, and closed after that. Closed again is what a later `recover` does. */
+function pairProblems(lines: readonly ReadLine[]): readonly Message[] {
+  const opened = new Map<string, LedgerEntry>();
+  const problems: Message[] = [];
+  for (const { entry } of lines) {
+    const { run } = entry;
+    const before = opened.get(run);
+    if (entry.event === "opened") {
+      if (before !== undefined) problems.push(say`run ${run} starts twice, in entries ${before.seq} and ${entry.seq}`);
+      opened.set(run, entry);
+    } else if (before === undefined) {
+      problems.push(say`entry ${entry.seq} ends run ${run}, but no entry starts it: a line is missing`);
+    } else if (before.playbook !== entry.playbook || before.target !== entry.target) {
+      problems.push(say`run ${run} ends with another playbook or target than it started with`);
+    }
+  }
+  return problems;
+}
+
+const OUTCOMES: ReadonlySet<unknown> = new Set<Outcome>(["passed", "failed", "inconclusive", "refused", "aborted", "error"]);
+
+function ledgerEntry(value: unknown): LedgerEntry | undefined {
+  if (!isObject(value)) return undefined;
+  const { seq, ts, event, run, playbook, target, operator, outcome, exitCode, detail, journalHead, prev } = value;
+  const texts = [ts, run, playbook, target, value["subject"] ?? "", operator, prev].every((each) => typeof each === "string");
+  const maybe = [detail, journalHead].every((each) => each === null || typeof each === "string");
+  const ending = (outcome === null || OUTCOMES.has(outcome)) && (exitCode === null || typeof exitCode === "number");
+  if (!texts || !maybe || !ending || !Number.isSafeInteger(seq) || (event !== "opened" && event !== "closed")) return undefined;
+  return value as unknown as LedgerEntry;
+}

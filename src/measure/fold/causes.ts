@@ -1,0 +1,76 @@
+// Why a recovery took too long, where a setting of the cluster explains it. A setting is named only if the measured time fits it.
+import { partOf } from "../../core/operations/index.ts";
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration, parseDuration } from "../../util/duration.ts";
+import { windowOf } from "../objectives.ts";
+import type { FaultWindow } from "../recovery.ts";
+import type { Collected } from "./collect.ts";
+
+/** A time that the cluster waits on purpose before it reacts. */
+interface Wait {
+  readonly leastMs: number;
+  readonly mostMs: number;
+  readonly cause: Text;
+}
+
+/** A timer runs from the last heartbeat, which came before the fault, and work follows its end. */
+const FIT = { below: 0.75, above: 1.5 };
+
+/** A cause with its cure for each missed RTO that has one. */
+export function likelyCauses(
+  collected: Collected,
+  objectives: readonly ObjectiveResult<Text>[],
+  windows: readonly FaultWindow[],
+): readonly Text[] {
+  return objectives.flatMap(({ spec, verdict, measuredValue: tookMs }) => {
+    const { promise } = spec;
+    const window = windowOf(spec, windows);
+    if (verdict !== "missed" || promise.kind !== "rto" || promise.of !== "serviceRestored" || tookMs === null || window === undefined)
+      return [];
+    // What came back only after the repair may have waited for the repair.
+    if (window.repairsAtMs.some((atMs) => atMs < window.faultAtMs + tookMs)) return [];
+    const fits = ({ leastMs, mostMs }: Wait): boolean =>
+      promise.limitMs < mostMs && tookMs >= leastMs * FIT.below && tookMs <= mostMs * FIT.above;
+    return [...election(collected, window), ...leases(collected, window), ...eviction(collected, window)]
+      .filter(fits)
+      .map(({ cause }) => cause);
+  });
+}
+
+function election(collected: Collected, window: FaultWindow): readonly Wait[] {
+  const ms = settingMs(collected, "etcd election timeout");
+  if (ms === undefined || !leaderChanged(collected, "etcd", window)) return [];
+  const cause = say`Likely cause: etcd's election timeout is ${formatDuration(ms)}, so a new leader usually takes up to ${formatDuration(2 * ms)}. Lower --election-timeout, or raise the limit.`;
+  return [{ leastMs: ms, mostMs: 2 * ms, cause }];
+}
+
+function leases(collected: Collected, window: FaultWindow): readonly Wait[] {
+  return ["controller-manager", "scheduler"].flatMap((role) => {
+    const [ms, retryMs = 0] = ["lease duration", "retry period"].map((name) => settingMs(collected, `${role.replace("-", " ")} ${name}`));
+    if (ms === undefined || !leaderChanged(collected, role, window)) return [];
+    const cause = say`Likely cause: a standby ${role} waits ${formatDuration(ms)} for the lease to expire. Lower --leader-elect-lease-duration, or raise the limit.`;
+    return [{ leastMs: ms, mostMs: ms + 2 * retryMs, cause }];
+  });
+}
+
+function eviction(collected: Collected, { breaks }: FaultWindow): readonly Wait[] {
+  const graceMs = settingMs(collected, "node monitor grace period");
+  const tolerationMs = settingMs(collected, "default unreachable toleration");
+  const losesNode = breaks.map(partOf).some((part) => part === "machine" || part === "kubelet");
+  if (graceMs === undefined || tolerationMs === undefined || !losesNode) return [];
+  const cause = say`Likely cause: Kubernetes waits ${formatDuration(graceMs)} for a silent node, and ${formatDuration(tolerationMs)} more before it evicts its pods. Lower their tolerationSeconds, or raise the limit.`;
+  return [{ leastMs: graceMs + tolerationMs, mostMs: graceMs + tolerationMs, cause }];
+}
+
+function leaderChanged({ sightings }: Collected, role: string, { faultAtMs, untilMs }: FaultWindow): boolean {
+  const seen = sightings.filter(({ of, holder, atMs }) => of === role && holder !== null && atMs < untilMs);
+  const before = seen.findLast(({ atMs }) => atMs <= faultAtMs);
+  return before !== undefined && seen.some(({ holder, atMs }) => atMs > faultAtMs && holder !== before.holder);
+}
+
+/** Settings are journaled as words: "1000 ms (each member …)", "1 min 30 s". */
+function settingMs({ facts }: Collected, name: string): number | undefined {
+  const words = facts?.constants[name];
+  return words === undefined ? undefined : parseDuration(words.replace(/\(.*| /g, "").replace("min", "m"));
+}

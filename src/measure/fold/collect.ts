@@ -1,0 +1,348 @@
+// One pass over a journal's events: what happened, sorted by subject. No judgement here.
+
+import { readVerdict } from "../../core/backup/verdict.ts";
+import type { LedgerCheck } from "../../core/data/data-ledger.ts";
+import { errorOf } from "../../core/errors.ts";
+import type { ObjectiveSpec } from "../../core/objective.ts";
+import type { AlarmSeen } from "../../core/records/alarm.ts";
+import { declaredProbe, type ProbeClock, type ProbePlaced, type ProbeSkipped } from "../../core/records/customers.ts";
+import type { Act, EventBody, ProbeRow, RunEvent, RunStarted, SentinelCheck, StepIntent } from "../../core/records/event.ts";
+import type { Residue, TargetFacts } from "../../core/target/target.ts";
+import { say } from "../../text/say.ts";
+import type { Sighting } from "../leaders.ts";
+import type { Observed } from "../recovery.ts";
+import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
+import type { Span } from "../spans.ts";
+import { rewordedEffect, rewordedGuard } from "./reworded.ts";
+
+type Data<T extends EventBody["type"]> = Extract<EventBody, { type: T }>["data"];
+
+/** All that the journal says about one step. */
+export interface StepFacts {
+  readonly id: string;
+  readonly started: (Data<"step.started"> & { readonly atMs: number }) | null;
+  readonly intent: StepIntent | null;
+  readonly injectedAtMs: number | null;
+  readonly effect: (Omit<Data<"effect.checked">, "step"> & { readonly atMs: number }) | null;
+  readonly recoverStartedAtMs: number | null;
+  readonly undone: (Data<"step.undone"> & { readonly atMs: number }) | null;
+  readonly settledAtMs: number | null;
+  /** When the playbook began to undo what had been settled. */
+  readonly reopenedAtMs: number | null;
+  readonly endedEarly?: Data<"fault.ended">;
+  readonly timerLapsed?: true;
+  readonly finished: (Data<"step.finished"> & { readonly atMs: number }) | null;
+  readonly acts: readonly Act[];
+}
+
+export interface Collected {
+  readonly run: RunStarted;
+  readonly startedAt: string;
+  /** Time of the last event that is not the seal, ms since the run's start. */
+  readonly endMs: number;
+  readonly events: number;
+  readonly finished: (Data<"run.finished"> & { readonly ts: string; readonly atMs: number }) | null;
+  readonly sealed: boolean;
+  readonly plan: Data<"plan.resolved">["plan"] | null;
+  readonly planDigest: string | null;
+  readonly facts: TargetFacts | null;
+  readonly guards: readonly Data<"guard.checked">[];
+  readonly approval: Data<"approval.used"> | null;
+  readonly assertions: readonly Data<"assertion.checked">[];
+  /** Without the optional ones whose probes were all skipped. */
+  readonly objectives: readonly ObjectiveSpec[];
+  readonly placed: readonly ProbePlaced[];
+  readonly clocks: readonly ProbeClock[];
+  readonly skipped: readonly ProbeSkipped[];
+  readonly rows: readonly ProbeRow[];
+  readonly series: readonly Series[];
+  readonly sightings: readonly Sighting[];
+  readonly alarms: readonly AlarmSeen[];
+  /** The writer whose writes are looked for afterwards; null without one. */
+  readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
+  readonly stalls: readonly Span[];
+  readonly steps: readonly StepFacts[];
+  readonly observed: readonly Observed[];
+  readonly data: SentinelCheck | null;
+  /** When that was known, ms since the run's start. */
+  readonly dataAtMs: number;
+  readonly ledgers: readonly LedgerCheck[];
+  /** Of the last scan; null when there was none. */
+  readonly residue: readonly Residue[] | null;
+  readonly aborted: Data<"aborted"> | null;
+  readonly recoverStarted: Data<"recover.started"> | null;
+  /** Another process had to end the run. */
+  readonly diedBeforeFinish: boolean;
+  /** Another process ran an undo. */
+  readonly undoneLater: boolean;
+  readonly notes: readonly Data<"note">[];
+}
+
+type Draft<T> = { -readonly [K in keyof T]: T[K] };
+interface DraftStep extends Draft<Omit<StepFacts, "acts">> {
+  readonly acts: Act[];
+}
+
+/** Sorts a journal's events. Tolerant of whatever is missing but its first line; throws JOURNAL_DAMAGED without that. */
+export function collect(events: Iterable<RunEvent>): Collected {
+  const iterator = events[Symbol.iterator]();
+  const first = iterator.next();
+  if (first.done === true || first.value.type !== "run.started") {
+    throw errorOf("JOURNAL_DAMAGED", say`the journal does not begin with "run.started"`, say`nothing can be said about this run`);
+  }
+  const run = first.value.data;
+  const steps = new Map<string, DraftStep>();
+  const guards: Data<"guard.checked">[] = [];
+  const assertions: Data<"assertion.checked">[] = [];
+  const stalls: Span[] = [];
+  const observed: Observed[] = [];
+  const notes: Data<"note">[] = [];
+  const sightings: Sighting[] = [];
+  const alarms: AlarmSeen[] = [];
+  const ledgers: LedgerCheck[] = [];
+  const placed: ProbePlaced[] = [];
+  const clocks: ProbeClock[] = [];
+  const skipped: ProbeSkipped[] = [];
+  let samples: SeriesCollector | null = null;
+  let events_ = 1;
+  const single: Draft<
+    Pick<
+      Collected,
+      | "endMs"
+      | "finished"
+      | "sealed"
+      | "plan"
+      | "planDigest"
+      | "approval"
+      | "facts"
+      | "rows"
+      | "sentinel"
+      | "data"
+      | "dataAtMs"
+      | "residue"
+      | "aborted"
+      | "recoverStarted"
+      | "diedBeforeFinish"
+      | "undoneLater"
+    >
+  > = {
+    endMs: first.value.atMs,
+    finished: null,
+    sealed: false,
+    plan: null,
+    planDigest: null,
+    approval: null,
+    facts: null,
+    rows: [],
+    sentinel: null,
+    data: null,
+    dataAtMs: 0,
+    residue: null,
+    aborted: null,
+    recoverStarted: null,
+    diedBeforeFinish: false,
+    undoneLater: false,
+  };
+  for (const event of { [Symbol.iterator]: () => iterator }) {
+    const index = events_++;
+    single.sealed = false;
+    if (event.type !== "run.sealed") single.endMs = Math.max(single.endMs, event.atMs);
+    if (isStepEvent(event)) {
+      noteStep(stepOf(steps, event.data.step), event);
+      if (event.type === "step.undone" && single.recoverStarted !== null) single.undoneLater = true;
+      // Data that was whole before a fault says nothing about the time after it.
+      if (event.type === "act" && event.data.phase === "break" && single.data?.lost === 0) single.data = null;
+      continue;
+    }
+    switch (event.type) {
+      case "plan.resolved":
+        single.plan = event.data.plan;
+        single.planDigest = event.data.digest;
+        break;
+      case "target.facts":
+        single.facts = event.data;
+        break;
+      case "guard.checked":
+        guards.push(rewordedGuard(event.data));
+        break;
+      case "approval.used":
+        single.approval = event.data;
+        break;
+      case "assertion.checked":
+        assertions.push(event.data);
+        break;
+      case "probes.started":
+        single.rows = event.data.rows;
+        single.sentinel = event.data.sentinel;
+        samples = collectSeries(event.data.rows);
+        break;
+      case "samples":
+        samples?.add(event.data.row, event.data.shots);
+        break;
+      case "stalled":
+        stalls.push(event.data);
+        break;
+      case "observed":
+        observed.push(event.data);
+        break;
+      case "leader.seen":
+        sightings.push(event.data);
+        break;
+      case "alarm.seen":
+        alarms.push(event.data);
+        break;
+      case "data.checked":
+        single.data = event.data;
+        single.dataAtMs = event.atMs;
+        break;
+      case "ledger.checked":
+        ledgers.push(event.data);
+        break;
+      case "residue.scanned":
+        single.residue = event.data.found;
+        break;
+      case "aborted":
+        // The first reason is the cause; what follows comes of it.
+        single.aborted ??= event.data;
+        break;
+      case "note":
+        notes.push(event.data);
+        break;
+      case "recover.started":
+        single.recoverStarted = event.data;
+        if (single.finished === null) single.diedBeforeFinish = true;
+        break;
+      case "run.finished":
+        single.finished = { ...event.data, ts: event.ts, atMs: event.atMs };
+        break;
+      case "run.sealed":
+        single.sealed = event.data.events === index;
+        break;
+      case "probe.placed":
+        placed.push(event.data);
+        break;
+      case "probe.clock":
+        clocks.push(event.data);
+        break;
+      case "probe.skipped":
+        skipped.push(event.data);
+        break;
+      case "run.started":
+      case "sentinel":
+      case "probes.stopped":
+      case "hold":
+        break;
+    }
+  }
+  return {
+    ...single,
+    run,
+    startedAt: first.value.ts,
+    events: events_,
+    guards,
+    assertions,
+    objectives: run.objectives.filter((spec) => !isLeftOut(spec, skipped, single.rows)),
+    placed,
+    clocks,
+    skipped,
+    series: samples?.build() ?? [],
+    sightings,
+    alarms,
+    ledgers,
+    stalls,
+    // What is done for the run as a whole (taking the sentinel's keys away) is journaled under a step that never began.
+    steps: [...steps.values()].filter(({ started, intent }) => started !== null || intent !== null),
+    observed,
+    notes,
+  };
+}
+
+function isLeftOut({ optional, probes }: ObjectiveSpec, skipped: readonly ProbeSkipped[], rows: readonly ProbeRow[]): boolean {
+  const wasSkipped = (id: string): boolean =>
+    skipped.some(({ probe }) => probe === id) && !rows.some(({ probe }) => declaredProbe(probe) === id);
+  return optional === true && probes.length > 0 && probes.every(wasSkipped);
+}
+
+type StepEvent = RunEvent & Extract<EventBody, { type: `step.${string}` | `deadman.${string}` | "effect.checked" | "fault.ended" | "act" }>;
+
+function isStepEvent(event: RunEvent): event is StepEvent {
+  return (
+    event.type.startsWith("step.") || event.type.startsWith("deadman.") || ["effect.checked", "fault.ended", "act"].includes(event.type)
+  );
+}
+
+function stepOf(steps: Map<string, DraftStep>, id: string): DraftStep {
+  const known = steps.get(id);
+  if (known !== undefined) return known;
+  const step: DraftStep = {
+    id,
+    started: null,
+    intent: null,
+    injectedAtMs: null,
+    effect: null,
+    recoverStartedAtMs: null,
+    undone: null,
+    settledAtMs: null,
+    reopenedAtMs: null,
+    finished: null,
+    acts: [],
+  };
+  steps.set(id, step);
+  return step;
+}
+
+function noteStep(step: DraftStep, event: StepEvent): void {
+  switch (event.type) {
+    case "step.started":
+      step.started = { ...event.data, atMs: event.atMs };
+      break;
+    case "step.intent":
+      step.intent = event.data;
+      break;
+    case "step.injected":
+      step.injectedAtMs = event.data.faultAtMs;
+      break;
+    case "effect.checked": {
+      const backup = readVerdict(event.data.backup);
+      step.effect = {
+        proved: event.data.proved,
+        ...rewordedEffect(event.data.because),
+        ...(event.data.failed === true ? { failed: true } : {}),
+        ...(backup !== null && { backup }),
+        before: event.data.before,
+        after: event.data.after,
+        atMs: event.atMs,
+        ...(event.data.message === undefined ? {} : { message: event.data.message }),
+      };
+      break;
+    }
+    case "step.recovered":
+      step.recoverStartedAtMs = event.data.startedAtMs;
+      break;
+    case "step.undone":
+      step.undone = { ...event.data, atMs: event.atMs };
+      break;
+    case "step.settled":
+      step.settledAtMs = event.atMs;
+      break;
+    case "fault.ended":
+      step.endedEarly = event.data;
+      break;
+    case "deadman.lapsed":
+      step.timerLapsed = true;
+      break;
+    case "step.reopened":
+      step.reopenedAtMs = event.atMs;
+      break;
+    case "step.finished":
+      step.finished = { ...event.data, atMs: event.atMs };
+      break;
+    case "act":
+      step.acts.push(event.data);
+      break;
+    case "step.cleaned":
+    case "deadman.armed":
+    case "deadman.disarmed":
+      break;
+  }
+}

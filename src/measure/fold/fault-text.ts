@@ -1,0 +1,80 @@
+// What happened to the cluster, in the words of whoever was woken by it: "etcd leader m1 was killed". Read off the operations, which are in the journal.
+
+import { type CutPath, HARMS, type Hit } from "../../core/operations/harms.ts";
+import { factsOf, type Op } from "../../core/operations/index.ts";
+import { known } from "../../text/layout.ts";
+import { joinNames } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+
+const COMPONENT = /^(?:apiserver|controller-manager|scheduler|kubelet)-(.+)$/;
+
+export interface Fault {
+  readonly stepName: string;
+  readonly victims: readonly string[];
+  readonly breaks: readonly Op[];
+  /** Who led etcd just before. */
+  readonly leader: string | null;
+  /** Voting members that the cluster had; 0 when nobody looked. */
+  readonly members: number;
+}
+
+/** The fault, to stand after "after". A step whose operations have no words for it is called by its name. */
+export function faultText(fault: Fault): Message {
+  const { stepName } = fault;
+  const victims = withoutComponents(fault.victims);
+  return (
+    faultInWords(fault) ??
+    (victims.length === 0 ? say`step "${known(stepName)}"{@fault}` : say`step "${known(stepName)}" (${joinNames(victims)})`)
+  );
+}
+
+/** "scheduler-server-1" adds nothing where its machine is named too. */
+function withoutComponents(victims: readonly string[]): readonly string[] {
+  return [...new Set(victims)].filter((name) => !victims.includes(COMPONENT.exec(name)?.[1] ?? ""));
+}
+
+/** What happened to whom, a sentence without its end; null when the operations have no words for it. */
+export function faultInWords(fault: Fault): Message | null {
+  const described = describe(fault);
+  const hits = described.filter((each) => "harm" in each);
+  const sentence = described.find((each) => "say" in each);
+  const isProcedure = fault.breaks.map(factsOf).some(({ role, procedure }) => role === "wait" || procedure === true);
+  return cutBetweenTwo(hits.flatMap(({ cuts = [] }) => cuts)) ?? sentence ?? (isProcedure ? null : gravestHarm(hits, fault));
+}
+
+function describe({ breaks }: Fault): readonly (Hit | Message)[] {
+  return breaks.flatMap((op) => factsOf(op).fault?.(op) ?? []);
+}
+
+export function destroysAllData(fault: Fault): boolean {
+  const names = describe(fault).flatMap((each) => ("harm" in each && each.harm === "destroyed" ? each.names : []));
+  return names.length > 0 && new Set(names).size === fault.members;
+}
+
+/** Null unless every cut is between the same two. */
+function cutBetweenTwo(cuts: readonly CutPath[]): Message | null {
+  const [first] = cuts;
+  if (first === undefined) return null;
+  const [from, to] = first;
+  if (!cuts.every((cut) => cut.includes(from) && cut.includes(to))) return null;
+  const isOneWay = cuts.every((cut) => cut[0] === from);
+  return isOneWay ? say`connections from ${from} to ${to} were cut` : say`the network between ${from} and ${to} was cut`;
+}
+
+function gravestHarm(hits: readonly Hit[], fault: Fault): Message | null {
+  const { victims, leader } = fault;
+  const [gravest] = Object.keys(HARMS).flatMap((harm) => hits.filter((hit) => hit.harm === harm));
+  if (gravest === undefined) return null;
+  const { harm, etcd } = gravest;
+  const named = new Set(hits.filter((hit) => hit.harm === harm && hit.etcd === etcd).flatMap((hit) => hit.names));
+  const names = named.size === 0 ? victims : [...named];
+  if (destroysAllData(fault)) return say`all etcd data was destroyed`;
+  if (names.length === 1 && gravest.called !== undefined) return HARMS[harm](gravest.called, false);
+  return HARMS[harm](etcd === true ? memberNames(names, leader) : joinNames(names), names.length !== 1);
+}
+
+function memberNames(names: readonly string[], leader: string | null): Message {
+  const listed = joinNames(names);
+  if (names.length !== 1) return say`etcd members ${listed}`;
+  return names[0] === leader ? say`etcd leader ${listed}` : say`etcd member ${listed}`;
+}

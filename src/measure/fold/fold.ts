@@ -1,0 +1,159 @@
+// From a journal's events to the record that every report is made of, and to the verdict that the runner writes into the journal.
+
+import { factsOf } from "../../core/operations/index.ts";
+import { exitCode, type Outcome, type Verdict } from "../../core/outcome.ts";
+import type { RunEvent } from "../../core/records/event.ts";
+import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { summarizeCustomers, viewCustomers } from "../customers.ts";
+import { sampledHere } from "../elsewhere.ts";
+import { summarizeProbe } from "../gaps.ts";
+import { apiDetours } from "../layers.ts";
+import { downedBy, leaderLines } from "../leaders.ts";
+import { ledgersOf, lostRows } from "../ledgers.ts";
+import { lifelineReasons } from "../lifelines.ts";
+import { judgeObjective } from "../objectives.ts";
+import { reachCaveats, reachRemarks, requireWatchedPods } from "../reach.ts";
+import { pickTimelines } from "../recovery.ts";
+import { restoredAge } from "../restored-age.ts";
+import { lossCaveats } from "../rpo.ts";
+import { lostTime } from "../timeline.ts";
+import { caveatsOf, unconfirmedReturn } from "./caveats.ts";
+import { type Collected, collect } from "./collect.ts";
+import { voidIfLapsed } from "./lapsed-timer.ts";
+import { notShown } from "./not-shown.ts";
+import { type Closing, decide } from "./outcome.ts";
+import { foldSteps, type MeasuredRun, measureRun } from "./steps.ts";
+import { verdictSentence } from "./verdict.ts";
+
+/** What reading the journal showed about the file itself. */
+export interface JournalState {
+  /** Digest of the last whole line. */
+  readonly head: string;
+  /** First thing that does not hold; null when the chain is whole. */
+  readonly problem: Text | null;
+}
+
+export interface Judgement {
+  readonly outcome: Outcome;
+  readonly leftBroken: boolean;
+  /** An abort by a guard's stop condition, as opposed to a signal or `firedrill stop`. */
+  readonly byGuard: boolean;
+  readonly reasons: readonly string[];
+  /** By objective id. */
+  readonly verdicts: Readonly<Record<string, Verdict>>;
+}
+
+/**
+ * Folds a journal to the record. Takes also the journal of a run that was killed: what is missing is said, and never counts as good.
+ * Throws JOURNAL_DAMAGED only when the first line is missing.
+ */
+export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunRecord<Text> {
+  const collected = collect(events);
+  const measured = measureRun(collected);
+  const objectives = judgeAll(collected, measured);
+  const finished = collected.finished !== null;
+  const ending = decide(collected, objectives, {
+    finished,
+    problem: journal.problem ?? (finished && !collected.sealed ? say`its seal is missing` : null),
+    ...findingsOf(collected, measured, objectives),
+  });
+  const customers = viewCustomers(measured.evidence);
+  const news = summarizeCustomers(customers, measured.evidence);
+  const probes = measured.rows.map(summarizeProbe);
+  return {
+    schema: "firedrill.dev/run/v1",
+    run: collected.run,
+    startedAt: collected.startedAt,
+    finishedAt: collected.finished?.ts ?? null,
+    durationMs: collected.finished?.atMs ?? collected.endMs,
+    complete: collected.sealed && journal.problem === null,
+    journal: { events: collected.events, head: journal.head, problem: journal.problem },
+    plan: collected.plan,
+    planDigest: collected.planDigest,
+    facts: collected.facts,
+    outcome: ending.outcome,
+    leftBroken: ending.leftBroken,
+    exitCode: exitCode(ending),
+    reasons: ending.reasons,
+    verdict: verdictSentence(
+      ending,
+      objectives,
+      (collected.data?.lost ?? 0) + lostRows(collected.ledgers),
+      measured.evidence.windows,
+      news,
+    ),
+    guards: collected.guards,
+    ...(collected.approval === null ? {} : { approval: collected.approval }),
+    // Versions up to 0.1.0 stopped the clock before the last look, so a check that passed at once has no known time.
+    assertions: collected.assertions.map((check) => (check.tookMs === 0 ? { ...check, tookMs: null } : check)),
+    objectives,
+    steps: foldSteps(collected, measured.evidence),
+    probes,
+    ...(customers.length === 0 ? {} : { customers }),
+    leaders: leaderLines(collected.sightings, downedBy(collected.steps.flatMap(({ acts }) => acts))),
+    ...(collected.alarms.length === 0 ? {} : { alarms: collected.alarms.toSorted((a, b) => a.atMs - b.atMs) }),
+    sentinelPrefix: collected.sentinel?.prefix ?? null,
+    data: collected.data,
+    ...(collected.ledgers.length === 0 ? {} : { ledgers: collected.ledgers }),
+    stalls: collected.stalls,
+    residue: collected.residue,
+    aborted: collected.aborted,
+    recoveredLater: collected.recoverStarted !== null,
+    notes: collected.notes,
+    notShown: notShown(collected, measured.rows, probes, objectives),
+  };
+}
+
+/** The verdict on a run whose last step is done, for the runner to write as `run.finished`: the same rules as `foldRun`. */
+export function judge(events: Iterable<RunEvent>): Judgement {
+  const collected = collect(events);
+  const measured = measureRun(collected);
+  const objectives = judgeAll(collected, measured);
+  const closing = { finished: true, problem: null, ...findingsOf(collected, measured, objectives) };
+  const { outcome, leftBroken, byGuard, reasons } = decide(collected, objectives, closing);
+  return {
+    outcome,
+    leftBroken,
+    byGuard,
+    reasons: reasons.map((reason) => messageText(reason)),
+    verdicts: Object.fromEntries(objectives.map(({ spec, verdict }) => [spec.id, verdict])),
+  };
+}
+
+function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly ObjectiveResult<Text>[] {
+  const proofs = collected.steps.flatMap(({ acts }) =>
+    acts.flatMap(({ op, startedAtMs, tookMs }) =>
+      factsOf(op).snapshot === "verified" ? [{ fromMs: startedAtMs, toMs: startedAtMs + tookMs }] : [],
+    ),
+  );
+  const restored = collected.run.rules.lossBounds === true && { restored: restoredAge(collected) };
+  const sentinel = { check: collected.data, everyMs: collected.sentinel?.everyMs ?? null, proofs, ...restored };
+  const ledgers = ledgersOf(collected);
+  return collected.objectives.map((spec) =>
+    voidIfLapsed(requireWatchedPods(judgeObjective(spec, evidence, sentinel, ledgers), collected, evidence), collected),
+  );
+}
+
+function findingsOf(
+  collected: Collected,
+  measured: MeasuredRun,
+  objectives: readonly ObjectiveResult<Text>[],
+): Omit<Closing, "finished" | "problem"> {
+  const { evidence } = measured;
+  return {
+    lost: lostSinceFault(measured),
+    faults: evidence.windows,
+    customers: summarizeCustomers(viewCustomers(evidence), evidence).sentences,
+    remarks: [...apiDetours(evidence), ...reachRemarks(collected, evidence), ...unconfirmedReturn(evidence), ...lifelineReasons(evidence)],
+    caveats: [...lossCaveats(collected, objectives), ...reachCaveats(collected, evidence, objectives), ...caveatsOf(evidence, objectives)],
+  };
+}
+
+function lostSinceFault({ evidence }: MeasuredRun): Closing["lost"] {
+  const { timelines } = pickTimelines(evidence, []);
+  const fromMs = evidence.windows[0]?.faultAtMs ?? 0;
+  const untilMs = Math.max(fromMs, ...timelines.map((timeline) => timeline.untilMs));
+  const ms = lostTime(sampledHere(timelines), fromMs, untilMs);
+  return { ms, share: ms / Math.max(1, untilMs - fromMs) };
+}

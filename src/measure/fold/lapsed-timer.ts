@@ -1,0 +1,23 @@
+// A timer that fires beside a living runner changes the cluster at a moment that the journal doesn't know. Such a run neither passes nor fails.
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import { known } from "../../text/layout.ts";
+import { say, type Text } from "../../text/say.ts";
+import { unmeasured } from "../judged.ts";
+import type { Collected } from "./collect.ts";
+import { nameOf } from "./steps.ts";
+
+export function lapseReasons(collected: Collected): readonly Text[] {
+  return collected.steps
+    .filter(({ timerLapsed }) => timerLapsed === true)
+    .map(
+      (step) =>
+        say`The fault of "${known(nameOf(step, collected))}" may have ended early, because its auto-undo timer stopped waiting for Firedrill. Check that Firedrill wasn't paused, overloaded or cut off from the nodes, and run the drill again.`,
+    );
+}
+
+export function voidIfLapsed(result: ObjectiveResult<Text>, { steps }: Collected): ObjectiveResult<Text> {
+  if (!steps.some(({ timerLapsed }) => timerLapsed === true)) return result;
+  const { spec, promise, fault } = result;
+  const why = say`An auto-undo timer interfered with the drill, so "${spec.id}" was not judged.`;
+  return { spec, promise, ...unmeasured(why), ...(fault !== undefined && { fault }) };
+}

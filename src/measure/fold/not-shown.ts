@@ -1,0 +1,159 @@
+// What a run does not show, made from what it did. A reader should not have to guess the limits of a measurement.
+
+import { declaredProbe } from "../../core/records/customers.ts";
+import { measuresCluster } from "../../core/records/event.ts";
+import type { ObjectiveResult, ProbeSummary } from "../../core/records/record.ts";
+import { recordedProblem } from "../../core/records/recorded.ts";
+import { known } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { sampledHere } from "../elsewhere.ts";
+import { overlapMs } from "../spans.ts";
+import { outageThresholdMs } from "../threshold.ts";
+import type { Timeline } from "../timeline.ts";
+import type { Collected } from "./collect.ts";
+import { injectedAt, nameOf } from "./steps.ts";
+import { quotedList, shareText } from "./words.ts";
+
+/** One sentence for each limit of this run, most important first. */
+export function notShown(
+  collected: Collected,
+  rows: readonly Timeline[],
+  probes: readonly ProbeSummary[],
+  objectives: readonly ObjectiveResult<Text>[],
+): readonly Text[] {
+  return [
+    ...(collected.run.copyOnly === true
+      ? rehearsalLimits(collected)
+      : [
+          ...effects(collected),
+          ...requestLimits(collected),
+          ...probeLimits(probes, objectives),
+          ...sampling(sampledHere(rows)),
+          ...dataLimits(collected),
+          ...surroundings(collected),
+        ]),
+    say`All durations come from one monotonic clock on the runner; dates and times are those of its wall clock, which was not checked against another.`,
+    collected.approval === null
+      ? say`The operator's name comes from the runner's system and was not verified.`
+      : say`Approver and operator are identified by their SSH keys, as the cluster's allowed signers file names them.`,
+  ];
+}
+
+function rehearsalLimits({ steps }: Collected): readonly Text[] {
+  const isIdle = steps.some(({ acts }) => acts.some(({ op }) => "workloads" in op && op.workloads === "idle"));
+  return [
+    isIdle
+      ? say`The copy's pods only slept: this shows the data, not that your application starts on it.`
+      : say`A copy was restored and read; your users were never served from it.`,
+    say`Counts show how much is there, not that each value is right.`,
+    say`A restore on the day, onto other machines, may take a different time.`,
+  ];
+}
+
+function effects(collected: Collected): readonly Text[] {
+  return collected.steps
+    .filter((step) => injectedAt(step) !== null && step.effect?.proved !== true)
+    .map(
+      (step) => say`Whether "${known(nameOf(step, collected))}" had its effect: it was not proved, so what followed may have other causes.`,
+    );
+}
+
+function requestLimits({ placed }: Collected): readonly Text[] {
+  const requests = [...new Set(placed.map(({ request }) => request))];
+  if (requests.length === 0) return [];
+  return [
+    say`The probing pod sent only ${requests.join(", ")}. A request that needs more, such as a database, may have failed while these succeeded.`,
+  ];
+}
+
+function probeLimits(probes: readonly ProbeSummary[], objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
+  const limits: Text[] = [];
+  const whole = [...groupBy(probes, ({ probe }) => probe).values()];
+  if (whole.length === 0) limits.push(say`No probe ran: nothing is known about service during the drill.`);
+  const wanted = new Set(objectives.flatMap(({ spec }) => spec.probes));
+  const absent = [...wanted].filter(
+    (probe) => !probes.some((summary) => declaredProbe(summary.probe) === probe && summary.ok + summary.failed > 0),
+  );
+  if (absent.length > 0) limits.push(say`Nothing was sampled by probe ${quotedList(absent)}.`);
+  // Probes with the same limits share a sentence.
+  for (const alike of groupBy(whole, ([row]) => `${row?.everyMs} ${row?.deadlineMs}`).values()) {
+    const row = alike[0]?.[0];
+    if (row === undefined) continue;
+    const names = alike.flatMap(([each]) => each?.probe ?? []);
+    const { everyMs, deadlineMs } = row;
+    limits.push(
+      say`Every pause between answers is measured, but counts as an interruption only above ${formatDuration(outageThresholdMs(everyMs))} or with a failed request: asked every ${formatDuration(everyMs)}, waited up to ${formatDuration(deadlineMs)} (${quotedList(names)}).`,
+    );
+  }
+  const many = whole
+    .map((rows) => ({
+      probe: rows[0]?.probe ?? "",
+      endpoints: rows.map(({ endpoint }) => endpoint).filter((endpoint) => endpoint !== "any"),
+    }))
+    .filter(({ endpoints }) => endpoints.length > 1);
+  for (const alike of groupBy(many, (each) => each.endpoints.join()).values()) {
+    const endpoints = listNames(alike[0]?.endpoints ?? []);
+    const names = alike.map(({ probe }) => probe);
+    limits.push(
+      say`Service by ${quotedList(names)} means that any of ${endpoints} answered; a client bound to one of them sees that one's row.`,
+    );
+  }
+  return limits;
+}
+
+function sampling(rows: readonly Timeline[]): readonly Text[] {
+  let worst = 0;
+  let probe: Text = "";
+  for (const { series, unsampled, untilMs } of rows) {
+    if (untilMs <= series.t0Ms) continue;
+    const share = overlapMs(unsampled, series.t0Ms, untilMs) / (untilMs - series.t0Ms);
+    if (share > worst) {
+      worst = share;
+      probe = series.endpoint === "-" || series.endpoint === "any" ? series.probe : say`${series.probe} (${series.endpoint})`;
+    }
+  }
+  if (worst === 0) return [];
+  return [
+    say`What happened while the runner itself stood still: up to ${shareText(worst)} of the time was not sampled (probe "${probe}").`,
+  ];
+}
+
+function dataLimits(collected: Collected): readonly Text[] {
+  const { data, sentinel, ledgers, residue, steps } = collected;
+  const limits: Text[] = [];
+  if (ledgers.length > 0) limits.push(say`Only the ledger's own rows were compared, not your other data.`);
+  if (sentinel === null)
+    limits.push(...(ledgers.length > 0 ? [] : [say`Loss of acknowledged writes: no sentinel was written during the drill.`]));
+  else if (data === null) limits.push(say`Loss of acknowledged writes: the sentinel's writes were not checked.`);
+  else if (data.complete)
+    limits.push(
+      say`Only the sentinel's own writes were compared one by one; other keys by each member's hash of the key space, which shows that members agree, not that nothing is missing.`,
+    );
+  else limits.push(say`Loss of acknowledged writes: the check did not finish (${recordedProblem(data) ?? say`no reason given`}).`);
+  if (residue === null && steps.some(({ intent }) => intent !== null))
+    limits.push(say`Whether anything was left behind: no scan was made at the end.`);
+  return limits;
+}
+
+function surroundings(collected: Collected): readonly Text[] {
+  const { target, repeat } = collected.run;
+  const limits: Text[] = [];
+  if (target.type === "local")
+    limits.push(
+      say`All members ran on one machine, sharing its disk, memory and clock: failures of real machines, disks and networks are not shown, and times may differ from yours.`,
+    );
+  if (target.type === "kind")
+    limits.push(
+      say`All nodes were containers on one machine, sharing its kernel, disk, memory and clock: failures of real machines, disks and networks are not shown, and times may differ from yours.`,
+    );
+  if (repeat === null || repeat.of === 1)
+    limits.push(
+      measuresCluster(collected.run)
+        ? say`One run is one sample: elections are timed at random, so another run will give another number.`
+        : say`One run is one sample: another run will give another number.`,
+    );
+  return limits;
+}

@@ -1,0 +1,19 @@
+// Sentences that released versions journaled and that mislead, as this version says them.
+import type { GuardChecked } from "../../core/records/event.ts";
+import { type FromMessage, recorded } from "../../core/records/recorded.ts";
+import { say } from "../../text/say.ts";
+
+/** Up to 0.2 any saved plan was called approved. */
+export function rewordedGuard(guard: GuardChecked): GuardChecked {
+  const [, where, environment = ""] = /^(.+) is a (\w+) cluster, and the plan was approved$/.exec(guard.detail) ?? [];
+  return where === undefined
+    ? guard
+    : { ...guard, ...recorded("detail", say`${where} is a ${environment} cluster, and the run follows a saved plan`) };
+}
+
+/** 0.1 told an effect that never showed as a look that failed. */
+export function rewordedEffect(journaled: string): FromMessage & { readonly because: string } {
+  const because = journaled.replace(/^could not look: /, "");
+  const time = /^proving the effect took longer than (.+)$/.exec(because)?.[1];
+  return time === undefined ? { because } : recorded("because", say`no change was seen within ${time}`);
+}

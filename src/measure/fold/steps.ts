@@ -1,0 +1,211 @@
+// Steps and faults: which time belongs to which fault, and what came back when.
+
+import { RECOVERY_KINDS, type RecoveryKind } from "../../core/fields.ts";
+import { factsOf, type Op } from "../../core/operations/index.ts";
+import { measuresCluster } from "../../core/records/event.ts";
+import type { Recovery, StepResult } from "../../core/records/record.ts";
+import { recordedProblem, recordedText } from "../../core/records/recorded.ts";
+import { say, type Text } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { discardApiFailures, findApiOutages } from "../api-detour.ts";
+import { trustedSeries } from "../elsewhere.ts";
+import { applicationTimelines, findMeasurer } from "../layers.ts";
+import { windowOf } from "../objectives.ts";
+import { type Evidence, type FaultWindow, findRecovery } from "../recovery.ts";
+import { anySeries, type Series } from "../series.ts";
+import { makeTimeline, type Timeline } from "../timeline.ts";
+import type { Collected, StepFacts } from "./collect.ts";
+
+export interface MeasuredRun {
+  readonly evidence: Evidence;
+  /** Every row, the "any" row of a probe before its endpoints. */
+  readonly rows: readonly Timeline[];
+}
+
+/** Turns samples into timelines and steps into fault windows; findings made from them are in the language of `text`. */
+export function measureRun(collected: Collected): MeasuredRun {
+  const timelines = new Map<string, Timeline>();
+  const rows: Timeline[] = [];
+  const windows = faultWindows(collected);
+  const trusted = collected.series.map((series) => trustedSeries(series, collected, windows));
+  const byProbe = new Map([...groupBy(trusted, ({ probe }) => probe)].map(([probe, own]) => [probe, probeRows(own, collected)]));
+  const apiOutages = findApiOutages(
+    [...byProbe.values()].flatMap(([whole]) => whole ?? []),
+    windows,
+  );
+  for (const [probe, taken] of byProbe) {
+    const isDetour = collected.rows.some((row) => row.probe === probe && row.throughApi === true);
+    const own = isDetour ? taken.map(({ series }) => makeTimeline(discardApiFailures(series, apiOutages), collected.stalls)) : taken;
+    if (own[0] !== undefined) timelines.set(probe, own[0]);
+    rows.push(...own);
+  }
+  const { placed, skipped, observed, alarms, endMs, run } = collected;
+  return {
+    evidence: {
+      windows,
+      timelines,
+      placed,
+      skipped,
+      observed,
+      alarms,
+      wholeAtEnd: wholeAtEnd(collected),
+      recoveredForMs: run.rules.recoveredForMs,
+      enoughRequests: run.rules.enoughRequests,
+      requestTime: run.rules.requestTime,
+      partialOutages: run.rules.partialOutages,
+      endMs,
+    },
+    rows,
+  };
+}
+
+/** The "any" row first, where a probe has several endpoints. */
+function probeRows(endpoints: readonly Series[], { stalls }: Collected): readonly Timeline[] {
+  const any = endpoints.length > 1 ? anySeries(endpoints) : null;
+  return [...(any === null ? [] : [any]), ...endpoints].map((series) => makeTimeline(series, stalls));
+}
+
+function wholeAtEnd({ data, dataAtMs, plan }: Collected): Evidence["wholeAtEnd"] {
+  if (data === null || !data.complete || data.wentBackwards || data.mismatched > 0 || !data.hashesAgree) return null;
+  // Under Kubernetes the caches of its API servers are part of it.
+  return { atMs: dataAtMs, acked: data.acked, lost: data.lost, isAll: plan?.target.components === undefined };
+}
+
+/** When a drill's operations started; known from the first act when the runner died before it could say. */
+export function injectedAt(step: StepFacts): number | null {
+  return step.injectedAtMs ?? step.acts.find(({ phase }) => phase === "break")?.startedAtMs ?? null;
+}
+
+/** When the breaking started; null for a step that broke nothing, such as one that takes a snapshot. */
+function faultAt(step: StepFacts, collected: Collected): number | null {
+  return breaks(step, collected) ? injectedAt(step) : null;
+}
+
+function opsOf(step: StepFacts): readonly Op[] {
+  return step.intent?.breaks ?? step.acts.filter(({ phase }) => phase === "break").map(({ op }) => op);
+}
+
+/** Whether any of its operations leaves the cluster other than it was. */
+function breaks(step: StepFacts, { run }: Collected): boolean {
+  return run.copyOnly !== true && (step.intent === null || changesCluster(opsOf(step), step.intent.victims));
+}
+
+export function changesCluster(ops: readonly Op[], victims: readonly string[]): boolean {
+  return ops
+    .map((op) => factsOf(op).role)
+    .some((role) => role !== "offline" && role !== "wait" && (role !== "prompt" || victims.length > 0));
+}
+
+function faultWindows(collected: Collected): readonly FaultWindow[] {
+  const injected = collected.steps
+    .flatMap((step) => {
+      const atMs = injectedAt(step);
+      return atMs === null ? [] : [{ step, atMs }];
+    })
+    .toSorted((a, b) => a.atMs - b.atMs);
+  // Undoing a procedure that has completed takes service away once more, which is not what it recovered from.
+  const reopened = collected.steps.flatMap(({ reopenedAtMs }) => (reopenedAtMs === null ? [] : [reopenedAtMs]));
+  return injected.map(({ step, atMs }, index) => {
+    const next = injected.slice(index + 1).find((later) => breaks(later.step, collected))?.atMs ?? Number.POSITIVE_INFINITY;
+    const healedAtMs = step.endedEarly?.expected === true ? step.endedEarly.atMs : null;
+    const repairs = [healedAtMs, step.recoverStartedAtMs, undoOf(step, collected)?.undone?.startedAtMs ?? null];
+    return {
+      stepId: step.id,
+      stepName: nameOf(step, collected),
+      victims: victimsOf(step, collected),
+      faultAtMs: atMs,
+      untilMs: Math.min(next, ...reopened.filter((reopenedAtMs) => reopenedAtMs > atMs)),
+      isFault: breaks(step, collected),
+      breaks: opsOf(step),
+      leader:
+        collected.sightings.findLast(({ of, holder, atMs: seenAtMs }) => of === "etcd" && holder !== null && seenAtMs <= atMs)?.holder ??
+        null,
+      members: collected.plan?.target.members.length ?? 0,
+      effectProved: step.effect?.proved === true,
+      ...(step.effect?.failed === true ? { isIncomplete: true } : {}),
+      ...(step.endedEarly === undefined || healedAtMs !== null ? {} : { endedEarly: true }),
+      repairsAtMs: repairs.filter((repairAtMs) => repairAtMs !== null).toSorted((x, y) => x - y),
+    };
+  });
+}
+
+/** The step whose `step.undone` tells of this one: itself, or the undo step of the method that names it. */
+export function undoOf(step: StepFacts, collected: Collected): StepFacts | undefined {
+  if (step.undone !== null) return step;
+  const name = nameOf(step, collected);
+  const planned = collected.plan?.steps.find(({ undoes }) => undoes === name && name !== "");
+  return collected.steps.find(({ id, undone }) => id === planned?.id && undone !== null);
+}
+
+export function nameOf(step: StepFacts, collected: Collected): string {
+  return step.started?.name ?? step.intent?.name ?? plannedOf(step, collected)?.name ?? step.id;
+}
+
+/** Everything about each step that began, in order, with its recoveries. */
+export function foldSteps(collected: Collected, evidence: Evidence): readonly StepResult<Text>[] {
+  // Redundancy and the data check are etcd's and Kubernetes'.
+  const kinds = measuresCluster(collected.run) ? RECOVERY_KINDS : (["serviceRestored", "normalRestored"] as const);
+  return collected.steps.map((step) => {
+    const window = evidence.windows.find(({ stepId }) => stepId === step.id);
+    const planned = plannedOf(step, collected);
+    const undone = undoOf(step, collected)?.undone ?? null;
+    const repairedAtMs = step.settledAtMs ?? (undone?.verified === true ? undone.atMs : null);
+    return {
+      id: step.id,
+      name: nameOf(step, collected),
+      kind: step.started?.kind ?? planned?.kind ?? "drill",
+      drill: step.started?.drill ?? step.intent?.drill ?? planned?.drill ?? null,
+      victims: victimsOf(step, collected),
+      ...(step.intent?.reach !== undefined && { reach: step.intent.reach }),
+      startedAtMs: step.started?.atMs ?? injectedAt(step) ?? step.acts[0]?.startedAtMs ?? 0,
+      endedAtMs: step.finished?.atMs ?? null,
+      faultAtMs: faultAt(step, collected),
+      repairStartedAtMs: window?.repairsAtMs[0] ?? undone?.startedAtMs ?? null,
+      repairedAtMs,
+      ...(step.endedEarly === undefined ? {} : { endedEarlyAtMs: step.endedEarly.atMs }),
+      ...(step.endedEarly?.expected === true && { healed: true }),
+      effect: step.effect,
+      undo: undone === null ? null : { verified: undone.verified, because: recordedText(undone.because, undone.message) },
+      acts: step.acts,
+      recoveries: window === undefined || !window.isFault ? [] : listRecoveries(kinds, window, collected, evidence),
+      problem: step.finished && recordedProblem(step.finished),
+    };
+  });
+}
+
+/** A stopped run doesn't wait for its service, so the checks at its end can hold although no probe saw the service return. */
+function listRecoveries(
+  kinds: readonly RecoveryKind[],
+  window: FaultWindow,
+  collected: Collected,
+  evidence: Evidence,
+): readonly Recovery<Text>[] {
+  const probes = serviceProbes(window, collected, evidence);
+  const { subject } = findMeasurer(window, probes, evidence);
+  const found = kinds.map((kind) => findRecovery(kind, window, probes, evidence));
+  const isDown = found.some(({ recovery, status }) => recovery.kind === "serviceRestored" && status === "notRestored");
+  return found.map(({ recovery }) => {
+    if (recovery.kind === "serviceRestored" && subject !== undefined) return { ...recovery, subject };
+    if (collected.aborted === null || !isDown || recovery.kind !== "normalRestored" || recovery.measured === null) return recovery;
+    const why = say`the checks after the undo held, but the run was stopped before a probe saw the service return`;
+    return { ...recovery, measured: null, sinceRepairMs: null, why };
+  });
+}
+
+/** Probes that service is judged by after this fault: the application's, else those of its objectives; none: every probe that stands for clients. */
+function serviceProbes(window: FaultWindow, collected: Collected, evidence: Evidence): readonly string[] {
+  const application = applicationTimelines(evidence);
+  if (application.length > 0) return application.map(({ series }) => series.probe);
+  const bound = collected.objectives.filter(
+    (spec) => spec.promise.kind === "rto" && spec.promise.of === "serviceRestored" && windowOf(spec, evidence.windows) === window,
+  );
+  return bound.some(({ probes }) => probes.length === 0) ? [] : [...new Set(bound.flatMap(({ probes }) => probes))];
+}
+
+function victimsOf(step: StepFacts, collected: Collected): readonly string[] {
+  return step.intent?.victims ?? plannedOf(step, collected)?.victims ?? [];
+}
+
+function plannedOf(step: StepFacts, collected: Collected): NonNullable<Collected["plan"]>["steps"][number] | undefined {
+  return collected.plan?.steps.find(({ id }) => id === step.id);
+}

@@ -1,0 +1,112 @@
+import { countsRequests } from "../../core/objective.ts";
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import { continued, sentence } from "../../text/layout.ts";
+import { counted, messageText, oneOrMany, say, type Text } from "../../text/say.ts";
+import type { CustomerNews } from "../customers.ts";
+import { lossScope } from "../objectives.ts";
+import type { FaultWindow } from "../recovery.ts";
+import type { Ending } from "./outcome.ts";
+
+const OUTCOME_WORD = {
+  passed: say`Passed`,
+  failed: say`Failed`,
+  inconclusive: say`Inconclusive`,
+  refused: say`Refused`,
+  aborted: say`Aborted`,
+  error: say`Error`,
+};
+
+/**
+ * What happened to the service, with the number that is closest to or furthest beyond what was promised, and what was lost, whatever the outcome. A cluster that is
+ * still broken comes before everything; then a journal that is not whole, since all else is only what the rest of it says.
+ */
+export function verdictSentence(
+  ending: Ending,
+  objectives: readonly ObjectiveResult<Text>[],
+  lost: number,
+  faults: readonly FaultWindow[],
+  customers: CustomerNews,
+): Text {
+  const { outcome, leftBroken, problem } = ending;
+  const first = ending.reasons[problem === null ? 0 : 1] ?? say`no reason was recorded.`;
+  const journal = problem === null ? null : sentence(say`the journal is damaged or incomplete: ${problem}`);
+  if (leftBroken) {
+    const broken = say`Still broken: ${continued(first)}`;
+    return journal === null ? broken : say`${broken} ${journal}{@sentences}`;
+  }
+  const word = OUTCOME_WORD[outcome];
+  // That nothing can be concluded needs no other reason.
+  if (journal !== null && outcome === "inconclusive") return say`${word}: ${continued(journal)}`;
+  const wanted = outcome === "failed" ? "missed" : outcome === "passed" ? "met" : null;
+  const ranked = objectives.filter(({ verdict }) => verdict === wanted).toSorted((a, b) => strain(b) - strain(a));
+  const scope = lost === 0 ? null : lossScope(faults, lost);
+  const lostTheWrites = (one: ObjectiveResult<Text> | undefined): boolean =>
+    scope !== null && one?.fault !== undefined && !isLoss(one) && messageText(one.fault) === messageText(scope);
+  // The application's own time goes before that of replicas or the API.
+  const outages = outcome === "passed" ? ranked.filter(isOutage).toSorted((a, b) => Number("subject" in a) - Number("subject" in b)) : [];
+  const worst = outages.find(lostTheWrites) ?? outages[0] ?? ranked.find(isService) ?? ranked.find((one) => !isLoss(one)) ?? ranked[0];
+  // That clients noticed nothing says less than what the drill itself was run to find out.
+  const calm = worst === undefined || !isOutage(worst);
+  const headline = (calm ? ending.found : null) ?? worst?.because ?? first;
+  const loss = outcome === "refused" ? null : lossIn(objectives, lost);
+  const more: Text[] = [];
+  // A loss that follows another fault's sentence would read as that fault's.
+  if (loss !== null && messageText(loss) !== messageText(headline))
+    more.push(
+      scope === null || (headline === worst?.because && lostTheWrites(worst)) ? loss : sentence(say`${scope}, ${continued(loss)}{@scope}`),
+    );
+  if (outages[0] !== undefined && outages[0] !== worst) more.push(say`In a separate fault, ${continued(outages[0].because)}`);
+  const seen = outcome === "refused" ? [] : customers.sentences.slice(0, 1).filter((each) => messageText(each) !== messageText(headline));
+  // Why a run has no result, or failed by something else, comes before what customers saw.
+  const isLead = outcome === "passed" || (customers.hasFailures && worst !== undefined && isService(worst));
+  const [lead = headline, ...rest] = [...(isLead ? [...seen, headline, ...more] : [headline, ...more, ...seen]), ...ending.caveats];
+  const most = rest.reduce((said, next) => say`${said} ${next}{@sentences}`, continued(lead));
+  return say`${word}: ${problem === null ? most : say`${say`the journal is damaged or incomplete: ${problem}`}. What is left of it says: ${most}`}`;
+}
+
+/** What was lost, against the limit that it strains most; null when nothing was. */
+function lossIn(objectives: readonly ObjectiveResult<Text>[], lost: number): Text | null {
+  if (lost === 0) return null;
+  const [judged] = objectives.filter((one) => isLoss(one) && (one.measuredValue ?? 0) > 0).toSorted((a, b) => strain(b) - strain(a));
+  return (
+    judged?.because ??
+    sentence(say`${counted(lost, "acknowledged write")} ${oneOrMany(lost, "was", "were")} lost, and no objective sets a limit`)
+  );
+}
+
+function isService({ spec: { promise } }: ObjectiveResult<Text>): boolean {
+  return countsRequests(promise) || (promise.kind === "rto" && promise.of === "serviceRestored");
+}
+
+/** An interruption that was seen says more than one that may have gone unseen. */
+function isOutage(one: ObjectiveResult<Text>): boolean {
+  return isService(one) && one.spec.promise.kind === "rto" && one.unseen !== true;
+}
+
+function isLoss({ spec: { promise } }: ObjectiveResult<Text>): boolean {
+  return promise.kind === "rpo-time" || promise.kind === "rpo-writes";
+}
+
+/** How much of what was promised is used up: 1 is exactly at the limit. */
+function strain({ spec: { promise }, measuredValue, verdict }: ObjectiveResult<Text>): number {
+  if (measuredValue === null) return verdict === "missed" ? Number.POSITIVE_INFINITY : 0;
+  switch (promise.kind) {
+    case "rto":
+    case "rpo-time":
+    case "detection":
+    case "latency":
+      return ratio(measuredValue, promise.limitMs);
+    case "rpo-writes":
+    case "failed-requests":
+      return ratio(measuredValue, promise.limit);
+    case "failed-share":
+      return ratio(measuredValue, promise.atMost);
+    case "availability":
+      return ratio(1 - measuredValue, 1 - promise.atLeast);
+  }
+}
+
+function ratio(used: number, allowed: number): number {
+  if (allowed > 0) return used / allowed;
+  return used > 0 ? Number.POSITIVE_INFINITY : 0;
+}

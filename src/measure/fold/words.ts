@@ -1,0 +1,95 @@
+// How measurements are put into words, the same in every report.
+
+import type { RecoveryKind } from "../../core/fields.ts";
+import type { ObjectiveSpec } from "../../core/objective.ts";
+import type { SentinelCheck } from "../../core/records/event.ts";
+import type { Measured } from "../../core/records/record.ts";
+import { concat } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+
+const DETECTION_TEXT = {
+  pending: (limit: Text) => say`alarm noticed ≤ ${limit}`,
+  firing: (limit: Text) => say`alarm firing ≤ ${limit}`,
+  received: (limit: Text) => say`alarm delivered ≤ ${limit}`,
+  acknowledged: (limit: Text) => say`alarm acknowledged ≤ ${limit}`,
+};
+
+/** "1.24 s ± 20 ms"; where not sampled time widened one side: "1.35 s (1.07 s to 1.37 s)". */
+export function measuredText({ valueMs, lowMs, highMs, resolutionMs }: Measured): Text {
+  if (isWidened({ valueMs, lowMs, highMs, resolutionMs }))
+    return say`${formatDuration(valueMs)} (${formatDuration(lowMs)} to ${formatDuration(highMs)})`;
+  return `${formatDuration(valueMs)} ± ${formatDuration(resolutionMs)}`;
+}
+
+/** Whether time that was not sampled made one of the bounds wider than ±. */
+export function isWidened({ valueMs, lowMs, highMs, resolutionMs }: Measured): boolean {
+  // The last failure and the first answer lie up to a period and a latency apart: that much is what ± stands for.
+  return Math.max(valueMs - lowMs, highMs - valueMs) > 2 * resolutionMs;
+}
+
+/** "99.93 %", "34.4 %"; never rounded to all or nothing. */
+export function shareText(share: number): string {
+  const percent = share * 100;
+  const digits = percent > 99 || percent < 1 ? 3 : 1;
+  const text = String(Number(percent.toFixed(digits)));
+  if (text === "100" && share < 1) return "99.999 %";
+  return text === "0" && share > 0 ? "0.001 %" : `${text} %`;
+}
+
+/** "RTO ≤ 5 s", "RPO ≤ 14 writes", "RPO ≤ 1 s", "availability ≥ 99.9 %", "alarm delivered ≤ 2 min". */
+export function promiseText(promise: ObjectiveSpec["promise"]): Text {
+  switch (promise.kind) {
+    case "rto":
+      return `RTO ≤ ${formatDuration(promise.limitMs)}`;
+    case "rpo-writes":
+      return concat`RPO ≤ ${say`${counted(promise.limit, "write")}`}`;
+    case "rpo-time":
+      return `RPO ≤ ${formatDuration(promise.limitMs)}`;
+    case "availability":
+      return say`availability ≥ ${shareText(promise.atLeast)}`;
+    case "failed-requests":
+      return say`failed requests ≤ ${promise.limit}`;
+    case "failed-share":
+      return say`failed requests ≤ ${shareText(promise.atMost)}`;
+    case "latency":
+      return say`${`p${promise.percentile}`} latency ≤ ${formatDuration(promise.limitMs)}`;
+    case "detection":
+      return DETECTION_TEXT[promise.of](formatDuration(promise.limitMs));
+  }
+}
+
+type Subject = "writes" | "reads" | "service" | "data" | "redundancy" | "normal";
+
+/** What came back: writes, reads, or service where a probe of another kind looked. */
+export function subjectOf(kind: RecoveryKind, probeTypes: readonly string[]): Subject {
+  switch (kind) {
+    case "serviceRestored": {
+      const types = new Set(probeTypes);
+      if (types.size === 1 && types.has("etcd-write")) return "writes";
+      return types.size === 1 && types.has("etcd-read") ? "reads" : "service";
+    }
+    case "dataVerified":
+      return "data";
+    case "redundancyRestored":
+      return "redundancy";
+    case "normalRestored":
+      return "normal";
+  }
+}
+
+/** Names in quotes, one after the other: at most three, and how many more. */
+export function quotedList(names: readonly Text[]): Text {
+  const listed = listNames(names.slice(0, 3).map((name) => say`"${name}"`));
+  return names.length > 3 ? say`${listed} and ${names.length - 3} more{@names}` : listed;
+}
+
+/** What "the revision went backwards" means here, without a full stop. A cluster that was restored without a bump soon passes the old revision again. */
+export function wentBackwards({ highestAckedRevision: highest, revisionNow: now }: Revisions): Message {
+  return now < highest
+    ? say`the revision went back: ${String(highest)} had been acknowledged, the cluster is at ${String(now)}; watchers cannot notice what they missed`
+    : say`the revision went back, and numbers that had been acknowledged were given a second time (the cluster is at ${String(now)}); watchers cannot notice what they missed`;
+}
+
+type Revisions = Pick<SentinelCheck, "highestAckedRevision" | "revisionNow">;

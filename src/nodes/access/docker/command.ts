@@ -1,0 +1,103 @@
+// The docker command line: every call this target makes to docker goes through here, and what docker says is turned into sentences.
+
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { runTool, type ToolOptions, type ToolResult } from "../../../system/exec.ts";
+import { type Message, say } from "../../../text/say.ts";
+
+/** What docker itself says when it is docker that failed, and not the program it was to run. */
+const DOCKERS_OWN =
+  /^(?:Error response from daemon|Error: No such (?:container|object)|Cannot connect to the Docker daemon|failed to connect to the docker API|error during connect|Got permission denied|permission denied while trying|OCI runtime exec failed: exec failed: (?:cannot exec|container))/m;
+const NO_DAEMON =
+  /Cannot connect to the Docker daemon|failed to connect to the docker API|error during connect|Is the docker daemon running|connection refused/i;
+const NO_PERMISSION = /permission denied while trying to connect|Got permission denied/i;
+const NO_CONTAINER = /No such (?:container|object)/i;
+const NOT_RUNNING = /is not running|is paused|is restarting|cannot exec in a (?:paused|stopped) (?:container|state)|is marked for removal/i;
+const DEFAULT_MS = 30_000;
+
+/** Runs docker; gives the result also when it failed. Throws TOOL_MISSING without docker. */
+export async function docker(
+  args: readonly string[],
+  options: Partial<Omit<ToolOptions, "allowFailure">>,
+  signal: AbortSignal,
+): Promise<ToolResult> {
+  try {
+    return await runTool("docker", args, { timeoutMs: DEFAULT_MS, ownGroup: true, ...options, allowFailure: true }, signal);
+  } catch (error) {
+    if (error instanceof FiredrillError && error.code === "TOOL_MISSING") throw dockerMissing(error);
+    throw error;
+  }
+}
+
+/** Runs docker for something that must work. Throws what `dockerFailed` makes of it. */
+export async function dockerDone(
+  args: readonly string[],
+  options: Partial<Omit<ToolOptions, "allowFailure">>,
+  signal: AbortSignal,
+): Promise<ToolResult> {
+  const result = await docker(args, options, signal);
+  if (result.exitCode !== 0) throw dockerFailed(result.stderrTail, `docker ${args[0] ?? ""}`);
+  return result;
+}
+
+/** True when docker refused, as opposed to the program inside that ended with an error. */
+export function isDockersOwn(stderr: string): boolean {
+  return DOCKERS_OWN.test(stderr);
+}
+
+/** True when docker knows no such container. */
+export function isNoSuchContainer(stderr: string): boolean {
+  return NO_CONTAINER.test(stderr);
+}
+
+/** What docker said, as one sentence and what to do; `command` is the one that failed. */
+export function dockerFailed(stderr: string, command: string): FiredrillError {
+  if (NO_PERMISSION.test(stderr)) {
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      say`this user may not talk to the docker daemon`,
+      say`add the user to the group docker and log in again, or run as root`,
+    );
+  }
+  if (NO_DAEMON.test(stderr)) {
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      say`the docker daemon does not answer`,
+      say`start docker (systemctl start docker), then try again; \`docker info\` tells more`,
+    );
+  }
+  const said = stderr.trim().split("\n").at(-1) ?? "";
+  const what: Message = say`${command} failed: ${said === "" ? say`it said nothing` : said}{@command}`;
+  return errorOf("TARGET_UNREACHABLE", what, say`run the same command by hand to see all of its output`);
+}
+
+/** Why a node's machine cannot be asked. */
+export function nodeUnreachable(node: string, stderr: string): FiredrillError {
+  if (NO_CONTAINER.test(stderr)) {
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      say`node "${node}" has no container any more`,
+      say`it was deleted; make the cluster again: firedrill down, then firedrill up --target kind`,
+    );
+  }
+  if (NOT_RUNNING.test(stderr)) {
+    const paused = /paused/i.test(stderr);
+    const command = `docker ${paused ? "unpause" : "start"} ${node}`;
+    return errorOf(
+      "TARGET_UNREACHABLE",
+      paused
+        ? say`node "${node}" cannot be asked: its container is paused`
+        : say`node "${node}" cannot be asked: its container is not running`,
+      say`run: ${command}`,
+    );
+  }
+  return dockerFailed(stderr, `docker exec ${node}`);
+}
+
+function dockerMissing(cause: FiredrillError): FiredrillError {
+  return errorOf(
+    "TOOL_MISSING",
+    say`there is no docker on this machine`,
+    say`install Docker, or put its command line on PATH; without it use --target local`,
+    cause,
+  );
+}

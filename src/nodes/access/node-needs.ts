@@ -1,0 +1,101 @@
+// What operations take on a node, asked of the node without changing it.
+
+import { allOf, type Found, type NeedCheck, type Space } from "../../operations/need-checks.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import type { NodeMachine } from "./node-access.ts";
+import { runScript } from "./run-script.ts";
+
+const ASK_MS = 60_000;
+
+/** Programs on the node's PATH. */
+export function needsPrograms(machine: NodeMachine, names: readonly string[], purpose: Message): NeedCheck {
+  return {
+    on: machine.name,
+    what: names.join(", "),
+    purpose,
+    find: async (signal) => {
+      const missing = await missingOf(machine, names, signal);
+      if (missing.length === 0) return { ok: true, found: "found" };
+      return {
+        ok: false,
+        found: say`there is no ${noneOf(missing)}`,
+        cure: say`install ${allOf(missing)} on the node`,
+      };
+    },
+  };
+}
+
+/** What drops packets there, and takes its rules out again. */
+export function needsPacketFilter(machine: NodeMachine): NeedCheck {
+  return {
+    on: machine.name,
+    what: say`iptables or nft`,
+    purpose: say`cut its network`,
+    find: async (signal): Promise<Found> => {
+      const { packetFilter } = await machine.access.tools(signal);
+      if (packetFilter === null) return { ok: false, found: say`there is neither`, cure: say`install one of them on the node` };
+      const missing = packetFilter === "nft" ? [] : await missingOf(machine, ["iptables-save", "iptables-restore"], signal);
+      if (missing.length === 0) return { ok: true, found: packetFilter };
+      const programs = allOf(missing);
+      return { ok: false, found: say`iptables comes without ${programs}`, cure: say`install ${programs} on the node` };
+    },
+  };
+}
+
+/** A grep that tells where in a file a text is. */
+export function needsByteSearch(machine: NodeMachine): NeedCheck {
+  return {
+    on: machine.name,
+    what: "GNU grep",
+    purpose: say`find what to damage in etcd's database`,
+    find: async (signal): Promise<Found> => {
+      const told = await ask(machine, "printf xab | grep -aboF -e ab 2>/dev/null || true", [], signal);
+      if (told === "1:ab") return { ok: true, found: "found" };
+      return { ok: false, found: say`the one there does not know -a, -b and -o`, cure: say`install GNU grep on the node` };
+    },
+  };
+}
+
+/** Free space where `folder` is, or will be. `neededBytes` gets the size of what lies in `measured`. */
+export function needsNodeSpace(
+  machine: NodeMachine,
+  folder: string,
+  purpose: Message,
+  neededBytes: (measuredBytes: number, signal: AbortSignal) => Promise<number> | number,
+  measured: readonly string[] = [],
+): NeedCheck {
+  return {
+    on: machine.name,
+    purpose,
+    measure: async (signal): Promise<Space> => {
+      const [free = "0", fileSystem = "", ...sizes] = (await ask(machine, MEASURE, [folder, ...measured], signal)).split("\n");
+      const measuredBytes = sizes.reduce((sum, kib) => sum + Number(kib) * 1024, 0);
+      return { folder, fileSystem, freeBytes: Number(free) * 1024, neededBytes: await neededBytes(measuredBytes, signal) };
+    },
+  };
+}
+
+/** $1 folder, $2… what is measured, a program by its name. Prints the free KiB, the mount point, and the KiB of each that is there, one a line. */
+const MEASURE = `
+folder=$1
+shift
+while [ ! -d "$folder" ]; do folder=\${folder%/*}; [ -n "$folder" ] || folder=/; done
+df -Pk "$folder" | { read -r line; read -r a b c free d mount; echo "$free"; echo "$mount"; }
+for each in "$@"; do
+  case $each in /*) ;; *) each=$(command -v "$each") || continue ;; esac
+  [ ! -e "$each" ] || du -skL "$each" | { read -r size rest; echo "$size"; }
+done`;
+
+async function missingOf(machine: NodeMachine, names: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
+  const script = 'for name in "$@"; do command -v "$name" >/dev/null || echo "$name"; done';
+  return (await ask(machine, script, names, signal)).split("\n").filter((name) => name !== "");
+}
+
+async function ask(machine: NodeMachine, text: string, args: readonly string[], signal: AbortSignal): Promise<string> {
+  return runScript(machine, text, args, { timeoutMs: ASK_MS, what: say`looking for what a drill needs` }, signal);
+}
+
+/** What comes after "no": "perl and no python3". */
+export function noneOf([first = "", ...others]: readonly string[]): Text {
+  return others.reduce<Text>((one, other) => say`${one} and no ${other}`, first);
+}

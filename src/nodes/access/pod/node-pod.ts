@@ -1,0 +1,243 @@
+// The pod on one node: started when first needed, replaced when it is evicted or its node reboots, and removed when nobody needs it.
+import { errorAs, errorOf, errorWhat, FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
+import type { Node, Pod } from "../../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { say } from "../../../text/say.ts";
+import { deadline, every, monoMs, sleep } from "../../../util/clock.ts";
+import { unlessAborted } from "../../../util/deferred.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { randomHex } from "../../../util/random.ts";
+import type { NodeResult, Presence } from "../node-access.ts";
+import { HOLD_S, LEAVE } from "./agent.ts";
+import { type Mailbox, openMailbox, type Script } from "./mailbox.ts";
+import { accountObjects, agentPod, mailboxSecret, type PodSettings, type Secret } from "./objects.ts";
+import { hasEnded, refusalOf, startProblem } from "./refusals.ts";
+
+/** Includes pulling the image. */
+const START_MS = 120_000;
+/** A reply that takes longer is a reason to check on the pod and its node. */
+const DOUBT_MS = 2_000;
+const CHECK_EVERY_MS = 1_000;
+/** The way through the API and back, on top of a script's own time. */
+const TRANSIT_MS = 5_000;
+const CALL_MS = 15_000;
+const PING: Script = { text: ":", args: [], timeoutMs: CALL_MS };
+
+export interface NodePodOptions {
+  readonly kube: KubeClient;
+  readonly settings: PodSettings;
+  readonly node: string;
+  /** Of the Node; null when it is gone already. */
+  readonly uid: string | null;
+  /** The mailbox that another process has left, or still uses. */
+  readonly found: Secret | undefined;
+}
+
+export class NodePod implements Disposable {
+  readonly #options: NodePodOptions;
+  readonly #place: { readonly namespace: string; readonly deadlineMs: number };
+  readonly #closed = new AbortController();
+  #presence: Presence;
+  #mailbox: Mailbox | null = null;
+  #heartbeat: Disposable | null = null;
+  /** Uid of the pod while it runs. */
+  #pod: string | null = null;
+  #problem: unknown = null;
+  #starting: Promise<void> | null = null;
+  #checking: Promise<void> | null = null;
+  #checkedMs = Number.NEGATIVE_INFINITY;
+  #isLeaving = false;
+
+  constructor(options: NodePodOptions) {
+    const { uid, found, settings } = options;
+    this.#options = options;
+    this.#place = { namespace: settings.namespace, deadlineMs: CALL_MS };
+    this.#presence = uid === null ? "replaced" : found === undefined ? "outside" : "inside";
+    if (found !== undefined) this.#open(found);
+  }
+
+  get presence(): Presence {
+    return this.#presence;
+  }
+
+  /** Until the first script has run. Throws TARGET_LACKS_CAPABILITY with the reason why none will. */
+  async enter(signal: AbortSignal): Promise<void> {
+    if (this.#presence === "outside") {
+      this.#presence = "inside";
+      this.#starting = this.#start().finally(() => {
+        this.#starting = null;
+      });
+      this.#starting.catch(() => undefined);
+    }
+    if (this.#starting !== null) await unlessAborted(this.#starting, signal);
+  }
+
+  /** Throws NODE_REPLACED, or TARGET_UNREACHABLE when no reply comes. */
+  async run(script: Script, signal: AbortSignal): Promise<NodeResult> {
+    const { node } = this.#options;
+    const withinMs = script.timeoutMs + TRANSIT_MS;
+    using budget = deadline(say`a script`, withinMs, signal);
+    try {
+      return await this.#exchange(script, budget.signal);
+    } catch (error) {
+      if (!budget.expired()) throw error;
+      const silent = say`node "${node}" did not answer within ${formatDuration(withinMs)}`;
+      const cure = say`look at it: ${`kubectl -n ${this.#place.namespace} describe pods`}`;
+      throw errorOf("TARGET_UNREACHABLE", this.#problem === null ? silent : say`${silent}: ${errorWhat(this.#problem)}`, cure);
+    }
+  }
+
+  /**
+   * Removes what nobody needs any more. While a fired timer's record is on the node the Secret stays, and leads `recover` there. `hasClaim`: this process
+   * has the cluster, so whoever else holds the pod is dead or only looking. If this fails, the agent does the same by itself.
+   */
+  async leave(hasClaim: boolean): Promise<void> {
+    using budget = deadline(say`cleaning up`, 3 * CALL_MS);
+    this.#isLeaving = true;
+    try {
+      await this.#checking;
+      const mailbox = this.#mailbox;
+      if (mailbox === null) return;
+      const usage = await this.#usage(mailbox, hasClaim, budget.signal);
+      if (usage !== "marked" && usage !== "clean") return;
+      const { kube } = this.#options;
+      await kube.remove("pods", mailbox.metadata.name, { ...this.#place, gracePeriodSeconds: 0 }, budget.signal);
+      this.#pod = null;
+      if (usage === "marked") return;
+      await kube.remove("secrets", mailbox.metadata.name, this.#place, budget.signal);
+      this.#drop();
+    } catch (error) {
+      if (!(error instanceof FiredrillError) && !budget.expired()) throw error;
+    } finally {
+      if (this.#mailbox === null && this.#presence === "inside") this.#presence = "outside";
+      this.#isLeaving = false;
+    }
+  }
+
+  [Symbol.dispose](): void {
+    this.#closed.abort(new Error("the target was closed"));
+    this.#drop();
+  }
+
+  async #usage(mailbox: Mailbox, hasClaim: boolean, signal: AbortSignal): Promise<string> {
+    if (this.#presence === "replaced") return hasClaim ? "clean" : "marked";
+    if (!mailbox.wasUsed()) return "clean";
+    // A pod that is still starting may be the only way back to a fault.
+    if (this.#pod === null) return "busy";
+    return (await this.run({ ...PING, text: LEAVE, args: [hasClaim ? "*" : mailbox.client] }, signal)).stdout.trim();
+  }
+
+  async #start(): Promise<void> {
+    this.#problem = null;
+    try {
+      await this.run({ ...PING, timeoutMs: START_MS }, this.#closed.signal);
+    } catch (error) {
+      await this.leave(false);
+      // Needs on an unreachable node pass unchecked, and a run must not begin without its pods.
+      throw error instanceof FiredrillError && error.code === "TARGET_UNREACHABLE" ? errorAs("TARGET_LACKS_CAPABILITY", error) : error;
+    }
+  }
+
+  async #exchange(script: Script, signal: AbortSignal): Promise<NodeResult> {
+    while (this.#pod === null || this.#mailbox === null) {
+      await this.#checked(signal);
+      if (this.#pod === null) await sleep(CHECK_EVERY_MS, signal);
+    }
+    const pod = this.#pod;
+    using request = this.#mailbox.request(pod, script);
+    for (;;) {
+      await request.post(signal).catch((error: unknown) => {
+        signal.throwIfAborted();
+        this.#problem = error;
+      });
+      using doubt = deadline(say`a script`, DOUBT_MS, signal);
+      const reply = await unlessAborted(request.reply, doubt.signal).catch(() => null);
+      if (reply !== null) return reply;
+      const late = await Promise.race([request.reply, this.#checked(signal)]);
+      if (late !== undefined) return late;
+      if (this.#pod !== pod) throw this.#ended();
+    }
+  }
+
+  /** Checks, once for all who wait, and throws if waiting longer is useless. */
+  async #checked(signal: AbortSignal): Promise<void> {
+    this.#closed.signal.throwIfAborted();
+    if (this.#presence === "inside" && !this.#isLeaving && monoMs() - this.#checkedMs >= CHECK_EVERY_MS) {
+      this.#checking ??= this.#check(this.#closed.signal)
+        .catch((error: unknown) => {
+          this.#problem = error;
+        })
+        .finally(() => {
+          this.#checking = null;
+          this.#checkedMs = monoMs();
+        });
+    }
+    await unlessAborted(this.#checking ?? Promise.resolve(), signal);
+    if (this.#presence === "replaced") throw errorOf("NODE_REPLACED", say`node "${this.#options.node}" was deleted or replaced`);
+    if (this.#presence === "outside") throw this.#ended();
+    const problem = this.#problem;
+    if (this.#starting !== null && problem instanceof FiredrillError && problem.code === "TARGET_LACKS_CAPABILITY") throw problem;
+  }
+
+  /** Creates whatever is missing. */
+  async #check(signal: AbortSignal): Promise<void> {
+    const { kube, node, uid, settings } = this.#options;
+    if ((await kube.get<Node>("nodes", node, { deadlineMs: CALL_MS }, signal))?.metadata.uid !== uid) {
+      this.#presence = "replaced";
+      this.#pod = null;
+      return;
+    }
+    const { metadata } = await this.#currentMailbox(signal);
+    const pod = await kube.get<Pod>("pods", metadata.name, this.#place, signal);
+    this.#pod = pod?.status?.phase === "Running" ? (pod.metadata.uid ?? null) : null;
+    if (pod !== null) {
+      this.#problem = startProblem(pod, node, settings);
+      if (hasEnded(pod)) await kube.remove("pods", metadata.name, { ...this.#place, uid: pod.metadata.uid ?? "" }, signal);
+      return;
+    }
+    const objects = [...accountObjects(metadata, settings.namespace), ["pods", agentPod(metadata, node, settings)] as const];
+    for (const [resource, object] of objects) {
+      await kube.create(resource, object, this.#place, signal).catch((error: unknown) => {
+        if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw refusalOf(error, settings) ?? error;
+      });
+    }
+  }
+
+  async #currentMailbox(signal: AbortSignal): Promise<Mailbox> {
+    const { kube, node, settings } = this.#options;
+    const known = this.#mailbox;
+    const secret = known === null ? null : await kube.get<Secret>("secrets", known.metadata.name, this.#place, signal);
+    if (known !== null && secret !== null) {
+      known.read(secret);
+      return known;
+    }
+    this.#drop();
+    try {
+      return this.#open(await kube.create("secrets", mailboxSecret(`${NODE_POD_PREFIX}${randomHex(5)}`, node), this.#place, signal));
+    } catch (error) {
+      throw refusalOf(error, settings) ?? error;
+    }
+  }
+
+  #open(secret: Secret): Mailbox {
+    this.#mailbox = openMailbox(this.#options.kube, this.#place.namespace, secret);
+    this.#heartbeat = every((HOLD_S * 1000) / 3, () => {
+      if (this.#pod !== null && !this.#isLeaving) this.run(PING, this.#closed.signal).catch(() => undefined);
+    });
+    return this.#mailbox;
+  }
+
+  #drop(): void {
+    this.#heartbeat?.[Symbol.dispose]();
+    this.#mailbox?.[Symbol.dispose]();
+    this.#mailbox = null;
+    this.#pod = null;
+  }
+
+  /** Nobody knows how far the script got, so it is not sent again. */
+  #ended(): FiredrillError {
+    return errorOf("TARGET_UNREACHABLE", say`Firedrill's pod on node "${this.#options.node}" ended before it answered`);
+  }
+}

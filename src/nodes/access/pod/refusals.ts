@@ -1,0 +1,60 @@
+// Why a node gets no pod: its operating system, a policy, or the image.
+
+import { errorOf, type FiredrillError } from "../../../core/errors.ts";
+import { textAt } from "../../../core/kube/api-signs.ts";
+import type { Node, Pod } from "../../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { type Message, say } from "../../../text/say.ts";
+import type { PodSettings } from "./objects.ts";
+
+/** Null where nothing is known against it. */
+export function unsupported(node: Node): Message | null {
+  const os = textAt(node, "status", "nodeInfo", "osImage");
+  const labels = node.metadata.labels ?? {};
+  if (labels["eks.amazonaws.com/compute-type"] === "fargate") return say`${"Fargate"} allows no privileged pods`;
+  if (labels["type"] === "virtual-kubelet") return say`a virtual node has no machine`;
+  const name = labels["kubernetes.io/os"] === "windows" ? "Windows" : ["Bottlerocket", "Talos"].find((each) => os.startsWith(each));
+  return name === undefined ? null : say`${name} runs no shell scripts on the host, so no auto-undo timer can be set there`;
+}
+
+/** The API's refusal to create something, with the cure. Null when the API did not answer. */
+export function refusalOf(error: unknown, { namespace }: Pick<PodSettings, "namespace">): FiredrillError | null {
+  const status = kubeStatusOf(error);
+  if (status === undefined || status.code === 0) return null;
+  const { message } = status;
+  const refuse = (what: Message, cure: Message): FiredrillError => errorOf("TARGET_LACKS_CAPABILITY", what, cure, error);
+  const label = `kubectl label --overwrite namespace ${namespace} pod-security.kubernetes.io/enforce=privileged`;
+  if (status.code === 404 && message.startsWith("namespaces "))
+    return refuse(say`namespace "${namespace}" does not exist`, say`run: ${`kubectl create namespace ${namespace} && ${label}`}`);
+  const quoted = say`the cluster refuses Firedrill's privileged pod in namespace "${namespace}": ${message}`;
+  if (/autogke|Autopilot/.test(message))
+    return refuse(say`${say`${"GKE Autopilot"} allows no privileged pods`}: ${message}`, say`use the drills that go through the API`);
+  if (message.includes("violates PodSecurity")) return refuse(quoted, say`run: ${label}`);
+  if (/\bUser "[^"]*" cannot\b|RBAC permissions not currently held/.test(message))
+    return refuse(quoted, say`apply the roles that this prints: ${`firedrill rbac --nodes-by pod --node-namespace ${namespace} PLAYBOOK`}`);
+  return refuse(quoted, say`exempt the namespace from that policy, or set nodes.namespace to one that is exempt`);
+}
+
+export function hasEnded({ status }: Pod): boolean {
+  return status?.phase === "Failed" || status?.phase === "Succeeded";
+}
+
+/** Why a pod will not run; null while it runs or still may. */
+export function startProblem(pod: Pod, node: string, { image }: Pick<PodSettings, "image">): FiredrillError | null {
+  const state = pod.status?.containerStatuses?.[0]?.state;
+  const { reason = "", message = "" } = state?.waiting ?? state?.terminated ?? {};
+  const why = (pod.status?.message ?? message).trim().split("\n").slice(-2).join("; ") || reason;
+  if (/ImagePull|InvalidImage|ErrImage/.test(reason)) {
+    return errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`node "${node}" cannot pull the image "${image}": ${why}`,
+      say`set nodes.image to a copy of busybox that every node can pull, or set nodes.pullSecret`,
+    );
+  }
+  if (!hasEnded(pod) && !/CreateContainer|RunContainer/.test(reason)) return null;
+  return errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`Firedrill's pod on node "${node}" failed: ${why}`,
+    say`see what the image and the node need: docs/nodes-by-pod.md`,
+  );
+}

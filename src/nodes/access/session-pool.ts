@@ -1,0 +1,142 @@
+// Open shells on one node. A second request while one is being answered gets a shell of its own, so that a look five times a second does not
+// wait for something that takes its time.
+
+import type { ScriptResult, ShellSession } from "../../system/shell-session.ts";
+import { say } from "../../text/say.ts";
+import { deadline, monoMs } from "../../util/clock.ts";
+import { type Deferred, deferred, unlessAborted } from "../../util/deferred.ts";
+
+/** How shells on a node are had. */
+export interface ShellSource {
+  /** Most shells that are open at once. */
+  readonly most: number;
+  /** A shell that was idle for longer is asked whether it still answers before it gets a script: none is ever given to two shells. */
+  readonly doubtAfterMs: number;
+  readonly open: (signal: AbortSignal) => Promise<ShellSession>;
+  /** Ends the process group of a shell that hangs, on the node. In vain on a machine that does not answer. */
+  readonly end: (group: number, signal: AbortSignal) => Promise<void>;
+}
+
+const DOUBT_MS = 3_000;
+
+/** Shells are opened when first needed, and dropped when one hangs or dies. */
+export class SessionPool {
+  readonly #source: ShellSource;
+  #free: { readonly session: ShellSession; readonly sinceMs: number }[] = [];
+  #all = new Set<ShellSession>();
+  #opening = 0;
+  #waiting: Deferred<void>[] = [];
+  #failed: { readonly error: unknown } | null = null;
+  /** Grows with every `closeAll`: a shell that was asked for before that is of no use. */
+  #era = 0;
+  #ended = new AbortController();
+  readonly #endings = new Set<Promise<void>>();
+
+  constructor(source: ShellSource) {
+    this.#source = source;
+  }
+
+  /** Throws what ShellSession.run throws, or what kept a shell from being opened. */
+  async run(script: string, args: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<ScriptResult> {
+    using budget = deadline(say`a script`, timeoutMs, signal);
+    const startedAt = monoMs();
+    const session = await this.#take(budget.signal);
+    try {
+      return await session.run(script, args, Math.max(1, timeoutMs - (monoMs() - startedAt)), budget.signal);
+    } catch (error) {
+      // Its own deadline and the budget's are the same one, and either may be first.
+      if (!signal.aborted && !session.alive && session.group !== null && session.timedOut) this.#endOnNode(session.group);
+      throw error;
+    } finally {
+      this.#giveBack(session);
+    }
+  }
+
+  /** Settles when nothing that hung is still being ended on the node. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#endings);
+  }
+
+  /** Drops all shells; the next request opens one. */
+  closeAll(): void {
+    this.#era += 1;
+    this.#ended.abort(new Error("closed"));
+    this.#ended = new AbortController();
+    for (const session of this.#all) session.close();
+    this.#all.clear();
+    this.#free = [];
+  }
+
+  async #take(signal: AbortSignal): Promise<ShellSession> {
+    for (;;) {
+      signal.throwIfAborted();
+      const free = this.#free.pop();
+      if (free !== undefined) {
+        if (await this.#answers(free, signal)) return free.session;
+        this.#all.delete(free.session);
+        continue;
+      }
+      if (this.#all.size + this.#opening < this.#source.most && this.#opening <= this.#waiting.length) void this.#open();
+      const failed = await this.#turn(signal);
+      if (failed !== null) throw failed.error;
+    }
+  }
+
+  async #answers(
+    { session, sinceMs }: { readonly session: ShellSession; readonly sinceMs: number },
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    if (session.alive && monoMs() - sinceMs > this.#source.doubtAfterMs)
+      await session.run(":", [], DOUBT_MS, signal).catch(() => undefined);
+    return session.alive;
+  }
+
+  async #open(): Promise<void> {
+    this.#opening += 1;
+    this.#failed = null;
+    const era = this.#era;
+    try {
+      const session = await this.#source.open(this.#ended.signal);
+      if (era === this.#era) {
+        this.#all.add(session);
+        this.#free.push({ session, sinceMs: monoMs() });
+      } else {
+        session.close();
+      }
+    } catch (error) {
+      this.#failed = { error };
+    } finally {
+      this.#opening -= 1;
+      if (this.#failed === null) this.#waiting.shift()?.resolve();
+      else for (const turn of this.#waiting.splice(0)) turn.resolve();
+    }
+  }
+
+  /** Until there may be a free shell; gives why there is none when opening one failed. */
+  async #turn(signal: AbortSignal): Promise<{ readonly error: unknown } | null> {
+    const turn = deferred<void>();
+    this.#waiting.push(turn);
+    try {
+      await unlessAborted(turn.promise, signal);
+      return this.#free.length === 0 ? this.#failed : null;
+    } finally {
+      this.#waiting = this.#waiting.filter((other) => other !== turn);
+    }
+  }
+
+  #giveBack(session: ShellSession): void {
+    if (session.alive && this.#all.has(session)) this.#free.push({ session, sinceMs: monoMs() });
+    else this.#all.delete(session);
+    this.#waiting.shift()?.resolve();
+  }
+
+  /** What hangs in a shell of ours must not go on when nobody waits for it. On a machine that is paused the shell ends by itself, later. */
+  #endOnNode(group: number): void {
+    const end = async (): Promise<void> => {
+      using alone = deadline(say`ending a hanging script`, 10_000);
+      await this.#source.end(group, alone.signal).catch(() => undefined);
+    };
+    const ending = end().finally(() => this.#endings.delete(ending));
+    this.#endings.add(ending);
+  }
+}

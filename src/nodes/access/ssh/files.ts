@@ -1,0 +1,159 @@
+// Files of any size through a shell of their own. Neither scp nor sftp is needed, and what a login prints of itself is not taken for a file's.
+import { createHash, type Hash } from "node:crypto";
+import { createReadStream, createWriteStream } from "node:fs";
+import { rename, rm } from "node:fs/promises";
+import { Transform } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import type { RunningTool } from "../../../system/exec.ts";
+import { quote } from "../../../system/shell-session.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { deadline } from "../../../util/clock.ts";
+import { deferred, unlessAborted } from "../../../util/deferred.ts";
+import { randomHex } from "../../../util/random.ts";
+import { fileTrouble } from "../file-trouble.ts";
+import type { NodeAccess } from "../node-access.ts";
+
+/** For one megabyte a second, a snapshot of 2 GiB: etcd's own limit. */
+const COPY_MS = 2_100_000;
+
+/** Where files are copied: a node, and how to get a bare shell there. */
+export interface CopyWay {
+  readonly node: string;
+  readonly shell: (signal: AbortSignal) => Promise<RunningTool>;
+  readonly script: NodeAccess["script"];
+}
+
+/** Copies a file from the node; on this side it is there whole or not at all. */
+export async function fetchFile(way: CopyWay, path: string, localPath: string, signal: AbortSignal): Promise<void> {
+  const what: Message = say`reading "${path}" on node "${way.node}"`;
+  const part = `${localPath}.${randomHex(4)}.part`;
+  try {
+    const digest = await speak(
+      way,
+      'exec 3<"$2" && printf "\\n%s\\n" "$1" && exec cat <&3',
+      path,
+      what,
+      signal,
+      async (shell, body, within) => {
+        shell.stdin.end();
+        const hash = createHash("sha256");
+        await pipeline(body, through(hash), createWriteStream(part, { mode: 0o600 }), { signal: within });
+        return hash.digest("hex");
+      },
+    );
+    const there = await way.script('sha256sum <"$1"', [path], { timeoutMs: COPY_MS }, signal);
+    if (!there.stdout.startsWith(digest)) throw changed(what);
+    await rename(part, localPath);
+  } finally {
+    await rm(part, { force: true });
+  }
+}
+
+/** Copies a file to the node; there it is whole or not at all. */
+export async function sendFile(way: CopyWay, localPath: string, path: string, signal: AbortSignal): Promise<void> {
+  const what: Message = say`writing "${path}" on node "${way.node}"`;
+  const part = `${path}.${randomHex(4)}.part`;
+  try {
+    const digest = await speak(
+      way,
+      'umask 077; exec 3>"$2" && printf "\\n%s\\n" "$1" && exec cat >&3',
+      part,
+      what,
+      signal,
+      async (shell, _, within) => {
+        const hash = createHash("sha256");
+        await pipeline(createReadStream(localPath), through(hash), shell.stdin, { signal: within });
+        return hash.digest("hex");
+      },
+    );
+    const moved = await way.script(ACCEPT, [part, path, digest], { timeoutMs: COPY_MS }, signal);
+    if (moved.exitCode === DIFFERS) throw changed(what);
+    if (moved.exitCode !== 0) throw copyFailed(what, moved.stderr);
+  } catch (error) {
+    const alone = deadline(say`removing what was copied`, 10_000);
+    await way.script('rm -f "$1"', [part], {}, alone.signal).catch(() => undefined);
+    alone[Symbol.dispose]();
+    throw error;
+  }
+}
+
+const DIFFERS = 91;
+const ACCEPT = `case $(sha256sum <"$1") in "$3 "*) mv -f "$1" "$2" ;; *) exit ${DIFFERS} ;; esac`;
+
+type Speak = (shell: RunningTool, body: Transform, signal: AbortSignal) => Promise<string>;
+
+/** Has a shell run one line with `path` as $2, and hands over when it has said the mark that is $1; gives what `copy` does once the shell ended well. */
+async function speak(way: CopyWay, line: string, path: string, what: Message, signal: AbortSignal, copy: Speak): Promise<string> {
+  using budget = deadline(what, COPY_MS, signal);
+  const shell = await way.shell(budget.signal);
+  let said = "";
+  shell.stderr.on("data", (chunk: Buffer) => {
+    said = (said + chunk.toString()).slice(-2048);
+  });
+  const mark = `fd-${randomHex(8)}`;
+  const { body, begun } = afterMark(mark);
+  const ended = (async () => {
+    const { exitCode, error } = await shell.ended;
+    if (error !== null) throw error;
+    if (exitCode !== 0) throw copyFailed(what, said);
+  })();
+  ended.catch(() => undefined);
+  try {
+    shell.stdout.pipe(body);
+    // One line, read whole before it runs: what follows it on standard input is the file's.
+    shell.stdin.write(`set -- ${quote(mark)} ${quote(path)}; ${line}\n`);
+    await unlessAborted(Promise.race([begun, ended]), budget.signal);
+    const digest = await copy(shell, body, budget.signal).catch(async (error: unknown) => {
+      // A pipe that broke is the consequence; what the other side said is the cause.
+      if (!budget.signal.aborted) await ended;
+      throw error;
+    });
+    await unlessAborted(ended, budget.signal);
+    return digest;
+  } finally {
+    shell.kill();
+  }
+}
+
+/** Lets pass what comes behind the line with the mark. */
+function afterMark(mark: string): { readonly body: Transform; readonly begun: Promise<void> } {
+  const begun = deferred<void>();
+  const line = Buffer.from(`\n${mark}\n`);
+  let before: Buffer | null = Buffer.alloc(0);
+  const body = new Transform({
+    transform(chunk: Buffer, _, done) {
+      if (before === null) return done(null, chunk);
+      before = Buffer.concat([before, chunk]);
+      const at = before.indexOf(line);
+      if (at === -1) return done();
+      const rest = before.subarray(at + line.length);
+      before = null;
+      begun.resolve();
+      done(null, rest);
+    },
+  });
+  return { body, begun: begun.promise };
+}
+
+function through(hash: Hash): Transform {
+  return new Transform({
+    transform(chunk: Buffer, _, done) {
+      hash.update(chunk);
+      done(null, chunk);
+    },
+  });
+}
+
+function changed(what: Message): FiredrillError {
+  return errorOf(
+    "TOOL_FAILED",
+    say`${what} failed: ${say`the copy differs from the file`}`,
+    say`something wrote to the file meanwhile: try again when it is at rest`,
+  );
+}
+
+/** A program on the node that could not read or write a file. */
+function copyFailed(what: Message, stderr: string): FiredrillError {
+  return fileTrouble(what, stderr, say`the connection ended`);
+}

@@ -1,0 +1,197 @@
+// What ssh, a jump host and sudo say when there is no root shell to be had, as one sentence each with its cause and its cure.
+
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { printArgv } from "../../../system/exec.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { sudoersLine, viaSsh } from "./command.ts";
+import type { SshNodeOptions } from "./node.ts";
+
+export interface LoginTrouble {
+  readonly error: FiredrillError;
+  /** It stays so until a person does something. */
+  readonly lasting: boolean;
+  /** The machine said nothing at all: it may be off. */
+  readonly silent: boolean;
+}
+
+/** In place of what sudo would say: it let us in, as somebody else. */
+export const NOT_ROOT = "firedrill: not root";
+
+interface Known {
+  /** In what ssh printed. */
+  readonly says: RegExp;
+  readonly tell: (way: SshNodeOptions, match: RegExpExecArray) => readonly [what: Message, cure: Message];
+  readonly kind: "lasting" | "passing" | "silent";
+}
+
+/** The first that fits counts: what a jump host says comes together with the end of the connection through it. */
+const KNOWN: readonly Known[] = [
+  {
+    says: /No user exists for uid (\d+)/,
+    tell: (_way, [, uid = ""]) => [
+      say`ssh does not start for user id ${uid}, which has no name here`,
+      say`add it to /etc/passwd in this container, or run as a user that the image knows`,
+    ],
+    kind: "lasting",
+  },
+  {
+    says: /sudo: .*(?:password is required|terminal is required to read|no askpass program|interactive authentication is required)/i,
+    tell: ({ host, user }) => [
+      say`sudo asks for a password on "${host}"`,
+      say`allow a root shell without one; add this line with visudo: ${sudoersLine(user ?? "USER")}`,
+    ],
+    kind: "lasting",
+  },
+  {
+    says: /you must have a tty to run sudo/i,
+    tell: ({ host, user }) => [
+      say`sudo wants a terminal on "${host}"`,
+      say`add this line with visudo: ${`Defaults:${user ?? "USER"} !requiretty`}`,
+    ],
+    kind: "lasting",
+  },
+  {
+    says: /not allowed to execute|not in the sudoers|may not run sudo|afraid I can't do that/i,
+    tell: ({ host, user }) => [say`sudo on "${host}" does not allow a root shell`, sudoers(user)],
+    kind: "lasting",
+  },
+  {
+    says: /sudo: (?:command )?not found/i,
+    tell: ({ host }) => [say`there is no sudo on "${host}"`, say`install it there, or log in as root`],
+    kind: "lasting",
+  },
+  {
+    says: new RegExp(NOT_ROOT),
+    tell: ({ host, user }) => [say`sudo on "${host}" gives a shell that is not root's`, sudoers(user)],
+    kind: "lasting",
+  },
+  {
+    says: /REMOTE HOST IDENTIFICATION HAS CHANGED/,
+    tell: (way, { input }) => {
+      const known = /Host key for (\S+) has changed/.exec(input)?.[1] ?? way.host;
+      const file = /Offending \S+ key in (.+):\d+/.exec(input)?.[1];
+      const remove = printArgv(["ssh-keygen", ...(file === undefined ? [] : ["-f", file]), "-R", known]);
+      return [
+        say`the host key of "${known}" is not the one that this machine knows`,
+        say`only if the host was rebuilt: ${remove}, then accept its new key: ${byHand(way)}`,
+      ];
+    },
+    kind: "lasting",
+  },
+  {
+    says: /Host key verification failed/,
+    tell: (way, { input }) => [
+      say`this machine does not know the host key of "${/host key is known for (\S+)/.exec(input)?.[1] ?? way.host}"`,
+      say`log in once by hand, compare the key and accept it: ${byHand(way)}`,
+    ],
+    kind: "lasting",
+  },
+  {
+    says: /^(?:(\S+): )?(Permission denied.*|.*Too many authentication failures.*)$/m,
+    tell: (way, [, who = way.host, said = ""]) => [
+      say`the login to "${who}" was refused: ${said.trim()}`,
+      say`check the user and the key: ${byHand(way)}; a key with a passphrase has to be in the agent: ssh-add`,
+    ],
+    kind: "lasting",
+  },
+  {
+    says: /Could not resolve hostname ([^:\s]+)/,
+    tell: (_, [, name = ""]) => [
+      say`the host name "${name}" has no address`,
+      say`correct the name, or give it a HostName in your ssh configuration`,
+    ],
+    kind: "passing",
+  },
+  {
+    says: /stdio forwarding failed/,
+    tell: (way) => [say`"${way.host}" cannot be reached from its jump host`, say`see whether the machine runs and its sshd answers there`],
+    kind: "silent",
+  },
+  {
+    // Somebody took the connection and said nothing: a jump host in front of a machine that is off, or one that hangs.
+    says: /Connection timed out during banner exchange/,
+    tell: (way) => [say`"${way.host}" did not answer in time`, say`see whether it runs, and whether the address is right: ${byHand(way)}`],
+    kind: "silent",
+  },
+  {
+    // Whoever waits behind a jump host sees no more than a connection that ends.
+    says: /connect to host (\S+) port \d+: (.+)[^]*kex_exchange_identification/,
+    tell: ({ host }, [, jump = "", why = ""]) => [
+      say`the jump host "${jump}" in front of "${host}" cannot be reached: ${why.trim()}`,
+      say`see whether it runs, and whether ProxyJump names the right one: ${`ssh -G ${host}`}`,
+    ],
+    kind: "passing",
+  },
+  {
+    says: /connect to host (\S+) port \d+: (.+)/,
+    tell: (way, [, address = "", why = ""]) => [
+      say`"${way.host}" cannot be reached at ${address}: ${why.trim()}`,
+      say`see whether it runs, and whether the address is right: ${byHand(way)}`,
+    ],
+    kind: "silent",
+  },
+  {
+    says: /booting up|going down|pam_nologin/i,
+    tell: ({ host }) => [say`"${host}" is starting or shutting down and refuses logins`, say`wait until it has started`],
+    kind: "passing",
+  },
+  {
+    says: /too long for Unix domain socket|ControlPath too long/i,
+    tell: ({ controlDir }) => tooLong(controlDir),
+    kind: "lasting",
+  },
+  {
+    says: /^(?:kex_exchange_identification|banner exchange|ssh_exchange_identification|Connection (?:closed|reset) by).*$/m,
+    tell: ({ host }, [said]) => [
+      say`"${host}" ended the connection before the login: ${said.trim()}`,
+      say`its sshd turns clients away after refused logins, or when many come at once: wait a minute, then try again`,
+    ],
+    kind: "passing",
+  },
+];
+
+/** What kept a login from giving a root shell; `said` is everything that came on standard error, null when nothing came in time. */
+export function loginTrouble(way: SshNodeOptions, said: string | null): LoginTrouble {
+  for (const { says, tell, kind } of KNOWN) {
+    const match = says.exec(said ?? "");
+    if (match !== null) return { error: unreachable(...tell(way, match)), lasting: kind === "lasting", silent: kind === "silent" };
+  }
+  const last = (said ?? "").trim().split("\n").at(-1) ?? "";
+  const { host } = way;
+  const what: Message =
+    said === null
+      ? say`"${host}" did not answer in time`
+      : say`"${host}" gave no root shell: ${last === "" ? say`the connection ended without a word` : last}`;
+  const cure: Message = say`try it by hand: ${`${byHand(way)} id`}`;
+  return { error: unreachable(what, cure), lasting: false, silent: said === null };
+}
+
+/** A node whose sshd gives no second shell over one connection. */
+export function tooFewSessions({ host }: SshNodeOptions): FiredrillError {
+  return unreachable(
+    say`sshd on "${host}" allows too few sessions for one connection`,
+    say`set MaxSessions to 10 in its sshd_config, and reload it`,
+  );
+}
+
+/** For a folder that would make a socket's path longer than the system takes. */
+export function pathTooLong(controlDir: string): FiredrillError {
+  return unreachable(...tooLong(controlDir));
+}
+
+function tooLong(folder: string): readonly [what: Message, cure: Message] {
+  return [say`the path "${folder}" is too long for the sockets of ssh`, say`set XDG_RUNTIME_DIR or TMPDIR to a folder with a shorter path`];
+}
+
+function unreachable(what: Message, cure: Message): FiredrillError {
+  return errorOf("TARGET_UNREACHABLE", what, cure);
+}
+
+function sudoers(user: string | null): Message {
+  return say`add this line with visudo: ${sudoersLine(user ?? "USER")}`;
+}
+
+/** What a person types to see it, without the `sudo` behind it. */
+function byHand(way: SshNodeOptions): string {
+  return viaSsh(way).replace(/ sudo$/, "");
+}

@@ -1,0 +1,188 @@
+// A machine that is reached by the user's own `ssh`, with whatever keys, jump hosts and names the user's configuration has for it.
+
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { runTool } from "../../../system/exec.ts";
+import { SessionLost } from "../../../system/shell-session.ts";
+import { say } from "../../../text/say.ts";
+import { DeadlineError } from "../../../util/clock.ts";
+import { byScript, execScript } from "../by-script.ts";
+import type { NodeAccess, NodePower, NodeResult } from "../node-access.ts";
+import { offCommand, type PowerWay, powerByCommands } from "../power-commands.ts";
+import { SessionPool } from "../session-pool.ts";
+import { settingsArgs, viaSsh, type Way } from "./command.ts";
+import { SshConnection } from "./connection.ts";
+import { fetchFile, sendFile } from "./files.ts";
+import { Slots } from "./slots.ts";
+
+const DEFAULT_MS = 30_000;
+const POWER_MS = 5_000;
+/** sshd allows ten sessions a connection: the login's own, these, two for copies, and two to spare. */
+const SHELLS = 5;
+const COPIES = 2;
+
+/** How a machine is reached by SSH. */
+export interface SshNodeOptions extends PowerWay {
+  /** What `ssh` is given. */
+  readonly host: string;
+  readonly user: string | null;
+  /** Extra arguments for ssh, e.g. ["-F", "/path/ssh_config"]. */
+  readonly options: readonly string[];
+  /** For the sockets of open connections: private, and with a path of at most 80 characters. Made when it is not there. */
+  readonly controlDir: string;
+}
+
+export interface SshNode extends NodeAccess {
+  /** Whether the last login got no answer from the machine. A refusal, such as a crowded jump host's, is an answer. */
+  readonly isSilent: () => boolean;
+}
+
+/** Access to a machine by SSH, as root. Opens nothing yet. */
+export function sshNode(options: SshNodeOptions): SshNode {
+  const { node } = options;
+  const connection = new SshConnection(options);
+  const isSilent = (): boolean => connection.trouble?.silent === true;
+  const copies = new Slots(COPIES);
+  const sessions = new SessionPool({
+    most: SHELLS,
+    doubtAfterMs: 5_000,
+    open: async (signal) => connection.shell(signal),
+    end: async (group, signal) => connection.end(group, signal),
+  });
+
+  async function run(text: string, args: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<NodeResult | null> {
+    try {
+      return await sessions.run(text, args, timeoutMs, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      if (error instanceof SessionLost) throw lost(options, error.said);
+      if (error instanceof DeadlineError) return null;
+      throw error;
+    }
+  }
+
+  async function script(
+    text: string,
+    args: readonly string[],
+    { timeoutMs = DEFAULT_MS }: { readonly timeoutMs?: number },
+    signal: AbortSignal,
+  ): Promise<NodeResult> {
+    const result = await run(text, args, timeoutMs, signal);
+    if (result !== null) return result;
+    throw connection.trouble?.error ?? silent(options, timeoutMs);
+  }
+
+  async function power(signal: AbortSignal): Promise<NodePower> {
+    try {
+      connection.throwTrouble();
+      await script(":", [], { timeoutMs: POWER_MS }, signal);
+      return "running";
+    } catch (error) {
+      // Off and unreachable look alike from here. Only where we can switch it on again may one stand for the other.
+      if (options.power !== null && isSilent()) return "stopped";
+      signal.throwIfAborted();
+      // It takes a login half a minute to say so, and whoever powers the machine knows at once.
+      if ((await saidToBeOff?.(signal)) === true) return "stopped";
+      throw error;
+    }
+  }
+
+  const saidToBeOff = offCommand(options);
+  const copying = { node, script, shell: async (signal: AbortSignal) => connection.bareShell(signal) };
+  return {
+    node,
+    via: viaSsh(options),
+    isSilent,
+    exec: async (argv, { input, timeoutMs = DEFAULT_MS }, signal) => {
+      const result = await run(...execScript(argv, input), timeoutMs, signal);
+      if (result !== null) return result;
+      throw (
+        connection.trouble?.error ??
+        errorOf("TIMED_OUT", say`"${argv[0] ?? ""}" on node "${node}" took longer than ${`${timeoutMs} ms`} and was ended`)
+      );
+    },
+    ...byScript(node, script, "own"),
+    fetchFile: async (path, localPath, signal) => {
+      using _slot = await copies.take(signal);
+      await fetchFile(copying, path, localPath, signal);
+    },
+    sendFile: async (localPath, path, signal) => {
+      using _slot = await copies.take(signal);
+      await sendFile(copying, localPath, path, signal);
+    },
+    ownConnections: async (signal) => {
+      const result = await script(OWN_CONNECTION, [], {}, signal);
+      const [client = "", , server = "", port = ""] = result.stdout.trim().split(" ");
+      if (port !== "") return [{ client, server, port: Number(port) }];
+      throw errorOf(
+        "TOOL_FAILED",
+        say`node "${node}" does not tell which connection is Firedrill's`,
+        say`leave out drills that cut its network: they could cut off Firedrill, too`,
+      );
+    },
+    power,
+    // One that still answers is not off, whatever anybody says.
+    isOff:
+      saidToBeOff === null ? null : async (within) => (await saidToBeOff(within)) && (await power(within).catch(() => null)) !== "running",
+    setPower: powerByCommands(options, power, async () => {
+      sessions.closeAll();
+      await connection.drop();
+    }),
+    [Symbol.asyncDispose]: async () => {
+      await sessions.settled();
+      sessions.closeAll();
+      await connection.close();
+    },
+  };
+}
+
+/** sudo keeps from its shell what sshd said about the connection, but not from itself: the nearest parent that has it tells. */
+const OWN_CONNECTION = `fd_p=$$
+while [ "\${fd_p:-0}" -gt 1 ]; do
+  tr '\\0' '\\n' <"/proc/$fd_p/environ" | sed -n 's/^SSH_CONNECTION=//p' | grep . && exit 0
+  fd_p=$(sed -n 's/^PPid:[^0-9]*//p' "/proc/$fd_p/status")
+done 2>/dev/null
+exit 0`;
+
+/** A connection that ended while something ran: nobody knows how far that came, so it is not tried again here. */
+function lost(options: SshNodeOptions, said: string): FiredrillError {
+  const what = say`the connection to node "${options.node}" was lost: ${said.trim().split("\n").at(-1) ?? ""}`;
+  return errorOf("TARGET_UNREACHABLE", what, say`see whether the machine runs: ${viaSsh(options)}`);
+}
+
+function silent(options: SshNodeOptions, timeoutMs: number): FiredrillError {
+  const what = say`node "${options.node}" did not answer within ${`${timeoutMs} ms`}`;
+  return errorOf("TARGET_UNREACHABLE", what, say`see whether it is busy or off: ${`${viaSsh(options)} uptime`}`);
+}
+
+/** What tells one machine, and one boot of it, from another: Kubernetes lists the same two for each of its nodes. */
+export async function readIdentity(
+  access: NodeAccess,
+  signal: AbortSignal,
+): Promise<{ readonly machineId: string; readonly bootId: string }> {
+  const { stdout } = await access.script("cat /etc/machine-id; cat /proc/sys/kernel/random/boot_id", [], {}, signal);
+  const [machineId = "", bootId = ""] = stdout.split("\n").map((line) => line.trim());
+  if (machineId !== "" && bootId !== "") return { machineId, bootId };
+  throw errorOf("TOOL_FAILED", say`node "${access.node}" has no machine id`, say`give it one: systemd-machine-id-setup`);
+}
+
+/** What the user's configuration says about a host. */
+export interface SshSettings {
+  readonly hostname: string;
+  readonly user: string;
+  readonly port: number;
+  /** With commas between several; null without one. */
+  readonly proxyJump: string | null;
+}
+
+/** Reads the settings for a host; connects to nothing. */
+export async function sshSettings(way: Way, signal: AbortSignal): Promise<SshSettings> {
+  const { stdout } = await runTool("ssh", settingsArgs(way), { timeoutMs: 10_000 }, signal);
+  const all = new Map(stdout.split("\n").map((line) => [line.split(" ")[0], line.slice(line.indexOf(" ") + 1).trim()]));
+  const jump = all.get("proxyjump") ?? "none";
+  return {
+    hostname: all.get("hostname") ?? way.host,
+    user: all.get("user") ?? "",
+    port: Number(all.get("port") ?? 22),
+    proxyJump: jump === "none" ? null : jump,
+  };
+}

@@ -1,0 +1,32 @@
+import { textAt } from "../../core/kube/api-signs.ts";
+import { flagOf } from "../../system/flag-of.ts";
+import { parseJson } from "../../util/json.ts";
+import { k3s } from "./k3s/index.ts";
+import { kubeadm } from "./kubeadm/index.ts";
+import type { Layout } from "./layout.ts";
+import { rke2 } from "./rke2/index.ts";
+
+/** The one place to register a distribution. Those that take a data folder name themselves in a kubelet's version, as in "v1.35.1+k3s1". */
+export const LAYOUTS = { kubeadm, k3s, rke2 } as const;
+
+/** Which layout a cluster has. It is stored in Firedrill's home. */
+export type LayoutChoice = { readonly name: "kubeadm" } | { readonly name: "k3s" | "rke2"; readonly dataDir: string };
+
+/** The folder becomes part of scripts, so it may hold nothing that a shell reads. */
+export const PLAIN_FOLDER: RegExp = /^(\/[\w.-]+)+$/;
+
+export function layoutOf(choice: LayoutChoice): Layout {
+  return choice.name === "kubeadm" ? LAYOUTS.kubeadm : LAYOUTS[choice.name](choice.dataDir);
+}
+
+/** Pure: by a cluster's Node objects, of which the first one counts. */
+export function chooseLayout([node]: readonly unknown[]): LayoutChoice {
+  const version = textAt(node, "status", "nodeInfo", "kubeletVersion");
+  const name = (["k3s", "rke2"] as const).find((each) => version.includes(`+${each}`));
+  if (name === undefined) return { name: "kubeadm" };
+  // The annotation lists what the configuration file says as well.
+  const listed = parseJson(textAt(node, "metadata", "annotations", `${name}.io/node-args`));
+  const args = (Array.isArray(listed) ? listed : []).map((each) => (each === "-d" ? "--data-dir" : typeof each === "string" ? each : ""));
+  const given = flagOf(args, "data-dir")?.replace(/\/+$/, "") ?? "";
+  return { name, dataDir: PLAIN_FOLDER.test(given) ? given : `/var/lib/rancher/${name}` };
+}

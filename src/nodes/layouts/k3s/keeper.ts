@@ -1,0 +1,109 @@
+// One systemd service keeps up everything on a k3s or RKE2 node. To keep any part down, Firedrill holds that service down.
+
+import { errorOf } from "../../../core/errors.ts";
+import type { NeedCheck } from "../../../operations/need-checks.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { monoMs } from "../../../util/clock.ts";
+import type { Json } from "../../../util/json.ts";
+import type { NodeMachine } from "../../access/node-access.ts";
+import { needsPrograms } from "../../access/node-needs.ts";
+import { runScript } from "../../access/run-script.ts";
+import type { EtcdKeeper, Keeper } from "../keeper.ts";
+import { type Component, identityOf, named, processesOf, type Role, type Scanner, signalOnNode } from "../processes.ts";
+import { untilUnit } from "../systemd/units.ts";
+import type { Flavour } from "./flavour.ts";
+import { serviceFunctions } from "./shell.ts";
+
+/** systemd kills what does not end within 90 s. */
+const SYSTEMCTL_MS = 120_000;
+/** RKE2 starts containerd and the kubelet before any static pod, and an API server only once etcd has a quorum. */
+const START_MS = 180_000;
+
+/** Runs one of `serviceFunctions`. */
+export function callService(
+  machine: NodeMachine,
+  flavour: Flavour,
+  argv: readonly string[],
+  what: Message,
+  signal: AbortSignal,
+): Promise<string> {
+  return runScript(machine, `${serviceFunctions(flavour)}\n"$@"`, argv, { timeoutMs: SYSTEMCTL_MS, what }, signal);
+}
+
+export function serviceKeeper(flavour: Flavour, machine: NodeMachine, role: Role): Keeper {
+  const unit = role === "kubelet" && !machine.controlPlane ? flavour.agentUnit : flavour.serverUnit;
+  const on = { machine, role, unit };
+  const { via } = machine.access;
+  const outlives = role !== "kubelet" && !flavour.inService.includes(role);
+  return {
+    machine,
+    role,
+    controlPlaneOnly: role !== "etcd" && role !== "kubelet",
+    needs: [needsPrograms(machine, ["systemctl"], say`stop and start ${flavour.title}`)],
+    ...(role === "kubelet" && { faultNeeds: [needsAgent(flavour, machine)] }),
+    stop: async (how, scanner, signal) => {
+      const from = monoMs();
+      const was = await processesOf(on, scanner, signal);
+      await callService(machine, flavour, ["stop_service", how], say`stopping ${unit}`, signal);
+      if (outlives) await endProcesses(on, how, scanner, signal);
+      await untilUnit(on, false, scanner, signal);
+      return { ...named(on), how, was: was.map(identityOf), tookMs: Math.round(monoMs() - from) };
+    },
+    start: async (scanner, signal): Promise<Json> => {
+      const from = monoMs();
+      await callService(machine, flavour, ["release_service"], say`starting ${unit}`, signal);
+      await untilUnit(on, true, scanner, signal, START_MS);
+      const process = (await processesOf(on, scanner, signal)).map(identityOf).at(-1) ?? null;
+      return { ...named(on), process, tookMs: Math.round(monoMs() - from) };
+    },
+    describeStop: (how) =>
+      [
+        ...(how === "kill" ? [`${via} kill -KILL PID-OF-${flavour.program}`] : []),
+        `${via} systemctl stop ${unit} (and keep it from being started)`,
+        ...(outlives ? [`${via} kill -${how === "kill" ? "KILL" : "TERM"} PID-OF-${role}`] : []),
+      ].join(" && "),
+    describeStart: () => `${via} systemctl start --no-block ${unit}`,
+    deadMan: { stop: (how) => ["dm_stop", role, how], start: ["release_service"], wait: ["dm_await", role] },
+  };
+}
+
+export function etcdKeeper(flavour: Flavour, machine: NodeMachine): EtcdKeeper {
+  const { title, serverUnit } = flavour;
+  const whyNoStartWith = say`${title} writes etcd's settings itself at each start`;
+  return {
+    ...serviceKeeper(flavour, machine, "etcd"),
+    whyNoStartWith,
+    startWith: () => Promise.reject(errorOf("TARGET_LACKS_CAPABILITY", whyNoStartWith)),
+    describeStartWith: (args) => `start etcd on ${machine.name} with ${args.join(" ")}`,
+    program: async () => ({ version: null, image: null, whyNoImage: null, copy: null }),
+    whyItMayStart: say`nothing holds ${serverUnit} back, so systemd may start it at any moment`,
+    log: `journalctl -u ${serverUnit}`,
+    shellName: serverUnit,
+  };
+}
+
+/** With the kubelet gone, nothing starts them again. */
+async function endProcesses(on: Component, how: "term" | "kill", scanner: Scanner, signal: AbortSignal): Promise<void> {
+  for (const process of await processesOf(on, scanner, signal)) {
+    await signalOnNode(on.machine, process, how === "kill" ? "KILL" : "TERM", signal);
+    if (process.stopped) await signalOnNode(on.machine, process, "CONT", signal);
+  }
+}
+
+/** On a server the kubelet's fault would take etcd or the API server along, which its plan does not announce. */
+function needsAgent(flavour: Flavour, machine: NodeMachine): NeedCheck {
+  return {
+    on: machine.name,
+    what: flavour.agentUnit,
+    purpose: say`stop the kubelet alone`,
+    find: async (signal) => {
+      const unit = await callService(machine, flavour, ["own_unit"], say`looking for the service of ${flavour.title}`, signal);
+      if (unit === flavour.agentUnit) return { ok: true, found: "found" };
+      return {
+        ok: false,
+        found: say`this is a server, where one service runs the kubelet and the control plane`,
+        cure: say`choose an agent node, or use the drill server-lost`,
+      };
+    },
+  };
+}

@@ -1,0 +1,72 @@
+// What keeps a component up: the kubelet for a static pod, systemd for a unit. It restarts a process that is merely killed, so stopping and starting go
+// through it.
+
+import { z } from "zod";
+import type { NeedCheck } from "../../operations/need-checks.ts";
+import type { Message, Text } from "../../text/say.ts";
+import type { Json } from "../../util/json.ts";
+import type { Component, ProcessScan, Scanner } from "./processes.ts";
+
+/** What keeps an etcd member up, as data. It is stored in Firedrill's home: add kinds, never change one. */
+export const serviceSchema = z.discriminatedUnion("kind", [
+  // `manifest` is a file's name in the kubelet's folder.
+  z.object({ kind: z.literal("static-pod"), manifest: z.string() }),
+  // `program` is the one it runs, by path.
+  z.object({ kind: z.literal("unit"), unit: z.string(), program: z.string() }),
+]);
+export type Service = z.output<typeof serviceSchema>;
+
+/** A shell function of `Layout.shell.deadMan` and its arguments. */
+type ShellCall = readonly string[];
+
+export interface Keeper extends Component {
+  /** True when it can run on control plane nodes only. */
+  readonly controlPlaneOnly: boolean;
+  /** What stopping and starting take on the machine. */
+  readonly needs: readonly NeedCheck[];
+  /** What stopping or freezing it takes besides. */
+  readonly faultNeeds?: readonly NeedCheck[];
+  /** Ends the process and keeps it down; gives what was observed. */
+  readonly stop: (how: "term" | "kill", scanner: Scanner, signal: AbortSignal) => Promise<Json>;
+  /** Starts it with its own settings and waits for its process. */
+  readonly start: (scanner: Scanner, signal: AbortSignal) => Promise<Json>;
+  readonly describeStop: (how: "term" | "kill") => string;
+  readonly describeStart: () => string;
+  /** The same by a dead-man on the node. */
+  readonly deadMan: {
+    /** Null: the node can't do it alone. */
+    readonly stop: (how: "term" | "kill") => ShellCall | null;
+    readonly start: ShellCall;
+    /** Waits for the process; null where `start` does. */
+    readonly wait: ShellCall | null;
+    /** Starts an etcd that is held down with the `SETTING=VALUE` arguments that follow. Absent: the node can't do it alone. */
+    readonly startWith?: ShellCall;
+  };
+}
+
+/** Drills also start etcd with other settings, and change its data while it is down. */
+export interface EtcdKeeper extends Keeper {
+  /** Why it can't be started with other arguments. Absent: it can. */
+  readonly whyNoStartWith?: Message;
+  /** Starts it with more arguments, which the next `start` drops; gives the process's identity. `scan` has just shown that it is down. */
+  readonly startWith: (args: readonly string[], scan: ProcessScan, scanner: Scanner, signal: AbortSignal) => Promise<string>;
+  readonly describeStartWith: (args: readonly string[], joining: boolean) => string;
+  /** Works while the member is down. */
+  readonly program: (signal: AbortSignal) => Promise<EtcdProgram>;
+  /** Why it may start at any moment unless it was stopped. */
+  readonly whyItMayStart: Message;
+  /** Where a person finds its log. */
+  readonly log: string;
+  /** The value of `fd_service` in the layout's shell. */
+  readonly shellName: string;
+}
+
+/** Which etcd a member runs. */
+export interface EtcdProgram {
+  readonly version: string | null;
+  readonly image: string | null;
+  /** Set when it should have an image and none was found. */
+  readonly whyNoImage: Text | null;
+  /** A script that copies etcd's programs from $1, which is `from`, into the folder $2, and prints their names. Null where etcd is part of another program. */
+  readonly copy: { readonly script: string; readonly from: string } | null;
+}

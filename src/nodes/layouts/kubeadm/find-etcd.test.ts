@@ -1,0 +1,92 @@
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { fakeNode } from "../../../../test/support/fake-node.ts";
+import { memberFrom } from "../../../targets/cluster/places.ts";
+import { chooseEtcd, FIND_ETCD, parseEtcds } from "./find-etcd.ts";
+import { kubeadm } from "./index.ts";
+
+const machine = fakeNode("store-1", { isNode: false, controlPlane: false, address: "10.0.0.1" });
+const member = (text: string) => {
+  const found = chooseEtcd(parseEtcds(text));
+  return found === null ? null : memberFrom(machine, found, kubeadm);
+};
+
+test("a service that has its settings in the environment, under a name of its own", () => {
+  const text = `== process etcd.service /usr/local/bin/etcd
+e ETCD_NAME=etcd1
+e ETCD_DATA_DIR=/srv/etcd/
+e ETCD_ADVERTISE_CLIENT_URLS=https://127.0.0.1:2379,https://10.0.0.7:2379
+e ETCD_INITIAL_ADVERTISE_PEER_URLS=https://10.0.0.7:2380
+`;
+  expect(member(text)).toMatchObject({
+    name: "etcd1",
+    service: { kind: "unit", unit: "etcd.service", program: "/usr/local/bin/etcd" },
+    dataDir: "/srv/etcd",
+    clientUrl: "https://10.0.0.7:2379",
+    peerUrl: "https://10.0.0.7:2380",
+  });
+});
+
+test("the process counts before what lies on the disk; a unit that nobody enabled and a store for events are not meant", () => {
+  const idle = "== unit etcd.service /usr/bin/etcd disabled\ne ETCD_NAME=package\n";
+  const events = "== process etcd-events.service /usr/bin/etcd\ne ETCD_NAME=etcd1-events\ne ETCD_DATA_DIR=/var/lib/etcd-events\n";
+  const manifest = "== manifest\na  command:\na name=cp-1\na data-dir=/var/lib/etcd\na  name: etcd-data\n";
+  expect(member(`${idle}${events}`)).toBeNull();
+  expect(member(`${manifest}${idle}`)).toMatchObject({ name: "cp-1", service: { kind: "static-pod", manifest: "etcd.yaml" } });
+  expect(member(`${manifest}== process pod /x\na name=running\n`)).toMatchObject({ name: "running" });
+  expect(member(idle.replace("disabled", "held"))).toMatchObject({ name: "package", peerUrl: "https://10.0.0.1:2380" });
+});
+
+test("the script runs in a POSIX shell", () => {
+  expect(execFileSync("sh", { input: FIND_ETCD, encoding: "utf8" })).toMatch(/^(== |[ae] |$)/);
+});
+
+/** Runs the script on a machine that consists of these files. */
+function foundAmong(files: Readonly<Record<string, string>>) {
+  const root = mkdtempSync(join(tmpdir(), "fd-find-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [path, text] of Object.entries({ "proc/1/ns/net": "", "bin/systemctl": "#!/bin/sh", ...files })) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text, { mode: 0o755 });
+  }
+  symlinkSync("/srv", join(root, "proc/1/cwd"));
+  const input = FIND_ETCD.replace(/(?<=[ "])\/(proc|etc|usr|lib|var)\//g, `${root}/$1/`);
+  return member(execFileSync("sh", { input, encoding: "utf8", env: { PATH: `${root}/bin:${process.env["PATH"]}` } }));
+}
+
+const running = (args: string, group = "etcd.service") => ({
+  "proc/1/comm": "etcd\n",
+  "proc/1/cgroup": `0::/system.slice/${group}\n`,
+  "proc/1/environ": "",
+  "proc/1/cmdline": `etcd ${args} `.replaceAll(" ", "\0"),
+});
+
+test("flags with a space before their value, and etcd's own default folder", () => {
+  const args = "--client-cert-auth --name infra0 -advertise-client-urls http://127.0.0.1:4001";
+  expect(foundAmong(running(args))).toMatchObject({ name: "infra0", dataDir: "/srv/infra0.etcd", clientUrl: "http://10.0.0.1:4001" });
+  expect(foundAmong(running(`${args} --data-dir /data`))?.dataDir).toBe("/data");
+});
+
+test("a file of settings replaces all others", () => {
+  const files = { ...running("--data-dir=/unused --config-file e.yml"), "proc/1/root/srv/e.yml": "name: 'infra1' # ours\n" };
+  expect(foundAmong(files)).toMatchObject({ name: "infra1", dataDir: "/srv/infra1.etcd" });
+});
+
+test("only the kubelet's containers are static pods", () => {
+  expect(foundAmong(running("--name=a", "docker-1f.scope"))?.service).toBeNull();
+  expect(foundAmong(running("--name=a", "containerd.service\n1:cpu:/kubepods/1f"))?.service?.kind).toBe("static-pod");
+});
+
+test("a stopped unit that names etcd without a path, and has variables in its command", () => {
+  const systemctl = `#!/bin/sh
+case "$1 $3" in
+is-enabled*) echo enabled ;;
+*ExecStart) echo '{ path=etcd ; argv[]=etcd --name \${NAME} $MORE ; ignore_errors=no }' ;;
+*Environment) echo NAME=infra2 MORE=--data-dir=/data ;;
+esac`;
+  const found = foundAmong({ "bin/systemctl": systemctl, "etc/systemd/system/store.service": "ExecStart=etcd --name\n" });
+  expect(found).toMatchObject({ name: "infra2", dataDir: "/data", service: { unit: "store.service" } });
+});

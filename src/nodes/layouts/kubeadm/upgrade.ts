@@ -1,0 +1,224 @@
+// Upgrading nodes with kubeadm, and what a roll back needs to have before.
+
+import { errorAs, errorOf, FiredrillError } from "../../../core/errors.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
+import type { Found, NeedCheck } from "../../../operations/need-checks.ts";
+import { printArgv } from "../../../system/exec.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
+import type { Json } from "../../../util/json.ts";
+import type { NodeMachine, NodeResult } from "../../access/node-access.ts";
+import { needsNodeSpace, needsPrograms } from "../../access/node-needs.ts";
+import { commandOn, runScript } from "../../access/run-script.ts";
+import type { UpgradeProcedures, UpgradeState } from "../layout.ts";
+import { OWN, upgradeAside } from "../own-paths.ts";
+import { HELD, MANIFESTS, PKI } from "./paths.ts";
+import {
+  UPGRADE_BEGIN,
+  UPGRADE_BINARIES,
+  UPGRADE_COPY_ASIDE,
+  UPGRADE_DISCARD,
+  UPGRADE_END_KUBEADM,
+  UPGRADE_INSTALL,
+  UPGRADE_RESTORE,
+  UPGRADE_STATE,
+} from "./upgrade-scripts.ts";
+
+type UpgradePlanOp = OpOf<"upgrade.plan">;
+type UpgradeNodeOp = OpOf<"upgrade.node">;
+
+/** kubeadm asks every component, and looks for images. */
+const PLAN_MS = 180_000;
+/** Programs of a hundred megabytes each, onto a slow disk. */
+const COPY_MS = 120_000;
+const SHOWN_CHARS = 2000;
+/** By this a kubeadm of ours is known when its runner is gone. */
+const MARK = ["env", "FIREDRILL_UPGRADE=1"];
+
+const ASK_MS = 60_000;
+const PROGRAMS = ["kubeadm", "kubelet", "kubectl"];
+/** kubeadm keeps a copy of etcd's data and of the manifests in here. */
+const KUBEADM_COPIES = "/etc/kubernetes/tmp";
+const SHORT_MS = 30_000;
+/** Longest systemd may take. */
+const SYSTEMCTL_MS = 60_000;
+
+export const kubeadmUpgrade: UpgradeProcedures = {
+  plan: {
+    perform: plan,
+    describe: (op, machine) => commandOn(machine, printArgv(machine.controlPlane ? planArgv(op) : [`${op.binaries}/kubeadm`, "version"])),
+    needs: (op, machine) => [needsNewPrograms(machine, op)],
+  },
+  copyAside: {
+    perform: async ({ node, tag }, machine, signal) => {
+      const path = upgradeAside(tag);
+      const did = await runScript(
+        machine,
+        UPGRADE_COPY_ASIDE,
+        [path, ""],
+        { timeoutMs: COPY_MS, what: say`copying aside what an upgrade changes` },
+        signal,
+      );
+      return { node, path, did };
+    },
+    describe: ({ tag }, machine) =>
+      commandOn(machine, `tar manifests, pki, kubeconfigs, the kubelet's settings and the programs into ${upgradeAside(tag)}`),
+    needs: (_op, machine) => [
+      needsPrograms(machine, ["tar", "cmp", "find"], say`keep what an upgrade changes, and put it back`),
+      // Packed and unpacked once, side by side for a moment.
+      needsNodeSpace(machine, OWN, say`keep what an upgrade changes`, (bytes) => 2 * bytes, [PKI, ...PROGRAMS]),
+    ],
+  },
+  node: {
+    perform: upgrade,
+    describe: (op, machine) =>
+      [printArgv(kubeadmArgv(op)), `cp ${op.binaries}/{kubeadm,kubelet,kubectl} over the node's`, "systemctl restart kubelet"]
+        .map((command) => commandOn(machine, command))
+        .join(" && "),
+    needs: (op, machine) => [needsNewPrograms(machine, op), needsPrograms(machine, ["systemctl"], say`restart the kubelet`)],
+  },
+  etcdNeeds: (machine, dataDir) => [needsNodeSpace(machine, KUBEADM_COPIES, say`upgrade etcd`, (bytes) => bytes, [dataDir])],
+  rollBackNeeds: (machine) => [needsImages(machine)],
+  stateOf,
+  abort: (machine, signal) =>
+    runScript(machine, UPGRADE_END_KUBEADM, [], { timeoutMs: SHORT_MS, what: say`ending a kubeadm that was left behind` }, signal),
+  putBack,
+  discard: (machine, tag, signal) =>
+    runScript(machine, UPGRADE_DISCARD, [upgradeAside(tag)], { timeoutMs: COPY_MS, what: say`removing the copy of an upgrade` }, signal),
+};
+
+function planArgv({ binaries, version, ignorePreflight }: UpgradePlanOp): readonly string[] {
+  return [`${binaries}/kubeadm`, "upgrade", "plan", version, ...ignoring(ignorePreflight)];
+}
+
+function kubeadmArgv({ binaries, version, first, ignorePreflight }: UpgradeNodeOp): readonly string[] {
+  const own = first ? ["apply", version, "--yes"] : ["node"];
+  return [`${binaries}/kubeadm`, "upgrade", ...own, ...ignoring(ignorePreflight)];
+}
+
+function ignoring(checks: readonly string[]): readonly string[] {
+  return checks.length === 0 ? [] : [`--ignore-preflight-errors=${checks.join(",")}`];
+}
+
+/** Why the new programs are not there in that version; null when they are. */
+async function lacksPrograms(
+  machine: NodeMachine,
+  { version, binaries }: Pick<UpgradePlanOp, "version" | "binaries">,
+  signal: AbortSignal,
+): Promise<Text | null> {
+  const asked = await machine.access.script(UPGRADE_BINARIES, [binaries], { timeoutMs: SYSTEMCTL_MS }, signal);
+  if (asked.exitCode !== 0) return lastLines(asked);
+  const found = asked.stdout.trim();
+  return found === version ? null : say`kubeadm in ${binaries} is ${found}`;
+}
+
+function programsCure({ version, binaries }: Pick<UpgradePlanOp, "version" | "binaries">): Message {
+  return say`put kubeadm, kubelet and kubectl ${version} into ${binaries} on every node, or say where they are: with: { binaries: /FOLDER }`;
+}
+
+/** Are the programs there, and does kubeadm see a way? */
+async function plan(op: UpgradePlanOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
+  const { version, binaries } = op;
+  const why = await lacksPrograms(machine, op, signal);
+  if (why !== null) throw errorOf("TOOL_MISSING", say`"${machine.name}" cannot be upgraded to ${version}: ${why}`, programsCure(op));
+  if (!machine.controlPlane) return { node: machine.name, binaries, version };
+  const argv = planArgv(op);
+  const planned = await runOn(machine, argv, PLAN_MS, signal);
+  return { node: machine.name, binaries, version, argv, tookMs: Math.round(planned.tookMs), output: planned.stdout.slice(-SHOWN_CHARS) };
+}
+
+/** kubeadm ended with an error, or not at all: that is what a rehearsal is there to find. */
+const FOUND: ReadonlySet<string> = new Set(["TOOL_FAILED", "TIMED_OUT"]);
+
+async function upgrade(op: UpgradeNodeOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
+  // Before kubeadm: a roll back has to know that something may have changed, whatever happens next.
+  await runScript(machine, UPGRADE_BEGIN, [upgradeAside(op.tag)], { timeoutMs: SYSTEMCTL_MS, what: say`beginning an upgrade` }, signal);
+  const argv = kubeadmArgv(op);
+  const kubeadm = await runOn(machine, [...MARK, ...argv], op.timeoutMs, signal).catch((error: unknown) => {
+    throw error instanceof FiredrillError && FOUND.has(error.code) ? errorAs("NOT_ACCOMPLISHED", error) : error;
+  });
+  await runScript(machine, UPGRADE_INSTALL, [op.binaries], { timeoutMs: COPY_MS, what: say`putting the new programs in place` }, signal);
+  await restartKubelet(machine, signal);
+  const { stdout, tookMs } = kubeadm;
+  return { node: op.node, version: op.version, argv, kubeadmMs: Math.round(tookMs), output: stdout.trim().slice(-SHOWN_CHARS) };
+}
+
+async function putBack(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<void> {
+  await runScript(
+    machine,
+    UPGRADE_RESTORE,
+    [upgradeAside(tag), ""],
+    { timeoutMs: COPY_MS, what: say`putting back what an upgrade changed` },
+    signal,
+  );
+  await restartKubelet(machine, signal);
+}
+
+async function stateOf(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<UpgradeState> {
+  const told = await runScript(machine, UPGRADE_STATE, [upgradeAside(tag)], { timeoutMs: SHORT_MS, what: say`looking for a copy` }, signal);
+  return told === "begun" || told === "copied" ? told : "none";
+}
+
+function needsNewPrograms(machine: NodeMachine, op: UpgradePlanOp | UpgradeNodeOp): NeedCheck {
+  return {
+    on: machine.name,
+    what: `${PROGRAMS.join(", ")} ${op.version}`,
+    purpose: say`be upgraded`,
+    find: async (signal): Promise<Found> => {
+      const why = await lacksPrograms(machine, op, signal);
+      return why === null ? { ok: true, found: op.binaries } : { ok: false, found: why, cure: programsCure(op) };
+    },
+  };
+}
+
+/** Prints each image that a manifest names in full and containerd has not. Other runtimes are not asked. */
+const MISSING_IMAGES = `
+command -v ctr >/dev/null || exit 0
+there=$(ctr --namespace k8s.io images ls -q) || exit 0
+sed -n 's/^ *\\(- \\)\\{0,1\\}image: *["'"'"']\\{0,1\\}\\([^"'"'"' ]*\\).*/\\2/p' "$@" 2>/dev/null | sort -u | while read -r image; do
+  case $image in *@*) continue ;; *.*/*:*) ;; *) continue ;; esac
+  printf '%s\\n' "$there" | grep -qxF -e "$image" || echo "$image"
+done`;
+
+/** The old control plane's images: after a roll back the kubelet may have no registry to ask. */
+function needsImages(machine: NodeMachine): NeedCheck {
+  return {
+    on: machine.name,
+    what: say`the images of its control plane`,
+    purpose: say`go back`,
+    find: async (signal): Promise<Found> => {
+      const names = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+      const manifests = names.flatMap((name) => [`${MANIFESTS}/${name}.yaml`, `${HELD}/${name}.yaml`]);
+      const asked = await runScript(machine, MISSING_IMAGES, manifests, { timeoutMs: ASK_MS, what: say`looking for images` }, signal);
+      if (asked === "") return { ok: true, found: "found" };
+      const missing = asked.split("\n");
+      return {
+        ok: false,
+        found: say`${missing.join(", ")} not on the node`,
+        cure: say`pull it there: ctr --namespace k8s.io images pull ${missing[0] ?? ""}`,
+      };
+    },
+  };
+}
+
+/** Runs a program on a node to its good end; any other is an error with the last that it said. */
+async function runOn(machine: NodeMachine, argv: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<NodeResult> {
+  const result = await machine.access.exec(argv, { timeoutMs }, signal);
+  if (result.exitCode === 0) return result;
+  const command = printArgv(argv);
+  throw errorOf(
+    "TOOL_FAILED",
+    say`"${command}" on "${machine.name}" ended with exit code ${result.exitCode}: ${lastLines(result)}`,
+    say`run it by hand on the node to see all of its output: ${`${machine.access.via} ${command}`}`,
+  );
+}
+
+/** Has systemd read its units again, and starts the kubelet anew. */
+async function restartKubelet(machine: NodeMachine, signal: AbortSignal): Promise<void> {
+  await runOn(machine, ["systemctl", "daemon-reload"], SYSTEMCTL_MS, signal);
+  await runOn(machine, ["systemctl", "restart", "kubelet"], SYSTEMCTL_MS, signal);
+}
+
+/** The last that a program said, on one line. */
+function lastLines({ stdout, stderr }: NodeResult): string {
+  return (stderr.trim() === "" ? stdout : stderr).trim().split("\n").slice(-4).join("; ").slice(-600);
+}

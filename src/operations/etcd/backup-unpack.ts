@@ -1,0 +1,67 @@
+// Compressed backups are restored from an unpacked copy, which is deleted with everything else that a step leaves.
+import { open, rename, rm, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { type EtcdLogins, requireLogins } from "../../clients/etcd/auth.ts";
+import { errorOf } from "../../core/errors.ts";
+import type { OpOf } from "../../core/operations/index.ts";
+import type { Backup, BackupDate } from "../../core/target/target.ts";
+import { printArgv } from "../../system/exec.ts";
+import { openScratchFolder } from "../../system/scratch-folder.ts";
+import { type Message, say } from "../../text/say.ts";
+import { monoMs } from "../../util/clock.ts";
+import type { Json } from "../../util/json.ts";
+import { packingAt, readBackup } from "./backup.ts";
+import { readSnapshotTime } from "./snapshot/time.ts";
+
+type UnpackOp = OpOf<"snapshot.unpack">;
+
+const PROGRAMS = { gzip: ["gzip", "-dc"], zip: ["unzip", "-p"], zstd: ["zstd", "-dc"], xz: ["xz", "-dc"] } as const;
+
+/** A backup that can be restored, with room in `scratchDir` to unpack it, and that lets everybody in who has to get in. */
+export async function backupFor(logins: EtcdLogins, scratchDir: string, file: string, signal: AbortSignal): Promise<Backup> {
+  if ((await packingAt(file)) === null) {
+    const backup = await readBackup(file, signal);
+    await requireLogins(file, file, logins);
+    return { ...backup, dated: await dateBackup(file, file) };
+  }
+  await using scratch = await openScratchFolder(scratchDir);
+  const unpacked = join(scratch.path, "backup.db");
+  const backup = await unpackTo(unpacked, file, signal);
+  await requireLogins(unpacked, file, logins);
+  return { ...backup, dated: await dateBackup(unpacked, file) };
+}
+
+async function dateBackup(snapshot: string, file: string): Promise<BackupDate> {
+  const renewed = await readSnapshotTime(snapshot);
+  return renewed === null ? { at: (await stat(file)).mtime.toISOString(), by: "file" } : { at: renewed.toISOString(), by: "content" };
+}
+
+/** The command line that does the same, for a plan. */
+export function describeUnpack({ backup, packing, file }: UnpackOp): string {
+  return `${printArgv([...PROGRAMS[packing], backup])} > ${printArgv([file])}`;
+}
+
+/** Done again it makes the file anew. */
+export async function unpackBackup({ backup, file }: UnpackOp, signal: AbortSignal): Promise<Json> {
+  const startedMs = monoMs();
+  const { packing, sizeBytes } = await unpackTo(file, backup, signal);
+  return { file, packing, sizeBytes, tookMs: Math.round(monoMs() - startedMs) };
+}
+
+/** What is not a whole snapshot leaves no file. */
+async function unpackTo(file: string, backup: string, signal: AbortSignal): Promise<Backup> {
+  const part = `${file}.part`;
+  try {
+    await rm(part, { force: true });
+    await using handle = await open(part, "wx", 0o600);
+    const read = await readBackup(backup, signal, { keep: (piece) => handle.writeFile(piece) });
+    await rename(part, file);
+    return read;
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error && error.code === "ENOSPC")) throw error;
+    const noRoom: Message = say`"${dirname(file)}" has no room to unpack "${backup}"`;
+    throw errorOf("DATA_DIR_UNUSABLE", noRoom, say`free some space on that file system, or use a home folder on another one`, error);
+  } finally {
+    await rm(part, { force: true });
+  }
+}

@@ -1,0 +1,161 @@
+// A backup that somebody names: whether it can be restored is known before anything is broken for it.
+import { createReadStream } from "node:fs";
+import { open, stat } from "node:fs/promises";
+import { beginsLikeDatabase, DATABASE_HEAD_BYTES, declaredBytes } from "../../clients/etcd/database.ts";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import type { Packing } from "../../core/operations/snapshots.ts";
+import type { Backup } from "../../core/target/target.ts";
+import { openPacked, packingOf } from "../../system/sandbox/unpack.ts";
+import { type Message, say } from "../../text/say.ts";
+import { formatSize } from "../../util/size.ts";
+import { trailerTally } from "./snapshot/trailer.ts";
+
+/** Twice what etcd's guide recommends as the largest database: what unpacks to more is a mistake, or a trap. */
+export const MAX_UNPACKED_BYTES: number = 16 * 1024 ** 3;
+
+export const NAME_ANOTHER: Message = say`name another backup, and look at the job that wrote this one`;
+
+export interface ReadOptions {
+  /** Gets the snapshot piece by piece, unpacked; without it nothing is kept. */
+  readonly keep?: (piece: Buffer) => Promise<void>;
+  readonly maxBytes?: number;
+  /** How messages name a copy: by the backup that it came from. */
+  readonly name?: string;
+}
+
+/**
+ * Reads the whole file, unpacked where it is compressed, and compares its checksum. Throws SNAPSHOT_INVALID with what is wrong with the file and what to do
+ * about it, and BACKUP_UNREACHABLE for one that may be good and cannot be checked.
+ */
+export async function readBackup(
+  path: string,
+  signal: AbortSignal,
+  { keep, maxBytes = MAX_UNPACKED_BYTES, name: file = path }: ReadOptions = {},
+): Promise<Backup> {
+  const packing = await packingAt(path);
+  const tally = trailerTally();
+  let head: Buffer = Buffer.alloc(0);
+  for await (const piece of snapshotIn(path, packing, signal, maxBytes)) {
+    if (head.length < DATABASE_HEAD_BYTES) {
+      head = Buffer.concat([head, piece.subarray(0, HEAD_BYTES)]);
+      // Said at once: it may be the image of a disk.
+      if (head.length >= DATABASE_HEAD_BYTES && !beginsLikeDatabase(head)) throw foreign(file, packing, head);
+    }
+    tally.add(piece);
+    await keep?.(piece);
+  }
+  const { sizeBytes, ok, detail } = tally.end();
+  if (sizeBytes === 0)
+    throw unusable(packing === null ? say`"${file}" is empty` : say`"${file}" is empty once it is unpacked (${packing})`, NAME_ANOTHER);
+  if (head.length < DATABASE_HEAD_BYTES) throw foreign(file, packing, head);
+  if (ok) return { packing, sizeBytes };
+  if (sizeBytes % SMALLEST_PAGE === 0) {
+    // With all its pages it may well restore, which only the checksum could show.
+    throw errorOf(
+      sizeBytes >= declaredBytes(head) ? "BACKUP_UNREACHABLE" : "SNAPSHOT_INVALID",
+      say`"${file}" is a member's database, or was cut short: the checksum that \`etcdctl snapshot save\` puts behind a snapshot is missing`,
+      say`name a file that was written by: etcdctl snapshot save FILE`,
+    );
+  }
+  throw unusable(say`the snapshot "${file}" is damaged: ${detail}`, NAME_ANOTHER);
+}
+
+/** The snapshot in a backup, piece by piece, whatever it is packed with. */
+async function* snapshotIn(
+  file: string,
+  packing: Packing | null,
+  signal: AbortSignal,
+  maxBytes: number,
+): AsyncGenerator<Buffer, void, void> {
+  if (packing === null) {
+    yield* createReadStream(file, { highWaterMark: 1 << 20, signal }) as AsyncIterable<Buffer>;
+    return;
+  }
+  let sizeBytes = 0;
+  try {
+    for await (const piece of await openPacked(file, packing, signal)) {
+      sizeBytes += piece.length;
+      if (sizeBytes > maxBytes) {
+        throw errorOf(
+          "BACKUP_UNREACHABLE",
+          say`"${file}" (${packing}) unpacks to more than ${formatSize(maxBytes)}, the most that is unpacked here`,
+          say`unpack it yourself, and name the result`,
+        );
+      }
+      yield piece;
+    }
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) throw error;
+    throw unusable(say`"${file}" is compressed (${packing}) and cannot be unpacked: ${errorText(error)}`, NAME_ANOTHER);
+  }
+}
+
+const SMALLEST_PAGE = 512;
+const HEAD_BYTES = 512;
+
+/** How a file is packed, after the look that tells whether it can be read at all. */
+export async function packingAt(file: string): Promise<Packing | null> {
+  try {
+    const info = await stat(file);
+    if (info.isDirectory()) throw unusable(say`"${file}" is a folder, not a snapshot`, say`name the snapshot in it`);
+    if (info.size === 0) throw unusable(say`"${file}" is empty`, NAME_ANOTHER);
+    await using handle = await open(file, "r");
+    const { buffer, bytesRead } = await handle.read(Buffer.alloc(8), 0, 8, 0);
+    return packingOf(buffer.subarray(0, bytesRead));
+  } catch (error) {
+    if (error instanceof FiredrillError) throw error;
+    const isMissing = error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR");
+    if (isMissing) throw unusable(say`there is no such file: "${file}"`, say`check the path, and whether the backup was rotated away`);
+    throw unusable(say`"${file}" cannot be read: ${errorText(error)}`, say`run Firedrill as a user that may read it`);
+  }
+}
+
+/** Other things that backup jobs write, by their first bytes. */
+const OTHERS: readonly (readonly [magic: string, at: number, kind: Message])[] = [
+  ["ustar", 257, say`a tar archive`],
+  ["BZh", 0, say`compressed with ${"bzip2"}`],
+  ["\x04\x22\x4d\x18", 0, say`compressed with ${"lz4"}`],
+  ["Salted__", 0, say`encrypted with ${"openssl"}`],
+  ["age-encryption.org", 0, say`encrypted with ${"age"}`],
+  ["-----BEGIN AGE", 0, say`encrypted with ${"age"}`],
+  ["-----BEGIN PGP MESSAGE", 0, say`encrypted with ${"gpg"}`],
+  ["U2FsdGVkX1", 0, say`encrypted with ${"openssl"}`],
+  ["RCLONE\0\0", 0, say`encrypted with ${"rclone"}`],
+  ["$ANSIBLE_VAULT", 0, say`encrypted with ${"ansible-vault"}`],
+  ["7z\xbc\xaf", 0, say`compressed with ${"7z"}`],
+  ["\x89LZO", 0, say`compressed with ${"lzop"}`],
+  ["\x78\x9c", 0, say`compressed with ${"zlib"}`],
+  ["Rar!\x1a", 0, say`compressed with ${"rar"}`],
+  ["LZIP", 0, say`compressed with ${"lzip"}`],
+  ["sNaPpY", 4, say`compressed with ${"snappy"}`],
+  ["-----BEGIN PKCS7", 0, say`encrypted with ${"openssl"}`],
+  ["-----BEGIN CMS", 0, say`encrypted with ${"openssl"}`],
+  ['{\n\t"data": "ENC[', 0, say`encrypted with ${"sops"}`],
+  // How a gzip file and a database begin in base64.
+  ["H4sI", 0, say`encoded as base64`],
+  ["AAAAAAAAAAAEAAAAAAAAAO3aDO0", 0, say`encoded as base64`],
+  ["version https://git-lfs", 0, say`a Git LFS pointer`],
+];
+
+/** OpenPGP has no magic: it starts with the tag, length and version of a session key packet (RFC 9580, 5.1 and 5.3). In hex. */
+const OPENPGP = /^((8c|c3)..0[456]|(84|c1)..0[36]|(85|c1)....0[36])/;
+
+/** The format of a file that begins like this, as in "it is …". */
+export function otherFormatOf(head: Buffer): Message | undefined {
+  if (OPENPGP.test(head.toString("hex", 0, 4))) return say`encrypted with ${"gpg"}`;
+  const text = head.toString("latin1", 0, HEAD_BYTES);
+  return OTHERS.find(([magic, at]) => text.startsWith(magic, at))?.[2];
+}
+
+function foreign(file: string, packing: Packing | null, head: Buffer): FiredrillError {
+  const kind = otherFormatOf(head);
+  const where: Message = packing === null ? say`"${file}"` : say`what "${file}" (${packing}) holds`;
+  if (kind === undefined)
+    return unusable(say`${where} is not a snapshot of etcd`, say`name a file that was written by: etcdctl snapshot save FILE`);
+  return unusable(say`${where} is not a snapshot of etcd: it is ${kind}`, say`unpack or decrypt it, and name the snapshot that was in it`);
+}
+
+function unusable(what: Message, cure: Message): FiredrillError {
+  return errorOf("SNAPSHOT_INVALID", what, cure);
+}

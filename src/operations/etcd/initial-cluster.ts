@@ -1,0 +1,40 @@
+import type { EtcdClients } from "../../clients/etcd/client.ts";
+import { say } from "../../text/say.ts";
+import { deadline } from "../../util/clock.ts";
+import { poll } from "../../util/poll.ts";
+
+/** How long a joining member's entry may take to show in a member list, ms. */
+const JOIN_LIST_BUDGET_MS = 15_000;
+const LIST_DEADLINE_MS = 800;
+
+/** The value of --initial-cluster for a member that joins: exactly the members there are, itself included, or etcd refuses to start. */
+export async function initialClusterFor(
+  member: string,
+  members: readonly { readonly name: string; readonly peerUrl: string }[],
+  clients: EtcdClients,
+  signal: AbortSignal,
+): Promise<string> {
+  const own = members.find(({ name }) => name === member)?.peerUrl ?? "";
+  using budget = deadline(say`"${member}" showing in the member list`, JOIN_LIST_BUDGET_MS, signal);
+  return await poll(
+    async () => {
+      const others = members.filter(({ name }) => name !== member);
+      const lists = await Promise.all(
+        others.map(async ({ name }) =>
+          clients
+            .of(name)
+            .memberList(LIST_DEADLINE_MS)
+            .catch(() => null),
+        ),
+      );
+      const list = lists.find((each) => each?.members.some(({ peerUrls }) => peerUrls.includes(own)) === true);
+      return list?.members
+        .flatMap((entry) => {
+          const name = members.find(({ peerUrl }) => entry.peerUrls.includes(peerUrl))?.name ?? entry.name;
+          return entry.peerUrls.map((url) => `${name}=${url}`);
+        })
+        .join(",");
+    },
+    { everyMs: 100, signal: budget.signal },
+  );
+}

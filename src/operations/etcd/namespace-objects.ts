@@ -1,0 +1,111 @@
+// The objects of one namespace as etcd has them: in a cluster, in a snapshot, or in the file that a drill keeps them in.
+import { readFile } from "node:fs/promises";
+import { openDatabase } from "../../clients/etcd/database.ts";
+import type { MemberClient } from "../../clients/etcd/member.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { fieldsOf } from "./stored-object.ts";
+
+/** Where Kubernetes keeps its objects: kube-apiserver's default, and OpenShift's. */
+export const KUBE_PREFIXES = ["/registry", "/kubernetes.io"] as const;
+
+export interface NamespaceObject {
+  readonly key: string;
+  readonly value: Buffer;
+  /** The revision at which it was made: owners are older than what they own. */
+  readonly created: number;
+}
+
+const PAGE_KEYS = 1000;
+const READS_AT_ONCE = 16;
+const READ_MS = 8000;
+/** Eight bytes of revision, "_", eight bytes of number within it; a deletion has one byte more. */
+const REVISION_BYTES = 17;
+
+/** What an object is, "deployments" or "apps.example.com/shops", and its name; null for one of another namespace. The namespace itself is one, too. */
+export function placeIn(namespace: string, key: string): { readonly resource: string; readonly name: string } | null {
+  const prefix = KUBE_PREFIXES.find((each) => key.startsWith(`${each}/`));
+  if (prefix === undefined) return null;
+  const parts = key.slice(prefix.length + 1).split("/");
+  const [name = "", within, ...rest] = parts.toReversed();
+  const resource = rest.toReversed().join("/");
+  if (parts.length === 2 && within === "namespaces" && name === namespace) return { resource: within, name };
+  // A group and a resource without a namespace look alike but for the group's dot.
+  const isScoped = rest.length > 1 || (rest.length === 1 && !resource.includes("."));
+  return isScoped && within === namespace ? { resource, name } : null;
+}
+
+/** All at one revision. */
+export async function objectsInCluster(client: MemberClient, namespace: string, signal: AbortSignal): Promise<readonly NamespaceObject[]> {
+  const found: string[] = [];
+  let revision = 0;
+  for (const prefix of KUBE_PREFIXES) {
+    let fromKey: Uint8Array | null | undefined;
+    while (fromKey !== null) {
+      signal.throwIfAborted();
+      const page = await client.rangePage(
+        `${prefix}/`,
+        { limit: PAGE_KEYS, revision, keysOnly: true, ...(fromKey === undefined ? {} : { fromKey }) },
+        READ_MS,
+      );
+      if (revision === 0) ({ revision } = page);
+      found.push(...page.kvs.map(({ key }) => key).filter((key) => placeIn(namespace, key) !== null));
+      fromKey = page.nextKey;
+    }
+  }
+  const objects: NamespaceObject[] = [];
+  for (let next = 0; next < found.length; next += READS_AT_ONCE) {
+    signal.throwIfAborted();
+    const read = found.slice(next, next + READS_AT_ONCE).map(async (key) => ({ key, ...(await client.read(key, revision, READ_MS)) }));
+    for (const { key, value, created } of await Promise.all(read)) {
+      if (value !== undefined && created !== undefined) objects.push({ key, value, created });
+    }
+  }
+  return objects;
+}
+
+/** The newest of each that the snapshot has. */
+export async function objectsInSnapshot(file: string, namespace: string, signal: AbortSignal): Promise<readonly NamespaceObject[]> {
+  await using database = await openDatabase(file);
+  const records = await database.bucket("key");
+  const found = new Map<string, NamespaceObject>();
+  if (records === null) return [];
+  for await (const { key: revision, value: record } of database.records(records)) {
+    signal.throwIfAborted();
+    let [key, value, created]: [string, Buffer, number] = ["", Buffer.alloc(0), 0];
+    for (const field of fieldsOf(record)) {
+      if (field.number === 1) key = field.bytes.toString("utf8");
+      if (field.number === 2) created = field.value;
+      if (field.number === 5) value = field.bytes;
+    }
+    if (placeIn(namespace, key) === null) continue;
+    if (revision.length > REVISION_BYTES) found.delete(key);
+    // A copy: the page that it lies in has the objects of others, too.
+    else found.set(key, { key, value: Buffer.from(value), created });
+  }
+  return [...found.values()];
+}
+
+/** Secrets are among them, so nobody else may read the file. */
+export function keepObjects(file: string, objects: readonly NamespaceObject[]): void {
+  writeFileAtomic(file, objects.map(({ value, ...rest }) => `${JSON.stringify({ ...rest, value: value.toString("base64") })}\n`).join(""));
+}
+
+/** Null without such a file. */
+export async function readKept(file: string): Promise<readonly NamespaceObject[] | null> {
+  const text = await readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {
+    if (error.code === "ENOENT") return null;
+    throw error;
+  });
+  if (text === null) return null;
+  return text.split("\n").flatMap((line) => {
+    const { key, value, created } = asObject(parseJson(line));
+    return typeof key === "string" && typeof value === "string" && typeof created === "number"
+      ? [{ key, value: Buffer.from(value, "base64"), created }]
+      : [];
+  });
+}
+
+function asObject(value: unknown): Readonly<Record<string, unknown>> {
+  return isObject(value) ? value : {};
+}

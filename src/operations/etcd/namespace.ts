@@ -1,0 +1,161 @@
+// Bringing back a namespace that was deleted, object by object.
+import { rm } from "node:fs/promises";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
+import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import type { Json } from "../../util/json.ts";
+import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying } from "./context.ts";
+import {
+  KUBE_PREFIXES,
+  keepObjects,
+  type NamespaceObject,
+  objectsInCluster,
+  objectsInSnapshot,
+  placeIn,
+  readKept,
+} from "./namespace-objects.ts";
+import { readStored } from "./stored-object.ts";
+
+interface InNamespace {
+  readonly namespace: string;
+}
+
+/** A deletion ends pods gracefully, and some take their time. */
+const GOING_MS = 300_000;
+const LOOK_EVERY_MS = 250;
+/** Of passing use, and gone long before anybody restores a backup. */
+const PASSING: ReadonlySet<string> = new Set(["events", "leases"]);
+/** Made anew by controllers, for the nodes and addresses that there are now. */
+const MADE_ANEW: ReadonlySet<string> = new Set(["pods", "endpointslices"]);
+/** What they say follows from others. */
+const FOLLOWING: ReadonlySet<string> = new Set([...PASSING, ...MADE_ANEW, "services/endpoints"]);
+/** Controllers make these for every new namespace: there first, they are not made twice. */
+const MADE_FOR_NAMESPACES: ReadonlySet<string> = new Set(["serviceaccounts/default", "configmaps/kube-root-ca.crt"]);
+const MOST_NAMED = 20;
+
+export async function keepNamespace(
+  op: InNamespace & { readonly file: string },
+  context: EtcdOpContext,
+  signal: AbortSignal,
+): Promise<Json> {
+  return retrying(say`reading the objects of namespace "${op.namespace}"`, signal, async (limit) => {
+    const objects = await objectsInCluster((await leaderOf(context)).client, op.namespace, limit);
+    keepObjects(op.file, objects);
+    return { file: op.file, objects: objects.length };
+  });
+}
+
+export async function bringNamespaceBack(
+  op: InNamespace & { readonly file: string },
+  context: EtcdOpContext,
+  signal: AbortSignal,
+): Promise<Json> {
+  const kept = await readKept(op.file);
+  if (kept === null) return { namespace: op.namespace, already: true };
+  const restored = await putMissing(op.namespace, kept, context, signal);
+  await rm(op.file, { force: true });
+  return { namespace: op.namespace, restored };
+}
+
+export async function restoreNamespace(
+  op: InNamespace & { readonly snapshot: string; readonly kept: string },
+  context: EtcdOpContext,
+  signal: AbortSignal,
+): Promise<Json> {
+  const startedMs = monoMs();
+  const saved = await objectsInSnapshot(op.snapshot, op.namespace, signal);
+  if (!saved.some(({ key }) => placeIn(op.namespace, key)?.resource === "namespaces")) {
+    const { namespace, snapshot } = op;
+    throw errorOf(
+      "NOT_ACCOMPLISHED",
+      say`snapshot "${snapshot}" has no namespace "${namespace}"`,
+      say`use a backup that was made after the namespace`,
+    );
+  }
+  const restored = await putMissing(op.namespace, saved, context, signal);
+  const differing = compareObjects(op.namespace, (await readKept(op.kept)) ?? [], saved);
+  return { namespace: op.namespace, restored, ...differing, tookMs: Math.round(monoMs() - startedMs) };
+}
+
+/** Pure: what a backup lacks of what there was, and what it has in another form. */
+export function compareObjects(
+  namespace: string,
+  before: readonly NamespaceObject[],
+  saved: readonly NamespaceObject[],
+): { readonly same: number; readonly older: readonly string[]; readonly missing: readonly string[] } {
+  const found = new Map(saved.map((object) => [object.key, object]));
+  const [older, missing]: [string[], string[]] = [[], []];
+  let same = 0;
+  for (const { key, value } of before) {
+    const place = placeIn(namespace, key);
+    const was = readStored(value);
+    if (place === null || (FOLLOWING.has(place.resource) && (place.resource !== "pods" || was.controlled))) continue;
+    const is = found.get(key);
+    if (is === undefined) missing.push(`${place.resource}/${place.name}`);
+    else if (readStored(is.value).content === was.content) same += 1;
+    else older.push(`${place.resource}/${place.name}`);
+  }
+  return { same, older: shortened(older), missing: shortened(missing) };
+}
+
+function shortened(names: readonly string[]): readonly string[] {
+  return names.length <= MOST_NAMED ? names : [...names.slice(0, MOST_NAMED), `… ${names.length - MOST_NAMED} more`];
+}
+
+/** Pure: what is to be put back, in an order in which nobody is there before its owner. */
+export function inOrder(namespace: string, objects: readonly NamespaceObject[]): readonly NamespaceObject[] {
+  const rank = ({ key }: NamespaceObject): number => {
+    const place = placeIn(namespace, key);
+    if (place !== null && MADE_FOR_NAMESPACES.has(`${place.resource}/${place.name}`)) return 0;
+    return place?.resource === "namespaces" ? 1 : 2;
+  };
+  return objects
+    .filter(({ key, value }) => {
+      const { resource } = placeIn(namespace, key) ?? { resource: "events" };
+      return !PASSING.has(resource) && !(MADE_ANEW.has(resource) && readStored(value).controlled);
+    })
+    .toSorted((a, b) => rank(a) - rank(b) || a.created - b.created);
+}
+
+async function putMissing(
+  namespace: string,
+  objects: readonly NamespaceObject[],
+  context: EtcdOpContext,
+  signal: AbortSignal,
+): Promise<number> {
+  await untilNotGoing(namespace, context, signal);
+  const waiting = [...inOrder(namespace, objects)];
+  let put = 0;
+  return retrying(say`restoring the objects of namespace "${namespace}"`, signal, async (limit) => {
+    const { client } = await leaderOf(context);
+    for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
+      limit.throwIfAborted();
+      if (await client.create(next.key, next.value, CALL_DEADLINE_MS)) put += 1;
+      waiting.shift();
+    }
+    return put;
+  });
+}
+
+/** What is put into a namespace that is being deleted goes with it. */
+async function untilNotGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
+  using limit = deadline(say`the namespace being gone`, GOING_MS, signal);
+  while (await isGoing(namespace, context, limit.signal)) {
+    await sleep(LOOK_EVERY_MS, limit.signal).catch((error: unknown) => {
+      if (!limit.expired()) throw error;
+      throw errorOf(
+        "TIMED_OUT",
+        say`namespace "${namespace}" is still being deleted, so nothing can be put back into it`,
+        say`see what holds it: kubectl get namespace ${namespace} -o yaml; then run: firedrill recover`,
+      );
+    });
+  }
+}
+
+async function isGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<boolean> {
+  return retrying(say`looking at namespace "${namespace}"`, signal, async () => {
+    const { client } = await leaderOf(context);
+    const found = await Promise.all(KUBE_PREFIXES.map((prefix) => client.read(`${prefix}/namespaces/${namespace}`, 0, CALL_DEADLINE_MS)));
+    return found.some((object) => object !== null && readStored(object.value).going);
+  });
+}

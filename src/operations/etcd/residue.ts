@@ -1,0 +1,149 @@
+// What a look tells of what drills have left behind, the same for every kind of target. Pure.
+
+import { mendCorrupted } from "../../core/operations/data.ts";
+import type { Op } from "../../core/operations/index.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { DeadManState, Residue } from "../../core/target/target.ts";
+import type { ClusterView, LinkView } from "../../core/target/view.ts";
+import { say } from "../../text/say.ts";
+import { KEY_PREFIX, type RunKeys } from "./run-keys.ts";
+
+export interface AsideFound {
+  readonly member: string;
+  readonly tag: string;
+  readonly path: string;
+}
+
+/** Whether a tag belongs to something that a run in progress still needs. */
+export function ignoring(ignoreTags: readonly string[]): (tag: string) => boolean {
+  return (tag) => ignoreTags.some((ignore) => tag === ignore || tag.startsWith(`${ignore}-`));
+}
+
+/** Dead-men that are armed, or fired and did not get all of it done. */
+export function deadMenResidue(deadMen: readonly DeadManState[], ignoreTags: readonly string[]): readonly Residue[] {
+  const ignored = ignoring(ignoreTags);
+  return deadMen.filter(({ id }) => !ignored(tagOf(id))).flatMap(deadManResidue);
+}
+
+/** A dead-man's id is `<run>/<step>`, the tag of what that step set aside `fd-<run>-<step>`. */
+function tagOf(id: string): string {
+  return `fd-${id.replace("/", "-")}`;
+}
+
+function deadManResidue(deadMan: DeadManState): readonly Residue[] {
+  // One that fired has put everything back: what it says is history, nothing is left to mend.
+  if (deadMan.state === "fired") return [];
+  const { id, state, detail: did, ops: fix } = deadMan;
+  const pending = state === "armed" ? say`the auto-undo timer ${id} is armed` : say`the auto-undo timer ${id} fires just now`;
+  return [
+    {
+      kind: "dead-man",
+      ...recorded("what", state === "failed" ? say`the auto-undo timer ${id} fired and failed: ${did}` : pending),
+      fix,
+    },
+  ];
+}
+
+/** Data folders that were set aside. */
+export function asidesResidue(
+  asides: readonly AsideFound[],
+  isRunning: (member: string) => boolean,
+  ignoreTags: readonly string[],
+): readonly Residue[] {
+  const ignored = ignoring(ignoreTags);
+  return asides.filter(({ tag }) => !ignored(tag)).map((aside) => asideResidue(aside, isRunning(aside.member)));
+}
+
+function asideResidue({ member, tag, path }: AsideFound, running: boolean): Residue {
+  // A member that runs has data of its own, and what was set aside is of no more use; one that is down may need it back.
+  const fix: readonly Op[] = running
+    ? [{ op: "data.discardAside", member, tag }]
+    : [
+        { op: "data.bringBack", member, tag },
+        { op: "member.start", member },
+      ];
+  return { kind: "data-aside", ...recorded("what", say`data of ${member} set aside as ${tag}: ${path}`), fix };
+}
+
+/** The operation that mends a process. */
+export function mendProcess(what: "member" | "component", name: string, how: "resume" | "start"): readonly Op[] {
+  return what === "member" ? [{ op: `member.${how}`, member: name }] : [{ op: `component.${how}`, component: name }];
+}
+
+/** Peer links that are cut or slowed. */
+export function linkResidue(
+  links: readonly Pick<LinkView, "from" | "to" | "cut" | "delayMs" | "jitterMs" | "rateBytes">[],
+): readonly Residue[] {
+  return links
+    .filter((link) => link.cut || link.delayMs > 0 || link.jitterMs > 0 || link.rateBytes > 0)
+    .map(({ from, to, cut, delayMs }) => ({
+      kind: cut ? "link-cut" : "link-slow",
+      ...recorded("what", cut ? say`the link ${from}→${to} is cut` : say`the link ${from}→${to} is slowed (delay ${`${delayMs} ms`})`),
+      fix: [{ op: "links.set", links: [{ from, to, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 }] }],
+    }));
+}
+
+/** Learners, and alarms of etcd's. */
+export function memberResidue(view: ClusterView): readonly Residue[] {
+  const found: Residue[] = [];
+  for (const { name, learner, answers } of view.members) {
+    if (learner && answers)
+      found.push({
+        kind: "learner",
+        ...recorded("what", say`${name} is a learner, not a voter`),
+        fix: [{ op: "etcd.memberPromote", member: name }],
+      });
+  }
+  const alarmed = (alarm: string): readonly string[] => view.members.filter(({ alarms }) => alarms.includes(alarm)).map(({ name }) => name);
+  const full = alarmed("NOSPACE");
+  if (full.length > 0) {
+    const defrag = view.members.map(({ name }): Op => ({ op: "etcd.defrag", member: name }));
+    found.push({
+      kind: "alarm",
+      ...recorded("what", say`${"NOSPACE"} is raised for ${full.join(", ")}`),
+      fix: [
+        { op: "etcd.deletePrefix", prefix: KEY_PREFIX },
+        { op: "etcd.compact", physical: true },
+        ...defrag,
+        { op: "etcd.disarm", alarm: "NOSPACE" },
+      ],
+    });
+  }
+  const corrupt = alarmed("CORRUPT");
+  // Which copy is right is a person's decision; taking the alarm back would only hide it.
+  if (corrupt.length > 0)
+    found.push({ kind: "alarm", ...recorded("what", say`${"CORRUPT"} is raised for ${corrupt.join(", ")}`), fix: [] });
+  return found;
+}
+
+/** Objects of namespaces that drills have deleted, by the files in which they keep them: `<tag>.<namespace>.objects`. */
+export function namespacesResidue(snapshotDir: string, files: readonly string[], ignoreTags: readonly string[]): readonly Residue[] {
+  const ignored = ignoring(ignoreTags);
+  return files.flatMap((name): readonly Residue[] => {
+    const [, step = "", namespace = ""] = /^(fd-[a-z0-9-]+)\.([a-z0-9-]+)\.objects$/.exec(name) ?? [];
+    if (step === "" || ignored(step)) return [];
+    const file = `${snapshotDir}/${name}`;
+    const what = recorded("what", say`objects of namespace ${namespace}, kept by the step ${step} before it deleted them: ${file}`);
+    return [{ kind: "namespace-deleted", ...what, fix: [{ op: "etcd.bringNamespaceBack", namespace, file }] }];
+  });
+}
+
+/** Keys of runs that are not in progress. */
+export function keysResidue(keys: readonly RunKeys[], ignoreTags: readonly string[]): readonly Residue[] {
+  return keys
+    .filter(({ prefix }) => !ignoreTags.some((tag) => tag.startsWith(`fd-${prefix.slice(KEY_PREFIX.length, -1)}-`)))
+    .map(({ prefix, count, corrupted }) =>
+      // Its marker alone tells who it is: keys that are only deleted would leave a member that differs, and nobody who knows.
+      corrupted === null
+        ? {
+            kind: "filler-keys",
+            ...recorded("what", say`${count} keys of a drill under ${prefix}`),
+            fix: [{ op: "etcd.deletePrefix", prefix }],
+          }
+        : {
+            kind: "member-corrupt",
+            ...recorded("what", say`the database of ${corrupted.member} was changed by a drill, as ${corrupted.prefix} says`),
+            fix: [...mendCorrupted(corrupted, []), { op: "etcd.deletePrefix", prefix }],
+          },
+    );
+}

@@ -1,0 +1,50 @@
+import type { EtcdClients, MemberClient } from "../../clients/etcd/client.ts";
+import { type CorruptedMember, corruptedFolder, corruptedMemberOf } from "../../core/etcd/corrupted-member.ts";
+
+/** Everything Firedrill writes is below this. */
+export const KEY_PREFIX = "/firedrill/";
+/** Names the run that has a cluster where nothing else can be marked. */
+export const CLAIM_KEY = "/firedrill/.claim";
+const KEYS_DEADLINE_MS = 2_500;
+
+export interface RunKeys {
+  /** Everything up to and with the run's name: `/firedrill/<run>/`. */
+  readonly prefix: string;
+  readonly count: number;
+  /** Set when one of them marks a member whose database was changed. */
+  readonly corrupted: CorruptedMember | null;
+}
+
+/** The runs that have keys, and how many each: one key is read of each run, the rest are counted. Empty when nobody answers. */
+export async function findRunKeys(clients: EtcdClients, answering: readonly string[], signal: AbortSignal): Promise<readonly RunKeys[]> {
+  for (const name of answering) {
+    signal.throwIfAborted();
+    try {
+      return await runKeysAt(clients.of(name), signal);
+    } catch {
+      // Without quorum nobody can say; what is down is residue enough then.
+    }
+  }
+  return [];
+}
+
+async function runKeysAt(client: MemberClient, signal: AbortSignal): Promise<readonly RunKeys[]> {
+  const found: RunKeys[] = [];
+  let fromKey: Uint8Array | undefined;
+  for (;;) {
+    signal.throwIfAborted();
+    const options = { limit: 1, revision: 0, keysOnly: true, ...(fromKey === undefined ? {} : { fromKey }) };
+    const key = (await client.rangePage(KEY_PREFIX, options, KEYS_DEADLINE_MS)).kvs[0]?.key;
+    if (key === undefined) return found;
+    const slash = key.indexOf("/", KEY_PREFIX.length);
+    const prefix = slash < 0 ? key : key.slice(0, slash + 1);
+    const { kvs } = await client.rangePage(corruptedFolder(prefix), { limit: 1, revision: 0, keysOnly: true }, KEYS_DEADLINE_MS);
+    const marker = kvs[0]?.key;
+    const corrupted = marker === undefined ? null : corruptedMemberOf(marker);
+    if (key !== CLAIM_KEY) found.push({ prefix, count: (await client.count(prefix, KEYS_DEADLINE_MS)).count, corrupted });
+    // The first key that does not begin with the prefix: its last character, "/" or another, one higher.
+    const next = Buffer.from(prefix);
+    next[next.length - 1] = (next.at(-1) ?? 0) + 1;
+    fromKey = next;
+  }
+}

@@ -1,0 +1,61 @@
+import { stat } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
+import { errorOf } from "../../../core/errors.ts";
+import type { ToolResult } from "../../../system/exec.ts";
+import { openSandbox } from "../../../system/sandbox/sandbox.ts";
+import { etcdToolEnv } from "../../../system/tool-env.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { timeForSize } from "../../../util/size.ts";
+import { SCRATCH_NAME, SCRATCH_PEER_URL } from "./member.ts";
+
+/** Restores a snapshot into a folder that a throw-away member can be started on. A file that is refused is a result, not an error. */
+export async function restoreScratch(tool: string, file: string, data: string, signal: AbortSignal): Promise<ToolResult> {
+  const args = [
+    "snapshot",
+    "restore",
+    file,
+    `--name=${SCRATCH_NAME}`,
+    `--initial-cluster=${SCRATCH_NAME}=${SCRATCH_PEER_URL}`,
+    // As two arguments: the journal takes everything that reads "token=…" for a secret, and this one is none.
+    "--initial-cluster-token",
+    "firedrill-scratch",
+    `--initial-advertise-peer-urls=${SCRATCH_PEER_URL}`,
+    `--data-dir=${data}`,
+  ];
+  return readSnapshot(tool, args, file, dirname(data), signal);
+}
+
+/** Runs etcdutl on a snapshot, confined to `folder`. */
+export async function readSnapshot(
+  tool: string,
+  args: readonly string[],
+  file: string,
+  folder: string,
+  signal: AbortSignal,
+): Promise<ToolResult> {
+  const timeoutMs = timeForSize((await stat(file)).size);
+  const sandbox = await openSandbox(folder, signal);
+  const absolute = args.map((arg) => (arg === file ? resolve(file) : arg));
+  const result = await sandbox.run(
+    tool,
+    absolute,
+    { timeoutMs, env: etcdToolEnv(), allowFailure: true, trusted: true, reads: [file] },
+    signal,
+  );
+  // A version manager's shim calls a program that the sandbox doesn't show, which says nothing about the snapshot.
+  if (result.exitCode === 126 || result.exitCode === 127)
+    throw errorOf(
+      "TOOL_MISSING",
+      say`"${tool}" could not be started: ${failureOf(result)}`,
+      say`point FIREDRILL_ASSETS at the folder with the real programs`,
+    );
+  return result;
+}
+
+/** How a program of etcd's failed, with what it said at its end. */
+export function failureOf({ exitCode, stderrTail }: ToolResult): Message {
+  // Go's panics end in a long trace; its first line says what happened.
+  const panic = /^panic: .*$/m.exec(stderrTail)?.[0];
+  const said = panic ?? stderrTail.trim().split("\n").at(-1) ?? "";
+  return say`exit code ${String(exitCode)}: ${said}`;
+}

@@ -1,0 +1,78 @@
+// What saving, checking and raising a snapshot take on the runner's machine.
+import { stat } from "node:fs/promises";
+import { dirname } from "node:path";
+import type { Op } from "../../../core/operations/index.ts";
+import { THIS_MACHINE } from "../../../core/target/need.ts";
+import { type ClusterView, databaseBytes } from "../../../core/target/view.ts";
+import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
+import type { NeedCheck } from "../../need-checks.ts";
+import { findFile, needsSpace } from "../../runner-needs.ts";
+import type { SnapshotOp } from "./snapshot.ts";
+
+export interface SnapshotNeeds {
+  readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
+  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly scratchDir: string;
+}
+
+/** etcdutl, or etcdctl up to 3.5. */
+export const RESTORE_TOOL = say`etcd's restore tool`;
+
+/** Two segments of write-ahead log of a throw-away member, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
+export const SCRATCH_LOG_BYTES: number = 128 * 1024 * 1024;
+
+/** What the operation needs. */
+export function snapshotNeeds(op: SnapshotOp, before: readonly Op[], { tools, look, scratchDir }: SnapshotNeeds): readonly NeedCheck[] {
+  const size = (signal: AbortSignal): Promise<number> => snapshotBytes("snapshot" in op ? op.snapshot : op.file, before, look, signal);
+  switch (op.op) {
+    case "snapshot.save":
+      return [
+        needsTools("etcdctl", say`save a snapshot`, tools, ({ etcdctl }) => etcdctl),
+        needsSpace(dirname(op.file), say`save a snapshot`, size),
+      ];
+    case "snapshot.verify":
+      return [
+        needsRestoreTool(tools),
+        needsSpace(scratchDir, say`check a snapshot by restoring it`, async (signal) => (await size(signal)) + SCRATCH_LOG_BYTES),
+      ];
+    case "snapshot.raise":
+      return [needsSpace(dirname(op.file), say`raise a snapshot's revision`, size)];
+    case "snapshot.unpack":
+      return [needsSpace(dirname(op.file), say`unpack a backup`, async () => op.sizeBytes ?? 0)];
+    case "snapshot.remove":
+      return [];
+  }
+}
+
+/** Size of a snapshot; of one that an operation `before` is to make, what it will be at most. */
+export async function snapshotBytes(
+  file: string,
+  before: readonly Op[],
+  look: SnapshotNeeds["look"],
+  signal: AbortSignal,
+): Promise<number> {
+  const maker = before.findLast((op) => (op.op === "snapshot.unpack" || op.op === "snapshot.raise") && op.file === file);
+  if (maker?.op === "snapshot.unpack") return maker.sizeBytes ?? 0;
+  if (maker?.op === "snapshot.raise") return snapshotBytes(maker.snapshot, before, look, signal);
+  const there = await stat(file).catch(() => null);
+  if (there !== null) return there.size;
+  return databaseBytes(await look(signal));
+}
+
+/** What restores a snapshot on this machine. */
+export function needsRestoreTool(tools: SnapshotNeeds["tools"]): NeedCheck {
+  return needsTools(RESTORE_TOOL, say`restore a snapshot`, tools, snapshotTool);
+}
+
+function needsTools(what: Text, purpose: Message, tools: SnapshotNeeds["tools"], programOf: (tools: EtcdTools) => string): NeedCheck {
+  return {
+    on: THIS_MACHINE,
+    what,
+    purpose,
+    find: async (signal) => {
+      const found = await tools(signal);
+      return findFile(programOf(found), found.version);
+    },
+  };
+}

@@ -1,0 +1,104 @@
+// Saving a snapshot. That is left to etcdctl: the command in the report is then the one an operator would type. Its file is hashed while it grows, so that
+// checking it costs no second pass over a database of many gigabytes.
+import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import { dirname } from "node:path";
+import { errorOf } from "../../../core/errors.ts";
+import { etcdctlTls } from "../../../core/etcd/etcdctl.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
+import { printArgv, runTool } from "../../../system/exec.ts";
+import { etcdToolEnv } from "../../../system/tool-env.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { monoMs, sleep } from "../../../util/clock.ts";
+import { fsyncFolder } from "../../../util/files/atomic-file.ts";
+import type { Json } from "../../../util/json.ts";
+import { timeForSize } from "../../../util/size.ts";
+import type { SnapshotContext } from "./snapshot.ts";
+import { readTrailer, type Trailer, trailerTally } from "./trailer.ts";
+
+type SaveOp = OpOf<"snapshot.save">;
+
+/** Without asking first, a member that is down would hold the save until its limit: `snapshot save` waits for a connection for ever. */
+const STATUS_MS = 15_000;
+const PIECE_BYTES = 1 << 20;
+const LOOK_EVERY_MS = 20;
+
+/** The command line that does the same, for a plan. */
+export function describeSave({ member, file }: SaveOp, context: SnapshotContext): string {
+  return printArgv(saveArgv(member, file, context));
+}
+
+/** Saves to `file`, which appears only when it is whole and on disk. `takenAtMonoMs` is a moment before the snapshot's own. */
+export async function saveSnapshot({ member, file }: SaveOp, context: SnapshotContext, signal: AbortSignal): Promise<Json> {
+  const part = `${file}.part`;
+  const [program = "", ...args] = saveArgv(member, part, context);
+  await rm(part, { force: true });
+  const { dbSizeBytes } = await context.clients.of(member).status(STATUS_MS);
+  const takenAtMonoMs = monoMs();
+  try {
+    const saving = runTool(program, args, { timeoutMs: timeForSize(dbSizeBytes), env: etcdToolEnv(), ownGroup: true }, signal);
+    // etcdctl writes to a file with another ".part" behind its name, and renames it at its end.
+    const [result, trailer] = await Promise.all([saving, readAsWritten(`${part}.part`, part, saving, signal)]);
+    if (!trailer.ok) {
+      const broken: Message = say`the snapshot of "${member}" that was just saved is broken: ${trailer.detail}`;
+      throw errorOf("SNAPSHOT_INVALID", broken, say`look at the disk and the log of that member, and save from another one`);
+    }
+    await using handle = await open(part, "r");
+    // A snapshot holds every Secret of a cluster.
+    await handle.chmod(0o600);
+    await handle.sync();
+    await rename(part, file);
+    fsyncFolder(dirname(file));
+    const { sizeBytes, sha256 } = trailer;
+    return { argv: result.argv, tookMs: result.tookMs, member, file, sizeBytes, sha256, takenAtMonoMs };
+  } finally {
+    // Only etcdctl's own unfinished file can be left beside ours, when it was ended early.
+    for (const left of [part, `${part}.part`]) await rm(left, { force: true });
+  }
+}
+
+function saveArgv(member: string, file: string, context: SnapshotContext): readonly string[] {
+  const { members, tls } = context.connection;
+  const url = members.find(({ name }) => name === member)?.clientUrl;
+  if (url === undefined) {
+    const names = members.map(({ name }) => name).join(", ");
+    throw errorOf("NOTHING_PICKED", say`there is no member "${member}" to take a snapshot of`, say`members are ${names}`);
+  }
+  const certificates = Object.entries(etcdctlTls(tls)).map(([name, file]) => `--${name.toLowerCase()}=${file}`);
+  return [context.tools.etcdctl, `--endpoints=${url}`, ...certificates, "snapshot", "save", file];
+}
+
+/**
+ * Judges a snapshot while a program writes it from its first byte to its last, under a name that it changes to `whole` at its end. When that is not how it was
+ * written, the finished file is read.
+ */
+export async function readAsWritten(growing: string, whole: string, writing: Promise<unknown>, signal: AbortSignal): Promise<Trailer> {
+  const tally = trailerTally();
+  const piece = Buffer.allocUnsafe(PIECE_BYTES);
+  let handle: FileHandle | null = null;
+  try {
+    for (let isWritten = false; ; ) {
+      handle ??= await open(growing, "r").catch(() => null);
+      if (handle !== null) await readOn(handle, piece, tally.add);
+      if (isWritten) break;
+      isWritten = await Promise.race([writing.then(() => true), sleep(LOOK_EVERY_MS, signal).then(() => false)]);
+    }
+    return (await isSameFile(handle, whole)) ? tally.end() : await readTrailer(whole, signal);
+  } finally {
+    await handle?.close();
+  }
+}
+
+/** Reads what has come since, up to the end that the file has now. */
+async function readOn(handle: FileHandle, piece: Buffer, add: (piece: Buffer) => void): Promise<void> {
+  for (let read = piece.length; read === piece.length; ) {
+    read = (await handle.read(piece, 0, piece.length, null)).bytesRead;
+    add(piece.subarray(0, read));
+  }
+}
+
+async function isSameFile(handle: FileHandle | null, file: string): Promise<boolean> {
+  if (handle === null) return false;
+  await using other = await open(file, "r");
+  const [own, its] = [await handle.stat(), await other.stat()];
+  return own.ino === its.ino && own.dev === its.dev;
+}

@@ -1,0 +1,99 @@
+// Snapshot operations.
+import { lstat, rm } from "node:fs/promises";
+import type { EtcdClients } from "../../../clients/etcd/client.ts";
+import { errorOf } from "../../../core/errors.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import type { Connection } from "../../../core/target/target.ts";
+import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { printArgv } from "../../../system/exec.ts";
+import { type Message, messageText, say } from "../../../text/say.ts";
+import { monoMs } from "../../../util/clock.ts";
+import type { Json } from "../../../util/json.ts";
+import { formatSize } from "../../../util/size.ts";
+import { describeUnpack, unpackBackup } from "../backup-unpack.ts";
+import { describeRaise, raiseSnapshot } from "./raise.ts";
+import { describeSave, saveSnapshot } from "./save.ts";
+import { type SnapshotReport, verifySnapshot } from "./verify.ts";
+
+export interface SnapshotContext {
+  readonly tools: EtcdTools;
+  readonly connection: Connection;
+  readonly clients: EtcdClients;
+  readonly scratchDir: string;
+}
+
+export type SnapshotOp = Extract<Op, { op: `snapshot.${string}` }>;
+
+/** Carries out one snapshot operation; gives what was done. `snapshot.verify` throws SNAPSHOT_INVALID naming the first rung that fails. */
+export async function performSnapshotOp(op: SnapshotOp, context: SnapshotContext, signal: AbortSignal): Promise<Json> {
+  signal.throwIfAborted();
+  switch (op.op) {
+    case "snapshot.save":
+      return saveSnapshot(op, context, signal);
+    case "snapshot.verify":
+      return verify(op.file, op.sentinelPrefix, context, signal);
+    case "snapshot.remove":
+      return remove(op.file);
+    case "snapshot.unpack":
+      return unpackBackup(op, signal);
+    case "snapshot.raise":
+      return raiseSnapshot(op, context.scratchDir, async () => context.tools, signal);
+  }
+}
+
+/** The command lines that do the same as `performSnapshotOp`, for a plan. */
+export function describeSnapshotOp(op: SnapshotOp, context: SnapshotContext): string {
+  switch (op.op) {
+    case "snapshot.save":
+      return describeSave(op, context);
+    case "snapshot.verify": {
+      const tool = context.tools.etcdutl ?? context.tools.etcdctl;
+      return [
+        `sha256 of all but the last 32 bytes of ${printArgv([op.file])} against those`,
+        printArgv([tool, "snapshot", "status", op.file, "--write-out=json"]),
+        `${printArgv([tool, "snapshot", "restore", op.file])} into a temporary member on 127.0.0.1`,
+        ...(op.sentinelPrefix === null ? ["count keys"] : [`count keys, read the last under "${op.sentinelPrefix}"`]),
+      ].join("; ");
+    }
+    case "snapshot.remove":
+      return printArgv(["rm", "-f", op.file]);
+    case "snapshot.unpack":
+      return describeUnpack(op);
+    case "snapshot.raise":
+      return describeRaise(op);
+  }
+}
+
+async function verify(file: string, sentinelPrefix: string | null, context: SnapshotContext, signal: AbortSignal): Promise<Json> {
+  const { tools, scratchDir } = context;
+  const startedMs = monoMs();
+  const report = await verifySnapshot(file, { tools, scratchDir, sentinelPrefix }, signal);
+  const failed = report.steps.find((step) => !step.ok);
+  if (failed !== undefined) {
+    const fails: Message = say`snapshot "${file}" fails "${failed.name}": ${failed.detail}`;
+    throw errorOf("SNAPSHOT_INVALID", fails, say`do not rely on it: take another one, and keep this file to find out what went wrong`);
+  }
+  return { ...asJson(report, tools), provedInMs: Math.round(monoMs() - startedMs) };
+}
+
+function asJson(report: SnapshotReport, tools: EtcdTools): Readonly<Record<string, Json>> {
+  return {
+    file: report.file,
+    size: formatSize(report.sizeBytes),
+    sizeBytes: report.sizeBytes,
+    sha256: report.sha256,
+    revision: report.revision,
+    keys: report.keys,
+    sentinelHighest: report.sentinelHighest,
+    tool: snapshotTool(tools),
+    steps: report.steps.map(({ name, ok, detail, argv }) => ({ name, ok, detail: messageText(detail), argv: argv ?? null })),
+  };
+}
+
+async function remove(file: string): Promise<Json> {
+  const info = await lstat(file).catch(() => null);
+  if (info !== null && !info.isFile())
+    throw errorOf("DATA_DIR_UNUSABLE", say`"${file}" is not a file`, say`name the file itself: a snapshot is one file`);
+  for (const path of [file, `${file}.part`, `${file}.part.part`]) await rm(path, { force: true });
+  return { file, did: info === null ? "nothing: it was not there" : "removed" };
+}

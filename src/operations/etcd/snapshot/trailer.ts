@@ -1,0 +1,98 @@
+// The SHA-256 that etcd puts behind a snapshot. `snapshot status` never looks at it: a file cut short passes there with exit code 0.
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { open, stat } from "node:fs/promises";
+import { type Message, say } from "../../../text/say.ts";
+import { formatSize } from "../../../util/size.ts";
+
+/** What a look at the bytes of a snapshot file shows. */
+export interface Trailer {
+  readonly sizeBytes: number;
+  /** Of the whole file, trailer included, as sha256sum prints it; empty when there is no file. */
+  readonly sha256: string;
+  readonly ok: boolean;
+  /** One sentence: what holds, or what does not. */
+  readonly detail: Message;
+}
+
+const TRAILER_BYTES = 32;
+/** A database is whole pages and a page is a multiple of this, so a remainder of 32 shows that a trailer is there (etcd's hasChecksum). */
+const ALIGN_BYTES = 512;
+
+/** Reads the file once and compares its trailer with the SHA-256 of everything before it. A missing file is a finding, not an error. */
+export async function readTrailer(file: string, signal: AbortSignal): Promise<Trailer> {
+  const info = await stat(file).catch(() => null);
+  if (info === null) return { sizeBytes: 0, sha256: "", ok: false, detail: say`there is no file "${file}"` };
+  if (!info.isFile()) return { sizeBytes: 0, sha256: "", ok: false, detail: say`"${file}" is not a file` };
+  const tally = trailerTally();
+  for await (const piece of piecesOf(file, Number.POSITIVE_INFINITY, signal)) tally.add(piece);
+  return tally.end();
+}
+
+/** A file up to and with byte `end`. Throws the signal's reason when aborted, where a stream throws an error of its own. */
+async function* piecesOf(file: string, end: number, signal: AbortSignal): AsyncGenerator<Buffer> {
+  try {
+    for await (const piece of createReadStream(file, { end, highWaterMark: 1 << 20, signal })) yield piece as Buffer;
+  } catch (error) {
+    signal.throwIfAborted();
+    throw error;
+  }
+}
+
+/** Judges a snapshot that comes in pieces, without keeping it. */
+export function trailerTally(): { readonly add: (piece: Buffer) => void; readonly end: () => Trailer } {
+  const body = createHash("sha256");
+  let held: Buffer = Buffer.alloc(0);
+  let sizeBytes = 0;
+  return {
+    add: (piece) => {
+      sizeBytes += piece.length;
+      // The last 32 bytes seen so far may be the trailer: they are held back from the body.
+      if (piece.length >= TRAILER_BYTES) {
+        body.update(held);
+        body.update(piece.subarray(0, piece.length - TRAILER_BYTES));
+        held = Buffer.from(piece.subarray(-TRAILER_BYTES));
+        return;
+      }
+      const window = Buffer.concat([held, piece]);
+      const cut = Math.max(0, window.length - TRAILER_BYTES);
+      body.update(window.subarray(0, cut));
+      held = window.subarray(cut);
+    },
+    end: () => {
+      const sha256 = body.copy().update(held).digest("hex");
+      return { sizeBytes, sha256, ...judged(sizeBytes, held.toString("hex"), body.digest("hex")) };
+    },
+  };
+}
+
+/** Writes the trailer anew, after the content was changed. */
+export async function renewTrailer(file: string, signal: AbortSignal): Promise<void> {
+  await using handle = await open(file, "r+");
+  const end = (await handle.stat()).size - TRAILER_BYTES;
+  const body = createHash("sha256");
+  for await (const piece of piecesOf(file, end - 1, signal)) body.update(piece);
+  await handle.write(body.digest(), 0, TRAILER_BYTES, end);
+  await handle.sync();
+}
+
+function judged(sizeBytes: number, trailer: string, computed: string): Pick<Trailer, "ok" | "detail"> {
+  if (sizeBytes === 0) return { ok: false, detail: say`the file is empty` };
+  if (sizeBytes <= TRAILER_BYTES || sizeBytes % ALIGN_BYTES !== TRAILER_BYTES) {
+    return {
+      ok: false,
+      detail: say`${sizeBytes} bytes are not whole pages with a 32-byte trailer: cut short, copied from a data folder, or not a snapshot`,
+    };
+  }
+  if (trailer !== computed) {
+    return {
+      ok: false,
+      detail: say`its trailer says SHA-256 ${short(trailer)} and its content has ${short(computed)}: it was changed or cut`,
+    };
+  }
+  return { ok: true, detail: say`SHA-256 ${short(trailer)} of ${formatSize(sizeBytes)} matches the trailer` };
+}
+
+function short(digest: string): string {
+  return `${digest.slice(0, 16)}…`;
+}

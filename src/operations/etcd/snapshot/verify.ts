@@ -1,0 +1,198 @@
+// The verify ladder: five rungs, each of which can fail on a file that passes the ones below it. Only the third shows that a snapshot
+// can be restored, and only the fifth that what a client was told is in it.
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import { disableAuthentication } from "../../../clients/etcd/auth.ts";
+import { readRevisions } from "../../../clients/etcd/database.ts";
+import type { Isolation } from "../../../core/backup/inspection.ts";
+import { errorText, FiredrillError } from "../../../core/errors.ts";
+import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { requireSpace } from "../../../system/free-space.ts";
+import { openSandbox } from "../../../system/sandbox/sandbox.ts";
+import { openScratchFolder } from "../../../system/scratch-folder.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
+import { monoMs } from "../../../util/clock.ts";
+import { isObject, parseJson } from "../../../util/json.ts";
+import { readScratch } from "../scratch/calls.ts";
+import { type ScratchMember, startScratchMember } from "../scratch/member.ts";
+import { failureOf, readSnapshot, restoreScratch } from "../scratch/restore.ts";
+import { readTrailer } from "./trailer.ts";
+
+/** One rung. A rung that was not tried because a lower one failed is not ok, and says so. */
+export interface LadderStep {
+  readonly name: string;
+  readonly ok: boolean;
+  readonly detail: Message;
+  /** The program that was run, if any, exactly. */
+  readonly argv?: readonly string[];
+}
+
+export interface SnapshotReport {
+  readonly file: string;
+  readonly sizeBytes: number;
+  /** Of the whole file, as sha256sum prints it; empty when there is no file. */
+  readonly sha256: string;
+  readonly revision: number | null;
+  /** Keys that a client of the restored snapshot can read; null when it was not restored. */
+  readonly keys: number | null;
+  /** Always all five, in order: trailer, status, restore, contents, sentinel. */
+  readonly steps: readonly LadderStep[];
+  /** Highest sequence number found under the sentinel prefix. */
+  readonly sentinelHighest: number | null;
+  /** When a member served what was restored, on the monotonic clock; null: none did. */
+  readonly servedAtMs: number | null;
+  /** Null when no program read the file. */
+  readonly isolation: Isolation | null;
+}
+
+export interface VerifyOptions {
+  readonly tools: EtcdTools;
+  /** Where the temporary member lives; needs room for the database. */
+  readonly scratchDir: string;
+  readonly sentinelPrefix: string | null;
+  /** Called when the ladder holds up to the contents, while a member still serves them. */
+  readonly whileServed?: (member: ScratchMember) => Promise<void>;
+}
+
+/** Two segments of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB): the restored one and the next. */
+const HEADROOM_BYTES = 128 * 1024 * 1024;
+const RUNGS = ["trailer", "status", "restore", "contents", "sentinel"] as const;
+
+/**
+ * Climbs the ladder and reports every rung. A bad snapshot is a report, never an error; throws when the fault is not the snapshot's
+ * (no tool, no room, aborted). Leaves no process and no file behind.
+ */
+export async function verifySnapshot(file: string, options: VerifyOptions, signal: AbortSignal): Promise<SnapshotReport> {
+  const tool = snapshotTool(options.tools);
+  const trailer = await readTrailer(file, signal);
+  const about = { file, sizeBytes: trailer.sizeBytes, sha256: trailer.sha256 };
+  const steps: LadderStep[] = [{ name: "trailer", ok: trailer.ok, detail: trailer.detail }];
+  const none = { revision: null, keys: null, sentinelHighest: null, servedAtMs: null };
+  if (!trailer.ok) return { ...about, ...none, isolation: null, steps: filled(steps) };
+
+  await using scratch = await openScratchFolder(options.scratchDir);
+  const base = { ...about, isolation: (await openSandbox(scratch.path, signal)).isolation() };
+  const status = await readStatus(tool, file, scratch.path, signal);
+  steps.push(status.step);
+  const { revision } = status;
+  if (!status.step.ok || revision === null) return { ...base, ...none, steps: filled(steps) };
+
+  await requireSpace(scratch.path, (await stat(file)).size + HEADROOM_BYTES);
+  const data = join(scratch.path, "data");
+  const restored = await restore(tool, file, data, signal);
+  // A database too damaged for this fails at its start, with etcd's own words.
+  if (restored.ok) await orLine(signal, async () => ({ done: await disableAuthentication(join(data, "member", "snap", "db")) }));
+  const started = restored.ok ? await startScratchMember(options.tools, scratch.path, data, signal) : { why: "" };
+  if (!("member" in started)) {
+    steps.push(
+      restored.ok ? { ...restored, ok: false, detail: say`it was restored, but a member does not serve it: ${started.why}` } : restored,
+    );
+    return { ...base, ...none, revision, steps: filled(steps) };
+  }
+  await using member = started.member;
+  const servedAtMs = monoMs();
+  steps.push({ ...restored, detail: say`restored, and a temporary member serves it` });
+
+  const contents = await compareContents(member, { revision, totalKey: status.totalKey }, signal);
+  steps.push(contents.step);
+  if (!contents.step.ok) return { ...base, ...none, revision, keys: contents.keys, servedAtMs, steps: filled(steps) };
+  await options.whileServed?.(member);
+  const sentinel = await readSentinel(member, options.sentinelPrefix, signal);
+  steps.push(sentinel.step);
+  return { ...base, revision, keys: contents.keys, sentinelHighest: sentinel.highest, servedAtMs, steps };
+}
+
+interface Status {
+  readonly step: LadderStep;
+  readonly revision: number | null;
+  readonly totalKey: number;
+}
+
+async function readStatus(tool: string, file: string, folder: string, signal: AbortSignal): Promise<Status> {
+  const args = ["snapshot", "status", file, "--write-out=json"];
+  const result = await readSnapshot(tool, args, file, folder, signal);
+  const failed = (detail: Message): Status => ({
+    step: { name: "status", ok: false, detail, argv: result.argv },
+    revision: null,
+    totalKey: 0,
+  });
+  if (result.exitCode !== 0) return failed(failureOf(result));
+  const answer = parseJson(result.stdout);
+  const newest = isObject(answer) ? answer["revision"] : undefined;
+  const totalKey = isObject(answer) ? answer["totalKey"] : undefined;
+  if (typeof newest !== "number" || typeof totalKey !== "number") return failed(say`it does not name a revision and a number of keys`);
+  // Up to 3.4.33 and 3.5.15 a compaction that ends on a deletion takes its record away, and the one before it is named here. A member goes on from what is
+  // compacted.
+  const own = await orLine(signal, () => readRevisions(file));
+  const revision = Math.max(newest, "why" in own ? 0 : (own.compacted ?? 0));
+  return {
+    step: { name: "status", ok: true, detail: say`revision ${revision}, ${totalKey} keys or records`, argv: result.argv },
+    revision,
+    totalKey,
+  };
+}
+
+async function restore(tool: string, file: string, data: string, signal: AbortSignal): Promise<LadderStep> {
+  const result = await restoreScratch(tool, file, data, signal);
+  const ok = result.exitCode === 0;
+  return {
+    name: "restore",
+    ok,
+    detail: ok ? say`restored` : failureOf(result),
+    argv: result.argv,
+  };
+}
+
+/**
+ * `totalKey` is an upper bound, not a count of live keys: up to 3.5 it counts every record, and 3.6.16 was seen to count a key deleted at
+ * the revision that a restore had marked compacted. The revision must be the same; fewer keys than the file has records are no fault.
+ */
+async function compareContents(
+  member: ScratchMember,
+  file: { readonly revision: number; readonly totalKey: number },
+  signal: AbortSignal,
+): Promise<{ readonly step: LadderStep; readonly keys: number | null }> {
+  const all = await orLine(signal, () => readScratch(member, "", false, signal));
+  if ("why" in all) return { step: { name: "contents", ok: false, detail: say`it cannot be read: ${all.why}` }, keys: null };
+  const ok = all.revision === file.revision && all.count <= file.totalKey;
+  const counts = { revision: all.revision, keys: all.count, told: file.revision, most: file.totalKey };
+  const detail: Message = ok
+    ? say`the restored member has revision ${counts.revision} and ${counts.keys} keys, and the file says revision ${counts.told} and at most ${counts.most} keys`
+    : say`the restored member has revision ${counts.revision} and ${counts.keys} keys, but the file says revision ${counts.told} and at most ${counts.most} keys`;
+  return { step: { name: "contents", ok, detail, argv: all.argv }, keys: all.count };
+}
+
+async function readSentinel(
+  member: ScratchMember,
+  prefix: string | null,
+  signal: AbortSignal,
+): Promise<{ readonly step: LadderStep; readonly highest: number | null }> {
+  if (prefix === null) return { step: { name: "sentinel", ok: true, detail: say`no sentinel was asked for` }, highest: null };
+  const found = await orLine(signal, () => readScratch(member, prefix, true, signal));
+  if ("why" in found) return { step: { name: "sentinel", ok: false, detail: say`it cannot be read: ${found.why}` }, highest: null };
+  const no = (detail: Message) => ({ step: { name: "sentinel", ok: false, detail, argv: found.argv }, highest: null });
+  if (found.first === null) return no(say`no key under "${prefix}" is in it`);
+  // Sequence numbers are padded with zeros, so the last key is the highest number.
+  const segment = found.first.key.slice(found.first.key.lastIndexOf("/") + 1);
+  if (!/^\d+$/.test(segment))
+    return no(say`the last key under "${prefix}" is "${found.first.key}", which does not end in a sequence number`);
+  const highest = Number(segment);
+  const detail: Message = say`${found.count} sentinel writes are in it, up to number ${highest}`;
+  return { step: { name: "sentinel", ok: true, detail, argv: found.argv }, highest };
+}
+
+/** The result, or why there is none. */
+async function orLine<T extends object>(signal: AbortSignal, look: () => Promise<T>): Promise<T | { readonly why: Text }> {
+  try {
+    return await look();
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return { why: errorText(error) };
+    throw error;
+  }
+}
+
+function filled(steps: readonly LadderStep[]): readonly LadderStep[] {
+  const failed = steps.find((step) => !step.ok)?.name ?? "an earlier step";
+  return RUNGS.map((name, index) => steps[index] ?? { name, ok: false, detail: say`not tried, because "${failed}" failed` });
+}

@@ -1,0 +1,63 @@
+// A run's canaries in a namespace that the playbook names: found and taken away by their label, as the namespace itself stays.
+
+import { passesByItself, retryingCall } from "../../clients/kube/retry.ts";
+import { type KubeClient, RUN_LABEL } from "../../core/kube/client.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
+import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
+import type { OpOf } from "../../core/operations/index.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { Residue } from "../../core/target/target.ts";
+import { counted, say } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import type { Json } from "../../util/json.ts";
+
+/** Deployments before the pods that they would make again. */
+const KINDS = ["deployments", "pods", "configmaps"] as const;
+
+export async function deleteCanaries(op: OpOf<"kube.deleteCanaries">, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const { namespace, run } = op;
+  const deleted: string[] = [];
+  for (const resource of KINDS) {
+    await retryingCall(say`removing canaries from namespace ${namespace}`, signal, async (limit) => {
+      const { items } = await kube.list(resource, { namespace, labelSelector: `${RUN_LABEL}=${run}` }, limit);
+      for (const { metadata } of items) {
+        await kube.remove(resource, metadata.name, { namespace, gracePeriodSeconds: 0 }, limit);
+        deleted.push(`${resource}/${metadata.name}`);
+      }
+    });
+  }
+  return { namespace, deleted };
+}
+
+/** Canaries outside of a run's own namespace, by namespace and run. Whoever may not list them has made none. */
+export async function findStrayCanaries(kube: KubeClient, signal: AbortSignal): Promise<readonly (readonly [string, string, number])[]> {
+  const lists = await Promise.all(
+    KINDS.map(async (resource) => {
+      try {
+        return (await kube.list(resource, { labelSelector: RUN_LABEL }, signal)).items;
+      } catch (error) {
+        signal.throwIfAborted();
+        if (passesByItself(error) !== undefined) throw error;
+        return [];
+      }
+    }),
+  );
+  const strays = lists
+    .flat()
+    .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+    .filter(({ metadata: { namespace } }) => namespace === PROBES_NAMESPACE || !namespace?.startsWith("firedrill-"));
+  return [...groupBy(strays, placeOf)].map(([place, items]) => {
+    const [namespace = "", run = ""] = place.split("/");
+    return [namespace, run, items.length] as const;
+  });
+}
+
+function placeOf({ metadata }: KubeObject): string {
+  return `${metadata.namespace ?? ""}/${metadata.labels?.[RUN_LABEL] ?? ""}`;
+}
+
+/** Nothing is broken by them, and the next sweep takes them away. */
+export function strayResidue([namespace, run, count]: readonly [string, string, number]): Residue {
+  const what = recorded("what", say`${counted(count, "canary", "canaries")} of the run ${run} in namespace ${namespace}`);
+  return { kind: "canaries", ...what, fix: [{ op: "kube.deleteCanaries", namespace, run }], harmless: true };
+}

@@ -1,0 +1,235 @@
+import { describe, expect, test } from "vitest";
+import {
+  budget,
+  cluster,
+  drain,
+  evictions,
+  keepBudget,
+  left,
+  many,
+  never,
+  OPTIONS,
+  overBudget,
+  pod,
+  QUICK,
+  refusal,
+} from "../../../../test/support/drain.ts";
+import { type FakeKube } from "../../../../test/support/fake-kube.ts";
+import type { Pod } from "../../../core/kube/objects.ts";
+import { monoMs, sleep } from "../../../util/clock.ts";
+import { drainNodes } from "./drain.ts";
+
+describe("budgets", () => {
+  test("one that allows one at a time is woken by its news and hardly ever refuses", async () => {
+    const kube = cluster(many(12));
+    const kept = keepBudget(kube, "web", 1, 15);
+    // Without the watch this would take a minute for each of them.
+    const [result] = await drainNodes(kube, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 });
+    if (result === undefined) throw new Error("no result");
+    expect(result).toMatchObject({ complete: true, evicted: 12, refusedOnce: kept.refused() });
+    expect(kept.lowest()).toBe(0);
+    expect(kept.refused()).toBeLessThan(6);
+    expect(result.budgets).toEqual([{ pdb: "demo/web", minHealthySeen: 5, desiredHealthy: 5 }]);
+    // Which comes first is up to the watch and the answer to the call.
+    for (const { acceptedMs, goneMs } of result.pods) expect([typeof acceptedMs, typeof goneMs]).toEqual(["number", "number"]);
+  });
+
+  test("evictions of one budget do not run into each other, unless one takes so long that it must be asleep", async () => {
+    const kube = cluster(many(6), [budget("web", { disruptionsAllowed: 6 })]);
+    let [flying, most] = [0, 0];
+    const slow: FakeKube = {
+      ...kube,
+      evict: async (...args) => {
+        flying += 1;
+        most = Math.max(most, flying);
+        do await sleep(5, never);
+        while (args[0].name === "web-2" && left(kube).length > 1);
+        flying -= 1;
+        return kube.evict(...args);
+      },
+    };
+    const [result] = await drainNodes(slow, ["node-1"], OPTIONS, never, { ...QUICK, asleepAfterMs: 400 });
+    expect(result).toMatchObject({ complete: true, evicted: 6 });
+    expect(most).toBe(2);
+  });
+
+  test("one that allows nothing is asked again and again; the time ends it, with its name and its arithmetic, and nothing is thrown", async () => {
+    const kube = cluster(
+      [pod("web-1"), pod("other", { meta: { labels: {} } })],
+      [budget("web", { currentHealthy: 6, desiredHealthy: 6, disruptionsAllowed: 0 })],
+    );
+    kube.onEvict = ({ name }) => {
+      if (name === "web-1") throw overBudget();
+    };
+    const result = await drain(kube, { timeoutMs: 400 });
+    expect(result).toMatchObject({ complete: false, evicted: 1 });
+    expect(result.refusedOnce).toBeGreaterThan(1);
+    expect(result.tookMs).toBeGreaterThanOrEqual(400);
+    expect(result.blocked).toEqual([
+      { pod: "demo/web-1", why: "PodDisruptionBudget demo/web allows no disruption: 6 of 6 needed are healthy, of 6 expected" },
+    ]);
+    expect(left(kube)).toEqual(["web-1"]);
+  });
+
+  test("one that begins to allow is noticed by its news, long before it would be asked again", async () => {
+    const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 0 })]);
+    const draining = drainNodes(kube, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 });
+    await sleep(100, never);
+    expect(evictions(kube)).toEqual([]);
+    kube.put("poddisruptionbudgets", budget("web", { disruptionsAllowed: 0, currentHealthy: 4 }));
+    kube.put("poddisruptionbudgets", budget("web", { disruptionsAllowed: 1 }));
+    const [result] = await draining;
+    expect(result?.budgets).toEqual([{ pdb: "demo/web", minHealthySeen: 4, desiredHealthy: 5 }]);
+    expect(result).toMatchObject({ complete: true, refusedOnce: 0 });
+  });
+
+  test("what a budget says at the start of its watch counts as news", async () => {
+    const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 1 })]);
+    const stale: FakeKube = {
+      ...kube,
+      list: (async (resource, query, signal) => {
+        const list = await kube.list(resource, query, signal);
+        return resource === "poddisruptionbudgets" ? { ...list, items: [budget("web", { disruptionsAllowed: 0 })] } : list;
+      }) as FakeKube["list"],
+    };
+    const [result] = await drainNodes(stale, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 });
+    expect(result).toMatchObject({ complete: true, refusedOnce: 0 });
+  });
+
+  test("one that the controller has not looked at yet is not believed", async () => {
+    const kube = cluster(many(1), [
+      { ...budget("web", { disruptionsAllowed: 1 }), metadata: { name: "web", namespace: "demo", generation: 2 } },
+    ]);
+    kube.onEvict = () => {
+      throw overBudget(10);
+    };
+    const result = await drain(kube, { timeoutMs: 300 });
+    // Asked once, after a while; it said to come back in 10 s.
+    expect(result.refusedOnce).toBe(1);
+    expect(result.blocked[0]?.why).toBe("PodDisruptionBudget demo/web has not been looked at by the controller manager");
+  });
+
+  test("two budgets over one pod: not tried again, both named, and the others go", async () => {
+    const kube = cluster([pod("web-1"), pod("db", { meta: { labels: { app: "db" } } })], [budget("web", {}), budget("web-too", {})]);
+    kube.onEvict = ({ name }) => {
+      if (name === "web-1")
+        throw refusal(500, { message: "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support." });
+    };
+    const result = await drain(kube);
+    expect(result).toMatchObject({ complete: false, evicted: 1 });
+    expect(result.blocked).toEqual([
+      {
+        pod: "demo/web-1",
+        why: "2 PodDisruptionBudgets guard it (demo/web, demo/web-too), and the API evicts no pod that has more than one",
+      },
+    ]);
+    expect(evictions(kube).filter((call) => call.endsWith("web-1"))).toHaveLength(1);
+  });
+
+  test("a pod that is not ready goes although its budget allows nothing, as the API lets it", async () => {
+    const notReady = { status: { phase: "Running", conditions: [{ type: "Ready", status: "False" }] } } as const;
+    const kube = cluster([pod("sick", notReady)], [budget("web", { currentHealthy: 5, desiredHealthy: 5, disruptionsAllowed: 0 })]);
+    expect((await drainNodes(kube, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 }))[0]).toMatchObject({ complete: true });
+    const always = cluster(
+      [pod("sick", notReady)],
+      [budget("web", { currentHealthy: 0, desiredHealthy: 5, disruptionsAllowed: 0 }, { unhealthyPodEvictionPolicy: "AlwaysAllow" })],
+    );
+    expect((await drainNodes(always, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 }))[0]).toMatchObject({ complete: true });
+  });
+
+  test("budgets that may not be read are found out by asking", async () => {
+    const kube = cluster(many(2));
+    let refused = 0;
+    kube.onEvict = () => {
+      if (refused++ < 3) throw overBudget();
+    };
+    const blind: FakeKube = {
+      ...kube,
+      list: async (resource, query, signal) =>
+        resource === "poddisruptionbudgets" ? Promise.reject(refusal(403, {}, "KUBE_FORBIDDEN")) : kube.list(resource, query, signal),
+      watch: (resource, query, handlers) => {
+        if (resource === "poddisruptionbudgets") throw new Error("not to be watched");
+        return kube.watch(resource, query, handlers);
+      },
+    };
+    expect(await drain(blind)).toMatchObject({ complete: true, evicted: 2, refusedOnce: 3 });
+  });
+
+  test("a budget that comes while the drain goes on is kept from then on", async () => {
+    const kube = cluster(many(1));
+    let asked = 0;
+    kube.onEvict = () => {
+      asked += 1;
+      if (asked === 1) {
+        kube.put("poddisruptionbudgets", budget("new", { disruptionsAllowed: 0 }));
+        throw overBudget();
+      }
+    };
+    const draining = drainNodes(kube, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 });
+    await sleep(150, never);
+    expect(asked).toBe(1);
+    kube.put("poddisruptionbudgets", budget("new", { disruptionsAllowed: 1 }));
+    expect((await draining)[0]).toMatchObject({ complete: true, refusedOnce: 1 });
+  });
+});
+
+describe("admission webhooks", () => {
+  const DENIED = 'admission webhook "cleaner.example.org" denied the request: the operator will move this pod; ask again later';
+
+  test.each([
+    [403, DENIED],
+    [404, DENIED],
+    [429, DENIED],
+    [500, `Internal error occurred: ${DENIED}`],
+    [500, 'Internal error occurred: failed calling webhook "cleaner.example.org": failed to call webhook: connection refused'],
+  ])("one that says not now, by status %d, is asked until it says yes: %s", async (code, message) => {
+    const kube = cluster(many(3), [budget("web", { disruptionsAllowed: 3 })]);
+    const untilMs = monoMs() + 200;
+    kube.onEvict = () => {
+      if (monoMs() < untilMs) throw refusal(code, { message });
+    };
+    expect(await drain(kube)).toMatchObject({ complete: true, evicted: 3, blocked: [] });
+    expect(left(kube)).toEqual([]);
+  });
+
+  test("when the time is up it is named, and not the budget that would let the pod go", async () => {
+    const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 1 })]);
+    kube.onEvict = () => {
+      throw refusal(403, { message: `pods "web-0" is forbidden: ${DENIED}` });
+    };
+    const { complete, blocked } = await drain(kube, { timeoutMs: 400 });
+    expect(complete).toBe(false);
+    expect(blocked).toEqual([{ pod: "demo/web-0", why: expect.stringMatching(/^admission webhook "cleaner.*later \(asked \d+ times\)$/) }]);
+  });
+
+  test("one that lets the API server wait is named as the likely reason", async () => {
+    const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 1 })]);
+    const hanging: FakeKube = {
+      ...kube,
+      evict: async (_pod, _query, signal) => {
+        await sleep(60_000, signal);
+        return true;
+      },
+    };
+    const { blocked } = await drain(hanging, { timeoutMs: 3200 });
+    expect(blocked[0]?.why).toMatch(/^its eviction was not answered for 3.* admission webhook for pods\/eviction/);
+  });
+});
+
+test("pods that are not ready go by their budget's policy, or are told with what would let them", async () => {
+  const unready = (): readonly Pod[] =>
+    many(2).map((each) => ({ ...each, status: { phase: "Running", conditions: [{ type: "Ready", status: "False" }] } }));
+  const none = { currentHealthy: 0, desiredHealthy: 2, disruptionsAllowed: 0 };
+  const budgeted = (policy: "AlwaysAllow" | "IfHealthyBudget"): FakeKube => {
+    const kube = cluster(unready(), [budget("web", none, { unhealthyPodEvictionPolicy: policy })]);
+    if (policy === "IfHealthyBudget") {
+      kube.onEvict = () => {
+        throw overBudget();
+      };
+    }
+    return kube;
+  };
+  expect(await drain(budgeted("AlwaysAllow"))).toMatchObject({ complete: true });
+  const { blocked } = await drain(budgeted("IfHealthyBudget"), { timeoutMs: 300 });
+  expect(blocked[0]?.why).toMatch(/allows no disruption: 0 of 2 needed are healthy.*unhealthyPodEvictionPolicy: AlwaysAllow/);
+});

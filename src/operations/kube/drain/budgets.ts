@@ -1,0 +1,75 @@
+// The PodDisruptionBudgets a drain has to do with, followed while it lasts.
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../core/kube/objects.ts";
+import { together } from "../../../util/together.ts";
+
+export interface Budgets extends Disposable {
+  /** Those that guard a pod, by their labels. */
+  readonly guarding: (pod: Pod) => readonly PodDisruptionBudget[];
+  /** As it is now; undefined when it is gone. */
+  readonly get: (name: string) => PodDisruptionBudget | undefined;
+  /** Fewest healthy pods the disruption controller counted since the start. */
+  readonly minHealthy: (name: string) => number | null;
+}
+
+/** Called when a budget's numbers changed (`name`), or when there are other budgets or other selectors (null). */
+export type BudgetChange = (name: string | null) => void;
+
+/** Follows the budgets of these namespaces. `known` is what was listed before; null when they may not be read. */
+export function followBudgets(
+  kube: KubeClient,
+  namespaces: readonly string[],
+  known: readonly PodDisruptionBudget[] | null,
+  changed: BudgetChange,
+): Budgets {
+  const budgets = new Map<string, PodDisruptionBudget>();
+  const healthy = new Map<string, number>();
+  const keep = (budget: PodDisruptionBudget): boolean => {
+    const name = objectName(budget);
+    const before = budgets.get(name);
+    budgets.set(name, budget);
+    const now = budget.status?.currentHealthy;
+    if (now !== undefined) healthy.set(name, Math.min(now, healthy.get(name) ?? now));
+    return before?.metadata.uid !== budget.metadata.uid || before?.metadata.generation !== budget.metadata.generation;
+  };
+  for (const budget of known ?? []) keep(budget);
+  const follow = (namespace: string): Disposable =>
+    kube.watch<PodDisruptionBudget>(
+      "poddisruptionbudgets",
+      { namespace },
+      {
+        onSync: ({ items }) => {
+          const there = new Set(items.map(objectName));
+          for (const name of budgets.keys()) if (name.startsWith(`${namespace}/`) && !there.has(name)) budgets.delete(name);
+          for (const item of items) keep(item);
+          changed(null);
+        },
+        onEvent: (type, budget) => {
+          if (type === "DELETED") budgets.delete(objectName(budget));
+          const other = type === "DELETED" || keep(budget);
+          changed(other ? null : objectName(budget));
+        },
+      },
+    );
+  const watches = together(known === null ? [] : namespaces.map(follow));
+  return {
+    guarding: (pod) =>
+      [...budgets.values()].filter(
+        ({ metadata, spec }) => metadata.namespace === pod.metadata.namespace && selectorFits(spec?.selector, pod.metadata.labels),
+      ),
+    get: (name) => budgets.get(name),
+    minHealthy: (name) => healthy.get(name) ?? null,
+    [Symbol.dispose]: () => watches[Symbol.dispose](),
+  };
+}
+
+/** Why a budget lets nobody go, with its arithmetic. */
+export function whyNot(budget: PodDisruptionBudget): string {
+  const name = `PodDisruptionBudget ${objectName(budget)}`;
+  const { observedGeneration = -1, disruptionsAllowed = 0, currentHealthy = 0, desiredHealthy = 0, expectedPods = 0 } = budget.status ?? {};
+  if (observedGeneration < (budget.metadata.generation ?? 0)) return `${name} has not been looked at by the controller manager`;
+  const numbers = `${currentHealthy} of ${desiredHealthy} needed are healthy${expectedPods > 0 ? `, of ${expectedPods} expected` : ""}`;
+  return disruptionsAllowed > 0
+    ? `${name} allowed ${disruptionsAllowed} at a time: ${numbers}`
+    : `${name} allows no disruption: ${numbers}`;
+}

@@ -1,0 +1,75 @@
+// One call that asks a pod to go, and what its answer means for the drain.
+import { errorLine, FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { type KubeStatus, kubeStatusOf } from "../../../core/kube/status.ts";
+
+/**
+ * Longest one call may take. A webhook has up to 30 s (timeoutSeconds), and after it the API server itself tries an eviction that collides with another
+ * writer of the budget up to twenty times, 500 ms apart (EvictionsRetry in pkg/registry/core/pod/storage/eviction.go): both are to give up before we
+ * do, as an eviction that we break off is not carried out.
+ */
+const CALL_DEADLINE_MS = 45_000;
+
+export type Answer =
+  | { readonly kind: "accepted" }
+  /** Not there any more, or another pod of that name is. */
+  | { readonly kind: "gone" }
+  /** A budget does not allow it now. */
+  | { readonly kind: "budget"; readonly says: string; readonly afterMs: number | null }
+  /** An admission webhook refuses it now, or does not answer the API server. Those that move data first say so until they are done, each with a status of its own. */
+  | { readonly kind: "denied"; readonly says: string; readonly afterMs: number | null }
+  /** The API server asks everybody to wait. */
+  | { readonly kind: "busy"; readonly says: string; readonly afterMs: number }
+  /** This one call failed by something that passes. */
+  | { readonly kind: "again"; readonly says: string }
+  /** Nobody answered; it may have been done all the same. */
+  | { readonly kind: "silence"; readonly says: string }
+  /** It will not be done however often we ask. */
+  | { readonly kind: "never"; readonly says: string };
+
+/** Asks once. Throws what ends the whole drain: no permission, credentials that are not accepted, an abort. */
+export async function askToGo(
+  kube: KubeClient,
+  pod: { readonly namespace: string; readonly name: string; readonly uid: string },
+  how: { readonly disableEviction: boolean; readonly gracePeriodSeconds: number | null },
+  signal: AbortSignal,
+): Promise<Answer> {
+  const grace = how.gracePeriodSeconds === null ? {} : { gracePeriodSeconds: how.gracePeriodSeconds };
+  const query = { deadlineMs: CALL_DEADLINE_MS, ...grace };
+  try {
+    const done = how.disableEviction
+      ? await kube.remove("pods", pod.name, { namespace: pod.namespace, uid: pod.uid, ...query }, signal)
+      : await kube.evict(pod, query, signal);
+    return done ? { kind: "accepted" } : { kind: "gone" };
+  } catch (error) {
+    signal.throwIfAborted();
+    const status = kubeStatusOf(error);
+    if (status === undefined || !(error instanceof FiredrillError)) throw error;
+    return meaningOf(error, status);
+  }
+}
+
+function meaningOf(error: FiredrillError, status: KubeStatus): Answer {
+  const says = status.message === "" ? errorLine(error) : status.message;
+  const afterMs = status.retryAfterS === null ? null : status.retryAfterS * 1000;
+  const cause = (reason: string): { readonly message: string } | undefined => status.causes.find((each) => each.reason === reason);
+  // Before all codes, which a webhook chooses as it likes.
+  const denied = /(admission webhook "[^"]*" denied the request|failed calling webhook ).*/s.exec(says);
+  if (denied !== null) return { kind: "denied", says: denied[0], afterMs };
+  if (status.code === 404) return { kind: "gone" };
+  if (status.code === 429) {
+    const budget = cause("DisruptionBudget");
+    if (budget !== undefined || /disruption budget/.test(says)) return { kind: "budget", says: budget?.message ?? says, afterMs };
+    return { kind: "busy", says, afterMs: afterMs ?? 1000 };
+  }
+  // Passes as soon as the disruption controller has caught up.
+  if (status.code === 403 && /disruptions allowed is negative|DisruptedPods map too big/.test(says))
+    return { kind: "budget", says, afterMs };
+  // The namespace controller is going to delete the pod itself.
+  if (status.code === 403 && cause("NamespaceTerminating") !== undefined) return { kind: "again", says };
+  if (error.code === "KUBE_FORBIDDEN" || error.code === "KUBE_UNAUTHORIZED") throw error;
+  if (error.code === "KUBE_UNREACHABLE" && status.code === 0) return { kind: "silence", says: errorLine(error) };
+  if (status.code === 500 && /more than one PodDisruptionBudget/.test(says)) return { kind: "never", says };
+  if (status.code === 409 || status.code >= 500) return { kind: "again", says };
+  return { kind: "never", says: errorLine(error) };
+}

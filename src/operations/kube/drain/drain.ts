@@ -1,0 +1,172 @@
+// Draining nodes as kubectl drain does, with its rules and refusals, driven by watches instead of sleeps.
+
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { DrainConsent } from "../../../core/kube/drain-filter.ts";
+import { monoMs, sleep } from "../../../util/clock.ts";
+import { together } from "../../../util/together.ts";
+import { followBudgets } from "./budgets.ts";
+import { type Answer, askToGo } from "./call.ts";
+import { LANE_TUNING, type Lanes, type LaneTuning, openLanes } from "./lanes.ts";
+import { planDrain } from "./plan.ts";
+import { followNode, type Leaver, leaver } from "./pods.ts";
+import { type DrainResult, type NodeDrained, resultOf } from "./result.ts";
+
+export type { DrainResult } from "./result.ts";
+
+export interface DrainOptions extends DrainConsent {
+  /** Plain deletes, which no budget is asked about. */
+  readonly disableEviction: boolean;
+  /** Null: each pod's own. */
+  readonly gracePeriodSeconds: number | null;
+  readonly timeoutMs: number;
+}
+
+/** Drains one node. Does not cordon it. See `drainNodes`. */
+export async function drainNode(
+  kube: KubeClient,
+  options: DrainOptions & { readonly node: string },
+  signal: AbortSignal,
+): Promise<DrainResult> {
+  const [result] = await drainNodes(kube, [options.node], options, signal);
+  if (result === undefined) throw new Error("a drain without a result");
+  return result;
+}
+
+/**
+ * Evicts what is on these nodes, all at once and within the budgets, and waits until it is gone. Ends at `timeoutMs` with what is left in
+ * the result. Throws when it may not begin (DRAIN_REFUSED: nothing was evicted), when the API refuses us (KUBE_FORBIDDEN,
+ * KUBE_UNAUTHORIZED), when it never answered at all, or by the signal's reason.
+ */
+export async function drainNodes(
+  kube: KubeClient,
+  names: readonly string[],
+  options: DrainOptions,
+  signal: AbortSignal,
+  tuning: LaneTuning = LANE_TUNING,
+): Promise<readonly DrainResult[]> {
+  const startedMs = monoMs();
+  const plan = await planDrain(kube, names, options, signal);
+  const namespaces = [...new Set(plan.nodes.flatMap(({ evict }) => evict.map(({ metadata }) => metadata.namespace ?? "")))];
+  const bell = openBell();
+  let news: (budget: string | null) => void = () => undefined;
+  // Plain deletes ask no budget.
+  using budgets = followBudgets(kube, namespaces, options.disableEviction ? null : plan.budgets, (budget) => {
+    news(budget);
+    bell.ring();
+  });
+  const drains = plan.nodes.map((node): NodeDrained => {
+    const leavers = node.evict.map((pod) => leaver(node.node, pod, options.gracePeriodSeconds));
+    const skipped = new Set(node.skipped.map(({ uid }) => uid));
+    return { ...node, leavers, pods: followNode(kube, node, leavers, skipped, bell.ring) };
+  });
+  using _pods = together(drains.map(({ pods }) => pods));
+  const nodeGone = new Map(drains.map(({ node, pods }) => [node, pods.nodeGone]));
+  const isOver = (one: Leaver): boolean => one.goneMs !== null || one.hopeless || nodeGone.get(one.node)?.() === true;
+  const all = drains.flatMap(({ leavers }) => leavers);
+  const lanes = openLanes(all, budgets, (one) => isOver(one) || (one.acceptedMs !== null && !one.shorten), tuning);
+  news = lanes.changed;
+  await evictAll({ kube, all, lanes, isOver, bell, endsMs: startedMs + options.timeoutMs, options }, signal);
+  return drains.map((drain) => resultOf(drain, { budgets, lanes, startedMs, endedMs: monoMs() }));
+}
+
+interface Work {
+  readonly kube: KubeClient;
+  readonly all: readonly Leaver[];
+  readonly lanes: Lanes;
+  readonly isOver: (one: Leaver) => boolean;
+  readonly bell: Bell;
+  readonly endsMs: number;
+  readonly options: DrainOptions;
+}
+
+/** Until all are over or the time is. */
+async function evictAll({ kube, all, lanes, isOver, bell, endsMs, options }: Work, signal: AbortSignal): Promise<void> {
+  const calls = new AbortController();
+  const flying = new Set<Promise<void>>();
+  let broken: Error | null = null;
+  const abort = (): void => {
+    calls.abort(signal.reason);
+    bell.ring();
+  };
+  signal.addEventListener("abort", abort);
+  const ask = async (one: Leaver): Promise<void> => {
+    const [namespace = "", name = ""] = one.name.split("/");
+    one.askedMs = monoMs();
+    try {
+      const answer = await askToGo(kube, { namespace, name, uid: one.uid }, options, calls.signal);
+      one.askedMs = null;
+      note(one, answer);
+      lanes.answered(one, answer);
+    } catch (error) {
+      // Calls that are broken off by the end of the drain have nothing to say.
+      if (!calls.signal.aborted) broken ??= error instanceof Error ? error : new Error(String(error));
+    }
+    bell.ring();
+  };
+  try {
+    for (;;) {
+      const leftMs = endsMs - monoMs();
+      if (broken !== null || signal.aborted || leftMs <= 0 || all.every(isOver)) break;
+      const { go, againMs } = lanes.next();
+      for (const one of go) {
+        const call = ask(one).finally(() => flying.delete(call));
+        flying.add(call);
+      }
+      await bell.wait(Math.min(leftMs, againMs, 60_000));
+    }
+  } finally {
+    signal.removeEventListener("abort", abort);
+    calls.abort(new Error("the drain is over"));
+    await Promise.all(flying);
+  }
+  signal.throwIfAborted();
+  if (broken !== null) throw broken as Error;
+}
+
+function note(one: Leaver, answer: Answer): void {
+  switch (answer.kind) {
+    case "accepted":
+      one.acceptedMs ??= monoMs();
+      one.shorten = false;
+      break;
+    case "gone":
+      one.goneMs ??= monoMs();
+      break;
+    case "never":
+      one.hopeless = true;
+      one.says = answer.says;
+      break;
+    case "budget":
+      one.refused += 1;
+      one.says = answer.says;
+      break;
+    case "denied":
+      one.denied += 1;
+      one.says = answer.says;
+      break;
+    case "again":
+    case "busy":
+    case "silence":
+      one.says = answer.says;
+      break;
+  }
+  if (answer.kind !== "accepted" && answer.kind !== "gone") one.last = answer.kind;
+}
+
+interface Bell {
+  readonly ring: () => void;
+  /** Until it rings, also if it has rung since the last wait, or the time is over. */
+  readonly wait: (ms: number) => Promise<void>;
+}
+
+function openBell(): Bell {
+  let rung = new AbortController();
+  return {
+    ring: () => rung.abort(),
+    wait: async (ms) => {
+      // An aborted sleep is the bell.
+      await sleep(ms, rung.signal).catch(() => undefined);
+      rung = new AbortController();
+    },
+  };
+}

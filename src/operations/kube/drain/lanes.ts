@@ -1,0 +1,207 @@
+// In which order pods are asked to go, and how many at once.
+//
+// Evictions of one budget's pods collide inside the API server: each writes the budget's status, as the disruption controller does, and who
+// comes second sleeps 500 ms before it tries again. So there is one lane for each budget, in which the next call starts when the last one
+// was answered, or is seen to have written the budget, or has taken so long that it must be asleep in there. src/targets/README.md has the
+// reasons.
+import { allowedNow, goesUnhealthy, needsNoBudget } from "../../../core/kube/budget-rules.ts";
+import { objectName, type Pod } from "../../../core/kube/objects.ts";
+import { monoMs } from "../../../util/clock.ts";
+import type { Budgets } from "./budgets.ts";
+import type { Answer } from "./call.ts";
+import type { Leaver } from "./pods.ts";
+
+export interface LaneTuning {
+  /** Calls at once for pods without a budget. */
+  readonly free: number;
+  /** Calls of one budget at once, sleepers included. */
+  readonly perBudget: number;
+  /** Calls at once in all. */
+  readonly total: number;
+  /** A call of a budget's that takes longer has collided and sleeps, ms. */
+  readonly asleepAfterMs: number;
+  /** A budget that refuses is asked again after this without any news of it, ms. */
+  readonly askAgainMs: number;
+  /** Pause after a call that failed by something that passes, and the first one while nobody answers, ms. */
+  readonly pauseMs: number;
+}
+
+export const LANE_TUNING: LaneTuning = { free: 32, perBudget: 8, total: 64, asleepAfterMs: 100, askAgainMs: 1000, pauseMs: 250 };
+
+/** Longest pause before a webhook that says "not now" is asked about a pod again, ms: as often as kubectl asks. */
+const DENIED_PAUSE_MS = 5000;
+/** Longest pause between two calls while nobody answers, ms. */
+const SILENCE_PAUSE_MS = 2000;
+
+interface Flight {
+  readonly startedMs: number;
+  /** The budget has it in its books: what is left of the call does not touch the budget. */
+  granted: boolean;
+}
+
+interface Lane {
+  /** Namespaced name of the budget; null for pods without one. */
+  readonly budget: string | null;
+  readonly waiting: Leaver[];
+  /** Calls that were not answered yet. */
+  readonly flying: Map<Leaver, Flight>;
+  /** Calls that the budget will allow, as far as we know. */
+  credit: number;
+  /** When the budget was last heard of. */
+  newsMs: number;
+  askAgainMs: number;
+}
+
+type Picked = { readonly one: Leaver; readonly pays: boolean } | { readonly one?: undefined; readonly again: number };
+
+export interface Lanes {
+  /** Who may be asked now; each is taken out until `answered`. Gives also when to look again, ms from now. */
+  readonly next: () => { readonly go: readonly Leaver[]; readonly againMs: number };
+  readonly answered: (one: Leaver, answer: Answer) => void;
+  /** News of one budget, or (null) of which budgets there are. */
+  readonly changed: (budget: string | null) => void;
+  /** Why nothing moves at all, if so. */
+  readonly silence: () => string | null;
+}
+
+/** Sorts pods into lanes. `isDone` says that a pod needs no (more) asking. */
+export function openLanes(
+  leavers: readonly Leaver[],
+  budgets: Pick<Budgets, "guarding" | "get">,
+  isDone: (one: Leaver) => boolean,
+  tuning: LaneTuning = LANE_TUNING,
+): Lanes {
+  const lanes = new Map<string | null, Lane>();
+  const laneOf = new Map<Leaver, Lane>();
+  let silentFor = 0;
+  let silence: string | null = null;
+  let pausedUntilMs = 0;
+  let inFlight = 0;
+
+  const laneFor = (budget: string | null): Lane => {
+    const found = lanes.get(budget) ?? { budget, waiting: [], flying: new Map<Leaver, Flight>(), credit: 0, newsMs: 0, askAgainMs: 0 };
+    if (!lanes.has(budget)) {
+      lanes.set(budget, found);
+      refill(found);
+    }
+    return found;
+  };
+  const refill = (lane: Lane): void => {
+    lane.newsMs = monoMs();
+    lane.credit = lane.budget === null ? Number.POSITIVE_INFINITY : allowedNow(budgets.get(lane.budget));
+  };
+  const queue = (one: Leaver, refusedByBudget: boolean): void => {
+    const guarding = budgets.guarding(one.pod).map(objectName);
+    // More than one: the API server refuses to decide, which one call without waiting will tell.
+    const lane = laneFor(guarding.length === 1 && (refusedByBudget || !needsNoBudget(one.pod)) ? (guarding[0] ?? null) : null);
+    laneOf.set(one, lane);
+    lane.waiting.push(one);
+  };
+  const take = (lane: Lane, one: Leaver, nowMs: number): Leaver => {
+    lane.waiting.splice(lane.waiting.indexOf(one), 1);
+    lane.flying.set(one, { startedMs: nowMs, granted: false });
+    inFlight += 1;
+    return one;
+  };
+  const unhealthy = (lane: Lane, pod: Pod): boolean => lane.budget !== null && goesUnhealthy(pod, budgets.get(lane.budget));
+
+  /** Who of a lane may go now, whether its budget pays for it, and when to look at the lane again. */
+  const pick = (lane: Lane, nowMs: number): Picked => {
+    for (let index = lane.waiting.length - 1; index >= 0; index--) {
+      const one = lane.waiting[index];
+      if (one !== undefined && isDone(one)) lane.waiting.splice(index, 1);
+    }
+    const rested = lane.waiting.filter(({ notBeforeMs }) => notBeforeMs <= nowMs);
+    const rest = Math.min(...lane.waiting.map(({ notBeforeMs }) => (notBeforeMs > nowMs ? notBeforeMs - nowMs : Number.POSITIVE_INFINITY)));
+    const [first] = rested;
+    if (first === undefined) return { again: rest };
+    if (lane.flying.size >= (lane.budget === null ? tuning.free : tuning.perBudget)) return { again: Number.POSITIVE_INFINITY };
+    if (lane.budget === null) return { one: first, pays: false };
+    const free = rested.find(({ pod }) => unhealthy(lane, pod));
+    if (free !== undefined) return { one: free, pays: false };
+    const awake = [...lane.flying.values()].filter(({ granted }) => !granted);
+    const awakeUntilMs = Math.max(Number.NEGATIVE_INFINITY, ...awake.map(({ startedMs }) => startedMs)) + tuning.asleepAfterMs;
+    if (awakeUntilMs > nowMs) return { again: Math.min(rest, awakeUntilMs - nowMs) };
+    if (lane.credit > 0) return { one: first, pays: true };
+    if (lane.flying.size > 0) return { again: rest };
+    if (lane.askAgainMs <= nowMs) return { one: first, pays: true };
+    return { again: Math.min(rest, lane.askAgainMs - nowMs) };
+  };
+
+  for (const one of leavers) queue(one, false);
+  for (const lane of lanes.values()) lane.askAgainMs = monoMs() + tuning.askAgainMs;
+
+  return {
+    next: () => {
+      const nowMs = monoMs();
+      if (pausedUntilMs > nowMs) return { go: [], againMs: pausedUntilMs - nowMs };
+      const go: Leaver[] = [];
+      let soonestMs = Number.POSITIVE_INFINITY;
+      // While nobody answers, one call at a time finds out when that is over.
+      const most = silence === null ? tuning.total : 1;
+      for (const lane of lanes.values()) {
+        for (;;) {
+          if (inFlight >= most) break;
+          const picked = pick(lane, nowMs);
+          if (picked.one === undefined) {
+            soonestMs = Math.min(soonestMs, picked.again);
+            break;
+          }
+          go.push(take(lane, picked.one, nowMs));
+          if (picked.pays) lane.credit -= 1;
+          lane.askAgainMs = nowMs + tuning.askAgainMs;
+        }
+      }
+      return { go, againMs: soonestMs };
+    },
+    answered: (one, answer) => {
+      const nowMs = monoMs();
+      const lane = laneOf.get(one);
+      const askedMs = lane?.flying.get(one)?.startedMs ?? nowMs;
+      lane?.flying.delete(one);
+      inFlight -= 1;
+      if (answer.kind === "silence") {
+        silence = answer.says;
+        silentFor += 1;
+        pausedUntilMs = nowMs + Math.min(SILENCE_PAUSE_MS, tuning.pauseMs * 2 ** Math.min(silentFor - 1, 8));
+      } else {
+        silence = null;
+        silentFor = 0;
+      }
+      if (answer.kind === "busy") pausedUntilMs = nowMs + answer.afterMs;
+      if (answer.kind === "again") one.notBeforeMs = nowMs + tuning.pauseMs;
+      if (answer.kind === "denied") {
+        one.notBeforeMs = nowMs + (answer.afterMs ?? Math.min(DENIED_PAUSE_MS, tuning.askAgainMs * 2 ** Math.min(one.denied - 1, 8)));
+        // Webhooks come first: the budget was not asked, and allows the next pod what it would have allowed this one.
+        if (lane !== undefined && lane.budget !== null && !unhealthy(lane, one.pod)) lane.credit += 1;
+      }
+      if (!isDone(one)) queue(one, answer.kind === "budget");
+      const now = laneOf.get(one);
+      if (answer.kind === "budget" && now !== undefined) {
+        const afterMs = answer.afterMs ?? tuning.askAgainMs;
+        // A lane's news say when it goes on; who has no lane, or is let through without them, has to wait by himself.
+        if (now.budget === null || unhealthy(now, one.pod)) one.notBeforeMs = nowMs + afterMs;
+        // News that came while it was asked are newer than its answer.
+        else if (now === lane && now.newsMs <= askedMs) now.credit = 0;
+        now.askAgainMs = nowMs + afterMs;
+      }
+    },
+    changed: (budget) => {
+      const touched = budget === null ? [...lanes.values()] : [lanes.get(budget)].filter((lane) => lane !== undefined);
+      if (budget === null) {
+        const waiting = touched.flatMap((lane) => lane.waiting.splice(0));
+        for (const one of waiting) {
+          const before = laneOf.get(one);
+          queue(one, one.refused > 0);
+          if (laneOf.get(one) !== before) one.notBeforeMs = 0;
+        }
+      }
+      for (const lane of touched) {
+        refill(lane);
+        const { disruptedPods = {} } = budgets.get(lane.budget ?? "")?.status ?? {};
+        for (const [{ pod }, flight] of lane.flying) flight.granted ||= disruptedPods[pod.metadata.name] !== undefined;
+      }
+    },
+    silence: () => silence,
+  };
+}

@@ -1,0 +1,121 @@
+// What a drain is going to do: which pods go, which stay, and whether it may begin at all.
+
+import { retryingCall } from "../../../clients/kube/retry.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { controllerOf, type DrainConsent, drainFilter } from "../../../core/kube/drain-filter.ts";
+import { type Node, objectName, type Pod, type PodDisruptionBudget } from "../../../core/kube/objects.ts";
+import { some } from "../../../text/lists.ts";
+import { type Message, messageText, say } from "../../../text/say.ts";
+
+/** A list of pods may be long. */
+const LIST_DEADLINE_MS = 30_000;
+
+export interface Skipped {
+  readonly pod: string;
+  readonly uid: string;
+  readonly why: string;
+}
+
+export interface NodePlan {
+  readonly node: string;
+  readonly exists: boolean;
+  readonly evict: readonly Pod[];
+  readonly skipped: readonly Skipped[];
+}
+
+export interface DrainPlan {
+  readonly nodes: readonly NodePlan[];
+  /** The budgets of the namespaces concerned; null when we may not read them, which evicting does not need. */
+  readonly budgets: readonly PodDisruptionBudget[] | null;
+}
+
+/** Looks, and changes nothing. Throws DRAIN_REFUSED, naming pods and the parameters that would consent. */
+export async function planDrain(
+  kube: KubeClient,
+  names: readonly string[],
+  consent: DrainConsent & { readonly timeoutMs: number },
+  signal: AbortSignal,
+): Promise<DrainPlan> {
+  const look = <T>(what: Message, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
+    retryingCall(what, signal, call, consent.timeoutMs);
+  const seen = await Promise.all(
+    names.map(async (node) => {
+      const [found, pods] = await Promise.all([
+        look(say`reading node ${node}`, (limit) => kube.get<Node>("nodes", node, {}, limit)),
+        look(say`listing the pods of node ${node}`, (limit) =>
+          kube.list<Pod>("pods", { fieldSelector: `spec.nodeName=${node}`, deadlineMs: LIST_DEADLINE_MS }, limit),
+        ),
+      ]);
+      return { node, exists: found !== null, pods: pods.items };
+    }),
+  );
+  const daemonSetExists = await look(say`reading DaemonSets`, (limit) =>
+    daemonSetsOf(
+      kube,
+      seen.flatMap(({ pods }) => pods),
+      limit,
+    ),
+  );
+  const nodes = seen.map(({ node, exists, pods }) => sorted(node, exists, pods, { ...consent, daemonSetExists }));
+  const namespaces = new Set(nodes.flatMap(({ evict }) => evict.map(({ metadata }) => metadata.namespace ?? "")));
+  const budgets = await look(say`listing PodDisruptionBudgets`, (limit) => budgetsOf(kube, [...namespaces], limit));
+  return { nodes, budgets };
+}
+
+function sorted(node: string, exists: boolean, pods: readonly Pod[], options: Parameters<typeof drainFilter>[1]): NodePlan {
+  const evict: Pod[] = [];
+  const skipped: Skipped[] = [];
+  const refused: { readonly pod: string; readonly why: Message; readonly consent: keyof DrainConsent }[] = [];
+  for (const pod of pods) {
+    const verdict = drainFilter(pod, options);
+    if (verdict.action === "evict") evict.push(pod);
+    else if (verdict.action === "skip") skipped.push({ pod: objectName(pod), uid: pod.metadata.uid ?? "", why: messageText(verdict.why) });
+    else refused.push({ pod: objectName(pod), why: verdict.why, consent: verdict.consent });
+  }
+  if (refused.length === 0) return { node, exists, evict, skipped };
+  const named = refused.map(({ pod, why, consent }): Message => say`${say`${pod} ${why}`} (${consent})`);
+  const parameters = [...new Set(refused.map(({ consent }) => `${consent}: true`))].join(", ");
+  throw errorOf(
+    "DRAIN_REFUSED",
+    say`node "${node}" holds pods that may not be evicted without consent: ${some(named, 5)}`,
+    say`set ${parameters} if that is meant; nothing was evicted`,
+  );
+}
+
+/** Which of the DaemonSets that these pods name are there. */
+async function daemonSetsOf(
+  kube: KubeClient,
+  pods: readonly Pod[],
+  signal: AbortSignal,
+): Promise<(namespace: string, name: string) => boolean> {
+  const named = new Map<string, { readonly namespace: string; readonly name: string }>();
+  for (const pod of pods) {
+    const owner = controllerOf(pod);
+    const namespace = pod.metadata.namespace ?? "";
+    if (owner?.kind === "DaemonSet") named.set(`${namespace}/${owner.name}`, { namespace, name: owner.name });
+  }
+  const there = new Set<string>();
+  await Promise.all(
+    [...named].map(async ([key, { namespace, name }]) => {
+      if ((await kube.get("daemonsets", name, { namespace }, signal)) !== null) there.add(key);
+    }),
+  );
+  return (namespace, name) => there.has(`${namespace}/${name}`);
+}
+
+async function budgetsOf(
+  kube: KubeClient,
+  namespaces: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly PodDisruptionBudget[] | null> {
+  try {
+    const lists = await Promise.all(
+      namespaces.map((namespace) => kube.list<PodDisruptionBudget>("poddisruptionbudgets", { namespace }, signal)),
+    );
+    return lists.flatMap(({ items }) => items);
+  } catch (error) {
+    if (error instanceof FiredrillError && error.code === "KUBE_FORBIDDEN") return null;
+    throw error;
+  }
+}

@@ -1,0 +1,156 @@
+// The pods on a node, followed until those of a drain are gone.
+import { FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { type KubeObject, objectName, type Pod } from "../../../core/kube/objects.ts";
+import { every, monoMs } from "../../../util/clock.ts";
+import { together } from "../../../util/together.ts";
+import type { Answer } from "./call.ts";
+
+/** A pod on its way out: what is known of it, kept up to date by the watch and by the answers to our calls. */
+export interface Leaver {
+  readonly node: string;
+  readonly name: string;
+  readonly uid: string;
+  /** As last seen. */
+  pod: Pod;
+  /** When it was first known that it goes, on the monotonic clock: its eviction was accepted, or it was seen terminating. */
+  acceptedMs: number | null;
+  goneMs: number | null;
+  /** It was terminating before we came, and a grace period was asked for that may be shorter than its own. */
+  shorten: boolean;
+  /** Times a budget refused it. */
+  refused: number;
+  /** Times an admission webhook refused it. */
+  denied: number;
+  /** Who or what the last call without success was refused by, and what it said. */
+  last: Exclude<Answer["kind"], "accepted" | "gone"> | null;
+  says: string | null;
+  /** When the call was made that was not answered yet. */
+  askedMs: number | null;
+  /** No use in asking again. */
+  hopeless: boolean;
+  /** Not to be asked before this. */
+  notBeforeMs: number;
+}
+
+/** A pod that is to go and was not asked yet. */
+export function leaver(node: string, pod: Pod, gracePeriodSeconds: number | null): Leaver {
+  const terminating = pod.metadata.deletionTimestamp !== undefined;
+  return {
+    node,
+    name: objectName(pod),
+    uid: pod.metadata.uid ?? "",
+    pod,
+    acceptedMs: terminating ? monoMs() : null,
+    goneMs: null,
+    shorten: terminating && gracePeriodSeconds !== null,
+    refused: 0,
+    denied: 0,
+    last: null,
+    says: null,
+    askedMs: null,
+    hopeless: false,
+    notBeforeMs: 0,
+  };
+}
+
+export interface NodePods extends Disposable {
+  readonly nodeGone: () => boolean;
+  /** Pods that came to the node since the drain began. */
+  readonly arrived: () => readonly Pod[];
+  /** Why the watch of the pods is lost, if it is. */
+  readonly lost: () => string | null;
+}
+
+/** How old news may be before the pods are listed: while the watch is lost, and while it is only silent. */
+const LOST_MS = 2000;
+const SILENT_MS = 10_000;
+
+/**
+ * Follows one node and its pods, and calls `changed` whenever something did. A watch that is lost, or says nothing although pods are
+ * expected to go, is helped out by lists: watching is quicker, but a drain must not depend on it.
+ */
+export function followNode(
+  kube: KubeClient,
+  { node, exists }: { readonly node: string; readonly exists: boolean },
+  leavers: readonly Leaver[],
+  others: ReadonlySet<string>,
+  changed: () => void,
+): NodePods {
+  const byUid = new Map(leavers.map((each) => [each.uid, each]));
+  const arrived = new Map<string, Pod>();
+  const ended = new AbortController();
+  let nodeGone = !exists;
+  let lost: string | null = null;
+  let newsMs = monoMs();
+  const seen = (pod: Pod): void => {
+    const uid = pod.metadata.uid ?? "";
+    const found = byUid.get(uid);
+    if (found === undefined) {
+      if (!others.has(uid)) arrived.set(uid, pod);
+      return;
+    }
+    found.pod = pod;
+    if (pod.metadata.deletionTimestamp !== undefined) found.acceptedMs ??= monoMs();
+  };
+  const gone = (uid: string): void => {
+    const found = byUid.get(uid);
+    if (found !== undefined) found.goneMs ??= monoMs();
+    arrived.delete(uid);
+  };
+  const sync = (pods: readonly Pod[]): void => {
+    newsMs = monoMs();
+    const there = new Set(pods.map(({ metadata }) => metadata.uid ?? ""));
+    for (const uid of [...byUid.keys(), ...arrived.keys()]) if (!there.has(uid)) gone(uid);
+    for (const pod of pods) seen(pod);
+    changed();
+  };
+  const query = { fieldSelector: `spec.nodeName=${node}` };
+  const pods = kube.watch<Pod>("pods", query, {
+    onSync: ({ items }) => sync(items),
+    onEvent: (type, pod) => {
+      newsMs = monoMs();
+      if (type === "DELETED") gone(pod.metadata.uid ?? "");
+      else seen(pod);
+      changed();
+    },
+    onState: (state, why) => {
+      lost = state === "lost" ? why : null;
+      changed();
+    },
+  });
+  const setNode = (there: boolean): void => {
+    if (nodeGone !== !there) {
+      nodeGone = !there;
+      changed();
+    }
+  };
+  const itself = kube.watch<KubeObject>(
+    "nodes",
+    { fieldSelector: `metadata.name=${node}` },
+    { onSync: ({ items }) => setNode(items.length > 0), onEvent: (type) => setNode(type !== "DELETED") },
+  );
+  let listing = false;
+  const list = async (): Promise<void> => {
+    listing = true;
+    try {
+      sync((await kube.list<Pod>("pods", query, ended.signal)).items);
+    } catch (error) {
+      // Asked again before long. Who needs to know why hears it from an eviction.
+      if (!(error instanceof FiredrillError) && !ended.signal.aborted) throw error;
+    } finally {
+      listing = false;
+    }
+  };
+  const helpOut = every(LOST_MS / 2, () => {
+    const waiting = leavers.some(({ acceptedMs, goneMs }) => acceptedMs !== null && goneMs === null);
+    if (!listing && waiting && monoMs() - newsMs >= (lost === null ? SILENT_MS : LOST_MS)) void list();
+  });
+  const all = together([pods, itself, helpOut, { [Symbol.dispose]: () => ended.abort() }]);
+  return {
+    nodeGone: () => nodeGone,
+    arrived: () => [...arrived.values()],
+    lost: () => lost,
+    [Symbol.dispose]: () => all[Symbol.dispose](),
+  };
+}

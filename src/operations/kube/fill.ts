@@ -1,0 +1,95 @@
+// Filling a new cluster, and waiting until what was put into it is there.
+import type { KubeClient } from "../../core/kube/client.ts";
+import { type DaemonSet, isNodeReady, type Node, type Workload } from "../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import { poll } from "../../util/poll.ts";
+import type { Manifest } from "./sample-workloads.ts";
+
+const CALL_MS = 10_000;
+const LOOK_EVERY_MS = 100;
+
+/** Called with what is waited for, whenever that changes. */
+export type OnStage = (what: string) => void;
+
+/** Creates one object. A server that has only just become ready may still lack what it needs, so that is tried again. */
+export async function createObject(kube: KubeClient, { resource, object }: Manifest, signal: AbortSignal): Promise<void> {
+  const { namespace } = object.metadata;
+  await poll(
+    async () => {
+      try {
+        await kube.create(resource, object, { deadlineMs: CALL_MS, ...(namespace === undefined ? {} : { namespace }) }, signal);
+        return true;
+      } catch (error) {
+        signal.throwIfAborted();
+        const code = kubeStatusOf(error)?.code;
+        if (code === 409) return true;
+        // No answer, no namespace yet, not yet allowed, too many requests, not yet up: all pass.
+        if (code === 0 || code === 403 || code === 404 || code === 429 || (code !== undefined && code >= 500)) return undefined;
+        throw error;
+      }
+    },
+    { everyMs: LOOK_EVERY_MS, signal },
+  );
+}
+
+/** Until `count` nodes say that they are ready. */
+export async function untilNodesReady(
+  kube: KubeClient,
+  count: number,
+  everyMs: number,
+  signal: AbortSignal,
+  onStage: OnStage,
+): Promise<void> {
+  await poll(
+    async () => {
+      const nodes = await orNothing(kube.list<Node>("nodes", { deadlineMs: CALL_MS, cached: true }, signal), signal);
+      const ready = nodes?.items.filter(isNodeReady).length ?? 0;
+      if (ready >= count) return true;
+      onStage(`nodes becoming ready (${ready} of ${count})`);
+      return undefined;
+    },
+    { everyMs, signal },
+  );
+}
+
+/** Until all pods of these workloads are available. */
+export async function untilAvailable(
+  kube: KubeClient,
+  workloads: readonly Manifest[],
+  signal: AbortSignal,
+  onStage: OnStage,
+): Promise<void> {
+  const call = { deadlineMs: CALL_MS } as const;
+  const missing = async ({ resource, object }: Manifest): Promise<boolean> => {
+    const { name, namespace = "" } = object.metadata;
+    if (resource === "deployments") {
+      const found = await orNothing(kube.get<Workload>(resource, name, { ...call, namespace }, signal), signal);
+      return found?.spec?.replicas === undefined || found.status?.availableReplicas !== found.spec.replicas;
+    }
+    if (resource !== "daemonsets") return false;
+    const found = await orNothing(kube.get<DaemonSet>(resource, name, { ...call, namespace }, signal), signal);
+    const { desiredNumberScheduled, numberAvailable = 0, observedGeneration } = found?.status ?? {};
+    return observedGeneration === undefined || desiredNumberScheduled !== numberAvailable;
+  };
+  await poll(
+    async () => {
+      const late = await Promise.all(workloads.map(async (each) => ((await missing(each)) ? each.object.metadata.name : "")));
+      const names = late.filter((name) => name !== "");
+      if (names.length === 0) return true;
+      onStage(`${names.join(", ")} becoming available`);
+      return undefined;
+    },
+    { everyMs: LOOK_EVERY_MS, signal },
+  );
+}
+
+/** A call that finds nobody just now is made again at the next look. */
+async function orNothing<T>(call: Promise<T>, signal: AbortSignal): Promise<T | null> {
+  try {
+    return await call;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (kubeStatusOf(error) === undefined) throw error;
+    return null;
+  }
+}

@@ -1,0 +1,78 @@
+// Two clients beside the flood, which tell what it does to others.
+import { setTimeout as sleep } from "node:timers/promises";
+import { openTransport } from "../../../clients/kube/transport.ts";
+import { bystanderGroup, type FloodWindow } from "../../../core/kube/flood.ts";
+import { monoMs } from "../../../util/clock.ts";
+import { RENEWAL_MS, type Shot, servedOf } from "./rise.ts";
+import type { FloodSettings } from "./settings.ts";
+
+const LEASE = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler";
+const EVERY_MS = 100;
+const GRANTED_MS = 15_000;
+
+interface Bystander {
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly deadlineMs: number;
+  readonly shots: Shot[];
+}
+
+export interface Bystanders {
+  /** Until every API server lets them in: each learns of new rights by itself. */
+  readonly waitUntilServed: () => Promise<void>;
+  /** What they got in this time. */
+  readonly watch: (forMs: number) => Promise<Pick<FloodWindow, "ordinary" | "leader">>;
+}
+
+/** `onRefused`: the flood's rights were taken away, as its undo does from anywhere. */
+export function openBystanders({ connection, tag }: FloodSettings, onRefused: () => void): Bystanders {
+  const transport = openTransport(connection);
+  const servers = connection.servers.map(({ name }) => name);
+  const ordinary: Bystander = {
+    path: "/api/v1/namespaces/default/pods",
+    headers: { "Impersonate-User": "firedrill:bystander", "Impersonate-Group": bystanderGroup(tag) },
+    deadlineMs: 10_000,
+    shots: [],
+  };
+  // The leading scheduler itself: only leaders are in this priority level.
+  const leader: Bystander = { path: LEASE, headers: { "Impersonate-User": "system:kube-scheduler" }, deadlineMs: RENEWAL_MS, shots: [] };
+  const ask = async ({ path, headers, deadlineMs }: Bystander, server: string | null): Promise<number> => {
+    const permission = { verb: "get", resource: path, namespace: null };
+    const request = { ask: { verb: "get", what: path, server, permission }, method: "GET", path, headers } as const;
+    return (await transport.send(request, deadlineMs, new AbortController().signal)).status;
+  };
+  const fire = async (who: Bystander, server: string | null): Promise<void> => {
+    const shot: Shot = { startedMs: monoMs(), tookMs: null, outcome: null };
+    who.shots.push(shot);
+    const status = await ask(who, server).catch(() => 0);
+    shot.tookMs = monoMs() - shot.startedMs;
+    shot.outcome = status === 200 ? "ok" : status === 429 ? "rejected" : "failed";
+    if (status === 403 && who === ordinary) onRefused();
+  };
+  return {
+    waitUntilServed: async () => {
+      await transport.ready();
+      const untilMs = monoMs() + GRANTED_MS;
+      for (const server of servers) {
+        for (let status = 0; status !== 200; ) {
+          status = await ask(ordinary, server).catch(() => 0);
+          if (status !== 200 && monoMs() > untilMs)
+            throw new Error(`${server} answers an ordinary client with ${status === 0 ? "nothing" : status}`);
+          if (status !== 200) await sleep(EVERY_MS);
+        }
+      }
+    },
+    watch: async (forMs) => {
+      const startedMs = monoMs();
+      for (const who of [ordinary, leader]) who.shots.splice(0, who.shots.length, ...who.shots.filter(({ tookMs }) => tookMs === null));
+      for (let shot = 0; monoMs() - startedMs < forMs; shot++) {
+        const server = servers[shot % servers.length] ?? null;
+        void fire(ordinary, server);
+        void fire(leader, server);
+        await sleep(Math.max(0, startedMs + (shot + 1) * EVERY_MS - monoMs()));
+      }
+      const nowMs = monoMs();
+      return { ordinary: servedOf(ordinary.shots, nowMs), leader: servedOf(leader.shots, nowMs) };
+    },
+  };
+}

@@ -1,0 +1,76 @@
+// The clients of a flood, in a thread of their own: what they have to read must not delay what is measured beside them.
+import { setPriority } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
+import { openTransport } from "../../../clients/kube/transport.ts";
+import { floodGroup } from "../../../core/kube/flood.ts";
+import { monoMs } from "../../../util/clock.ts";
+import type { FloodSettings } from "./settings.ts";
+
+/** Places in the memory that both threads share. */
+export const COUNTERS = { wanted: 0, answered: 1, rejected: 2, failed: 3 } as const;
+
+/** What an agent does on every node that lists and then follows what there is, as telemetry does. */
+const ASKED = [
+  "/api/v1/nodes",
+  "/api/v1/pods",
+  "/api/v1/nodes?watch=true&resourceVersion=0&timeoutSeconds=1",
+  "/api/v1/pods?watch=true&resourceVersion=0&timeoutSeconds=1",
+] as const;
+const GIVE_UP_MS = 30_000;
+const YIELDING = 10;
+const LOOK_EVERY_MS = 100;
+/** After a failure, and after a 429, whose Retry-After is a second. */
+const PAUSE_MS = 1000;
+
+/** Has as many clients ask as are wanted. Never returns: the process ends. */
+export async function runClients({ connection, tag }: FloodSettings, counters: Int32Array): Promise<never> {
+  // Of this thread alone: whoever measures comes first.
+  setPriority(YIELDING);
+  const transport = openTransport(connection);
+  await transport.ready();
+  const servers = connection.servers.map(({ name }) => name);
+  const ask = async (client: number, turn: number): Promise<number> => {
+    const path = ASKED[(client + turn) % ASKED.length] ?? ASKED[0];
+    const server = servers[(client + turn) % servers.length] ?? null;
+    const permission = { verb: "list", resource: "nodes", namespace: null };
+    const headers = {
+      // What client-go asks for, and what makes an answer dear.
+      "Accept-Encoding": "gzip",
+      "Impersonate-User": `firedrill:telemetry-${client}`,
+      "Impersonate-Group": floodGroup(tag),
+    };
+    const request = { ask: { verb: "list", what: path, server, permission }, method: "GET", path, headers } as const;
+    const response = await transport.open(request, AbortSignal.timeout(GIVE_UP_MS));
+    for await (const _ of response);
+    return response.statusCode ?? 0;
+  };
+  const client = async (id: number): Promise<never> => {
+    for (let turn = 0; ; turn++) {
+      const status = await ask(id, turn).catch(() => 0);
+      const counter = status === 200 ? COUNTERS.answered : status === 429 ? COUNTERS.rejected : COUNTERS.failed;
+      Atomics.add(counters, counter, 1);
+      if (status !== 200) await sleep(PAUSE_MS);
+    }
+  };
+  let clients = 0;
+  for (;;) {
+    while (clients < Atomics.load(counters, COUNTERS.wanted)) void client(clients++);
+    await sleep(LOOK_EVERY_MS);
+  }
+}
+
+/** Counts since it was asked last, per second. */
+export function ratesOf(counters: Int32Array): () => { readonly requestsPerS: number; readonly rejectedPercent: number } {
+  const read = (): readonly number[] => [counters[1] ?? 0, counters[2] ?? 0, counters[3] ?? 0];
+  let last = { atMs: monoMs(), counts: read() };
+  return () => {
+    const now = { atMs: monoMs(), counts: read() };
+    const [answered = 0, rejected = 0, failed = 0] = now.counts.map((count, index) => count - (last.counts[index] ?? 0));
+    const [total, seconds] = [answered + rejected + failed, (now.atMs - last.atMs) / 1000];
+    last = now;
+    return {
+      requestsPerS: Math.round(total / seconds),
+      rejectedPercent: total === 0 ? 0 : Math.round((rejected / total) * 1000) / 10,
+    };
+  };
+}

@@ -1,0 +1,127 @@
+// The flood's own process, against servers in memory.
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { execPath } from "node:process";
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { type Asked, type FakeApiServer, fakeApiServer, reply, type TestPki, testPki } from "../../../../test/support/fake-apiserver.ts";
+import { programFile } from "../../../util/files/package-files.ts";
+import { endFlood, startFlood } from "./process.ts";
+import { isFelt, isLeaderStarved, type Shot, servedOf } from "./rise.ts";
+import type { FloodSettings } from "./settings.ts";
+
+const never = new AbortController().signal;
+const TAG = "fd-a-1";
+let pki: TestPki;
+let server: FakeApiServer;
+beforeAll(async () => {
+  pki = await testPki();
+  server = await fakeApiServer(pki);
+});
+// One that a failed test has left would meet the next one.
+afterEach(() => endFlood(TAG));
+afterAll(async () => {
+  await server[Symbol.asyncDispose]();
+  pki[Symbol.dispose]();
+});
+
+const settings = (more: Partial<FloodSettings> = {}): FloodSettings => ({
+  connection: pki.connection([server]),
+  tag: TAG,
+  starveLeaders: false,
+  clients: 4,
+  from: 2,
+  windowMs: 300,
+  lastsMs: 60_000,
+  ...more,
+});
+const floods = ({ headers }: Asked): boolean => headers["impersonate-group"] === `firedrill:flood:${TAG}`;
+const countNew = async (): Promise<number> => {
+  const before = server.asked.length;
+  await sleep(400);
+  return server.asked.length - before;
+};
+/** What was sent before it ended may still arrive. */
+const untilQuiet = async (): Promise<void> => {
+  while ((await countNew()) > 0);
+};
+/** Each of the flood's requests takes a while. */
+const serve: FakeApiServer["answer"] = (asked, response) => {
+  setTimeout(() => reply(response, 200, {}), floods(asked) ? 20 : 0);
+};
+const untilAsked = async (): Promise<void> => {
+  while (!server.asked.some(floods)) await sleep(20);
+};
+
+test("rises to its limit where nobody feels it, goes on, and ends when it is told to", async () => {
+  server.answer = serve;
+  const risen = await startFlood(settings(), 30_000, never);
+  expect(risen).toMatchObject({ felt: false, before: { clients: 0 }, during: { clients: 4, rejectedPercent: 0 } });
+  const users = () => new Set(server.asked.filter(floods).map(({ headers }) => headers["impersonate-user"]));
+  // On a busy machine the last one has only been started.
+  while (users().size < 4) await sleep(20);
+  expect(users()).toEqual(new Set([0, 1, 2, 3].map((client) => `firedrill:telemetry-${client}`)));
+  expect(await countNew()).toBeGreaterThan(0);
+  expect(await endFlood(TAG)).toMatchObject({ clients: 4 });
+  await untilQuiet();
+  expect(await endFlood(TAG)).toBeNull();
+});
+
+test("stops rising when an ordinary client is rejected", async () => {
+  server.asked.length = 0;
+  server.answer = (asked, response) => {
+    const isOrdinary = asked.headers["impersonate-user"] === "firedrill:bystander";
+    reply(response, isOrdinary && server.asked.some(floods) ? 429 : 200, {});
+  };
+  // Room to rise: on a busy machine the flood's thread starts many windows late.
+  const risen = await startFlood(settings({ from: 1, clients: 64, windowMs: 1000 }), 30_000, never);
+  expect(risen.felt).toBe(true);
+  await endFlood(TAG);
+});
+
+/** Started by hand, so that its input can end as it does when a runner dies. */
+function started(more: Partial<FloodSettings> = {}): ChildProcess {
+  server.asked.length = 0;
+  server.answer = serve;
+  const child = spawn(execPath, [programFile("targets/kube/flood")], { stdio: ["pipe", "ignore", "inherit"] });
+  child.stdin?.write(`${JSON.stringify(settings(more))}\n`);
+  return child;
+}
+
+test.each([
+  ["whoever started it is gone", async (child: ChildProcess) => child.stdin?.destroy()],
+  ["its rights are taken away", async () => (server.answer = (_asked, response) => reply(response, 403, {}))],
+])("ends when %s", async (_when, happen) => {
+  const child = started();
+  await untilAsked();
+  const ended = once(child, "exit");
+  await happen(child);
+  expect(await ended).toEqual([0, null]);
+  await untilQuiet();
+});
+
+test("ends by itself when its time is over", async () => {
+  const child = started({ lastsMs: 500 });
+  expect(await once(child, "exit")).toEqual([0, null]);
+});
+
+test("tells why it could not begin", async () => {
+  server.answer = (_asked, response) => reply(response, 200, {});
+  const connection = { ...pki.connection([server]), kubeconfig: "/nowhere" };
+  await expect(startFlood(settings({ connection }), 30_000, never)).rejects.toThrow("/nowhere");
+});
+
+test("a request that still waits has waited until now, and slow is slower than before", () => {
+  const shot = (tookMs: number | null, outcome: Shot["outcome"]): Shot => ({ startedMs: 0, tookMs, outcome });
+  const served = servedOf([shot(5, "ok"), shot(7, "rejected"), shot(null, null)], 6000);
+  expect(served).toEqual({ p99Ms: 6000, requests: 3, rejected: 1, failed: 0 });
+  const window = (p99Ms: number, rejected = 0) => {
+    const one = { p99Ms, requests: 30, rejected, failed: 0 };
+    return { clients: 8, requestsPerS: 8, rejectedPercent: 0, ordinary: one, leader: one };
+  };
+  expect(isFelt(window(10), window(1200))).toBe(true);
+  expect(isFelt(window(10), window(900))).toBe(false);
+  expect(isFelt(window(500), window(1200))).toBe(false);
+  expect(isFelt(window(10), window(10, 1))).toBe(true);
+  expect([window(4000), window(5000), window(10, 30)].map(isLeaderStarved)).toEqual([false, true, true]);
+});

@@ -1,0 +1,71 @@
+// Entry of a flood's own process: it reads its settings from its first line of input, and ends when that input does, as it does when whoever started it dies.
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import { isMainThread, workerData } from "node:worker_threads";
+import type { FloodWindow } from "../../../core/kube/flood.ts";
+import { listenToParent, startThread } from "../../../util/thread.ts";
+import { openBystanders } from "./bystanders.ts";
+import { COUNTERS, ratesOf, runClients } from "./clients.ts";
+import { isFelt, isLeaderStarved } from "./rise.ts";
+import type { FloodLine, FloodSettings } from "./settings.ts";
+
+/** One slow answer is a hiccup. */
+const TWICE = 2;
+/** What is measured with the most clients before nobody feels it: answers to the first of them come late. */
+const LAST_WINDOWS = 5;
+
+function end(): never {
+  process.exit(0);
+}
+
+function tell(line: FloodLine): void {
+  process.stdout.write(`${JSON.stringify(line)}\n`);
+}
+
+async function flood(settings: FloodSettings): Promise<never> {
+  const counters = new Int32Array(new SharedArrayBuffer(4 * Object.keys(COUNTERS).length));
+  const bystanders = openBystanders(settings, end);
+  await bystanders.waitUntilServed();
+  startThread(fileURLToPath(import.meta.url), { workerData: { settings, counters } }).worker.on("error", (error) => {
+    throw error;
+  });
+  const rates = ratesOf(counters);
+  const watch = async (clients: number): Promise<FloodWindow> => {
+    Atomics.store(counters, COUNTERS.wanted, clients);
+    const served = await bystanders.watch(settings.windowMs);
+    const window = { clients, ...rates(), ...served };
+    tell({ window });
+    return window;
+  };
+  const before = await watch(0);
+  let now = before;
+  let enough = 0;
+  let last = 0;
+  for (let clients = Math.min(settings.from, settings.clients); enough < TWICE; ) {
+    now = await watch(clients);
+    enough = isFelt(before, now) && (!settings.starveLeaders || isLeaderStarved(now)) ? enough + 1 : 0;
+    if (enough > 0) continue;
+    if (clients === settings.clients && ++last >= LAST_WINDOWS) break;
+    clients = Math.min(clients * 2, settings.clients);
+  }
+  tell({ risen: { before, during: now, felt: isFelt(before, now) } });
+  for (;;) await watch(now.clients);
+}
+
+if (isMainThread) {
+  process.stdout.on("error", end);
+  const input = createInterface({ input: process.stdin });
+  input.on("close", end);
+  input.once("line", (line) => {
+    const settings = JSON.parse(line) as FloodSettings;
+    setTimeout(end, settings.lastsMs);
+    flood(settings).catch((error: unknown) => {
+      tell({ problem: error instanceof Error ? error.message : String(error) });
+      setTimeout(end, 100);
+    });
+  });
+} else {
+  const { settings, counters } = workerData as { settings: FloodSettings; counters: Int32Array };
+  listenToParent();
+  await runClients(settings, counters);
+}

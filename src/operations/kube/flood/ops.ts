@@ -1,0 +1,77 @@
+// A flood of requests, and what it takes in the cluster: rights for clients that exist only in their headers, and perhaps a way around the API's own limits.
+
+import { retryingCall } from "../../../clients/kube/retry.ts";
+import { type KubeClient, type KubeConnection, STEP_LABEL } from "../../../core/kube/client.ts";
+import { bystanderGroup, floodGroup, floodName } from "../../../core/kube/flood.ts";
+import type { KubeObject, KubeResource } from "../../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../../core/kube/status.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
+import { say } from "../../../text/say.ts";
+import type { Json } from "../../../util/json.ts";
+import { endFlood, startFlood } from "./process.ts";
+
+type FloodOp = OpOf<"kube.flood">;
+
+/** In the order in which they go: the API is slow for everybody as long as the flood is exempt from its limits. */
+export const FLOOD_RESOURCES = ["flowschemas", "clusterrolebindings", "clusterroles"] as const;
+const WINDOW_MS = 3000;
+const ROLES = "rbac.authorization.k8s.io";
+
+export async function flood(op: FloodOp, kube: KubeClient, connection: KubeConnection | null, signal: AbortSignal): Promise<Json> {
+  if (connection === null) throw new Error("a flood needs a connection of its own");
+  const { tag, exempt, clients, from, timeoutMs, lastsMs } = op;
+  for (const resource of FLOOD_RESOURCES.toReversed()) {
+    if (resource === "flowschemas" && !exempt) continue;
+    await retryingCall(say`adding ${resource} ${floodName(tag)}`, signal, async (limit) => {
+      try {
+        await kube.create(resource, objectOf(resource, tag), {}, limit);
+      } catch (error) {
+        if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw error;
+      }
+    });
+  }
+  return startFlood({ connection, tag, clients, from, lastsMs, starveLeaders: exempt, windowMs: WINDOW_MS }, timeoutMs, signal);
+}
+
+/**
+ * Ends the flood and removes what it took. Each attempt asks another API server, as the last may still be busy. A flood that another process started ends
+ * as soon as its rights are gone.
+ */
+export async function stopFlood(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const last = await endFlood(tag);
+  const removed: string[] = [];
+  let attempt = 0;
+  for (const resource of FLOOD_RESOURCES) {
+    await retryingCall(say`removing ${resource} ${floodName(tag)}`, signal, async (limit) => {
+      const server = kube.servers[attempt++ % kube.servers.length];
+      const there = await kube.remove(resource, floodName(tag), server === undefined ? {} : { server }, limit);
+      if (there) removed.push(resource);
+    });
+  }
+  return { removed, last };
+}
+
+function objectOf(resource: KubeResource, tag: string): KubeObject {
+  const name = floodName(tag);
+  const metadata = { name, labels: { "app.kubernetes.io/managed-by": "firedrill", [STEP_LABEL]: tag } };
+  const group = (of: string) => ({ kind: "Group", apiGroup: ROLES, name: of });
+  if (resource === "clusterroles") {
+    return { metadata, rules: [{ apiGroups: [""], resources: ["nodes", "pods"], verbs: ["list", "watch"] }] } as KubeObject;
+  }
+  if (resource === "clusterrolebindings") {
+    const roleRef = { apiGroup: ROLES, kind: "ClusterRole", name };
+    return { metadata, roleRef, subjects: [group(floodGroup(tag)), group(bystanderGroup(tag))] } as KubeObject;
+  }
+  const spec = {
+    priorityLevelConfiguration: { name: "exempt" },
+    // Before every schema that a cluster has for its users.
+    matchingPrecedence: 10,
+    rules: [
+      {
+        subjects: [{ kind: "Group", group: { name: floodGroup(tag) } }],
+        resourceRules: [{ verbs: ["list", "watch"], apiGroups: [""], resources: ["nodes", "pods"], clusterScope: true, namespaces: ["*"] }],
+      },
+    ],
+  };
+  return { metadata, spec } as KubeObject;
+}

@@ -1,0 +1,39 @@
+// When a flood is strong enough: pure functions over what was measured.
+import type { FloodWindow, Served } from "../../../core/kube/flood.ts";
+
+/** As Kubernetes' own objective has it for calls (sig-scalability, API call latency). */
+const SLOW_MS = 1000;
+/** Slower than before by this much, so that a cluster that was slow already proves nothing. */
+const TIMES_SLOWER = 3;
+/** A leader's attempt to renew its lease ends after half its renew deadline of 10 s (client-go, leaderelection). */
+export const RENEWAL_MS = 5000;
+
+/** Whether an ordinary client feels the flood. */
+export function isFelt(before: FloodWindow, now: FloodWindow): boolean {
+  const { p99Ms, rejected } = now.ordinary;
+  return (p99Ms > SLOW_MS && p99Ms > before.ordinary.p99Ms * TIMES_SLOWER) || (rejected > 0 && before.ordinary.rejected === 0);
+}
+
+/** Whether a leader would not get its lease renewed. */
+export function isLeaderStarved({ leader }: FloodWindow): boolean {
+  return leader.p99Ms >= RENEWAL_MS || (leader.requests > 0 && leader.failed + leader.rejected >= leader.requests);
+}
+
+/** One request: when it began, how long it took, and what became of it. */
+export interface Shot {
+  readonly startedMs: number;
+  tookMs: number | null;
+  outcome: "ok" | "rejected" | "failed" | null;
+}
+
+/** What these requests say. One that waits still has waited until now. */
+export function servedOf(shots: readonly Shot[], nowMs: number): Served {
+  const times = shots.map(({ startedMs, tookMs }) => tookMs ?? nowMs - startedMs).toSorted((a, b) => a - b);
+  const count = (outcome: Shot["outcome"]): number => shots.filter((shot) => shot.outcome === outcome).length;
+  return {
+    p99Ms: Math.round(times[Math.ceil(times.length * 0.99) - 1] ?? 0),
+    requests: shots.length,
+    rejected: count("rejected"),
+    failed: count("failed"),
+  };
+}

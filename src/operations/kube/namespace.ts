@@ -1,0 +1,76 @@
+import { retryingCall } from "../../clients/kube/retry.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { KEPT_ANNOTATION, type KubeClient, RUN_LABEL } from "../../core/kube/client.ts";
+import type { Namespace } from "../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import { say } from "../../text/say.ts";
+import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import type { Json } from "../../util/json.ts";
+import { heldBy } from "./namespace-held.ts";
+
+/** How long a namespace may take to go. The controller manager starts 5 s after it was deleted (namespaceDeletionGracePeriod). */
+const NAMESPACE_BUDGET_MS = 60_000;
+const LOOK_EVERY_MS = 200;
+
+/**
+ * Deletes a namespace of ours and waits until it is gone, or until the cluster says what keeps it: `left` is the reason then. One that is not
+ * there is fine, one without our label is not touched.
+ */
+export async function deleteNamespace(name: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const startedMs = monoMs();
+  const took = (): number => Math.round(monoMs() - startedMs);
+  using limit = deadline(say`deleting namespace ${name}{@wait}`, NAMESPACE_BUDGET_MS, signal);
+  let asked: string | undefined;
+  let last: Namespace | null = null;
+  let heldSinceMs: number | null = null;
+  try {
+    for (;;) {
+      last = await retryingCall(say`deleting namespace ${name}`, limit.signal, async (inner) => {
+        const found = await kube.get<Namespace>("namespaces", name, {}, inner);
+        if (found === null || found.metadata.uid === asked) return found;
+        if (found.metadata.labels?.[RUN_LABEL] === undefined) throw notOurs(name);
+        if (found.metadata.deletionTimestamp === undefined) {
+          await kube.remove("namespaces", name, found.metadata.uid === undefined ? {} : { uid: found.metadata.uid }, inner);
+        }
+        asked = found.metadata.uid;
+        return found;
+      });
+      if (last === null) return { namespace: name, ...(asked === undefined ? { already: true } : { tookMs: took() }) };
+      const held = heldBy(last);
+      heldSinceMs = held === null ? null : (heldSinceMs ?? monoMs());
+      if (held !== null && heldSinceMs !== null && monoMs() - heldSinceMs >= held.patienceMs) {
+        return { namespace: name, left: held.why, tookMs: took() };
+      }
+      await sleep(LOOK_EVERY_MS, limit.signal);
+    }
+  } catch (error) {
+    signal.throwIfAborted();
+    if (limit.expired() && last !== null) {
+      return { namespace: name, left: heldBy(last)?.why ?? "no controller manager has looked at it", tookMs: took() };
+    }
+    const refused = kubeStatusOf(error) ?? kubeStatusOf(error instanceof FiredrillError ? error.cause : undefined);
+    const why = refused?.message || errorLine(error);
+    if (asked === undefined && (refused?.code ?? 0) > 0 && (await noteKept(name, kube, why, signal))) {
+      return { namespace: name, left: why, tookMs: took() };
+    }
+    throw error;
+  }
+}
+
+/** Writes the cluster's refusal on the namespace, so that whoever finds it knows that it is no trace of a run that died. */
+async function noteKept(name: string, kube: KubeClient, why: string, signal: AbortSignal): Promise<boolean> {
+  try {
+    await kube.patch("namespaces", name, { metadata: { annotations: { [KEPT_ANNOTATION]: why } } }, {}, signal);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function notOurs(name: string): FiredrillError {
+  return errorOf(
+    "KUBE_CALL_FAILED",
+    say`namespace "${name}" is not deleted: it has no label ${RUN_LABEL}`,
+    say`it was not made by Firedrill, or its label was removed; delete it yourself if it is of no use`,
+  );
+}

@@ -1,0 +1,46 @@
+import { retryingCall } from "../../clients/kube/retry.ts";
+import { errorOf } from "../../core/errors.ts";
+import { type KubeClient, LABELS_ANNOTATION, UNLABELLED_LABEL } from "../../core/kube/client.ts";
+import type { Node } from "../../core/kube/objects.ts";
+import type { OpOf } from "../../core/operations/index.ts";
+import { say } from "../../text/say.ts";
+import { isObject, type Json, parseJson } from "../../util/json.ts";
+
+type LabelOp = OpOf<"kube.labelNode">;
+
+/** Labels that a step has taken from a node, with what they were. */
+export function removedLabels({ metadata }: Node): Readonly<Record<string, string>> {
+  const noted = parseJson(metadata.annotations?.[LABELS_ANNOTATION] ?? "");
+  if (!isObject(noted)) return {};
+  return Object.fromEntries(Object.entries(noted).filter((entry): entry is [string, string] => typeof entry[1] === "string"));
+}
+
+/** Takes a label away and notes what it was in the same write, or the reverse. A node that is gone has none. */
+export async function labelNode(op: LabelOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const { node: name, key, value, tag } = op;
+  return retryingCall(say`changing label ${key} of node ${name}`, signal, async (limit) => {
+    const node = await kube.get<Node>("nodes", name, {}, limit);
+    if (node === null) return { node: name, gone: true };
+    const { [UNLABELLED_LABEL]: held, [key]: was } = node.metadata.labels ?? {};
+    const { [key]: noted, ...others } = removedLabels(node);
+    if (value === null) {
+      if (was === undefined) return { node: name, already: true };
+      if (held !== undefined && held !== tag)
+        throw errorOf(
+          "KUBE_CALL_FAILED",
+          say`node "${name}" is held by another step, "${held}"`,
+          say`undo that step first: \`firedrill status\` names the command`,
+        );
+    } else if (held !== tag || noted === undefined) return { node: name, already: true };
+    const left = value === null ? { ...others, [key]: was } : others;
+    const isMarked = Object.keys(left).length > 0;
+    const metadata = {
+      resourceVersion: node.metadata.resourceVersion,
+      // Whoever has set it meanwhile knows better.
+      labels: { [UNLABELLED_LABEL]: isMarked ? tag : null, ...(value === null || was === undefined ? { [key]: value } : {}) },
+      annotations: { [LABELS_ANNOTATION]: isMarked ? JSON.stringify(left) : null },
+    };
+    await kube.patch<Node>("nodes", name, { metadata }, {}, limit);
+    return { node: name, label: key, before: was ?? null };
+  });
+}

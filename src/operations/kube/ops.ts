@@ -1,0 +1,158 @@
+// Operations that go through the Kubernetes API. Those an undo may hold are idempotent: cordon, scale, deleteNamespace.
+
+import { type KubeClient, type KubeConnection, RUN_LABEL, STEP_LABEL, UNLABELLED_LABEL } from "../../core/kube/client.ts";
+import { floodName } from "../../core/kube/flood.ts";
+import { deadWebhookName } from "../../core/kube/webhooks.ts";
+import type { Op } from "../../core/operations/index.ts";
+import { plural } from "../../text/count.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { Json } from "../../util/json.ts";
+import { type ApiCall, type ApiCalls, needsNothing, type OpTable, sameEntry } from "../op-table.ts";
+import { deleteCanaries } from "./canaries.ts";
+import { cordon } from "./cordon.ts";
+import { deletePods } from "./delete.ts";
+import { drainNode } from "./drain/drain.ts";
+import { FLOOD_RESOURCES, flood, stopFlood } from "./flood/ops.ts";
+import { deleteNamespace } from "./namespace.ts";
+import { labelNode } from "./node-label.ts";
+import { waitApiReady } from "./ready.ts";
+import { RESTORE_CALLS } from "./restore/ops.ts";
+import { scale } from "./scale.ts";
+import { closeOpened, closeWebhooks, openUnanswered, openWebhooks } from "./webhook-policy.ts";
+import { addWebhook, removeWebhook } from "./webhooks.ts";
+import { wipeNamespace } from "./wipe.ts";
+
+/** Operations that go through the Kubernetes API. */
+export type KubeOp = Extract<Op, { op: `kube.${string}` | "wait.apiReady" }>;
+
+export interface KubeOpContext {
+  readonly kube: KubeClient;
+  /** For what asks from a process of its own; absent where nothing does. */
+  readonly connection?: KubeConnection | null;
+}
+
+const CALLS: ApiCalls<KubeOp["op"], KubeOpContext> = {
+  ...RESTORE_CALLS,
+  // processes
+  "wait.apiReady": {
+    perform: (op, { kube }, signal) => waitApiReady(op.components, kube, signal),
+    describe: (op) => `GET /readyz at ${op.components.join(", ")} until each says ok`,
+  },
+  // nodes
+  "kube.cordon": {
+    perform: (op, { kube }, signal) => cordon(op, kube, signal),
+    describe: (op) =>
+      op.unschedulable
+        ? `PATCH nodes/${op.node}: spec.unschedulable true, label ${STEP_LABEL}=${op.tag}`
+        : `PATCH nodes/${op.node}: spec.unschedulable and label ${STEP_LABEL}=${op.tag} removed`,
+  },
+  "kube.drain": {
+    perform: (op, { kube }, signal) => drainNode(kube, op, signal),
+    describe: (op) => {
+      const consents = [
+        ...(op.ignoreDaemonSets ? ["leaving those of DaemonSets"] : []),
+        ...(op.deleteEmptyDirData ? ["emptyDir data goes"] : []),
+        ...(op.force ? ["also those without a controller"] : []),
+        ...(op.gracePeriodSeconds === null ? [] : [`grace period ${op.gracePeriodSeconds} s`]),
+      ];
+      const call = op.disableEviction ? "DELETE pods" : "POST pods/eviction";
+      const how = consents.length === 0 ? "" : ` (${consents.join(", ")})`;
+      return `${call} for each pod on node ${op.node}${how}, until they are gone or ${formatDuration(op.timeoutMs)} are over`;
+    },
+  },
+  "kube.labelNode": {
+    perform: (op, { kube }, signal) => labelNode(op, kube, signal),
+    describe: (op) =>
+      op.value === null
+        ? `PATCH nodes/${op.node}: label ${op.key} removed, its value as an annotation, label ${UNLABELLED_LABEL}=${op.tag}`
+        : `PATCH nodes/${op.node}: label ${op.key}=${op.value} if it was removed by ${op.tag}, our marks removed`,
+  },
+  // workloads
+  "kube.deletePods": {
+    perform: (op, { kube }, signal) => deletePods(op, kube, signal),
+    describe: (op) => {
+      const grace = op.gracePeriodSeconds === null ? "" : `, grace period ${op.gracePeriodSeconds} s`;
+      return `DELETE pods in ${op.namespace}: ${op.pods.map(({ name, uid }) => `${name} (uid ${uid})`).join(", ")}${grace}`;
+    },
+  },
+  "kube.scale": {
+    perform: (op, { kube }, signal) => scale(op, kube, signal),
+    describe: (op) =>
+      `PATCH ${op.resource}/${op.name} in ${op.namespace}: spec.replicas ${op.replicas}, ${
+        op.tag === null ? "our label and annotation removed" : `label ${STEP_LABEL}=${op.tag}, the prior number as an annotation`
+      }`,
+  },
+  // namespaces
+  "kube.deleteNamespace": {
+    perform: (op, { kube }, signal) => deleteNamespace(op.name, kube, signal),
+    describe: (op) =>
+      `DELETE namespaces/${op.name} if it has the label ${RUN_LABEL}, and wait until it is gone or the cluster says what keeps it`,
+  },
+  "kube.wipeNamespace": {
+    perform: (op, { kube }, signal) => wipeNamespace(op, kube, signal),
+    describe: (op) => `DELETE namespaces/${op.name} (uid ${op.uid}) with everything in it, and wait until it is gone`,
+  },
+  "kube.deleteCanaries": {
+    perform: (op, { kube }, signal) => deleteCanaries(op, kube, signal),
+    describe: (op) => `DELETE pods, deployments and configmaps in ${op.namespace} that have the label ${RUN_LABEL}=${op.run}`,
+  },
+  // webhooks
+  "kube.addWebhook": {
+    perform: (op, { kube }, signal) => addWebhook(op.tag, kube, signal),
+    describe: (op) =>
+      `POST validatingwebhookconfigurations ${deadWebhookName(op.tag)}: CREATE pods in every namespace, failurePolicy Fail, a service that does not exist`,
+  },
+  "kube.removeWebhook": {
+    perform: (op, { kube }, signal) => removeWebhook(op.tag, kube, signal),
+    describe: (op) => `DELETE validatingwebhookconfigurations/${deadWebhookName(op.tag)}`,
+  },
+  "kube.openWebhooks": {
+    perform: (op, { kube }, signal) => openWebhooks(op, kube, signal),
+    describe: (op) =>
+      `PATCH ${op.resource}/${op.name}: failurePolicy Ignore and timeoutSeconds 1 for ${op.webhooks.join(", ")}, label ${STEP_LABEL}=${op.tag}, what they were as an annotation`,
+  },
+  "kube.closeWebhooks": {
+    perform: (op, { kube }, signal) => closeWebhooks(op, kube, signal),
+    describe: (op) =>
+      `PATCH ${op.resource}/${op.name} once its services have a ready endpoint: failurePolicy Fail and timeoutSeconds as they were, our label and annotation removed`,
+  },
+  "kube.openUnanswered": {
+    perform: (op, { kube }, signal) => openUnanswered(op.tag, kube, signal),
+    describe: (op) =>
+      `PATCH each webhook configuration: failurePolicy Ignore and timeoutSeconds 1 where no ready endpoint in the cluster answers, label ${STEP_LABEL}=${op.tag}`,
+  },
+  "kube.closeOpened": {
+    perform: (op, { kube }, signal) => closeOpened(op.tag, kube, signal),
+    describe: (op) =>
+      `PATCH each webhook configuration with the label ${STEP_LABEL}=${op.tag}, once somebody answers: failurePolicy Fail and timeoutSeconds as they were`,
+  },
+  // flood
+  "kube.flood": {
+    perform: (op, { kube, connection }, signal) => flood(op, kube, connection ?? null, signal),
+    describe: (op) =>
+      `POST clusterroles and clusterrolebindings ${floodName(op.tag)}${op.exempt ? ", and a FlowSchema that exempts the flood from every limit" : ""}; then up to ${plural(op.clients, "client")} list and watch nodes and pods, for ${formatDuration(op.lastsMs)} at most`,
+  },
+  "kube.endFlood": {
+    perform: (op, { kube }, signal) => stopFlood(op.tag, kube, signal),
+    describe: (op) => `end the flood; DELETE ${FLOOD_RESOURCES.join(", ")} ${floodName(op.tag)}`,
+  },
+};
+
+/** These operations as part of a target's table. `context` is asked for only when one is carried out. */
+export function kubeOps(context: () => KubeOpContext): Pick<OpTable, KubeOp["op"]> {
+  return sameEntry(Object.keys(CALLS) as KubeOp["op"][], {
+    perform: async (op, signal) => performKubeOp(op, context(), signal),
+    describe: describeKubeOp,
+    needs: needsNothing,
+  });
+}
+
+/** Carries out one operation and gives what was observed. */
+export async function performKubeOp(op: KubeOp, context: KubeOpContext, signal: AbortSignal): Promise<Json> {
+  return (CALLS[op.op] as ApiCall<KubeOp, KubeOpContext>).perform(op, context, signal);
+}
+
+/** The API call in words. */
+export function describeKubeOp(op: KubeOp): string {
+  return (CALLS[op.op] as ApiCall<KubeOp, KubeOpContext>).describe(op);
+}

@@ -1,0 +1,59 @@
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
+import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import type { Json } from "../../util/json.ts";
+
+const READY_BUDGET_MS = 90_000;
+const ASK_EVERY_MS = 100;
+const ANSWER_DEADLINE_MS = 1000;
+
+/** Waits until each of these API servers says that it is ready. */
+export async function waitApiReady(components: readonly string[], kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const unknown = components.filter((name) => !kube.servers.includes(name));
+  if (unknown.length > 0) {
+    const names = kube.servers.join(", ");
+    throw errorOf("USAGE", say`there is no API server "${unknown.join('", "')}"`, say`API servers are ${names}`);
+  }
+  const startedMs = monoMs();
+  using limit = deadline(say`waiting for the API servers`, READY_BUDGET_MS, signal);
+  const missing = new Map<string, Text>(components.map((name) => [name, say`did not answer yet`]));
+  const readyMs: Record<string, number> = {};
+  const ask = async (name: string): Promise<void> => {
+    for (;;) {
+      const why = await notReady(name, kube, limit.signal);
+      if (why === null) break;
+      missing.set(name, why);
+      await sleep(ASK_EVERY_MS, limit.signal);
+    }
+    missing.delete(name);
+    readyMs[name] = Math.round(monoMs() - startedMs);
+  };
+  try {
+    await Promise.all(components.map(ask));
+  } catch (error) {
+    if (!limit.expired()) throw error;
+    const servers = joinTexts([...missing].map(([name, why]) => say`${name} (${why})`));
+    throw errorOf(
+      "TIMED_OUT",
+      say`not ready after ${`${READY_BUDGET_MS / 1000} s`}: ${servers}`,
+      say`see the API servers' logs; one without its etcd is never ready`,
+    );
+  }
+  return { readyMs };
+}
+
+/** Why it is not ready; null when it is. */
+async function notReady(name: string, kube: KubeClient, signal: AbortSignal): Promise<Text | null> {
+  try {
+    const { status, body } = await kube.raw("/readyz", { server: name, deadlineMs: ANSWER_DEADLINE_MS }, signal);
+    if (status === 200) return null;
+    const failed = [...body.matchAll(/^\[-\](\S+)/gm)].map((match) => match[1] ?? "");
+    return failed.length > 0 ? say`failing: ${failed.join(", ")}` : say`it answers ${String(status)}`;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof FiredrillError) || error.code !== "KUBE_UNREACHABLE") throw error;
+    return errorText(error);
+  }
+}

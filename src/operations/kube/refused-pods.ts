@@ -1,0 +1,43 @@
+// Why pods are not created after everything was off, and whether they wait for themselves.
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { KubeEvent } from "../../core/kube/objects.ts";
+
+/** Workloads whose pods a webhook refuses, by the events of the last minutes: "demo/web" to the webhook's name. */
+export async function refusedPods(
+  kube: KubeClient,
+  workloads: readonly string[],
+  sinceMs: number,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, string>> {
+  const { items } = await kube.list<KubeEvent>("events", { fieldSelector: "reason=FailedCreate" }, signal);
+  const found = new Map<string, string>();
+  for (const { message = "", involvedObject, lastTimestamp, eventTime } of items) {
+    const webhook = /failed calling webhook "([^"]+)"/.exec(message)?.[1];
+    if (webhook === undefined || Date.parse(lastTimestamp ?? eventTime ?? "") < sinceMs) continue;
+    const name = `${involvedObject?.namespace ?? ""}/${involvedObject?.name ?? ""}`;
+    // A ReplicaSet is called after its Deployment, and by what its pods are made from.
+    const workload = workloads.find((each) => name === each || name.replace(/-[a-z0-9]+$/, "") === each);
+    if (workload !== undefined) found.set(workload, webhook);
+  }
+  return found;
+}
+
+/** Pure: "policy/engine → webhook → policy/engine" where workloads wait for pods that are refused until they are there themselves; null without such a circle. */
+export function circleIn(
+  refused: ReadonlyMap<string, string>,
+  webhooks: readonly { readonly name: string; readonly answeredBy: string }[],
+): readonly string[] | null {
+  for (const start of refused.keys()) {
+    const path: string[] = [start];
+    for (let at = start; ; ) {
+      const webhook = refused.get(at);
+      const next = webhooks.find(({ name }) => name === webhook)?.answeredBy;
+      if (webhook === undefined || next === undefined) break;
+      const seen = path.indexOf(next);
+      path.push(webhook, next);
+      if (seen >= 0) return path.slice(seen);
+      at = next;
+    }
+  }
+  return null;
+}

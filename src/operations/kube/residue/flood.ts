@@ -1,0 +1,37 @@
+// What a flood of requests had in the cluster, where nobody took it away.
+
+import { type KubeClient, STEP_LABEL } from "../../../core/kube/client.ts";
+import { floodName } from "../../../core/kube/flood.ts";
+import type { KubeObject } from "../../../core/kube/objects.ts";
+import { recorded } from "../../../core/records/recorded.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import { say } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { FLOOD_RESOURCES } from "../flood/ops.ts";
+import { unlessRefused } from "./webhooks.ts";
+
+/** By step, of those that `count`. Whoever may not list them has left none. */
+export async function findFloods(
+  kube: KubeClient,
+  counts: (object: KubeObject) => boolean,
+  signal: AbortSignal,
+): Promise<readonly Residue[]> {
+  const found = await Promise.all(
+    FLOOD_RESOURCES.map((resource) =>
+      unlessRefused([], signal, async () => {
+        const { items } = await kube.list(resource, { labelSelector: STEP_LABEL }, signal);
+        return items.filter(counts).map(({ metadata: { name, labels } }) => ({ resource, name, tag: labels?.[STEP_LABEL] ?? "" }));
+      }),
+    ),
+  );
+  return [...groupBy(found.flat(), ({ tag }) => tag)].map(([tag, objects]) => {
+    const what = objects.map(({ resource, name }) => `${resource}/${name}`).join(", ");
+    // Under another name they are somebody's who copied our label.
+    const isOurs = objects.some(({ name }) => name === floodName(tag));
+    return {
+      kind: "flood",
+      ...recorded("what", say`rights of simulated clients (${what}) of the step ${tag}`),
+      fix: isOurs ? [{ op: "kube.endFlood", tag }] : [],
+    };
+  });
+}

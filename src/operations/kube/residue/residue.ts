@@ -1,0 +1,178 @@
+// What drills have left behind in the Kubernetes API, found by the labels they put there: no journal is needed.
+
+import {
+  FENCE_LABEL,
+  KEPT_ANNOTATION,
+  type KubeClient,
+  REPLICAS_ANNOTATION,
+  RUN_LABEL,
+  STEP_LABEL,
+  UNLABELLED_LABEL,
+  VELERO_ANNOTATION,
+} from "../../../core/kube/client.ts";
+import { type KubeObject, type Namespace, type Node, objectName, type Workload } from "../../../core/kube/objects.ts";
+import type { Permission } from "../../../core/kube/permission.ts";
+import { WEBHOOK_CONFIGURATIONS } from "../../../core/kube/webhooks.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import { inOne, recorded } from "../../../core/records/recorded.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import { say } from "../../../text/say.ts";
+import { findStrayCanaries, strayResidue } from "../canaries.ts";
+import { FLOOD_RESOURCES } from "../flood/ops.ts";
+import { heldBy } from "../namespace-held.ts";
+import { removedLabels } from "../node-label.ts";
+import { findFences } from "../restore/velero/fence.ts";
+import { findFloods } from "./flood.ts";
+import { findHeldWebhooks, pastWebhooks } from "./webhooks.ts";
+
+/** What `findKubeResidue` takes. */
+export const RESIDUE_PERMISSIONS: readonly Permission[] = [
+  ...(["nodes", "deployments", "statefulsets", "namespaces"] as const).map(
+    (on): Permission => ({ verbs: ["list"], on, purpose: say`find what earlier drills left` }),
+  ),
+  ...(["pods", "configmaps"] as const).map(
+    (on): Permission => ({ verbs: ["list"], on, purpose: say`find canaries that earlier runs left`, optional: true }),
+  ),
+  ...WEBHOOK_CONFIGURATIONS.map(
+    (on): Permission => ({ verbs: ["list"], on, purpose: say`find webhooks that earlier drills left`, optional: true }),
+  ),
+  ...(["validatingadmissionpolicies", "validatingadmissionpolicybindings"] as const).map(
+    (on): Permission => ({ verbs: ["list"], on, purpose: say`find what earlier drills left`, optional: true }),
+  ),
+  ...FLOOD_RESOURCES.map((on): Permission => ({ verbs: ["list"], on, purpose: say`find rights that earlier drills left`, optional: true })),
+];
+
+/** Nodes that are cordoned, workloads that are scaled and namespaces that are there because of a drill. Throws when the API does not answer. */
+export async function findKubeResidue(kube: KubeClient, ignoreTags: readonly string[], signal: AbortSignal): Promise<readonly Residue[]> {
+  const held = { labelSelector: STEP_LABEL };
+  const counts = (object: KubeObject): boolean => !isIgnored(stepOf(object), ignoreTags);
+  const [nodes, unlabelled, fenced, deployments, statefulSets, namespaces, strays, webhooks, floods, policies] = await Promise.all([
+    kube.list<Node>("nodes", held, signal),
+    kube.list<Node>("nodes", { labelSelector: UNLABELLED_LABEL }, signal),
+    kube.list<Node>("nodes", { labelSelector: FENCE_LABEL }, signal),
+    kube.list<Workload>("deployments", held, signal),
+    kube.list<Workload>("statefulsets", held, signal),
+    kube.list<Namespace>("namespaces", { labelSelector: RUN_LABEL }, signal),
+    findStrayCanaries(kube, signal),
+    findHeldWebhooks(kube, counts, signal),
+    findFloods(kube, counts, signal),
+    findFences(kube, counts, signal),
+  ]);
+  const scaled = await Promise.all([
+    ...deployments.items.filter(counts).map(async (workload) => scaledResidue("deployments", workload, kube, signal)),
+    ...statefulSets.items.filter(counts).map(async (workload) => scaledResidue("statefulsets", workload, kube, signal)),
+  ]);
+  return [
+    // First: as long as one lasts, everything else is slow.
+    ...floods,
+    ...nodes.items.filter(counts).map(nodeResidue),
+    ...unlabelled.items.flatMap((node) => labelsResidue(node, ignoreTags)),
+    ...fenced.items.filter((node) => !isIgnored(fenceOf(node), ignoreTags)).map(fenceResidue),
+    ...scaled,
+    // After the workloads that answer for them.
+    ...webhooks,
+    ...namespaces.items
+      .filter(({ metadata }) => !isOfIgnoredRun(metadata.name, ignoreTags))
+      .filter(counts)
+      .map(namespaceResidue),
+    ...policies,
+    ...strays.map(strayResidue),
+  ];
+}
+
+function stepOf({ metadata }: KubeObject): string {
+  return metadata.labels?.[STEP_LABEL] ?? "";
+}
+
+function isIgnored(tag: string, ignoreTags: readonly string[]): boolean {
+  return ignoreTags.some((ignore) => tag === ignore || tag.startsWith(`${ignore}-`));
+}
+
+/** A run's namespace is `firedrill-<short>`, its steps' tags are `fd-<short>-<step>`. */
+function isOfIgnoredRun(namespace: string, ignoreTags: readonly string[]): boolean {
+  const run = namespace.replace(/^firedrill-/, "fd-");
+  return ignoreTags.some((tag) => tag === run || tag.startsWith(`${run}-`));
+}
+
+function labelsResidue(node: Node, ignoreTags: readonly string[]): readonly Residue[] {
+  const { name, labels = {} } = node.metadata;
+  const tag = labels[UNLABELLED_LABEL] ?? "";
+  if (isIgnored(tag, ignoreTags)) return [];
+  const taken = Object.entries(removedLabels(node));
+  const fix = taken.map(([key, value]): Op => ({ op: "kube.labelNode", node: name, key, value, tag }));
+  const names = taken.map(([key]) => key).join(", ");
+  return [{ kind: "node-label", ...recorded("what", say`node ${name} is without labels that the step ${tag} removed: ${names}`), fix }];
+}
+
+function nodeResidue(node: Node): Residue {
+  const { name } = node.metadata;
+  return {
+    kind: "node-cordoned",
+    ...recorded(
+      "what",
+      node.spec?.unschedulable === true
+        ? say`node ${name} is cordoned by the step ${stepOf(node)}`
+        : say`node ${name} is marked by the step ${stepOf(node)}`,
+    ),
+    fix: [{ op: "kube.cordon", node: name, unschedulable: false, tag: stepOf(node) }],
+  };
+}
+
+function fenceOf({ metadata }: KubeObject): string {
+  return metadata.labels?.[FENCE_LABEL] ?? "";
+}
+
+/** Whatever is off is started first, by what is found on the machines. */
+function fenceResidue(node: Node): Residue {
+  const [{ name }, tag] = [node.metadata, fenceOf(node)];
+  return {
+    kind: "node-fenced",
+    ...recorded("what", say`node ${name} is tainted as out of service by the step ${tag}`),
+    fix: [{ op: "node.unfence", node: name, tag }],
+  };
+}
+
+async function scaledResidue(
+  resource: "deployments" | "statefulsets",
+  workload: Workload,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<Residue> {
+  const { name, namespace = "default", annotations } = workload.metadata;
+  const noted = annotations?.[REPLICAS_ANNOTATION] ?? "";
+  const what = say`${resource === "deployments" ? "Deployment" : "StatefulSet"} ${objectName(workload)} is scaled to ${workload.spec?.replicas ?? 1} by the step ${stepOf(workload)}`;
+  // Without a number that can be believed, how many there were is a person's to say.
+  if (!/^\d{1,9}$/.test(noted))
+    return { kind: "scaled", ...recorded("what", inOne(what, say`how many replicas it had is not noted on it`)), fix: [] };
+  const back: Op = { op: "kube.scale", resource, namespace, name, replicas: Number(noted), tag: null };
+  return {
+    kind: "scaled",
+    ...recorded("what", inOne(what, say`it had ${noted}`)),
+    fix: await pastWebhooks(workload, back, kube, signal),
+  };
+}
+
+/** Of a run's own namespace nothing but the cluster's own work may be left: that is no damage, and there is nothing to undo. */
+function namespaceResidue(namespace: Namespace): Residue {
+  const { name, labels, annotations, deletionTimestamp } = namespace.metadata;
+  const what = say`namespace ${name} of the run ${labels?.[RUN_LABEL] ?? ""}`;
+  const told = (says: Parameters<typeof recorded>[1], fix: Residue["fix"]): Residue => ({
+    kind: "namespace",
+    ...recorded("what", says),
+    fix,
+  });
+  // One of another name was labelled by somebody else, and holds who knows what.
+  if (!name.startsWith("firedrill-")) return told(what, []);
+  if (deletionTimestamp !== undefined) {
+    const held = heldBy(namespace);
+    return {
+      ...told(held === null ? say`Kubernetes is still deleting ${what}` : say`Kubernetes can't delete ${what} yet: ${held.why}`, []),
+      harmless: true,
+    };
+  }
+  const velero = annotations?.[VELERO_ANNOTATION];
+  if (velero !== undefined) return { ...told(what, [{ op: "kube.discardVeleroCopy", tag: stepOf(namespace), velero }]), kind: "copy" };
+  const fix: Residue["fix"] = [{ op: "kube.deleteNamespace", name }];
+  const kept = annotations?.[KEPT_ANNOTATION];
+  return kept === undefined ? told(what, fix) : { ...told(say`Kubernetes refused to delete ${what}: ${kept}`, fix), harmless: true };
+}

@@ -1,0 +1,64 @@
+import { READY_DEADLINE_MS } from "../../../clients/kube/control-plane-status.ts";
+import { errorText, FiredrillError } from "../../../core/errors.ts";
+import { type KubeClient, RUN_LABEL } from "../../../core/kube/client.ts";
+import { recorded } from "../../../core/records/recorded.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import type { ClusterView } from "../../../core/target/view.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { findKubeResidue } from "./residue.ts";
+
+/**
+ * What drills left in the Kubernetes API. Through one server that says it is ready, and the next when it does not answer after all; not through
+ * the front, which may be changing over. Silence is no leftover: that nobody answers is seen elsewhere. A refusal is one: whoever may not look
+ * cannot say that nothing is left.
+ */
+export async function throughReadyServer(
+  kube: KubeClient | null,
+  view: ClusterView,
+  ignoreTags: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly Residue[]> {
+  if (kube === null) return [];
+  const components = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver");
+  for (const { name } of components.filter(({ ready }) => ready === true)) {
+    try {
+      return await findKubeResidue(through(kube, name), ignoreTags, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      const refused = refusalOf(error);
+      if (refused !== null) return [refused];
+      if (!(error instanceof FiredrillError) || error.code !== "KUBE_UNREACHABLE") throw error;
+    }
+  }
+  // To somebody with an expired certificate no server says that it is ready.
+  const silent = components.filter(({ running, paused, ready }) => running && !paused && ready !== true);
+  const asked = await Promise.all(silent.map(({ name }) => refusedBy(kube, name, signal)));
+  return asked.filter((refused) => refused !== null).slice(0, 1);
+}
+
+async function refusedBy(kube: KubeClient, server: string, signal: AbortSignal): Promise<Residue | null> {
+  try {
+    await kube.list("namespaces", { labelSelector: RUN_LABEL, server, deadlineMs: READY_DEADLINE_MS }, signal);
+    return null;
+  } catch (error) {
+    signal.throwIfAborted();
+    return refusalOf(error);
+  }
+}
+
+/** There is nothing that Firedrill could do about it, so nothing mends it. Null for whatever is no refusal. */
+function refusalOf(error: unknown): Residue | null {
+  if (!(error instanceof FiredrillError) || (error.code !== "KUBE_UNAUTHORIZED" && error.code !== "KUBE_FORBIDDEN")) return null;
+  const what = errorText(error);
+  const aside = error.cure;
+  const why: Text = aside === undefined ? what : say`${what} (${aside})`;
+  return { kind: "api-refused", ...recorded("what", say`the Kubernetes API could not be searched: ${why}`), fix: [] };
+}
+
+function through(kube: KubeClient, server: string): KubeClient {
+  return {
+    ...kube,
+    list: (resource, query, signal) => kube.list(resource, { ...query, server }, signal),
+    get: (resource, name, query, signal) => kube.get(resource, name, { ...query, server }, signal),
+  };
+}

@@ -1,0 +1,57 @@
+// Webhooks that drills have left in a cluster, or left open, and workloads that come back only around webhooks of their own.
+
+import { passesByItself } from "../../../clients/kube/retry.ts";
+import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../../core/kube/client.ts";
+import type { Workload } from "../../../core/kube/objects.ts";
+import { deadWebhookName, failClosedWithout, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../../core/kube/webhooks.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import { throughWebhooks } from "../../../core/operations/webhooks.ts";
+import { recorded } from "../../../core/records/recorded.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import { say } from "../../../text/say.ts";
+
+/** Those whose step `counts`. Whoever may not list them has left none. */
+export async function findHeldWebhooks(
+  kube: KubeClient,
+  counts: (configuration: WebhookConfiguration) => boolean,
+  signal: AbortSignal,
+): Promise<readonly Residue[]> {
+  const lists = await Promise.all(
+    WEBHOOK_CONFIGURATIONS.map((resource) =>
+      unlessRefused([], signal, async () => {
+        const { items } = await kube.list<WebhookConfiguration>(resource, { labelSelector: STEP_LABEL }, signal);
+        return items.filter(counts).map((configuration) => residueOf(resource, configuration));
+      }),
+    ),
+  );
+  return lists.flat();
+}
+
+/** `back`, and before and after it what gets it past webhooks that only this workload's pods answer. */
+export async function pastWebhooks(workload: Workload, back: Op, kube: KubeClient, signal: AbortSignal): Promise<readonly Op[]> {
+  const closed = await unlessRefused([], signal, async () => failClosedWithout(workload, kube, signal));
+  return throughWebhooks(closed, back, workload.metadata.labels?.[STEP_LABEL] ?? "");
+}
+
+function residueOf(resource: (typeof WEBHOOK_CONFIGURATIONS)[number], { metadata }: WebhookConfiguration): Residue {
+  const { name, labels, annotations } = metadata;
+  const tag = labels?.[STEP_LABEL] ?? "";
+  if (annotations?.[WEBHOOKS_ANNOTATION] !== undefined) {
+    const what = recorded("what", say`webhooks of ${name} let everything pass that they cannot check, opened by the step ${tag}`);
+    return { kind: "webhook", ...what, tag, fix: [{ op: "kube.closeWebhooks", resource, name }] };
+  }
+  // Under another name it is somebody's who copied our label.
+  const fix: readonly Op[] = name === deadWebhookName(tag) ? [{ op: "kube.removeWebhook", tag }] : [];
+  return { kind: "webhook", ...recorded("what", say`webhook ${name} of the step ${tag} refuses every new pod`), fix };
+}
+
+/** What `ask` gives; `otherwise` where the API refuses it for good. */
+export async function unlessRefused<T>(otherwise: T, signal: AbortSignal, ask: () => Promise<T>): Promise<T> {
+  try {
+    return await ask();
+  } catch (error) {
+    signal.throwIfAborted();
+    if (passesByItself(error) !== undefined) throw error;
+    return otherwise;
+  }
+}

@@ -1,0 +1,108 @@
+// CloudNativePG's own recovery, into a Cluster of one instance beside the original: a Backup serves only its own namespace.
+
+import { retryingCall } from "../../../../clients/kube/retry.ts";
+import { copySpec, librariesLeftOut } from "../../../../core/backup/cnpg-copy.ts";
+import { type BackupInspection, isolation } from "../../../../core/backup/inspection.ts";
+import { type Restored, restored, type Thing } from "../../../../core/backup/restored.ts";
+import { type CnpgCluster, findCnpgBackup, findCnpgSchedule } from "../../../../core/data/cloudnative-pg.ts";
+import { inspectDatabases, missingThings, type Psql, psqlArgs } from "../../../../core/data/database-check.ts";
+import { type KubeClient, STEP_LABEL } from "../../../../core/kube/client.ts";
+import type { Pod } from "../../../../core/kube/objects.ts";
+import { outputIn } from "../../../../core/kube/pod-output.ts";
+import type { OpOf } from "../../../../core/operations/index.ts";
+import { say } from "../../../../text/say.ts";
+import { monoMs, wallNow } from "../../../../util/clock.ts";
+import type { Json } from "../../../../util/json.ts";
+import { reportProgress } from "../../../../util/op-progress.ts";
+import { poll } from "../../../../util/poll.ts";
+import { copyName } from "../scratch.ts";
+import { judgeChoice, judgeRecovery, judgeUnlogged, withLiveCounts } from "./findings.ts";
+import { estimateTables, readArchiver, readRecoveryEnd } from "./live.ts";
+import { waitForCopy } from "./wait.ts";
+
+const CLUSTERS = "clusters.postgresql.cnpg.io";
+const LIVE_QUERY_MS = 60_000;
+const CHECK_EVERY_MS = 2000;
+/** The counts of some 400,000 tables. */
+const MAX_ANSWER_CHARS = 16 * 1024 * 1024;
+
+type Inspected = Restored & { readonly inspection: BackupInspection };
+
+export async function restoreCnpg(op: OpOf<"kube.restoreCnpg">, kube: KubeClient, signal: AbortSignal): Promise<Inspected> {
+  const startedAt = wallNow().toISOString();
+  const { cluster, backup, newer, seriesAt } = await findCnpgBackup(kube, op.from, signal);
+  const schedule = await findCnpgSchedule(kube, cluster, signal);
+  const copy = { name: copyName(op.tag), namespace: cluster.metadata.namespace ?? "" };
+  const psqlIn =
+    (pod: Pod, withinMs: number): Psql =>
+    (database, sql) => {
+      const argv = ["psql", ...psqlArgs(database, "postgres"), "-c", sql];
+      return outputIn(kube, pod, { argv, container: "postgres", withinMs, maxChars: MAX_ANSWER_CHARS }, signal);
+    };
+  const live = psqlIn({ metadata: { name: cluster.status?.currentPrimary ?? "none", namespace: copy.namespace } }, LIVE_QUERY_MS);
+  // Read first: what the primary archives later may come too late for the copy.
+  const before = await readArchiver(live);
+
+  const startedMs = monoMs();
+  await kube.create(CLUSTERS, { metadata: { ...copy, labels: { [STEP_LABEL]: op.tag } }, spec: copySpec(cluster, backup) }, {}, signal);
+  const waited = await waitForCopy(copy, op.timeoutMs, kube, signal);
+  const [source, takenAt, tookMs] = [`${op.from} (${backup.metadata.name})`, backup.status?.stoppedAt ?? null, monoMs() - startedMs];
+  const conclude = (things: readonly Thing[], facts: Pick<BackupInspection, "dataAt" | "datedBy" | "findings" | "amounts">): Inspected => ({
+    ...restored({ of: "backup", source, takenAt, tookMs }, things),
+    inspection: {
+      ...facts,
+      kind: "cnpg",
+      source,
+      picked: "newest",
+      startedAt,
+      schedule,
+      seriesAt: [...seriesAt],
+      isolation: describeIsolation(cluster),
+      findings: [...judgeChoice(backup, newer), ...facts.findings],
+    },
+  });
+  // Without a recovery nothing shows how far the archive goes, and the base backup's time would make it look stale.
+  if ("problem" in waited)
+    return conclude(missingThings("Database", [waited.problem]), {
+      dataAt: null,
+      datedBy: "recovery",
+      findings: [waited.problem],
+      amounts: null,
+    });
+
+  reportProgress(say`reading every table of the copy`);
+  const psql = psqlIn(waited.instance, op.timeoutMs);
+  const end = await readRecoveryEnd(psql);
+  const read = await inspectDatabases(psql, op);
+  const tables = before === null ? [] : await estimateTables(live, read.databases);
+  const recovery = judgeRecovery({ backup, before, after: await readArchiver(live), end, replayedAt: waited.replayedAt });
+  signal.throwIfAborted();
+  return conclude([...missingThings("WAL archive", recovery.findings), ...read.things], {
+    dataAt: recovery.dataAt,
+    datedBy: "recovery",
+    findings: [...recovery.findings, ...read.findings, ...judgeUnlogged(tables)],
+    amounts: read.amounts && [...withLiveCounts(read.amounts, tables, recovery.isAtEnd)],
+  });
+}
+
+function describeIsolation(cluster: CnpgCluster): BackupInspection["isolation"] {
+  const own = say`the copy is a Cluster with new volumes that archives nothing`;
+  const leftOut = librariesLeftOut(cluster).join(", ");
+  return isolation("cluster", leftOut === "" ? own : say`${own}; it doesn't preload ${leftOut}`);
+}
+
+/** Its pods and claims go with it. */
+export async function discardCnpgCopy(
+  { tag, namespace }: OpOf<"kube.discardCnpgCopy">,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<Json> {
+  const name = copyName(tag);
+  const doing = say`deleting the copy`;
+  const wasThere = await retryingCall(doing, signal, (inner) => kube.remove(CLUSTERS, name, { namespace }, inner));
+  const claims = { namespace, labelSelector: `cnpg.io/cluster=${name}` };
+  const isGone = async (): Promise<true | undefined> =>
+    (await retryingCall(doing, signal, (inner) => kube.list("persistentvolumeclaims", claims, inner))).items.length === 0 || undefined;
+  await poll(isGone, { everyMs: CHECK_EVERY_MS, signal });
+  return { did: wasThere ? "removed" : "nothing: it was not there" };
+}

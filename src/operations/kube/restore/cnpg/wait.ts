@@ -1,0 +1,113 @@
+// Waits for the copy's instance, and ends early when it can never come.
+
+import { retryingCall } from "../../../../clients/kube/retry.ts";
+import { type BackupFinding, finding } from "../../../../core/backup/inspection.ts";
+import type { CnpgCluster } from "../../../../core/data/cloudnative-pg.ts";
+import type { KubeClient } from "../../../../core/kube/client.ts";
+import { conditionOf, isPodHealthy, type Pod } from "../../../../core/kube/objects.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import { monoMs, sleep } from "../../../../util/clock.ts";
+import { formatDuration } from "../../../../util/duration.ts";
+import { reportProgress } from "../../../../util/op-progress.ts";
+
+const CHECK_EVERY_MS = 1000;
+/** The operator's Job tries again and again; after so many pods, another won't help. */
+const MAX_FAILURES = 3;
+/** An autoscaler brings a node, and a registry recovers, within this time. */
+const MAX_BLOCKED_MS = 300_000;
+const MAX_REASON_CHARS = 200;
+const NEVER_STARTS = /^(ErrImageNeverPull|InvalidImageName)$/;
+const BLOCKED = /^(ErrImagePull|ImagePullBackOff|CreateContainerConfigError|CreateContainerError|CrashLoopBackOff)$/;
+/** The operator's phases in which it makes no pod. */
+const HALTED = /^(Cluster cannot|Cluster has incomplete|Cluster is unrecoverable|Unable to create|Invalid cluster)/;
+/** What the operator, Barman and PostgreSQL log when the store answers and lacks the data. Nothing else of a log is shown, since it can quote rows. */
+const DAMAGE =
+  /first needed WAL in the archive: [^"]*?WAL not found|no target backup found|no backup found with ID|Backup [\w.-]+ for server [\w.-]+ does not exist|Unknown backup|WAL ends before (end of online backup|consistent recovery point)|could not locate (a valid|required) checkpoint record|WAL contains references to invalid pages|archive file \S+ has wrong size|unexpected end of data|invalid page in block \d+/;
+
+interface Copy {
+  readonly name: string;
+  readonly namespace: string;
+}
+
+type Waited = { readonly instance: Pod; readonly replayedAt: string | null } | { readonly problem: BackupFinding };
+
+export async function waitForCopy(copy: Copy, timeoutMs: number, kube: KubeClient, signal: AbortSignal): Promise<Waited> {
+  const { name, namespace } = copy;
+  const startedMs = monoMs();
+  const logs = new Map<string, string>();
+  const shown = new Set<string>();
+  for (let freeAtMs = startedMs; ; await sleep(CHECK_EVERY_MS, signal)) {
+    const [cluster, { items: pods }] = await retryingCall(say`reading the copy`, signal, (inner) =>
+      Promise.all([
+        kube.get<CnpgCluster>("clusters.postgresql.cnpg.io", name, { namespace }, inner),
+        kube.list<Pod>("pods", { namespace, labelSelector: `cnpg.io/cluster=${name}` }, inner),
+      ]),
+    );
+    const phase = cluster?.status?.phase ?? "";
+    if (phase !== "" && !shown.has(phase)) reportProgress(say`the copy: ${phase}`);
+    shown.add(phase);
+    // The operator deletes the recovery's pod as soon as the instance is ready.
+    for (const pod of pods.filter(({ status }) => status?.phase === "Succeeded" || status?.phase === "Failed"))
+      if (!logs.get(pod.metadata.name)) logs.set(pod.metadata.name, await readLog(pod, kube, signal));
+    const log = [...logs.values()].join("\n");
+    const instance = pods.find((pod) => pod.metadata.labels?.["cnpg.io/podRole"] === "instance" && isPodHealthy(pod));
+    if (instance !== undefined && conditionOf(cluster ?? {}, "Ready")?.status === "True") return { instance, replayedAt: replayedAt(log) };
+
+    const failed = pods.filter(({ status }) => status?.phase === "Failed");
+    const damage = DAMAGE.exec(failed.map(({ metadata }) => logs.get(metadata.name)).join("\n"))?.[0];
+    // A download that was cut off reads like a damaged file, so it has to happen twice.
+    if (damage !== undefined && failed.filter(({ metadata }) => DAMAGE.test(logs.get(metadata.name) ?? "")).length > 1)
+      return { problem: finding("whole", "no", say`recovery failed: ${damage.slice(0, MAX_REASON_CHARS)}`, say`take a new backup`) };
+    if (cluster === null) return notChecked(say`its Cluster was deleted`, copy);
+    if (failed.length >= MAX_FAILURES) return notChecked(say`its recovery failed ${failed.length} times: ${lastError(log)}`, copy);
+    const blocked = HALTED.test(phase) ? { reason: phase, message: cluster.status?.phaseReason } : pods.map(whyBlocked).find(Boolean);
+    if (blocked === undefined) freeAtMs = monoMs();
+    const isLate = monoMs() - startedMs > timeoutMs;
+    if (blocked !== undefined && (isLate || NEVER_STARTS.test(blocked.reason ?? "") || monoMs() - freeAtMs > MAX_BLOCKED_MS))
+      return notChecked([blocked.reason, blocked.message].filter(Boolean).join(": ").slice(0, MAX_REASON_CHARS), copy);
+    if (!isLate) continue;
+    if (pods.every(({ status }) => status?.phase === "Pending")) return notChecked(say`no pod of it started`, copy);
+    return {
+      problem: finding("whole", "no", say`it was not restored within ${formatDuration(timeoutMs)}`, say`allow more time with within`),
+    };
+  }
+}
+
+function notChecked(why: Text, { namespace }: Copy): Waited {
+  const cure = say`see what the copy lacks: ${`kubectl get events -n ${namespace}`}`;
+  return { problem: finding("whole", "unknown", say`the copy can't start: ${why}`, cure) };
+}
+
+interface Reason {
+  readonly reason?: string | undefined;
+  readonly message?: string | undefined;
+}
+
+function whyBlocked(pod: Pod): Reason | undefined {
+  const scheduled = conditionOf(pod, "PodScheduled");
+  if (scheduled?.status === "False") return scheduled;
+  const { initContainerStatuses = [], containerStatuses = [] } = (pod.status ?? {}) as Readonly<
+    Record<string, readonly { readonly state?: { readonly waiting?: Reason } }[] | undefined>
+  >;
+  return [...initContainerStatuses, ...containerStatuses]
+    .map(({ state }) => state?.waiting)
+    .find((waiting) => [NEVER_STARTS, BLOCKED].some((pattern) => pattern.test(waiting?.reason ?? "")));
+}
+
+async function readLog({ metadata, spec }: Pod, kube: KubeClient, signal: AbortSignal): Promise<string> {
+  const query = `container=${spec?.containers?.[0]?.name ?? ""}&tailLines=300&limitBytes=1000000`;
+  const path = `/api/v1/namespaces/${metadata.namespace ?? ""}/pods/${metadata.name}/log?${query}`;
+  const answer = await kube.raw(path, { deadlineMs: 20_000 }, signal).catch(() => null);
+  return answer?.status === 200 ? answer.body : "";
+}
+
+/** PostgreSQL writes "2026-03-01 10:00:00.123456+00". */
+function replayedAt(log: string): string | null {
+  const found = [...log.matchAll(/last completed transaction was at log time (\S+) ([\d:.]+)([+-]\d\d)(:\d\d)?/g)].at(-1);
+  return found === undefined ? null : `${found[1]}T${found[2]}${found[3]}${found[4] ?? ":00"}`;
+}
+
+/** The operator's own last error, which names no row. */
+function lastError(log: string): string {
+  return [...log.matchAll(/^\{"level":"error".*?"error":"((?:[^"\\]|\\.)*)"/gm)].at(-1)?.[1]?.slice(0, MAX_REASON_CHARS) ?? "Failed";
+}

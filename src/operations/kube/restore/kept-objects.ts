@@ -1,0 +1,98 @@
+// A namespace's objects in a file: what a rebuild is compared with, and the way back for what git doesn't have.
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { dirname } from "node:path";
+import { kindsOf, pagesOf, said } from "../../../clients/kube/inventory.ts";
+import { errorOf } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { KubeObject } from "../../../core/kube/objects.ts";
+import { joinTexts } from "../../../text/lists.ts";
+import { say } from "../../../text/say.ts";
+import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
+import { makeFolder } from "../../../util/files/make-folder.ts";
+import { type Json, parseJson } from "../../../util/json.ts";
+import { poll } from "../../../util/poll.ts";
+
+type Place = { readonly namespace: string; readonly file: string };
+
+interface Stored extends KubeObject {
+  readonly type?: string;
+  readonly spec?: { readonly clusterIP?: string };
+}
+
+export interface KeptObject {
+  /** "Deployment shop/web". */
+  readonly what: string;
+  /** Where it is created. */
+  readonly path: string;
+  readonly object: Stored;
+}
+
+const PAGE = 500;
+/** Made by Kubernetes, or, for a Job, not to be run twice. */
+const OF_THE_CLUSTER = /^(Endpoints|Job) |^ConfigMap .*\/kube-root-ca\.crt$|^ServiceAccount .*\/default$/;
+const MADE_SECRETS = new Set(["helm.sh/release.v1", "kubernetes.io/service-account-token"]);
+/** Others are refused without them. */
+const FIRST = /^(Namespace|ServiceAccount|Role) /;
+
+/** Those that somebody applied: what has an owner is its controller's to make. */
+export async function objectsIn(namespace: string, kube: KubeClient, signal: AbortSignal): Promise<readonly KeptObject[]> {
+  const own = await kube.get("namespaces", namespace, {}, signal);
+  if (own === null) return [];
+  const found: KeptObject[] = [{ what: `Namespace ${namespace}`, path: "/api/v1/namespaces", object: own }];
+  for (const {
+    kind,
+    paths: [path = ""],
+  } of await kindsOf(kube, signal, namespace)) {
+    for await (const page of pagesOf(kube, path, PAGE, signal))
+      found.push(...(page as readonly Stored[]).map((object) => ({ what: `${kind} ${namespace}/${object.metadata.name}`, path, object })));
+  }
+  return found.filter(
+    ({ what, object }) => !object.metadata.ownerReferences?.length && !OF_THE_CLUSTER.test(what) && !MADE_SECRETS.has(object.type ?? ""),
+  );
+}
+
+export async function keepObjects({ namespace, file }: Place, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const objects = await objectsIn(namespace, kube, signal);
+  makeFolder(dirname(file), 0o700);
+  writeFileAtomic(file, JSON.stringify(objects));
+  return { objects: objects.length };
+}
+
+export function readKept(file: string): readonly KeptObject[] {
+  return JSON.parse(readFileSync(file, "utf8")) as readonly KeptObject[];
+}
+
+export async function bringObjectsBack({ namespace, file }: Place, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  if (!existsSync(file)) return { created: 0 };
+  const isSettled = async (): Promise<true | undefined> =>
+    (await kube.get("namespaces", namespace, {}, signal))?.metadata.deletionTimestamp === undefined || undefined;
+  await poll(isSettled, { everyMs: 500, signal });
+  const there = new Set((await objectsIn(namespace, kube, signal)).map(({ what }) => what));
+  const missing = readKept(file).filter(({ what }) => !there.has(what));
+  const refused: string[] = [];
+  for (const { what, path, object } of missing.toSorted((a, b) => Number(FIRST.test(b.what)) - Number(FIRST.test(a.what)))) {
+    const { status, body } = await kube.raw(path, { post: creatable(what, object) }, signal);
+    if (status >= 300 && status !== 409) refused.push(`${what}: ${said(parseJson(body), status)}`);
+  }
+  if (refused.length > 0)
+    throw errorOf("KUBE_CALL_FAILED", say`not put back: ${joinTexts(refused.slice(0, 5), ";")}`, say`create them by hand from ${file}`);
+  rmSync(file);
+  return { created: missing.length };
+}
+
+/** Without what the cluster had assigned to it. */
+function creatable(what: string, { metadata: { name, namespace, labels, annotations = {} }, spec, ...rest }: Stored): object {
+  const own = Object.entries(annotations).filter(([key]) => !/^(pv|volume)\.(beta\.)?kubernetes\.io\//.test(key));
+  const assigned: Readonly<Record<string, readonly string[]>> = {
+    Service: spec?.clusterIP === "None" ? [] : ["clusterIP", "clusterIPs"],
+    PersistentVolumeClaim: ["volumeName"],
+    Pod: ["nodeName"],
+  };
+  const dropped = Object.fromEntries((assigned[what.replace(/ .*/, "")] ?? []).map((field) => [field, undefined]));
+  return {
+    ...rest,
+    status: undefined,
+    metadata: { name, namespace, labels, annotations: Object.fromEntries(own) },
+    spec: spec && { ...spec, ...dropped },
+  };
+}

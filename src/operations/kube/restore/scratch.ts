@@ -1,0 +1,113 @@
+// Namespaces that hold a restored copy, fenced before anything is in them.
+
+import { EXCLUDED_LABEL } from "../../../core/backup/velero.ts";
+import { errorOf } from "../../../core/errors.ts";
+import { CANARY_RESOURCES, restrictedPod } from "../../../core/kube/canaries.ts";
+import { type KubeClient, RUN_LABEL, STEP_LABEL, VELERO_ANNOTATION } from "../../../core/kube/client.ts";
+import { conditionOf, isPodHealthy, type Pod } from "../../../core/kube/objects.ts";
+import { outputIn } from "../../../core/kube/pod-output.ts";
+import { kubeStatusOf } from "../../../core/kube/status.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
+import { say } from "../../../text/say.ts";
+import { deadline, sleep } from "../../../util/clock.ts";
+
+type Copy = OpOf<"kube.restoreVelero">;
+
+const CANARY_STARTS_MS = 120_000;
+/** A network plugin takes some seconds to apply a policy. */
+const POLICY_MS = 30_000;
+const LOOK_EVERY_MS = 1000;
+const REACH = 'nc -w 2 "$KUBERNETES_SERVICE_HOST" "$KUBERNETES_SERVICE_PORT" </dev/null >/dev/null 2>&1 && echo open || echo shut';
+
+/** Velero creates an object unmodified when a modifier fails, so what must never happen is also forbidden here. */
+export async function makeScratch(op: Copy, names: readonly string[], kube: KubeClient, signal: AbortSignal): Promise<void> {
+  // Pod Security keeps out host networks, which no network policy holds, and host paths.
+  const labels = { [RUN_LABEL]: op.tag, [STEP_LABEL]: op.tag, "pod-security.kubernetes.io/enforce": "baseline", [EXCLUDED_LABEL]: "true" };
+  const quota = { hard: { "services.loadbalancers": "0", "services.nodeports": "0", "count/jobs.batch": "0" } };
+  for (const name of names) {
+    const metadata = { name, labels, annotations: { [VELERO_ANNOTATION]: op.velero } };
+    await kube.create("namespaces", { metadata }, {}, signal).catch((error: unknown) => {
+      if (kubeStatusOf(error)?.code !== 409) throw error;
+      throw errorOf(
+        "GUARD_REFUSED",
+        say`namespace "${name}" exists already`,
+        say`wait until it is deleted, or run: firedrill recover --sweep`,
+      );
+    });
+    await kube.create("resourcequotas", { metadata: { name: "firedrill", namespace: name }, spec: quota }, {}, signal);
+  }
+  if (op.workloads === "open") return;
+  const toCopies = { to: [{ namespaceSelector: { matchLabels: { [STEP_LABEL]: op.tag } } }] };
+  const toDns = { ports: ["UDP", "TCP"].map((protocol) => ({ protocol, port: 53 })) };
+  const spec = { podSelector: {}, policyTypes: ["Egress"], egress: [toCopies, toDns] };
+  const fence = async (): Promise<void> => {
+    for (const namespace of names) await kube.create("networkpolicies", { metadata: { name: "firedrill", namespace }, spec }, {}, signal);
+  };
+  await (op.workloads === "isolated" ? proveFence(names[0] ?? "", op.image, fence, kube, signal) : fence());
+}
+
+/** Many network plugins accept a policy and ignore it. A pod has to reach the API server before the fence, and not after. */
+async function proveFence(
+  namespace: string,
+  image: string,
+  fence: () => Promise<void>,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<void> {
+  const name = "firedrill-fence";
+  const { containers, ...rest } = restrictedPod(name, image, { requests: CANARY_RESOURCES.requests });
+  const spec = { ...rest, terminationGracePeriodSeconds: 0, containers: [{ ...containers[0], command: ["sleep", "600"] }] };
+  using starting = deadline(say`starting ${name}{@wait}`, CANARY_STARTS_MS, signal);
+  let pod: Pod | null = null;
+  for (; pod === null || !isPodHealthy(pod); await sleep(LOOK_EVERY_MS, signal)) {
+    if (starting.expired())
+      throw errorOf(
+        "CANARY_REFUSED",
+        say`pod ${name} is not ready: ${whyNotReady(pod)}`,
+        say`name an image that the nodes can get: --image IMAGE`,
+      );
+    pod = await kube.get<Pod>("pods", name, { namespace }, signal);
+    // Refused until the namespace has its service account.
+    if (pod === null)
+      await kube.create("pods", { metadata: { name, namespace }, spec }, {}, signal).catch((error: unknown) => {
+        if (kubeStatusOf(error)?.message.includes("service account") !== true) throw error;
+      });
+  }
+  const canary = pod;
+  const isOpen = async (): Promise<boolean> =>
+    (await outputIn(kube, canary, { argv: ["sh", "-c", REACH], withinMs: 10_000 }, signal)) === "open";
+  const cure = say`leave its pods idle, or restore into a test cluster with workloads: open`;
+  if (!(await isOpen()))
+    throw errorOf("GUARD_REFUSED", say`the copy's isolation can't be proved: a pod reaches no API server even without it`, cure);
+  await fence();
+  using applying = deadline(say`the network policy`, POLICY_MS, signal);
+  for (let shut = 0; shut < 2; await sleep(LOOK_EVERY_MS, signal)) {
+    if (applying.expired())
+      throw errorOf("GUARD_REFUSED", say`this cluster doesn't enforce network policies, so the copy could reach live systems`, cure);
+    shut = (await isOpen()) ? 0 : shut + 1;
+  }
+  await kube.remove("pods", name, { namespace }, signal);
+}
+
+type ContainerStates = NonNullable<NonNullable<Pod["status"]>["containerStatuses"]>;
+
+/** Init containers first: the others only wait for them. */
+export function containerStates(pod: Pod | null): ContainerStates {
+  const status: (Pod["status"] & { readonly initContainerStatuses?: ContainerStates }) | undefined = pod?.status;
+  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+}
+
+/** In the cluster's own words. */
+export function whyNotReady(pod: Pod | null): string {
+  const states = containerStates(pod)
+    .filter(({ ready }) => !ready)
+    .map(({ state }) => state?.waiting ?? state?.terminated);
+  const unscheduled = conditionOf(pod ?? {}, "PodScheduled")?.message;
+  const said = states.map((state) => [state?.reason, state?.message].filter(Boolean).join(": ")).find(Boolean);
+  return unscheduled ?? said ?? conditionOf(pod ?? {}, "Ready")?.message ?? pod?.status?.phase ?? "Pending";
+}
+
+/** Of the object that asks an operator for a restore. */
+export function copyName(tag: string): string {
+  return tag.replace(/^fd/, "firedrill");
+}

@@ -1,0 +1,115 @@
+// A restored copy's objects against what the backup lists. Pure.
+
+import { thing } from "../../../../core/backup/restored.ts";
+import { scratchNamespace } from "../../../../core/backup/velero.ts";
+import { objectName, type Pod } from "../../../../core/kube/objects.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import { whyNotReady } from "../scratch.ts";
+import { RESTORED_KINDS } from "./allowed.ts";
+import type { ResourceList, Results } from "./files.ts";
+import { missing, type Outcome, unchecked } from "./outcome.ts";
+import { isDone, type Obstacle } from "./wait.ts";
+
+export interface Copy {
+  readonly listed: readonly Listed[];
+  readonly created: ResourceList;
+  readonly errors: readonly string[];
+  readonly pods: readonly Pod[];
+  readonly obstacles: ReadonlyMap<string, Obstacle>;
+  /** Pods, as "SCRATCH/NAME", that lost a volume or a hook to the fence. */
+  readonly altered: ReadonlySet<string>;
+  readonly isIdle: boolean;
+}
+
+/** Kubernetes and Velero make these themselves. A snapshot comes back under another name, so its claim is judged in its place. */
+const OF_THE_CLUSTER =
+  /^(Event|Endpoints|EndpointSlice|Lease|DataUpload|VolumeSnapshot) |^ConfigMap .*\/(kube-root-ca\.crt|openshift-service-ca\.crt|istio-ca-root-cert)$/;
+/** Any other error of a restore may come from this cluster or from the fence, and so doesn't refute the backup. */
+const OF_THE_BACKUP = /error decoding|error checking completion/;
+/** The comparison of volumes reports these. */
+const OF_A_VOLUME = /pod volume restore (failed|canceled)|waiting for all PodVolumeRestores/;
+
+export interface Listed {
+  /** "apps/Deployment", "v1/Pod". */
+  readonly type: string;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly result: string;
+}
+
+/** Only objects in namespaces. */
+export function entriesOf(list: ResourceList): readonly Listed[] {
+  return Object.entries(list).flatMap(([key, entries]) => {
+    const [parts, kind] = [key.split("/"), key.split("/").at(-1) ?? ""];
+    return entries.flatMap((entry) => {
+      const [, namespace, name = "", result = ""] = /^([^/]+)\/(.*?)(?:\((\w+)\))?$/.exec(entry) ?? [];
+      return namespace === undefined ? [] : [{ type: `${parts[0]}/${kind}`, kind, namespace, name, result }];
+    });
+  });
+}
+
+/** "Secret shop/tls". */
+export function thingName({ kind, namespace, name }: Pick<Listed, "kind" | "namespace" | "name">): string {
+  return `${kind} ${namespace}/${name}`;
+}
+
+export function isOfTheCluster(what: string): boolean {
+  return OF_THE_CLUSTER.test(what);
+}
+
+/** Those of other namespaces are not this rehearsal's. */
+export function errorsOf({ errors }: Results, namespaces: readonly string[]): readonly string[] {
+  const lines = [errors?.velero, errors?.cluster, ...namespaces.map((name) => errors?.namespaces?.[name])].flatMap((own) => own ?? []);
+  return [...new Set(lines.map((line) => line.trim()))];
+}
+
+function restoreError(what: string, line: string): Outcome {
+  return OF_THE_BACKUP.test(line)
+    ? missing("whole", what, line)
+    : unchecked(what, line, say`remove the cause in this cluster, or rehearse in another`);
+}
+
+export function compareObjects(copy: Copy): readonly Outcome[] {
+  const results = new Map(entriesOf(copy.created).map(({ type, namespace, name, result }) => [`${type} ${namespace}/${name}`, result]));
+  const pods = new Map(copy.pods.map((pod) => [objectName(pod), pod]));
+  const unreported = new Set(copy.errors.filter((line) => !OF_A_VOLUME.test(line)));
+  const objects = copy.listed.flatMap((entry): readonly Outcome[] => {
+    const { type, kind, namespace, name } = entry;
+    const [what, place] = [thingName(entry), `${scratchNamespace(namespace)}/${name}`];
+    if (isOfTheCluster(what)) return [];
+    if (!Object.hasOwn(RESTORED_KINDS, type)) return [thing(what, "leftOut", say`its copy could act outside of the scratch namespace`)];
+    const result = results.get(`${type} ${place}`);
+    if (result === "failed") {
+      const error = copy.errors.find((line) => line.includes(`${RESTORED_KINDS[type]}/${place}:`));
+      unreported.delete(error ?? "");
+      if (error !== undefined) return [restoreError(what, error)];
+      // Without an error, it was there already: a controller of this cluster puts it into every namespace.
+      return [thing(what, "leftOut", say`this cluster had already created it`)];
+    }
+    if (result === "created" || result === "updated" || (result === "skipped" && kind === "ServiceAccount")) {
+      const pod = kind === "Pod" ? pods.get(place) : undefined;
+      pods.delete(pod === undefined ? "" : place);
+      return [pod === undefined || isDone(pod) ? thing(what, "back") : notReady(what, pod, copy)];
+    }
+    if (result === "skipped" || kind === "Pod") return [thing(what, "leftOut", say`Velero skips it, as it does a pod that has finished`)];
+    return [missing("whole", what, say`Velero did not restore it`)];
+  });
+  // Those that a controller of the copy has made.
+  const others = [...pods].filter(([, pod]) => !isDone(pod)).map(([name, pod]) => notReady(`Pod ${name}`, pod, copy));
+  return [...objects, ...others, ...[...unreported].map((line) => restoreError("Velero", line))];
+}
+
+function notReady(what: string, pod: Pod, { obstacles, altered, isIdle }: Copy): Outcome {
+  const obstacle = obstacles.get(objectName(pod));
+  const note: Text = say`not ready: ${obstacle?.why ?? whyNotReady(pod)}`;
+  if (obstacle?.by === "other") return thing(what, "leftOut", note);
+  // An idle pod runs nothing of the backup's.
+  if (obstacle?.by !== "cluster" && !isIdle && !altered.has(objectName(pod))) return missing("whole", what, note);
+  const isImage = isIdle && /image/i.test(whyNotReady(pod));
+  return unchecked(
+    what,
+    note,
+    isImage ? say`name an image that the nodes can get: --image IMAGE` : say`remove the cause in this cluster, or rehearse in another`,
+  );
+}

@@ -1,0 +1,47 @@
+import { retryingCall } from "../../clients/kube/retry.ts";
+import { errorOf } from "../../core/errors.ts";
+import { type KubeClient, REPLICAS_ANNOTATION, STEP_LABEL } from "../../core/kube/client.ts";
+import type { Workload } from "../../core/kube/objects.ts";
+import type { OpOf } from "../../core/operations/index.ts";
+import { say } from "../../text/say.ts";
+import type { Json } from "../../util/json.ts";
+
+type ScaleOp = OpOf<"kube.scale">;
+
+/**
+ * Sets a workload's replicas. With a tag, the tag and the number it had are put on it in the same write; with null they are taken off, and
+ * a workload that carries no mark is left alone: it was never scaled by us, or is somebody's again.
+ */
+export async function scale(op: ScaleOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const name = `${op.resource} ${op.namespace}/${op.name}`;
+  return retryingCall(say`scaling ${name}`, signal, async (limit) => {
+    const workload = await kube.get<Workload>(op.resource, op.name, { namespace: op.namespace }, limit);
+    if (workload === null) {
+      // Taking our marks off what is not there any more is done.
+      if (op.tag === null) return { gone: true };
+      const command = `kubectl get ${op.resource} -n ${op.namespace}`;
+      throw errorOf("KUBE_CALL_FAILED", say`${name} cannot be scaled: it does not exist`, say`see what there is: ${command}`);
+    }
+    const held = workload.metadata.labels?.[STEP_LABEL];
+    const noted = workload.metadata.annotations?.[REPLICAS_ANNOTATION];
+    const before = workload.spec?.replicas ?? 1;
+    if (op.tag === null && held === undefined && noted === undefined) return { replicas: before, already: true };
+    if (op.tag !== null && held !== undefined && held !== op.tag) {
+      throw errorOf(
+        "KUBE_CALL_FAILED",
+        say`${name} is held by another step, "${held}"`,
+        say`undo that step first: \`firedrill status\` names the command`,
+      );
+    }
+    const metadata = {
+      resourceVersion: workload.metadata.resourceVersion,
+      labels: { [STEP_LABEL]: op.tag },
+      // Scaled twice by one step: what it had in the beginning is what counts.
+      annotations: { [REPLICAS_ANNOTATION]: op.tag === null ? null : (noted ?? String(before)) },
+    };
+    // Drills scale to 0, so any other number is somebody else's newer decision.
+    const replicas = op.tag === null && before !== 0 ? before : op.replicas;
+    await kube.patch<Workload>(op.resource, op.name, { metadata, spec: { replicas } }, { namespace: op.namespace }, limit);
+    return { replicas, before };
+  });
+}

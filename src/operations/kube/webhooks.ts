@@ -1,0 +1,48 @@
+// A webhook of ours that fails closed: what is left of a policy engine whose pods are gone.
+
+import { retryingCall } from "../../clients/kube/retry.ts";
+import { type KubeClient, STEP_LABEL } from "../../core/kube/client.ts";
+import type { KubeObject } from "../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import { DEAD_WEBHOOK, deadWebhookName } from "../../core/kube/webhooks.ts";
+import { say } from "../../text/say.ts";
+import type { Json } from "../../util/json.ts";
+
+const RESOURCE = "validatingwebhookconfigurations";
+
+/** One that is there already is the same one. */
+export async function addWebhook(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const name = deadWebhookName(tag);
+  return retryingCall(say`adding the webhook ${name}`, signal, async (limit) => {
+    try {
+      await kube.create(RESOURCE, configurationOf(name, tag), {}, limit);
+    } catch (error) {
+      if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw error;
+      return { name, already: true };
+    }
+    return { name, webhook: DEAD_WEBHOOK };
+  });
+}
+
+export async function removeWebhook(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
+  const name = deadWebhookName(tag);
+  return retryingCall(say`removing the webhook ${name}`, signal, async (limit) => ({
+    name,
+    removed: await kube.remove(RESOURCE, name, {}, limit),
+  }));
+}
+
+function configurationOf(name: string, tag: string): KubeObject {
+  const webhook = {
+    name: DEAD_WEBHOOK,
+    admissionReviewVersions: ["v1"],
+    sideEffects: "None",
+    failurePolicy: "Fail",
+    timeoutSeconds: 1,
+    // No such service: the API server knows at once that there is nobody to ask.
+    clientConfig: { service: { namespace: "default", name: "firedrill-webhook-outage" } },
+    rules: [{ operations: ["CREATE"], apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], scope: "Namespaced" }],
+  };
+  const labels = { "app.kubernetes.io/managed-by": "firedrill", [STEP_LABEL]: tag };
+  return { metadata: { name, labels }, webhooks: [webhook] } as KubeObject;
+}

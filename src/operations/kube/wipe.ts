@@ -1,0 +1,44 @@
+import { retryingCall } from "../../clients/kube/retry.ts";
+import { errorOf } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Namespace } from "../../core/kube/objects.ts";
+import { say } from "../../text/say.ts";
+import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import type { Json } from "../../util/json.ts";
+import { heldBy } from "./namespace-held.ts";
+
+/** Pods end gracefully, and some take their time. */
+const GONE_WITHIN_MS = 240_000;
+const LOOK_EVERY_MS = 250;
+
+/** Deletes a namespace with everything in it, when it is still that very one. Gone already is fine. */
+export async function wipeNamespace(
+  { name, uid }: { readonly name: string; readonly uid: string },
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<Json> {
+  const startedMs = monoMs();
+  using limit = deadline(say`deleting namespace ${name}{@wait}`, GONE_WITHIN_MS, signal);
+  let last: Namespace | null = null;
+  for (;;) {
+    last = await retryingCall(say`deleting namespace ${name}`, limit.signal, async (inner) => {
+      const found = await kube.get<Namespace>("namespaces", name, {}, inner);
+      if (found?.metadata.uid === uid && found.metadata.deletionTimestamp === undefined)
+        await kube.remove("namespaces", name, { uid }, inner);
+      return found;
+    });
+    if (last?.metadata.uid !== uid) return { deleted: name, tookMs: Math.round(monoMs() - startedMs) };
+    try {
+      await sleep(LOOK_EVERY_MS, limit.signal);
+    } catch (error) {
+      if (!limit.expired()) throw error;
+      const why = heldBy(last)?.why ?? say`no controller manager says why`;
+      throw errorOf(
+        "TIMED_OUT",
+        say`namespace "${name}" isn't deleted: ${why}`,
+        say`see what holds it: kubectl get namespace ${name} -o yaml; then run: firedrill recover`,
+        error,
+      );
+    }
+  }
+}

@@ -1,0 +1,104 @@
+// What operations take, asked for before the first of them: whoever carries an operation out also says what it needs (OpEntry.needs).
+
+import { errorWhat, FiredrillError } from "../core/errors.ts";
+import { type Need, type NeedTexts, needOf } from "../core/target/need.ts";
+import { messageText, say, type Text } from "../text/say.ts";
+import { formatSize } from "../util/size.ts";
+
+/** A question whose answer is a need. Two with the same `on` and `what` are asked once. */
+export type NeedCheck = ToolCheck | SpaceCheck;
+
+export type Found = Pick<Need, "ok"> & Pick<NeedTexts, "found" | "cure">;
+
+interface ToolCheck extends Pick<Need, "on">, Pick<NeedTexts, "what" | "purpose"> {
+  /** Touches nothing. */
+  readonly find: (signal: AbortSignal) => Promise<Found>;
+}
+
+interface SpaceCheck extends Pick<Need, "on">, Pick<NeedTexts, "purpose"> {
+  readonly measure: (signal: AbortSignal) => Promise<Space>;
+}
+
+export interface Space {
+  readonly folder: string;
+  /** Names the file system: what goes to the same one is added up. */
+  readonly fileSystem: string;
+  readonly freeBytes: number;
+  readonly neededBytes: number;
+}
+
+/** Asks all of them at once. */
+export async function findNeeds(checks: readonly NeedCheck[], signal: AbortSignal): Promise<readonly Need[]> {
+  const tools = new Map<string, ToolCheck>();
+  const spaces: SpaceCheck[] = [];
+  for (const check of checks) {
+    if ("measure" in check) spaces.push(check);
+    else if (!tools.has(keyOf(check))) tools.set(keyOf(check), check);
+  }
+  const [found, measured] = await Promise.all([
+    Promise.all([...tools.values()].map(async ({ find, ...what }) => needOf({ ...what, ...(await answerOf(() => find(signal), signal)) }))),
+    Promise.all(spaces.map((check) => measure(check, signal))),
+  ]);
+  return [...found, ...addedUp(measured.flat())];
+}
+
+function keyOf({ on, what }: Pick<ToolCheck, "on" | "what">): string {
+  return `${on}: ${messageText(what)}`;
+}
+
+/** A node that cannot be asked now is taken to be like the others: a drill may be there to bring it back. */
+async function answerOf(find: () => Promise<Found>, signal: AbortSignal): Promise<Found> {
+  try {
+    return await find();
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof FiredrillError)) throw error;
+    if (error.code === "TARGET_UNREACHABLE") return { ok: true, found: "not checked: the node does not answer" };
+    const cure = error.cure;
+    return { ok: false, found: errorWhat(error), ...(cure === undefined ? {} : { cure }) };
+  }
+}
+
+type Measured = Space & Pick<SpaceCheck, "on" | "purpose">;
+
+async function measure({ on, purpose, measure: ask }: SpaceCheck, signal: AbortSignal): Promise<readonly Measured[]> {
+  try {
+    return [{ on, purpose, ...(await ask(signal)) }];
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError && error.code === "TARGET_UNREACHABLE") return [];
+    throw error;
+  }
+}
+
+function placeOf({ on, fileSystem }: Measured): string {
+  return `${on}: ${fileSystem}`;
+}
+
+/** "tar and cmp" */
+export function allOf([first = "", ...others]: readonly Text[]): Text {
+  return others.reduce<Text>((one, other) => say`${one} and ${other}`, first);
+}
+
+function addedUp(measured: readonly Measured[]): readonly Need[] {
+  const places = new Set(measured.map(placeOf));
+  return [...places].flatMap((place) => {
+    const all = measured.filter((each) => placeOf(each) === place);
+    const [first] = all;
+    const neededBytes = all.reduce((sum, each) => sum + each.neededBytes, 0);
+    if (first === undefined || neededBytes === 0) return [];
+    const { on, folder, freeBytes } = first;
+    const ok = freeBytes >= neededBytes;
+    const purposes = new Map(all.map(({ purpose }) => [messageText(purpose), purpose]));
+    return [
+      needOf({
+        on,
+        what: say`${formatSize(neededBytes)} in ${folder}`,
+        purpose: [...purposes.values()].reduce((one, other) => say`${one} and ${other}{@purposes}`),
+        ok,
+        found: say`${formatSize(freeBytes)} free`,
+        ...(ok ? {} : { cure: say`free ${formatSize(neededBytes - freeBytes)} there` }),
+      }),
+    ];
+  });
+}

@@ -1,0 +1,70 @@
+// What operations take on the runner's own machine.
+import { constants } from "node:fs";
+import { access, stat, statfs } from "node:fs/promises";
+import { basename, dirname, resolve } from "node:path";
+import { THIS_MACHINE } from "../core/target/need.ts";
+import type { Surroundings } from "../core/target/surroundings.ts";
+import { findProgram } from "../system/assets/etcd-probe.ts";
+import { programFolders } from "../system/exec.ts";
+import { type Message, say } from "../text/say.ts";
+import type { Found, NeedCheck } from "./need-checks.ts";
+
+/** A program by its whole path, as it was found when the target was made. */
+export function needsProgram(file: string, purpose: Message): NeedCheck {
+  return {
+    on: THIS_MACHINE,
+    what: basename(file),
+    purpose,
+    find: async () => findFile(file),
+  };
+}
+
+/** Whether a program that was there when it was looked for still is. */
+export async function findFile(file: string, version = ""): Promise<Found> {
+  if (await isProgram(file)) return { ok: true, found: `${file} ${version}`.trim() };
+  return { ok: false, found: say`${file} is gone{@file}`, cure: say`put it back` };
+}
+
+/** The program of a command of the user's, where that command will look for it. */
+export function needsCommand([file = ""]: readonly string[], surroundings: Surroundings | undefined): NeedCheck {
+  return {
+    on: THIS_MACHINE,
+    what: `"${file}"`,
+    purpose: say`run a command of the playbook`,
+    find: async (): Promise<Found> => {
+      if (file.includes("/")) {
+        const path = resolve(surroundings?.folder ?? "", file);
+        if (await isProgram(path)) return { ok: true, found: path };
+        return { ok: false, found: say`there is no program ${path}`, cure: say`correct the path, or make the file executable` };
+      }
+      const found = await findProgram(programFolders(surroundings?.path), file);
+      if (found !== null) return { ok: true, found };
+      return { ok: false, found: say`not found`, cure: say`install it, or put it on PATH` };
+    },
+  };
+}
+
+async function isProgram(file: string): Promise<boolean> {
+  return access(file, constants.X_OK).then(
+    () => true,
+    () => false,
+  );
+}
+
+/** Free space where `folder` is, or will be. */
+export function needsSpace(folder: string, purpose: Message, neededBytes: (signal: AbortSignal) => Promise<number>): NeedCheck {
+  return {
+    on: THIS_MACHINE,
+    purpose,
+    measure: async (signal) => {
+      const place = await nearest(folder);
+      const [{ bavail, bsize }, { dev }, needed] = await Promise.all([statfs(place), stat(place), neededBytes(signal)]);
+      return { folder, fileSystem: `${dev}`, freeBytes: bavail * bsize, neededBytes: needed };
+    },
+  };
+}
+
+async function nearest(folder: string): Promise<string> {
+  const there = await stat(folder).catch(() => null);
+  return there === null && dirname(folder) !== folder ? nearest(dirname(folder)) : folder;
+}

@@ -1,0 +1,43 @@
+// spec.alerting: where alarms come from, and where Firedrill takes them in.
+import { z } from "zod";
+import { hasPassword, webUrl } from "../../core/fields.ts";
+import type { Alerting } from "../../core/records/alarm.ts";
+
+const LISTEN = /^(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9.-]+):(\d{1,5})$/;
+const server = () =>
+  webUrl().refine((url) => !hasPassword(url), { error: "a URL with a password would stand in every report: name a tokenFile instead" });
+
+/** An address to listen on. */
+const listen = z
+  .string({ error: 'an address to listen on is written "127.0.0.1:9099"' })
+  .regex(LISTEN, { error: 'an address to listen on is written "127.0.0.1:9099"' })
+  .refine((text) => portOf(text) >= 1 && portOf(text) <= 65_535, { error: "a port is a number from 1 to 65535" })
+  .transform((text) => ({ host: (LISTEN.exec(text)?.[1] ?? "").replace(/^\[|\]$/g, ""), port: portOf(text) }));
+
+function portOf(text: string): number {
+  return Number(LISTEN.exec(text)?.[2]);
+}
+
+export const alerting = z.strictObject({
+  prometheus: server().meta({
+    description: "The Prometheus that has the alerting rules, or what answers its API /api/v1/rules.",
+    examples: ["http://127.0.0.1:9090"],
+  }),
+  alertmanager: server()
+    .optional()
+    .meta({ description: "An Alertmanager: a silence there acknowledges an alarm.", examples: ["http://127.0.0.1:9093"] }),
+  receiver: listen.optional().meta({
+    description:
+      "Address on the runner's machine where Firedrill takes in Alertmanager's webhooks during the run. Its page is where people acknowledge.",
+    examples: ["127.0.0.1:9099"],
+  }),
+  tokenFile: z.string().min(1).optional().meta({ description: "A file with the bearer token for both servers." }),
+  caFile: z.string().min(1).optional().meta({ description: "A file with the authority to trust there." }),
+});
+
+/** Null: the playbook follows no alarm. */
+export function alertingOf(given: z.output<typeof alerting> | undefined): Alerting | null {
+  if (given === undefined) return null;
+  const { prometheus, alertmanager = null, receiver = null, tokenFile = null, caFile = null } = given;
+  return { prometheus, alertmanager, receiver, tokenFile, caFile };
+}

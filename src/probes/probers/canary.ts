@@ -1,0 +1,55 @@
+// Objects of the probes' own: made at the first shot, and again when they are gone (a restore may take them away).
+import { canaryMeta, canaryNamespace } from "../../core/kube/canaries.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
+import { kubeStatusOf } from "../../core/kube/status.ts";
+import type { ShotTime } from "./kube-sample.ts";
+
+export interface Canary<T extends KubeObject> {
+  readonly resource: KubeResource;
+  readonly namespace: string;
+  /** What it is like when it has to be made; the patch is a part of it. */
+  readonly whole: T;
+  readonly patch: Readonly<Record<string, unknown>>;
+}
+
+/** Patches the object, or creates it. Each call is made once; a second one only for an object that has to be made. */
+export async function patchCanary<T extends KubeObject>(
+  kube: KubeClient,
+  canary: Canary<T>,
+  server: { readonly server?: string },
+  { signal, leftMs }: ShotTime,
+): Promise<T> {
+  const { resource, namespace, whole, patch } = canary;
+  const query = (): { readonly namespace: string; readonly deadlineMs: number } => ({ namespace, ...server, deadlineMs: leftMs() });
+  try {
+    return await kube.patch<T>(resource, whole.metadata.name, patch, query(), signal);
+  } catch (error) {
+    if (kubeStatusOf(error)?.code !== 404) throw error;
+  }
+  try {
+    return await kube.create<T>(resource, whole, query(), signal);
+  } catch (error) {
+    // Another shot in flight was first.
+    if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw error;
+    return await kube.patch<T>(resource, whole.metadata.name, patch, query(), signal);
+  }
+}
+
+/** A ConfigMap with one number in it. */
+export interface Counter extends KubeObject {
+  readonly data?: { readonly n?: string };
+}
+
+/** The row's counter, set to a shot's number. */
+export function counterCanary(kube: KubeClient, { runId, name }: CanaryOwner, n: number): Canary<Counter> {
+  const data = { n: String(n) };
+  const whole = { metadata: canaryMeta(kube, name, runId), data };
+  return { resource: "configmaps", namespace: canaryNamespace(kube, runId), whole, patch: { data } };
+}
+
+/** The row an object belongs to; see `ShotContext`. */
+export interface CanaryOwner {
+  readonly runId: string;
+  readonly name: string;
+}

@@ -1,0 +1,95 @@
+import { openKube } from "../../clients/kube/client.ts";
+import { canaryMeta, canaryNamespace, canaryPodSpec } from "../../core/kube/canaries.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { KubeObject, Workload } from "../../core/kube/objects.ts";
+import { SHOT } from "../../core/probe.ts";
+import { deferred } from "../../util/deferred.ts";
+import { type Canary, type CanaryOwner, patchCanary } from "./canary.ts";
+import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
+import type { Shooter, ShotContext } from "./prober.ts";
+
+/** A shot's generation, and what its controller reported since the shot began. */
+interface Waiter {
+  generation: number;
+  observed: number;
+  readonly done: () => void;
+}
+
+/** The field that each shot changes: it makes a new generation and no pod. */
+const LIMITS = 1000;
+
+/**
+ * Changes a Deployment of its own and waits until its controller has seen the change. Only what is told after the shot began counts, so
+ * that a watch stuck at an older, higher generation cannot answer for it.
+ */
+export function controllerReconcileShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+  const kube = open(kubeOf(context));
+  const namespace = canaryNamespace(kube, context.runId);
+  const waiting = new Set<Waiter>();
+  const settle = (waiter: Waiter): void => {
+    if (waiter.observed >= waiter.generation) waiter.done();
+  };
+  const look = (deployment: Workload): void => {
+    for (const waiter of waiting) {
+      waiter.observed = Math.max(waiter.observed, deployment.status?.observedGeneration ?? 0);
+      settle(waiter);
+    }
+  };
+  const watch = kube.watch<Workload>(
+    "deployments",
+    { namespace, fieldSelector: `metadata.name=${context.name}` },
+    {
+      onSync: ({ items }) => items.forEach(look),
+      onEvent: (type, deployment) => {
+        if (type !== "DELETED") look(deployment);
+      },
+    },
+  );
+  return {
+    fire: async (n) => {
+      const seen = deferred<void>();
+      const waiter: Waiter = { generation: Number.POSITIVE_INFINITY, observed: 0, done: () => seen.resolve() };
+      waiting.add(waiter);
+      try {
+        return await shotWithin("reconciling a Deployment", context, async (time) => {
+          const changed = await patchCanary(kube, canaryDeployment(kube, context, n), {}, time);
+          waiter.generation = changed.metadata.generation ?? Number.POSITIVE_INFINITY;
+          settle(waiter);
+          await seen.promise;
+          return SHOT.ok;
+        });
+      } finally {
+        waiting.delete(waiter);
+      }
+    },
+    [Symbol.dispose]: () => {
+      watch[Symbol.dispose]();
+      kube[Symbol.dispose]();
+    },
+  };
+}
+
+/** Its template is one that policies let pass as well: many look at a workload, and not only at its pods. */
+export function canaryDeployment(
+  kube: KubeClient,
+  { runId, name }: CanaryOwner,
+  n: number,
+): Canary<KubeObject & Readonly<Record<string, unknown>>> {
+  const labels = { app: name };
+  const meta = canaryMeta(kube, name, runId);
+  const revisionHistoryLimit = 1 + ((n + LIMITS) % LIMITS);
+  return {
+    resource: "deployments",
+    namespace: canaryNamespace(kube, runId),
+    whole: {
+      metadata: meta,
+      spec: {
+        replicas: 0,
+        revisionHistoryLimit,
+        selector: { matchLabels: labels },
+        template: { metadata: { labels: { ...meta.labels, ...labels }, annotations: meta.annotations }, spec: canaryPodSpec(kube) },
+      },
+    },
+    patch: { spec: { revisionHistoryLimit } },
+  };
+}

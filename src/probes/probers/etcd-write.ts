@@ -1,0 +1,21 @@
+import { SHOT } from "../../core/probe.ts";
+import { openEtcdCalls } from "../etcd-calls.ts";
+import type { Shooter, ShotContext } from "./prober.ts";
+
+/** Puts the row's key. */
+export function etcdWriteShots(context: ShotContext): Shooter {
+  const member = openEtcdCalls(context.connection, context.endpoint);
+  const put = async (key: string, value: string): Promise<{ readonly revision: number }> => {
+    const written = await member.put(key, value, context.deadlineMs);
+    context.onTerm?.(written.term);
+    return written;
+  };
+  return {
+    fire: async (n) => {
+      await put(context.key, String(n));
+      return SHOT.ok;
+    },
+    put,
+    [Symbol.dispose]: () => member[Symbol.dispose](),
+  };
+}

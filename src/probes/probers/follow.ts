@@ -1,0 +1,84 @@
+// The state of a resource as a watch tells it, reduced to what is needed, and since when we do not know it.
+import type { KubeClient, KubeQuery } from "../../core/kube/client.ts";
+import { type KubeObject, type KubeResource, objectName } from "../../core/kube/objects.ts";
+import { monoMs } from "../../util/clock.ts";
+import { deferred } from "../../util/deferred.ts";
+
+export interface Following<T> extends Disposable {
+  /** Settles with the first list. */
+  readonly first: Promise<void>;
+  /** By namespace/name; empty before the first list. */
+  readonly state: () => ReadonlyMap<string, T>;
+  /** How long what we hold may have been out of date, ms; 0 while we are told of changes. */
+  readonly unknownMs: () => number;
+}
+
+export interface FollowOptions<O extends KubeObject, T> {
+  readonly resource: KubeResource;
+  readonly query: KubeQuery;
+  /** What is kept of an object; undefined leaves it out. */
+  readonly keep: (object: O) => T | undefined;
+  /**
+   * A watch that said nothing for so long is replaced by a new one: nothing to say and nobody there look the same, and the client itself
+   * notices a silent server only after half a minute. Null: somebody else sees to that.
+   */
+  readonly silentMs: number | null;
+}
+
+/** Follows a resource until disposed. */
+export function follow<O extends KubeObject, T>(kube: KubeClient, options: FollowOptions<O, T>): Following<T> {
+  const first = deferred<void>();
+  let state = new Map<string, T>();
+  let [lostAtMs, heardAtMs]: [number | null, number] = [null, monoMs()];
+  let next: Disposable | null = null;
+  const open = (): Disposable => {
+    const isCurrent = (): boolean => watch === current;
+    const watch: Disposable = kube.watch<O>(options.resource, options.query, {
+      onSync: ({ items }) => {
+        if (watch === next) {
+          current[Symbol.dispose]();
+          [current, next] = [watch, null];
+        }
+        if (!isCurrent()) return;
+        state = new Map(items.flatMap((object) => entryOf(object, options.keep)));
+        [lostAtMs, heardAtMs] = [null, monoMs()];
+        first.resolve();
+      },
+      onEvent: (type, object) => {
+        if (!isCurrent()) return;
+        heardAtMs = monoMs();
+        const [entry] = type === "DELETED" ? [] : entryOf(object, options.keep);
+        if (entry === undefined) state.delete(objectName(object));
+        else state.set(...entry);
+      },
+      onState: (to) => {
+        if (!isCurrent()) return;
+        if (to === "lost") lostAtMs ??= monoMs();
+        else [lostAtMs, heardAtMs] = [null, monoMs()];
+      },
+    });
+    return watch;
+  };
+  let current = open();
+  return {
+    first: first.promise,
+    state: () => state,
+    unknownMs: () => {
+      const nowMs = monoMs();
+      const lostMs = lostAtMs === null ? 0 : nowMs - lostAtMs;
+      if (options.silentMs === null) return lostMs;
+      const silentMs = Math.max(0, nowMs - heardAtMs - options.silentMs);
+      if (silentMs > 0 && lostAtMs === null) next ??= open();
+      return Math.max(lostMs, silentMs);
+    },
+    [Symbol.dispose]: () => {
+      current[Symbol.dispose]();
+      next?.[Symbol.dispose]();
+    },
+  };
+}
+
+function entryOf<O extends KubeObject, T>(object: O, keep: (object: O) => T | undefined): (readonly [string, T])[] {
+  const kept = keep(object);
+  return kept === undefined ? [] : [[objectName(object), kept]];
+}

@@ -1,0 +1,110 @@
+import { openKube } from "../../clients/kube/client.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { findLeaderLeases, type LeasePlace } from "../../core/kube/leader-leases.ts";
+import { isNodeReady, type Lease, type Node } from "../../core/kube/objects.ts";
+import { WORKLOAD_KINDS } from "../../core/kube/workload-status.ts";
+import { SHOT } from "../../core/probe.ts";
+import { monoMs } from "../../util/clock.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { type Following, follow } from "./follow.ts";
+import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
+import { isLeaseHeld, type LeaseSeen, noteLease } from "./lease-clock.ts";
+import type { Shooter, ShotContext } from "./prober.ts";
+import { followWorkloads } from "./workloads.ts";
+
+const HTTP_OK = 200;
+
+/** What one look at the Kubernetes layer found. */
+export interface RedundancySeen {
+  /** Of each API server, whether it says that it is ready. */
+  readonly serversReady: readonly boolean[];
+  readonly leasesHeld: readonly boolean[];
+  readonly nodesReady: number;
+  /** Nodes there were at the first look. */
+  readonly nodesExpected: number;
+  /** Of each workload, whether it has the pods it should have. */
+  readonly workloadsWhole: readonly boolean[];
+}
+
+/** Nodes that came later need not be ready, and may stand in for those that went. */
+export function isRedundant(seen: RedundancySeen): boolean {
+  return (
+    seen.serversReady.every(Boolean) &&
+    seen.leasesHeld.every(Boolean) &&
+    seen.nodesReady >= seen.nodesExpected &&
+    seen.workloadsWhole.every(Boolean)
+  );
+}
+
+/** Asks every API server at each shot; leases, nodes and workloads are followed. */
+export function kubeRedundancyShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+  const kube = open(kubeOf(context));
+  let leases: readonly FollowedLeases[] | undefined;
+  const nodes = follow<Node, boolean>(kube, { resource: "nodes", query: {}, keep: isNodeReady, silentMs: null });
+  const workloads = followWorkloads(kube, {
+    kinds: WORKLOAD_KINDS,
+    silentMs: null,
+  });
+  const nodesAtStart = nodes.first.then(() => nodes.state().size);
+  return {
+    fire: async () =>
+      await shotWithin("asking every API server", context, async ({ signal, leftMs }) => {
+        if (leases === undefined) {
+          const places = await findLeaderLeases(kube, { deadlineMs: leftMs() }, signal);
+          // Another shot, or the probe's end, may have come first.
+          leases ??= [...groupBy(places, ({ namespace }) => namespace)].map(([namespace, own]) =>
+            followLeases(kube, namespace, own, context),
+          );
+        }
+        const followed = [...leases, nodes, workloads];
+        const first = Promise.all(followed.map((each) => each.first));
+        const asked = kube.servers.map(async (server) => await kube.raw("/readyz", { server, deadlineMs: leftMs() }, signal));
+        const [answers, nodesExpected] = await Promise.all([Promise.all(asked), nodesAtStart, first]);
+        if (followed.some((each) => each.unknownMs() > context.deadlineMs)) return SHOT.deadline;
+        const nowMs = monoMs();
+        const redundant = isRedundant({
+          serversReady: answers.map(({ status }) => status === HTTP_OK),
+          leasesHeld: leases.flatMap(({ held }) => held(nowMs)),
+          nodesReady: [...nodes.state().values()].filter(Boolean).length,
+          nodesExpected,
+          workloadsWhole: workloads.whole().map(({ isWhole }) => isWhole),
+        });
+        return redundant ? SHOT.ok : SHOT.other;
+      }),
+    [Symbol.dispose]: () => {
+      leases ??= [];
+      for (const each of [...leases, nodes, workloads]) each[Symbol.dispose]();
+      kube[Symbol.dispose]();
+    },
+  };
+}
+
+interface FollowedLeases extends Following<LeaseSeen> {
+  readonly held: (nowMs: number) => readonly boolean[];
+}
+
+function followLeases(kube: KubeClient, namespace: string, places: readonly LeasePlace[], context: ShotContext): FollowedLeases {
+  const seenLeases = new Map<string, LeaseSeen>();
+  const leases = follow<Lease, LeaseSeen>(kube, {
+    resource: "leases",
+    query: { namespace },
+    keep: (lease) => {
+      const { name } = lease.metadata;
+      if (!places.some((each) => each.name === name)) return undefined;
+      // Kept here as well: a lease that a new list holds unchanged has not been renewed.
+      const before = seenLeases.get(name);
+      const seen = noteLease(before, lease, monoMs());
+      if (before !== undefined && before.holder !== seen.holder) context.onHandover?.();
+      seenLeases.set(name, seen);
+      return seen;
+    },
+    silentMs: null,
+  });
+  return {
+    ...leases,
+    held: (nowMs) =>
+      places
+        .filter(({ name, isOptional }) => !isOptional || seenLeases.has(name))
+        .map(({ name }) => isLeaseHeld(leases.state().get(`${namespace}/${name}`), nowMs)),
+  };
+}

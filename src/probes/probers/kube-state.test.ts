@@ -1,0 +1,215 @@
+// Probes that follow the state of the cluster: what they hold true, and what they admit not to know.
+import { describe, expect, it, vi } from "vitest";
+import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
+import { opens, opensWatched, RUN_NAMESPACE, shotContext } from "../../../test/support/kube-shots.ts";
+import type { Lease } from "../../core/kube/objects.ts";
+import { isWhole, standingOf } from "../../core/kube/workload-status.ts";
+import { SHOT } from "../../core/probe.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
+import { isRedundant, kubeRedundancyShots } from "./kube-redundancy.ts";
+import { isLeaseHeld, noteLease } from "./lease-clock.ts";
+import { workloadReadyShots } from "./workload-ready.ts";
+
+const SHORT_MS = 60;
+const on = new AbortController().signal;
+
+function deployment(name: string, available: number, options: { readonly namespace?: string; readonly observed?: number } = {}) {
+  const { namespace = "demo", observed = 1 } = options;
+  return {
+    metadata: { name, namespace, generation: 1 },
+    spec: { replicas: 2 },
+    status: { observedGeneration: observed, availableReplicas: available },
+  };
+}
+
+describe("isWhole", () => {
+  it.each([
+    ["all available", "deployments", deployment("web", 2), true],
+    ["one short", "deployments", deployment("web", 1), false],
+    ["its controller has not seen the spec", "deployments", deployment("web", 2, { observed: 0 }), false],
+    ["no status yet", "statefulsets", { metadata: { name: "db", generation: 1 } }, false],
+    ["one replica unless it says how many", "statefulsets", { metadata: { name: "db" }, status: { availableReplicas: 1 } }, true],
+    ["none of that one", "statefulsets", { metadata: { name: "db" }, status: {} }, false],
+    [
+      "scaled down by a drill: what it had is what it should have",
+      "deployments",
+      { metadata: { name: "dns", annotations: { "firedrill.dev/replicas": "2" } }, spec: { replicas: 0 }, status: {} },
+      false,
+    ],
+    ["nothing wanted", "deployments", { metadata: { name: "off" }, spec: { replicas: 0 } }, true],
+    [
+      "a node's pod missing",
+      "daemonsets",
+      { metadata: { name: "agent" }, status: { desiredNumberScheduled: 3, numberAvailable: 2 } },
+      false,
+    ],
+    ["a pod on each node", "daemonsets", { metadata: { name: "agent" }, status: { desiredNumberScheduled: 3, numberAvailable: 3 } }, true],
+  ] as const)("%s", (_what, kind, object, expected) => {
+    expect(isWhole(standingOf(kind, object))).toBe(expected);
+  });
+});
+
+describe("workload-ready", () => {
+  it("follows what is selected, and does not count the run's own", async () => {
+    const fake = fakeKube();
+    fake.put("deployments", deployment("web", 2));
+    fake.put("deployments", deployment("probe-3", 0, { namespace: RUN_NAMESPACE }));
+    using all = workloadReadyShots(shotContext(), opens(fake));
+    using web = workloadReadyShots(shotContext({ params: { namespace: "demo", name: "web", kind: "deployments" } }), opens(fake));
+    expect(await Promise.all([all.fire(0), web.fire(0)])).toEqual([SHOT.ok, SHOT.ok]);
+    fake.put("deployments", deployment("api", 1));
+    expect(await Promise.all([all.fire(1), web.fire(1)])).toEqual([SHOT.other, SHOT.ok]);
+    fake.put("deployments", deployment("api", 2));
+    fake.put("deployments", deployment("web", 1));
+    expect(await Promise.all([all.fire(2), web.fire(2)])).toEqual([SHOT.other, SHOT.other]);
+    fake.drop("deployments", "demo", "web");
+    expect(await Promise.all([all.fire(3), web.fire(3)])).toEqual([SHOT.ok, SHOT.other]);
+  });
+
+  it("fails when nothing is selected", async () => {
+    using shots = workloadReadyShots(shotContext({ params: { kind: "all" } }), opens(fakeKube()));
+    expect(await shots.fire(0)).toBe(SHOT.other);
+  });
+
+  it("takes a new list for the whole truth", async () => {
+    const fake = fakeKube();
+    fake.put("deployments", deployment("web", 2));
+    const { open, watches } = opensWatched(fake);
+    using shots = workloadReadyShots(shotContext({ params: { kind: "deployments" } }), open);
+    fake.put("deployments", deployment("gone", 1));
+    expect(await shots.fire(0)).toBe(SHOT.other);
+    watches[0]?.handlers.onSync?.({ items: [deployment("web", 2)], resourceVersion: "9" });
+    expect(await shots.fire(1)).toBe(SHOT.ok);
+  });
+
+  it("fails once a watch has been lost for longer than the deadline, and not before", async () => {
+    const fake = fakeKube();
+    fake.put("deployments", deployment("web", 2));
+    const { open, watches } = opensWatched(fake);
+    using shots = workloadReadyShots(shotContext({ params: { kind: "deployments" }, deadlineMs: 200 }), open);
+    expect(await shots.fire(0)).toBe(SHOT.ok);
+    watches[0]?.handlers.onState?.("lost", "connection reset");
+    expect(await shots.fire(1)).toBe(SHOT.ok);
+    await sleep(250, on);
+    expect(await shots.fire(2)).toBe(SHOT.deadline);
+    watches[0]?.handlers.onState?.("connected", "connected");
+    expect(await shots.fire(3)).toBe(SHOT.ok);
+  });
+
+  it("waits for its first list until the deadline", async () => {
+    const fake = fakeKube();
+    const watch = (): Disposable => ({ [Symbol.dispose]: () => undefined });
+    using shots = workloadReadyShots(shotContext({ deadlineMs: SHORT_MS }), opens({ ...fake, watch }));
+    expect(await shots.fire(0)).toBe(SHOT.deadline);
+  });
+
+  it("replaces a watch that fell silent, and does not vouch for it meanwhile", async () => {
+    const fake = fakeKube();
+    fake.put("deployments", deployment("web", 2));
+    const { open, watches } = opensWatched(fake);
+    const context = shotContext({ params: { kind: "deployments" }, deadlineMs: 20 });
+    using shots = workloadReadyShots(context, open, 40);
+    expect(await shots.fire(0)).toBe(SHOT.ok);
+    // The server stopped answering without a word: connected, and nothing more comes.
+    for (const watch of watches) watch.mute = true;
+    fake.put("deployments", deployment("web", 1));
+    await sleep(100, on);
+    expect(await shots.fire(1)).toBe(SHOT.deadline);
+    await vi.waitFor(() => expect(watches[0]?.disposed).toBe(true));
+    expect(await shots.fire(2)).toBe(SHOT.other);
+    expect(watches.filter(({ disposed }) => !disposed)).toHaveLength(1);
+  });
+});
+
+describe("leases", () => {
+  const lease = (renewTime: string, holderIdentity = "a") => ({
+    metadata: { name: "kube-scheduler" },
+    spec: { renewTime, holderIdentity, leaseDurationSeconds: 15 },
+  });
+
+  it("are judged by when we saw them change, whatever their clock says", () => {
+    let seen = noteLease(undefined, lease("2001-01-01T00:00:00.000000Z"), 1000);
+    expect(isLeaseHeld(seen, 16_000)).toBe(true);
+    expect(isLeaseHeld(seen, 16_001)).toBe(false);
+    // A new list that shows the same renewal is none.
+    seen = noteLease(seen, lease("2001-01-01T00:00:00.000000Z"), 15_000);
+    expect(isLeaseHeld(seen, 16_001)).toBe(false);
+    seen = noteLease(seen, lease("2001-01-01T00:00:02.000000Z"), 17_000);
+    expect(isLeaseHeld(seen, 32_000)).toBe(true);
+  });
+
+  it("are not held by nobody", () => {
+    expect(isLeaseHeld(undefined, 0)).toBe(false);
+    expect(isLeaseHeld(noteLease(undefined, lease("2001-01-01T00:00:00Z", ""), 0), 0)).toBe(false);
+  });
+});
+
+describe("kube-redundancy", () => {
+  const whole = { serversReady: [true, true], leasesHeld: [true, true], nodesReady: 5, nodesExpected: 5, workloadsWhole: [true] };
+  it.each([
+    ["all there", {}, true],
+    ["a server not ready", { serversReady: [true, false] }, false],
+    ["a lease not renewed", { leasesHeld: [false, true] }, false],
+    ["a node short", { nodesReady: 4 }, false],
+    ["a node more", { nodesReady: 6 }, true],
+    ["a workload short", { workloadsWhole: [true, false] }, false],
+    ["no workloads", { workloadsWhole: [] }, true],
+  ])("judges: %s", (_what, change, expected) => {
+    expect(isRedundant({ ...whole, ...change })).toBe(expected);
+  });
+
+  function node(name: string, ready: boolean) {
+    return { metadata: { name }, status: { conditions: [{ type: "Ready", status: ready ? ("True" as const) : ("Unknown" as const) }] } };
+  }
+
+  function healthy(): FakeKube {
+    const fake = fakeKube();
+    for (const name of ["kube-controller-manager", "kube-scheduler"]) {
+      const spec = { holderIdentity: "host_1", leaseDurationSeconds: 15, renewTime: "2026-01-01T00:00:00.000000Z" };
+      const lease: Lease = { metadata: { name, namespace: "kube-system" }, spec };
+      fake.put("leases", lease);
+    }
+    fake.put("nodes", node("node-1", true));
+    fake.put("nodes", node("node-2", true));
+    fake.put("deployments", deployment("web", 2));
+    return fake;
+  }
+
+  it("sees each thing that can be lost", async () => {
+    const fake = healthy();
+    const ready = new Set(fake.servers);
+    const raw: FakeKube["raw"] = async (path, query, signal) =>
+      ready.has(query.server ?? "") ? await fake.raw(path, query, signal) : { status: 500, body: "etcd failed" };
+    using shots = kubeRedundancyShots(shotContext({ endpoint: "-" }), () => ({ ...fake, raw, [Symbol.dispose]: () => undefined }));
+    expect(await shots.fire(-1)).toBe(SHOT.ok);
+    ready.delete("apiserver-2");
+    expect(await shots.fire(0)).toBe(SHOT.other);
+    ready.add("apiserver-2");
+    fake.down.add("apiserver-3");
+    expect(await shots.fire(1)).toBe(SHOT.refused);
+    fake.down.clear();
+    expect(await shots.fire(2)).toBe(SHOT.ok);
+    fake.put("nodes", node("node-2", false));
+    expect(await shots.fire(3)).toBe(SHOT.other);
+    fake.drop("nodes", undefined, "node-2");
+    expect(await shots.fire(4)).toBe(SHOT.other);
+    fake.put("nodes", node("node-3", true));
+    expect(await shots.fire(5)).toBe(SHOT.ok);
+    fake.put("deployments", deployment("web", 1));
+    expect(await shots.fire(6)).toBe(SHOT.other);
+    fake.put("deployments", deployment("web", 2));
+    fake.drop("leases", "kube-system", "kube-scheduler");
+    expect(await shots.fire(7)).toBe(SHOT.other);
+  });
+
+  it("does not know, and says so, when a watch is lost for longer than the deadline", async () => {
+    const fake = healthy();
+    const { open, watches } = opensWatched(fake);
+    using shots = kubeRedundancyShots(shotContext({ endpoint: "-", deadlineMs: 100 }), open);
+    expect(await shots.fire(-1)).toBe(SHOT.ok);
+    const lostAtMs = monoMs();
+    watches.find(({ resource }) => resource === "nodes")?.handlers.onState?.("lost", "connection reset");
+    await sleep(150 - (monoMs() - lostAtMs), on);
+    expect(await shots.fire(0)).toBe(SHOT.deadline);
+  });
+});

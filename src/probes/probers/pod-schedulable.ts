@@ -1,0 +1,87 @@
+import { openKube } from "../../clients/kube/client.ts";
+import { canaryMeta, canaryNamespace, canaryPodSpec } from "../../core/kube/canaries.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { conditionOf, type KubeObject, type Pod } from "../../core/kube/objects.ts";
+import { SHOT } from "../../core/probe.ts";
+import { deferred } from "../../util/deferred.ts";
+import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
+import type { Shooter, ShotContext } from "./prober.ts";
+
+/** Which row a pod belongs to, so that a row watches its own only. */
+const PROBE_LABEL = "firedrill.dev/probe";
+/** For deleting a pod whose shot is over. Only the end of the run waits for that. */
+const REMOVE_MS = 5000;
+
+/** Each shot is a pod; several may be in flight. */
+export function podSchedulableShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+  const kube = open(kubeOf(context));
+  const namespace = canaryNamespace(kube, context.runId);
+  const ending = new AbortController();
+  const waiting = new Map<string, () => void>();
+  const removals = new Set<Promise<unknown>>();
+  const remove = (name: string): void => {
+    const removal = kube
+      .remove("pods", name, { namespace, gracePeriodSeconds: 0, deadlineMs: REMOVE_MS }, ending.signal)
+      .catch(() => undefined)
+      .finally(() => removals.delete(removal));
+    removals.add(removal);
+  };
+  const look = (pod: Pod): void => {
+    if (pod.spec?.nodeName !== undefined && pod.spec.nodeName !== "") waiting.get(pod.metadata.name)?.();
+    const why = conditionOf(pod, "PodScheduled")?.message;
+    if (why !== undefined) context.onFailure?.(why);
+  };
+  // One whose creation was acknowledged too late, or whose deletion failed.
+  const removeStray = (pod: Pod): void => {
+    if (!waiting.has(pod.metadata.name) && pod.metadata.deletionTimestamp === undefined) remove(pod.metadata.name);
+  };
+  const watch = kube.watch<Pod>(
+    "pods",
+    { namespace, labelSelector: `${PROBE_LABEL}=${context.name}` },
+    {
+      onSync: ({ items }) => {
+        items.forEach(look);
+        items.forEach(removeStray);
+      },
+      onEvent: (type, pod) => {
+        if (type !== "DELETED") look(pod);
+        if (type === "ADDED") removeStray(pod);
+      },
+    },
+  );
+  return {
+    fire: async (n) => {
+      const name = `${context.name}-${n < 0 ? "first" : n}`;
+      const placed = deferred<void>();
+      waiting.set(name, () => placed.resolve());
+      try {
+        return await shotWithin("scheduling a pod", context, async ({ signal, leftMs }) => {
+          await kube.create("pods", canaryPod(kube, name, context), { namespace, deadlineMs: leftMs() }, signal);
+          await placed.promise;
+          return SHOT.ok;
+        });
+      } finally {
+        waiting.delete(name);
+        remove(name);
+      }
+    },
+    end: async () => {
+      await Promise.all(removals);
+      return null;
+    },
+    [Symbol.dispose]: () => {
+      ending.abort();
+      watch[Symbol.dispose]();
+      kube[Symbol.dispose]();
+    },
+  };
+}
+
+/** The pod of one shot. */
+export function canaryPod(
+  kube: KubeClient,
+  name: string,
+  context: Pick<ShotContext, "name" | "runId">,
+): KubeObject & Readonly<Record<string, unknown>> {
+  return { metadata: canaryMeta(kube, name, context.runId, { [PROBE_LABEL]: context.name }), spec: canaryPodSpec(kube) };
+}

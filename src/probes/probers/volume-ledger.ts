@@ -1,0 +1,150 @@
+// Whether a pod can write to its volume: a StatefulSet that writes all the time, and shots that wait for its next line.
+
+import { openKube } from "../../clients/kube/client.ts";
+import { followLedger, LEDGER, LEDGER_FILE, LEDGER_MOUNT, LEDGER_SYNCED } from "../../core/data/volume-ledger.ts";
+import { errorOf } from "../../core/errors.ts";
+import { canaryMeta, canaryNamespace, restrictedPod } from "../../core/kube/canaries.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { KubeEvent, KubeObject, Toleration } from "../../core/kube/objects.ts";
+import { namespaceForPods, refusedByRules } from "../../core/kube/run-namespace.ts";
+import { SHOT } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
+import { deadline } from "../../util/clock.ts";
+import { deferred } from "../../util/deferred.ts";
+import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
+import type { Shooter, ShotContext } from "./prober.ts";
+
+/** A volume that is made first takes a minute or two, and so may an image. */
+const STARTS_WITHIN_MS = 180_000;
+const NOBODY = 65_535;
+const RESOURCES = { requests: { cpu: "20m", memory: "16Mi" }, limits: { cpu: "500m", memory: "64Mi" } };
+/** Within seconds the cluster lets go of the pod of a node that it no longer hears of: what is measured is what holds it up afterwards. */
+const GONE_AFTER_S = 5;
+
+/**
+ * Goes on after the last whole line, whoever wrote it. A number is used again until its line is synced, so that none is left out. dd syncs this one file; `sync`
+ * would have the whole node write.
+ */
+const WRITE = `f=${LEDGER_FILE}
+[ -z "$(tail -c 1 "$f" 2>/dev/null)" ] || echo >> "$f"
+n=$(grep -E '^[0-9]+ [^ ]+ [^ ]+$' "$f" 2>/dev/null | tail -n 1 | cut -d ' ' -f 1)
+n=$((\${n:-0} + 1))
+while :; do
+  line="$n $WRITER $NODE"
+  if echo "$line" | dd of="$f" oflag=append conv=notrunc,fsync 2>/dev/null; then
+    echo "$line" > ${LEDGER_SYNCED}
+    n=$((n + 1))
+  fi
+  sleep 0.2
+done`;
+
+/** Each shot waits for the next line. */
+export function volumeLedgerShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+  const kube = open(kubeOf(context));
+  const waiting = new Set<() => void>();
+  const lines = followLedger(kube, canaryNamespace(kube, context.runId), () => {
+    for (const tell of waiting) tell();
+    waiting.clear();
+  });
+  return {
+    fire: async () =>
+      shotWithin("a line in the volume", context, async () => {
+        const next = deferred<void>();
+        waiting.add(() => next.resolve());
+        await next.promise;
+        return SHOT.ok;
+      }),
+    [Symbol.dispose]: () => {
+      lines[Symbol.dispose]();
+      kube[Symbol.dispose]();
+    },
+  };
+}
+
+/** Makes the ledger and waits for its first line. */
+export async function startLedger(
+  kube: KubeClient,
+  { runId, params }: Pick<ShotContext, "runId" | "params">,
+  signal: AbortSignal,
+): Promise<void> {
+  using limit = deadline(say`starting the volume ledger`, STARTS_WITHIN_MS, signal);
+  const namespace = await namespaceForPods(kube, runId, limit.signal);
+  const create = async <T extends KubeObject>(resource: "configmaps" | "statefulsets", object: T): Promise<T> =>
+    kube.create(resource, object, { namespace }, limit.signal).catch((error: unknown) => {
+      throw refusedByRules("volume ledger", error) ?? error;
+    });
+  // In a namespace that stays canaries are removed by their label. Claims have none, and go with the StatefulSet, which goes with this.
+  const { metadata } = await create("configmaps", { metadata: canaryMeta(kube, LEDGER, runId) });
+  const owner = { apiVersion: "v1", kind: "ConfigMap", name: LEDGER, uid: metadata.uid ?? "" };
+  const set = ledgerSet(params, kube.canaries?.tolerations ?? []);
+  await create("statefulsets", { metadata: { ...canaryMeta(kube, LEDGER, runId), ownerReferences: [owner] }, spec: set } as KubeObject);
+  const first = deferred<void>();
+  using _lines = followLedger(kube, namespace, () => first.resolve());
+  const late = new Promise<never>((_, reject) => {
+    limit.signal.addEventListener("abort", () => reject(limit.signal.reason as Error), { once: true });
+  });
+  try {
+    await Promise.race([first.promise, late]);
+  } catch (error) {
+    if (!limit.expired()) throw error;
+    const why = await lastWarning(kube, namespace, signal);
+    throw errorOf(
+      "TIMED_OUT",
+      say`no pod wrote to a volume within ${STARTS_WITHIN_MS / 1000} s: ${why}; set storageClass, size or image of the probe`,
+    );
+  }
+}
+
+function ledgerSet(
+  { storageClass, size, image }: ShotContext["params"],
+  tolerated: readonly Toleration[],
+): Readonly<Record<string, unknown>> {
+  const labels = { "app.kubernetes.io/name": LEDGER };
+  const { containers, securityContext, ...rest } = restrictedPod("writer", String(image), RESOURCES);
+  const from = (name: string, fieldPath: string): object => ({ name, valueFrom: { fieldRef: { fieldPath } } });
+  const tolerations = ["not-ready", "unreachable"].map((why) => ({
+    key: `node.kubernetes.io/${why}`,
+    operator: "Exists",
+    effect: "NoExecute",
+    tolerationSeconds: GONE_AFTER_S,
+  }));
+  return {
+    replicas: 1,
+    serviceName: LEDGER,
+    selector: { matchLabels: labels },
+    persistentVolumeClaimRetentionPolicy: { whenDeleted: "Delete", whenScaled: "Retain" },
+    template: {
+      metadata: { labels },
+      spec: {
+        ...rest,
+        securityContext: { ...securityContext, runAsGroup: NOBODY, fsGroup: NOBODY },
+        terminationGracePeriodSeconds: 1,
+        tolerations: [...tolerations, ...tolerated],
+        containers: [
+          {
+            ...containers[0],
+            command: ["sh", "-c", WRITE],
+            env: [from("WRITER", "metadata.uid"), from("NODE", "spec.nodeName")],
+            volumeMounts: [{ name: "ledger", mountPath: LEDGER_MOUNT }],
+          },
+        ],
+      },
+    },
+    volumeClaimTemplates: [
+      {
+        metadata: { name: "ledger" },
+        spec: {
+          accessModes: ["ReadWriteOnce"],
+          ...(storageClass === undefined ? {} : { storageClassName: storageClass }),
+          resources: { requests: { storage: size } },
+        },
+      },
+    ],
+  };
+}
+
+/** What the cluster says of a pod that it cannot start: no such class, no node fits, no such image. */
+async function lastWarning(kube: KubeClient, namespace: string, signal: AbortSignal): Promise<string> {
+  const { items } = await kube.list<KubeEvent>("events", { namespace }, signal).catch(() => ({ items: [] }));
+  return items.findLast(({ type }) => type === "Warning")?.message ?? "no reason given";
+}

@@ -1,0 +1,63 @@
+import { openKube } from "../../clients/kube/client.ts";
+import { errorOf } from "../../core/errors.ts";
+import { canaryNamespace } from "../../core/kube/canaries.ts";
+import { SHOT } from "../../core/probe.ts";
+import { say } from "../../text/say.ts";
+import { deferred } from "../../util/deferred.ts";
+import { FRONT } from "../rows.ts";
+import { type Counter, counterCanary, patchCanary } from "./canary.ts";
+import { kubeOf, type OpenKube, serverOf, shotWithin } from "./kube-sample.ts";
+import type { Shooter, ShotContext } from "./prober.ts";
+
+/**
+ * Writes a number and waits for the watch on this row's server to deliver it. Only an event counts: a server whose cache is stale still
+ * lists correctly, and a watch that has to list again and again delivers nothing.
+ */
+export function watchDeliveryShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+  const writer = writerOf(context);
+  const kube = open(kubeOf(context));
+  const namespace = canaryNamespace(kube, context.runId);
+  const waiting = new Map<string, () => void>();
+  const standing = deferred<void>();
+  const watch = kube.watch<Counter>(
+    "configmaps",
+    { namespace, fieldSelector: `metadata.name=${context.name}`, ...serverOf(context.endpoint) },
+    {
+      onSync: () => standing.resolve(),
+      onEvent: (_type, counter) => waiting.get(counter.data?.n ?? "")?.(),
+    },
+  );
+  return {
+    fire: async (n) =>
+      await shotWithin("watch delivery", context, async (time) => {
+        const value = String(n);
+        const delivered = deferred<void>();
+        waiting.set(value, () => delivered.resolve());
+        // Whatever comes of it, nobody waits for this number any more.
+        time.over.addEventListener("abort", () => waiting.delete(value), { once: true });
+        try {
+          // Before the very first list, a change would be part of it and never be an event, for no fault of the target's.
+          await standing.promise;
+          if (time.over.aborted) return SHOT.deadline;
+          await patchCanary(kube, counterCanary(kube, context, n), writer, time);
+          await delivered.promise;
+          return SHOT.ok;
+        } finally {
+          waiting.delete(value);
+        }
+      }),
+    [Symbol.dispose]: () => {
+      watch[Symbol.dispose]();
+      kube[Symbol.dispose]();
+    },
+  };
+}
+
+function writerOf(context: ShotContext): { readonly server?: string } {
+  const { writer } = context.params;
+  if (typeof writer !== "string" || writer === FRONT) return {};
+  const names = kubeOf(context).servers.map(({ name }) => name);
+  if (names.includes(writer)) return { server: writer };
+  const others = [FRONT, ...names].join(", ");
+  throw errorOf("NOTHING_PICKED", say`there is no API server "${writer}" to write through`, say`name one of ${others}`);
+}

@@ -1,0 +1,87 @@
+// Which workloads have what they should have.
+import type { KubeClient } from "../../core/kube/client.ts";
+import { isPodHealthy, type Pod, type Workload } from "../../core/kube/objects.ts";
+import { isOurs } from "../../core/kube/run-namespace.ts";
+import {
+  cappedByPods,
+  countReadyPods,
+  isWhole,
+  type Labels,
+  type ReadyPods,
+  standingOf,
+  type WorkloadQuery,
+  type WorkloadStanding,
+} from "../../core/kube/workload-status.ts";
+import { follow } from "./follow.ts";
+
+export interface WorkloadSelection extends WorkloadQuery {
+  readonly silentMs: number | null;
+}
+
+export interface Workloads extends Disposable {
+  readonly first: Promise<unknown>;
+  /** Of each selected workload, whether it has what it should have. */
+  readonly whole: () => readonly { readonly name: string; readonly isWhole: boolean }[];
+  readonly unknownMs: () => number;
+}
+
+/** Follows the selected workloads, one watch a kind, and within a namespace also their pods. A run's own never count. */
+export function followWorkloads(kube: KubeClient, selection: WorkloadSelection): Workloads {
+  const { kinds, namespace, name, silentMs } = selection;
+  const query = {
+    ...(namespace === undefined ? {} : { namespace }),
+    ...(name === undefined ? {} : { fieldSelector: `metadata.name=${name}` }),
+  };
+  const followed = kinds.map((resource) =>
+    follow<Workload, WorkloadStanding>(kube, {
+      resource,
+      query,
+      keep: (object) => (isOurs(object) ? undefined : standingOf(resource, object)),
+      silentMs,
+    }),
+  );
+  const pods = namespace === undefined ? null : followReadyPods(kube, namespace, silentMs);
+  return {
+    first: Promise.all(followed.map(({ first }) => first)),
+    whole: () => {
+      const ready = pods?.ready() ?? null;
+      return followed.flatMap(({ state }) =>
+        [...state()].map(([name, standing]) => ({ name, isWhole: isWhole(cappedByPods(standing, ready)) })),
+      );
+    },
+    unknownMs: () => Math.max(0, ...followed.map(({ unknownMs }) => unknownMs())),
+    [Symbol.dispose]: () => {
+      for (const each of followed) each[Symbol.dispose]();
+      pods?.[Symbol.dispose]();
+    },
+  };
+}
+
+/** `ready` is null while the pods are unknown, as they stay for a user who may not watch them. */
+function followReadyPods(
+  kube: KubeClient,
+  namespace: string,
+  silentMs: number | null,
+): Disposable & { readonly ready: () => ReadyPods | null } {
+  let [isListed, isChanged] = [false, false];
+  let counted = { size: 0, ready: countReadyPods([]) };
+  const keep = (pod: Pod): Labels | undefined => {
+    isChanged = true;
+    return isPodHealthy(pod) ? (pod.metadata.labels ?? {}) : undefined;
+  };
+  const pods = follow(kube, { resource: "pods", query: { namespace }, keep, silentMs });
+  void pods.first.finally(() => {
+    isListed = true;
+  });
+  return {
+    ready: () => {
+      // A watch that is only being replaced still knows its pods.
+      if (pods.unknownMs() > (silentMs ?? 0) || !isListed) return null;
+      const { size } = pods.state();
+      if (isChanged || size !== counted.size) counted = { size, ready: countReadyPods([...pods.state().values()]) };
+      isChanged = false;
+      return counted.ready;
+    },
+    [Symbol.dispose]: () => pods[Symbol.dispose](),
+  };
+}

@@ -1,0 +1,34 @@
+import { say } from "../../../text/say.ts";
+import { capped } from "../../../util/capped.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { defineRule } from "../../rule.ts";
+
+const FEWEST = 3;
+
+export const controlPlaneZones = defineRule({
+  id: "control-plane-zones",
+  title: say`Control plane spread over failure domains`,
+  why: say`When that zone fails, the majority of the control plane is gone, and with it every write.`,
+  fix: say`Place control plane nodes in three zones, so that any one can fail.`,
+  severity: "medium",
+  needs: ["planes"],
+  source: "https://kubernetes.io/docs/setup/best-practices/multiple-zones/",
+  judge: ({ planes: { all, oneMachine } }) => {
+    if (oneMachine) return [{ unchecked: say`everything runs on this one machine` }];
+    if (all.length < FEWEST) return [{ unchecked: say`fewer than three control plane nodes show in the API` }];
+    if (all.some(({ zone }) => zone === null))
+      return [{ unchecked: say`control plane nodes have no label topology.kubernetes.io/zone: label them with their zone, rack or host` }];
+    return [...groupBy(all, ({ zone }) => zone ?? "")].flatMap(([zone, planes]) =>
+      // Without these, what is left is no majority.
+      planes.length * 2 < all.length
+        ? []
+        : [
+            {
+              subject: zone,
+              what: say`Zone ${zone} holds ${planes.length} of ${all.length} control plane nodes.`,
+              evidence: [capped(planes.map(({ name }) => name))],
+            },
+          ],
+    );
+  },
+});

@@ -1,0 +1,25 @@
+import { say } from "../../../text/say.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { p99Ms } from "../../counted.ts";
+import { eachProcess } from "../../each-process.ts";
+import { defineRule } from "../../rule.ts";
+
+const SLOW_MS = 25;
+
+export const etcdCommit = defineRule({
+  id: "etcd-commit",
+  title: say`etcd commits within 25 ms`,
+  why: say`Writes queue up behind slow commits, and clients time out first when many things change at once, as after a failure.`,
+  fix: say`See the disk as above; a large database also takes longer: compact and defragment it, one member at a time.`,
+  severity: "medium",
+  needs: ["etcdCounts"],
+  source: "https://etcd.io/docs/v3.6/faq/#what-does-the-etcd-warning-failed-to-send-out-heartbeat-on-time-mean",
+  judge: ({ etcdCounts }) =>
+    eachProcess(etcdCounts, (counted) => {
+      const ms = p99Ms(counted, "etcd_disk_backend_commit_duration_seconds");
+      if (ms === null) return { unchecked: say`too little happened in the sample to judge it: --sample 1m looks for longer` };
+      return ms <= SLOW_MS
+        ? null
+        : { subject: counted.process, what: say`${counted.process} needs ${formatDuration(ms)} to commit to its database (p99).` };
+    }),
+});

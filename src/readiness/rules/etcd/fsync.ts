@@ -1,0 +1,32 @@
+import { say } from "../../../text/say.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { p99Ms } from "../../counted.ts";
+import { eachProcess } from "../../each-process.ts";
+import { defineRule } from "../../rule.ts";
+
+const SLOW_MS = 10;
+/** The heartbeat's default: a follower no longer hears of its leader in time. */
+const FAILING_MS = 100;
+
+export const etcdFsync = defineRule({
+  id: "etcd-fsync",
+  title: say`etcd's disk syncs within 10 ms`,
+  why: say`A slow disk delays heartbeats: etcd loses its leader under load, and the API stops with it.`,
+  fix: say`Give etcd an SSD of its own, and see what else writes to that disk (iostat -x 1).`,
+  severity: "medium",
+  needs: ["etcdCounts"],
+  source: "https://etcd.io/docs/v3.6/faq/#what-does-the-etcd-warning-failed-to-send-out-heartbeat-on-time-mean",
+  judge: ({ etcdCounts }) =>
+    eachProcess(etcdCounts, (counted) => {
+      const ms = p99Ms(counted, "etcd_disk_wal_fsync_duration_seconds");
+      if (ms === null) return { unchecked: say`too little happened in the sample to judge it: --sample 1m looks for longer` };
+      const { process } = counted;
+      return ms <= SLOW_MS
+        ? null
+        : {
+            subject: process,
+            severity: ms > FAILING_MS ? "high" : "medium",
+            what: say`${process} needs ${formatDuration(ms)} to sync its log (p99).`,
+          };
+    }),
+});

@@ -1,0 +1,58 @@
+import { CAUGHT_UP_ENTRIES } from "../../../core/target/view.ts";
+import { counted, say } from "../../../text/say.ts";
+import { defineRule, type Found } from "../../rule.ts";
+
+export const etcdHealth = defineRule({
+  id: "etcd-health",
+  title: say`etcd members healthy and level`,
+  why: say`A member that is down or behind uses up the spare that the next failure needs.`,
+  fix: say`See the member's log (crictl logs, journalctl -u etcd) and bring it back before any maintenance.`,
+  severity: "high",
+  needs: ["etcd"],
+  source: "https://etcd.io/docs/v3.6/op-guide/maintenance/",
+  judge: ({ etcd: { members, strays, leader } }) => {
+    const asked = members.flatMap(({ said }) => said ?? []);
+    if (asked.length === 0)
+      return [{ unchecked: say`etcd cannot be asked from here: add its hosts or endpoints to firedrill.config.yaml` }];
+    const newest = Math.max(...asked.map(({ raftIndex }) => raftIndex ?? 0));
+    const found = asked.flatMap((member): readonly Found[] => {
+      const { name, answers, learner, alarms, raftIndex } = member;
+      if (!answers) return [{ subject: name, what: say`${name} does not answer.` }];
+      const behind = raftIndex === null ? 0 : newest - raftIndex;
+      return [
+        ...(learner
+          ? [{ subject: `${name}/learner`, severity: "medium" as const, what: say`${name} is still a learner and has no vote.` }]
+          : []),
+        ...alarms.map((alarm) => ({
+          subject: `${name}/${alarm}`,
+          what: say`${name} has raised the alarm ${alarm}.`,
+          fix: say`Free space first (compact, then defragment one member at a time), then clear it: etcdctl alarm disarm.`,
+        })),
+        ...(behind > CAUGHT_UP_ENTRIES
+          ? [
+              {
+                subject: `${name}/behind`,
+                severity: "medium" as const,
+                what: say`${name} is ${counted(behind, "entry", "entries")} behind.`,
+              },
+            ]
+          : []),
+      ];
+    });
+    const gone = strays
+      .filter(({ answers }) => !answers)
+      .map(({ name, clientUrl, peerUrl }) => ({
+        subject: name,
+        what:
+          clientUrl === null
+            ? say`${name} (${peerUrl}) is in the member list, but never started.`
+            : say`${name} is in the member list, and runs on no machine that can be reached.`,
+        fix: say`Start it again, or replace it: etcdctl member remove, then add a new one.`,
+      }));
+    return [
+      ...(leader === null ? [{ subject: "leader", what: say`The members agree on no leader: nothing can be written.` }] : []),
+      ...found,
+      ...gone,
+    ];
+  },
+});

@@ -1,0 +1,29 @@
+import { counted, say } from "../../../text/say.ts";
+import { capped } from "../../../util/capped.ts";
+import { defineRule } from "../../rule.ts";
+
+const FEWEST = 3;
+
+export const etcdMembers = defineRule({
+  id: "etcd-members",
+  title: say`Three etcd members or more, and an odd number`,
+  why: say`One or two members survive no failure. An even number survives no more failures than one fewer, and is likelier to have one.`,
+  fix: say`Add or remove a member until there are three or five.`,
+  severity: "high",
+  needs: ["etcd"],
+  source: "https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members",
+  judge: ({ etcd }) => {
+    const voters = [
+      ...etcd.members.filter(({ said }) => said?.learner !== true && said?.unlisted !== true),
+      ...etcd.strays.filter(({ learner }) => !learner),
+    ].map(({ name }) => name);
+    const count = voters.length;
+    if (count >= FEWEST && count % 2 === 1) return [];
+    const severity = count >= FEWEST ? "medium" : "high";
+    const what =
+      count < 3
+        ? say`etcd has ${counted(count, "member")} and survives no failure.`
+        : say`etcd has ${counted(count, "member")} and survives the loss of ${Math.floor((count - 1) / 2)}.`;
+    return [{ subject: "", severity, what, evidence: [capped(voters)] }];
+  },
+});

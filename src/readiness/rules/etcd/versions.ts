@@ -1,0 +1,64 @@
+import { say } from "../../../text/say.ts";
+import { capped } from "../../../util/capped.ts";
+import { defineRule, type Found } from "../../rule.ts";
+import { isOlder, parseVersion } from "../../versions.ts";
+
+/** Oldest etcd that kubeadm takes, from this release of Kubernetes on: cmd/kubeadm/app/constants, MinExternalEtcdVersion. */
+const WANTED = [
+  { since: "1.34.2", etcd: "3.5.24" },
+  { since: "1.34.0", etcd: "3.5.21" },
+  { since: "1.33.6", etcd: "3.5.24" },
+  { since: "1.33.0", etcd: "3.5.11" },
+  { since: "1.32.10", etcd: "3.5.24" },
+  { since: "1.32.0", etcd: "3.5.11" },
+  { since: "1.31.14", etcd: "3.5.24" },
+  { since: "1.31.0", etcd: "3.5.11" },
+] as const;
+
+/** First patch release from which the next minor version is safe to go to: etcd.io, upgrade_3_6 and upgrade_3_7. */
+const TRAPS = [
+  { minor: 5, next: "3.6", first: "3.5.32" },
+  { minor: 6, next: "3.7", first: "3.6.11" },
+] as const;
+
+export const etcdVersions = defineRule({
+  id: "etcd-versions",
+  title: say`etcd versions that go together and with Kubernetes`,
+  why: say`Mixed or outdated versions surface during an upgrade or a restore, when there is the least time for them.`,
+  fix: say`Upgrade etcd one member at a time, to the newest patch release of its minor version first.`,
+  severity: "medium",
+  needs: ["etcd", "version"],
+  source: "https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/",
+  judge: ({ etcd: { members }, version: kubernetes }) => {
+    const versions = [...new Set(members.flatMap(({ version }) => version ?? []))].toSorted((a, b) => (isOlder(a, b) ? -1 : 1));
+    const [oldest] = versions;
+    if (oldest === undefined) return [];
+    const found: Found[] = [];
+    if (versions.length > 1) {
+      const evidence = members.map(({ name, version }) => `${name} ${version ?? "?"}`);
+      found.push({ subject: "mixed", what: say`Members run different versions: ${versions.join(", ")}.`, evidence });
+    }
+    // etcd's own warning about 3.5.0 to 3.5.2.
+    const corrupting = members.filter(({ version }) => /^3\.5\.[0-2]$/.test(version ?? ""));
+    if (corrupting.length > 0) {
+      const names = capped(corrupting.map(({ name }) => name));
+      found.push({
+        subject: "corrupting",
+        severity: "high",
+        what: say`${names}: etcd ${corrupting[0]?.version ?? ""} can corrupt data when it is killed.`,
+      });
+    }
+    const wanted = parseVersion(kubernetes) === null ? undefined : WANTED.find(({ since }) => !isOlder(kubernetes, since));
+    if (wanted !== undefined && isOlder(oldest, wanted.etcd))
+      found.push({ subject: "too-old", what: say`etcd ${oldest} is older than Kubernetes ${kubernetes} wants (${wanted.etcd}).` });
+    const trap = TRAPS.find(({ minor: at, first }) => parseVersion(oldest)?.minor === at && isOlder(oldest, first));
+    if (trap !== undefined)
+      found.push({
+        subject: "upgrade",
+        severity: "low",
+        what: say`Before going from etcd ${oldest} to ${trap.next}, upgrade every member to ${trap.first}.`,
+        evidence: [say`Members that were removed long ago can come back during that upgrade, and quorum is lost.`],
+      });
+    return found;
+  },
+});

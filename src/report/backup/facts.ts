@@ -1,0 +1,157 @@
+// What was found in a backup, as names and values: the same on the terminal and in the report.
+
+import { formatAmount, rowName } from "../../core/backup/contents.ts";
+import { type BackupEvidence, type Comparison, comparisonSchema, differences } from "../../core/backup/evidence.ts";
+import { type Restored, restoredEvidence, thingsThatAre } from "../../core/backup/restored.ts";
+import type { BackupVerdict } from "../../core/backup/verdict.ts";
+import { backupOperations, rehearsalEvidence } from "../../core/operations/backups.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { recordedText } from "../../core/records/recorded.ts";
+import { formatCount } from "../../text/count.ts";
+import { listNames, some } from "../../text/lists.ts";
+import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { formatSize } from "../../util/size.ts";
+import { formatInstant } from "../format.ts";
+import { backupVerdicts, verdictFacts } from "./answers.ts";
+
+type Fact = readonly [name: Text, value: Text];
+
+const MOST_NOTED = 20;
+const MAX_CONTENTS = 12;
+
+export interface Rehearsed {
+  readonly found: BackupEvidence;
+  readonly comparedWith: Comparison | null;
+}
+
+/** Every backup that a run rehearsed. */
+export function rehearsedIn({ steps }: Pick<RunRecord, "steps">): readonly Rehearsed[] {
+  return steps.flatMap(({ acts }) =>
+    acts.flatMap(({ op, evidence }) => {
+      const found = rehearsalEvidence(op, evidence);
+      if (found === null) return [];
+      const compared = comparisonSchema.safeParse("compareWith" in op ? op.compareWith : undefined);
+      const other = compared.success ? compared.data : null;
+      const isSame = other !== null && (other.mustMatch || other.cluster === found.kubernetes?.cluster);
+      return [{ found, comparedWith: isSame ? other : null }];
+    }),
+  );
+}
+
+/** Whether that is all it did: what was sampled meanwhile is the frame that a drill runs in, and says nothing. */
+export function onlyRehearsed({ run, steps }: Pick<RunRecord, "run" | "steps">): boolean {
+  if (run.copyOnly === true) return true;
+  const acts = steps.flatMap(({ acts }) => acts).filter(({ phase }) => phase !== "undo");
+  const isRehearsal = ({ op, evidence }: (typeof acts)[number]): boolean =>
+    backupOperations.some(({ name }) => name === op.op) || restoredEvidence(evidence)?.of === "backup";
+  return acts.length > 0 && acts.every(isRehearsal);
+}
+
+export function restoredIn({ steps }: Pick<RunRecord, "steps">): readonly Restored[] {
+  return steps.flatMap(({ acts }) => acts.flatMap(({ evidence }) => restoredEvidence(evidence) ?? []));
+}
+
+export function itemCounts(found: Restored): Text {
+  const [missing, leftOut] = [thingsThatAre("missing", found).length, thingsThatAre("leftOut", found).length];
+  return say`${found.back} back, ${missing} missing, ${leftOut} left out`;
+}
+
+export function restoredFacts(found: Restored): readonly Fact[] {
+  return [
+    [found.of === "git" ? say`Applied by` : say`Backup{@file}`, found.source],
+    ...(found.takenAt === null ? [] : [[say`Written`, formatInstant(found.takenAt)] as const]),
+    [say`Took`, formatDuration(found.tookMs)],
+    [say`Items`, itemCounts(found)],
+  ];
+}
+
+/** For reports without tables: all facts, and the first things that are missing or have a note. */
+export function allBackupFacts(record: Pick<RunRecord, "steps">): readonly Fact[] {
+  const verdicts = backupVerdicts(record);
+  if (verdicts.length > 0)
+    return [...verdicts.flatMap((each) => [...verdictFacts(each), ...largestContents(each)]), ...restoreFacts(record)];
+  const noted = ({ things }: Restored): readonly Fact[] =>
+    things
+      .filter(({ state, note }) => state !== "leftOut" && note !== "")
+      .slice(0, MOST_NOTED)
+      .map(({ what, note, message }) => [what, recordedText(note, message)]);
+  return [...rehearsedIn(record).flatMap(backupFacts), ...restoredIn(record).flatMap((each) => [...restoredFacts(each), ...noted(each)])];
+}
+
+function largestContents({ contents }: BackupVerdict): readonly Fact[] {
+  const more = contents.length - MAX_CONTENTS;
+  return [
+    ...contents.slice(0, MAX_CONTENTS).map((row): Fact => [rowName(row), formatAmount(row.count, row.unit)]),
+    ...(more > 0 ? [[say`Not listed`, say`${counted(more, "more count")}, see report.html`] as const] : []),
+  ];
+}
+
+/** The details that the five answers leave out. */
+function restoreFacts(record: Pick<RunRecord, "steps">): readonly Fact[] {
+  const snapshots = rehearsedIn(record).flatMap(snapshotFacts);
+  const copies = restoredIn(record).flatMap((found): readonly Fact[] => {
+    const leftOut = thingsThatAre("leftOut", found).map(({ what }) => what);
+    return [
+      [say`Took`, formatDuration(found.tookMs)],
+      ...(leftOut.length === 0 ? [] : [[say`Left out`, some(leftOut, MOST_NOTED)] as const]),
+    ];
+  });
+  return [...snapshots, ...copies];
+}
+
+export function backupFacts(rehearsed: Rehearsed): readonly Fact[] {
+  const { source, takenAt } = rehearsed.found;
+  return [
+    [say`Backup{@file}`, source],
+    ...(takenAt === null ? [] : [[say`Written`, formatInstant(takenAt)] as const]),
+    ...snapshotFacts(rehearsed),
+  ];
+}
+
+function snapshotFacts({ found, comparedWith }: Rehearsed): readonly Fact[] {
+  const { revision, keys, servedInMs, kubernetes } = found;
+  const facts: (readonly [Text, Text | null])[] = [
+    [say`Size`, found.sizeBytes === 0 ? null : formatSize(found.sizeBytes)],
+    [say`Keys`, keys === null || revision === null ? null : say`${formatCount(keys)} at revision ${revision}`],
+    [say`etcd served it after`, servedInMs === null ? null : formatDuration(servedInMs)],
+    ...(kubernetes === null ? [] : kubernetesFacts(kubernetes, comparedWith)),
+  ];
+  return facts.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const]));
+}
+
+function kubernetesFacts(
+  contents: NonNullable<BackupEvidence["kubernetes"]>,
+  comparedWith: Comparison | null,
+): readonly (readonly [Text, Text | null])[] {
+  const { servedInMs, objects, encryptedWith, certificates, leases, unreadable } = contents;
+  if (servedInMs === null) return [];
+  const counts = Object.values(objects);
+  const all = counts.reduce((sum, count) => sum + count, 0);
+  const apart = comparedWith === null ? [] : differences(contents, comparedWith).map(({ kind }) => kind);
+  const secrets =
+    encryptedWith === null
+      ? say`not encrypted`
+      : certificates === null
+        ? say`encrypted (${encryptedWith}), and not decrypted`
+        : say`encrypted (${encryptedWith}), and decrypted with the key given`;
+  return [
+    [say`API server ${contents.apiServer} served it after`, formatDuration(servedInMs)],
+    [say`Objects`, say`${formatCount(all)} of ${counts.filter((count) => count > 0).length} kinds`],
+    [say`Secrets`, secrets],
+    [say`Certificates`, certificates === null ? null : say`${certificates.expired.length} of ${certificates.checked} expired`],
+    [say`Leases`, leases === null ? null : say`${leases.outOfDate} of ${leases.count} out of date`],
+    [say`Newest lease in it`, leases?.lastRenewed == null ? null : formatInstant(leases.lastRenewed)],
+    [say`Not readable`, unreadable.length === 0 ? null : listNames(unreadable.map(({ what }) => what))],
+    ...(comparedWith === null
+      ? []
+      : [
+          [
+            say`Compared with ${comparedWith.what}`,
+            apart.length === 0
+              ? say`no difference`
+              : say`${counted(apart.length, "kind")} ${oneOrMany(apart.length, "differs", "differ")}: ${some(apart)}`,
+          ] as const,
+        ]),
+  ];
+}

@@ -1,0 +1,133 @@
+// The formats of a check, made from a whole one.
+import { expect, test } from "vitest";
+import { all, parseMarkup, textOf, unsafeCharacters } from "../../../test/support/markup-check.ts";
+import { checkReady, pod, readyCluster } from "../../../test/support/ready-cluster.ts";
+import { CHINESE } from "../../text/languages.ts";
+import { ENGLISH } from "../../text/say.ts";
+import { renderCheckHtml } from "./html.ts";
+import { renderCheckJunit } from "./junit.ts";
+import { renderCheckSarif } from "./sarif.ts";
+import { renderCheckText } from "./text.ts";
+
+/** What a cluster may call things, as far as an API server lets it, and a little further. */
+const HOSTILE = '<img src=x onerror=alert(1)>"\u001b[31m\u202e';
+
+/** Two findings of weight, one without, one accepted, one that could not be checked. */
+function broken() {
+  const cluster = readyCluster();
+  cluster.members.pop();
+  cluster.api["/api/v1/nodes"][4].spec.unschedulable = true;
+  const waiting = pod("shop", "big-0", undefined, {}, "StatefulSet", "big");
+  waiting.status = {
+    phase: "Pending",
+    conditions: [{ type: "PodScheduled", status: "False", reason: "Unschedulable", message: HOSTILE }],
+  };
+  cluster.api["/api/v1/pods"].push(waiting);
+  cluster.clocks.splice(1, 1, { node: HOSTILE, offsetMs: 5000, withinMs: 1 });
+  cluster.refused["/apis/apiregistration.k8s.io/v1/apiservices"] = 403;
+  return cluster;
+}
+
+const accepted = [{ finding: "pending-pods/*", until: "2027-01-31", by: "shop team", why: "waits for new nodes" }];
+const plain = { width: 100, all: false, paint: (_style: string, text: string) => text };
+
+/** A new rule changes nothing here. */
+const uncounted = (text: string): string => text.replace(/\d+ of \d+ rules/, "N of N rules");
+
+test("in a terminal: the worst first, each with reason and cure, then what was not checked", async () => {
+  const text = renderCheckText(await checkReady(broken(), { accepted }), ENGLISH, plain);
+  expect(uncounted(text)).toMatchInlineSnapshot(`
+    "cluster:prod  Kubernetes v1.34.4
+    ✗ 3 findings: 1 high, 1 medium, 1 low
+      N of N rules found nothing. 1 could not be checked in full.
+
+    HIGH  Three etcd members or more, and an odd number  etcd-members
+      - etcd has 2 members and survives no failure.
+      Why it matters: One or two members survive no failure. An even number survives no more failures
+      than one fewer, and is likelier to have one.
+      What to do: Add or remove a member until there are three or five.
+
+    MEDIUM  Clocks agree  clocks
+      - The clock of <img src=x onerror=alert(1)>"[U+202E] is 5.0 s off the others.
+      Why it matters: Certificates and leases are judged by the clock: etcd warns from 1 s apart, and
+      tokens are refused when they seem to be from the future.
+      What to do: See chronyc tracking or timedatectl on that node, and let all nodes follow the same
+      time servers.
+
+    LOW  Nodes ready and without pressure  nodes
+      - w-2 is cordoned: nothing new is scheduled there.
+      Why it matters: Their pods move to the nodes that are left, which then have to carry the next
+      failure as well.
+      What to do: Uncordon it when the maintenance is over: kubectl uncordon.
+
+    Not checked
+      - aggregated-apis: not allowed to read apiservices: allow it by a ClusterRole
+
+    Accepted by the baseline
+      - 1 pod of shop/statefulset/big found no node for 10 h. [pending-pods/shop/statefulset/big]
+        accepted until 2027-01-31 by shop team: waits for new nodes
+    "
+  `);
+  expect(unsafeCharacters(text)).toEqual([]);
+});
+
+test("a cluster without findings says so, in Chinese too", async () => {
+  expect(uncounted(renderCheckText(await checkReady(readyCluster()), ENGLISH, plain))).toMatchInlineSnapshot(`
+    "cluster:prod  Kubernetes v1.34.4
+    ✓ No findings
+      N of N rules found nothing.
+    "
+  `);
+  expect(renderCheckText(await checkReady(readyCluster(), { language: CHINESE }), CHINESE, plain)).toContain("没有发现问题");
+});
+
+test("more findings of a rule than a screen takes are counted", async () => {
+  const cluster = readyCluster();
+  for (const node of cluster.api["/api/v1/nodes"]) node.spec.unschedulable = true;
+  cluster.api["/api/v1/nodes"].push({ ...cluster.api["/api/v1/nodes"][4], metadata: { name: "w-9" } });
+  const report = await checkReady(cluster);
+  expect(renderCheckText(report, ENGLISH, plain)).toContain("and 1 more");
+  expect(renderCheckText(report, ENGLISH, { ...plain, all: true })).toContain("w-9 is cordoned");
+});
+
+test("the page holds every finding, and nothing of a cluster's is markup", async () => {
+  for (const text of [ENGLISH, CHINESE]) {
+    const page = renderCheckHtml(await checkReady(broken(), { accepted, language: text }), text);
+    const root = parseMarkup(page, true);
+    expect(all(root, "img")).toEqual([]);
+    expect(all(root, "script")).toEqual([]);
+    expect(unsafeCharacters(page)).toEqual([]);
+    const shown = textOf(root);
+    for (const id of ["etcd-members", "nodes/w-2/cordoned", "pending-pods/shop/statefulset/big"]) expect(shown).toContain(id);
+    const headline = all(root, "span").find(({ attributes }) => attributes["class"] === "meaning");
+    expect(headline?.children).toEqual([expect.stringContaining("etcd")]);
+  }
+});
+
+test("JUnit fails what counts, and tells the rest", async () => {
+  const report = await checkReady(broken(), { accepted });
+  const root = parseMarkup(renderCheckJunit(report, "medium"), false);
+  expect(all(root, "testcase")).toHaveLength(report.rules.length);
+  expect(all(root, "failure").map(({ attributes }) => attributes["type"])).toEqual(["high", "medium"]);
+  expect(all(root, "skipped")).toHaveLength(1);
+  expect(all(parseMarkup(renderCheckJunit(report, "high"), false), "failure")).toHaveLength(1);
+});
+
+test("SARIF knows a finding again, whatever the language and the day", async () => {
+  const log = JSON.parse(renderCheckSarif(await checkReady(broken(), { accepted })));
+  const [run] = log.runs;
+  expect(
+    run.results.map(({ ruleId, level, suppressions }: Record<string, unknown>) => [ruleId, level, suppressions !== undefined]),
+  ).toEqual([
+    ["etcd-members", "error", false],
+    ["clocks", "warning", false],
+    ["nodes", "note", false],
+    ["pending-pods", "warning", true],
+  ]);
+  for (const { ruleId, ruleIndex, locations, partialFingerprints } of run.results) {
+    expect(run.tool.driver.rules[ruleIndex].id).toBe(ruleId);
+    expect(() => new URL(locations[0].physicalLocation.artifactLocation.uri, "file:///")).not.toThrow();
+    const id = expect.stringMatching(/^f1:/);
+    expect(partialFingerprints).toEqual({ "firedrillFinding/v1": id, primaryLocationLineHash: id });
+  }
+});

@@ -1,0 +1,64 @@
+// Findings of a check by their rule: why it matters and what to do are said once.
+import { type CheckedRule, type ReadinessFinding, type ReadinessReport, SEVERITIES, type Severity } from "../../core/records/readiness.ts";
+import { joinWith } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { SEVERITY_TEXT } from "../terms.ts";
+
+export interface FindingGroup {
+  readonly rule: CheckedRule;
+  /** Of its worst finding. */
+  readonly severity: Severity;
+  readonly findings: readonly ReadinessFinding[];
+}
+
+/** Worst first. */
+export function groupFindings({ rules, findings }: Pick<ReadinessReport, "rules" | "findings">): readonly FindingGroup[] {
+  const byRule = groupBy(findings, ({ rule }) => rule);
+  const groups = rules.flatMap((rule): readonly FindingGroup[] => {
+    const own = byRule.get(rule.id) ?? [];
+    const severity = SEVERITIES.find((each) => own.some((finding) => finding.severity === each));
+    return severity === undefined ? [] : [{ rule, severity, findings: own }];
+  });
+  return groups.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+}
+
+/** "3 findings: 1 high, 2 low" */
+export function headlineOf(findings: readonly ReadinessFinding[]): Text {
+  return findings.length === 0 ? say`No findings` : say`${say`${counted(findings.length, "finding")}`}: ${countsText(findings)}`;
+}
+
+/** How many rules found nothing, and how many could not look. */
+export function scopeOf({ passed, rules, notChecked }: ReadinessReport): Text {
+  const clean = say`${passed.length} of ${counted(rules.length, "rule")} found nothing.`;
+  return notChecked.length === 0 ? clean : joinWith([clean, say`${notChecked.length} could not be checked in full.`], " ");
+}
+
+function countsText(findings: readonly ReadinessFinding[]): Text {
+  return listNames(
+    SEVERITIES.flatMap((severity) => {
+      const count = findings.filter((finding) => finding.severity === severity).length;
+      return count === 0 ? [] : [say`${count} ${SEVERITY_TEXT[severity]}{@findings}`];
+    }),
+  );
+}
+
+/** Whether nothing of weight was found. */
+export function isReady(findings: readonly ReadinessFinding[]): boolean {
+  return findings.every(({ severity }) => severity === "low");
+}
+
+/** What to do about a finding: its own advice, else its rule's. */
+export function fixesOf({ rule, findings }: FindingGroup): readonly string[] {
+  return [...new Set(findings.map(({ fix }) => fix ?? rule.fix))];
+}
+
+/** "local:lab" */
+export function checkedTarget({ target: { type, name } }: Pick<ReadinessReport, "target">): string {
+  return `${type}:${name}`;
+}
+
+export function titleOf({ rules }: Pick<ReadinessReport, "rules">, id: string): string {
+  return rules.find((rule) => rule.id === id)?.title ?? id;
+}

@@ -1,0 +1,103 @@
+// A check as a page: the answer, the findings with reason and cure, then what was not checked.
+import type { ReadinessFinding, ReadinessReport, Severity } from "../../core/records/readiness.ts";
+import { concat, joinWith } from "../../text/layout.ts";
+import { counted, type Language, say, type Text } from "../../text/say.ts";
+import { formatInstant } from "../format.ts";
+import { type Markup, markup } from "../html/markup.ts";
+import { htmlPage } from "../html/page.ts";
+import { type Cell, code, facts, foldedPart, list, paragraph, section, table, unfold, withNote } from "../html/parts.ts";
+import { ENVIRONMENT_TEXT, SEVERITY_TEXT } from "../terms.ts";
+import { checkedTarget, type FindingGroup, fixesOf, groupFindings, headlineOf, isReady, scopeOf, titleOf } from "./groups.ts";
+
+const SEVERITY_MEANING_TEXT = {
+  high: say`the next ordinary failure takes service or data`,
+  medium: say`recovery would be slower or harder`,
+  low: say`worth knowing`,
+};
+
+const SIGN: Readonly<Record<Severity, string>> = { high: "✗", medium: "!", low: "·" };
+/** Classes of the style sheet: a colour each, beside a sign and a word. */
+const CLASS: Readonly<Record<Severity, string>> = { high: "missed", medium: "inconclusive", low: "refused" };
+/** More rows are folded. */
+const MANY = 12;
+
+export function renderCheckHtml(report: ReadinessReport, language: Language): string {
+  const target = checkedTarget(report);
+  const { kubernetes, environment } = report.target;
+  const body = markup`<header id="top">
+<p class="top"><span>${say`Readiness of ${target}`}</span> <span class="tag${environment === "production" && " live"}">${environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment]}</span></p>
+${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${kubernetes !== null && ` · Kubernetes ${kubernetes}`}${report.findings.length > 0 && concat` · ${scopeOf(report)}`}</p>
+</header>
+<main id="main">
+${groupFindings(report).map(groupSection)}${rest(report)}</main>
+`;
+  return htmlPage(say`Readiness of ${target}`, body, language);
+}
+
+/** The worst finding is the headline: what would fail next, not how many rules there are. */
+function verdict(report: ReadinessReport): Markup {
+  const { findings } = report;
+  const ready = isReady(findings);
+  const headline = headlineOf(findings);
+  const meaning = findings[0]?.what ?? scopeOf(report);
+  return markup`<div class="verdict ${ready ? "passed" : "failed"}"><span class="sign" aria-hidden="true">${ready ? "✓" : "✗"}</span><div><span class="sentence">${headline}</span><span class="meaning">${meaning}</span></div></div>
+`;
+}
+
+function groupSection(group: FindingGroup): Markup {
+  const { rule, severity, findings } = group;
+  const { title, why, source } = rule;
+  const rows = table({
+    caption: title,
+    captionHidden: true,
+    columns: [{ title: say`Finding{@rule}` }, { title: say`Id` }],
+    rows: findings.map(rowOf),
+  });
+  return section(rule.id, title, [
+    markup`<p><span class="badge ${CLASS[severity]}"><span aria-hidden="true">${SIGN[severity]}</span> ${SEVERITY_TEXT[severity]}</span> <span class="soft">${SEVERITY_MEANING_TEXT[severity]}</span></p>\n`,
+    findings.length > MANY ? unfold(say`${counted(findings.length, "finding")}`, rows) : rows,
+    facts([
+      [say`Why it matters`, why],
+      [say`What to do`, fixes(group)],
+      [say`Limits from`, markup`<a href="${source}">${new URL(source).host}</a>`],
+    ]),
+  ]);
+}
+
+function fixes(group: FindingGroup): Cell {
+  const all = fixesOf(group);
+  return all.length === 1 ? (all[0] ?? "") : markup`${list(all)}`;
+}
+
+function rowOf({ what, evidence, id, expired }: ReadinessFinding): readonly Cell[] {
+  const notes = [
+    ...evidence,
+    ...(expired === undefined ? [] : [say`accepted by ${expired.by} until ${expired.until}: that day has passed`]),
+  ];
+  return [notes.length === 0 ? what : withNote(what, joinWith(notes, "; ")), code(id)];
+}
+
+/** What is folded: no finding is in it. */
+function rest(report: ReadinessReport): readonly (Markup | false)[] {
+  const { notChecked, accepted, unmatched, passed } = report;
+  const part = (id: string, title: Text, count: number, body: readonly (Markup | false)[]): Markup | false =>
+    count > 0 && foldedPart({ id, title, finding: String(count), body });
+  const reasons = table({
+    caption: say`Not checked`,
+    captionHidden: true,
+    columns: [{ title: say`Rule` }, { title: say`Reason` }],
+    rows: notChecked.map(({ rule, why }) => [titleOf(report, rule), why]),
+  });
+  const agreed = accepted.map(({ what, id, acceptance: { by, until, why } }) =>
+    withNote(markup`${what} ${code(id)}`, say`accepted until ${until} by ${by}: ${why}`),
+  );
+  return [
+    part("not-checked", say`Not checked`, notChecked.length, [reasons]),
+    part("accepted", say`Accepted by the baseline`, accepted.length, [list(agreed)]),
+    part("unmatched", say`In the baseline, but not found`, unmatched.length, [
+      paragraph(say`Nothing matches these entries any more: remove them, or correct their names.`),
+      list(unmatched.map(({ finding }) => code(finding))),
+    ]),
+    part("passed", say`Checked, nothing found`, passed.length, [list(passed.map((id) => titleOf(report, id)))]),
+  ];
+}

@@ -1,0 +1,36 @@
+// A check as JUnit XML: a test case for each rule.
+import { isAtLeast, type ReadinessReport, type Severity } from "../../core/records/readiness.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { escapeXml, oneLine } from "../html/escape.ts";
+import { checkedTarget } from "./groups.ts";
+
+/** `failOn`: the least severity that fails a case. What is less bad is told in the case's output. */
+export function renderCheckJunit(report: ReadinessReport, failOn: Severity): string {
+  const byRule = groupBy(report.findings, ({ rule }) => rule);
+  const cases = report.rules.map(({ id, title, fix }) => {
+    const findings = byRule.get(id) ?? [];
+    const failing = findings.filter(({ severity }) => isAtLeast(severity, failOn));
+    const untold = report.notChecked.filter(({ rule }) => rule === id).map(({ why }) => why);
+    const told = findings.map((finding) => `${finding.severity}: ${finding.what} [${finding.id}]`).join("\n");
+    const head = `    <testcase classname="check.${escapeXml(id)}" name="${escapeXml(title)}" time="0"`;
+    if (failing.length > 0) {
+      const message = oneLine(failing[0]?.what ?? "");
+      const body = `<failure type="${failing[0]?.severity ?? ""}" message="${escapeXml(message)}">${escapeXml(`${told}\n${fix}`)}</failure>`;
+      return { kind: "failure", xml: `${head}>\n      ${body}\n    </testcase>` };
+    }
+    if (findings.length > 0) return { kind: "passed", xml: `${head}>\n      <system-out>${escapeXml(told)}</system-out>\n    </testcase>` };
+    if (untold.length > 0)
+      return { kind: "skipped", xml: `${head}>\n      <skipped message="${escapeXml(oneLine(untold.join("; ")))}"/>\n    </testcase>` };
+    return { kind: "passed", xml: `${head}/>` };
+  });
+  const count = (kind: string): number => cases.filter((one) => one.kind === kind).length;
+  const name = escapeXml(`firedrill check ${checkedTarget(report)}`);
+  const totals = `tests="${cases.length}" failures="${count("failure")}" errors="0"`;
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<testsuites name="${name}" ${totals} time="0">
+  <testsuite name="${name}" ${totals} skipped="${count("skipped")}" time="0" timestamp="${report.checkedAt.replace(/(?:\.\d+)?Z$/, "")}">
+${cases.map(({ xml }) => xml).join("\n")}
+  </testsuite>
+</testsuites>
+`;
+}

@@ -1,0 +1,81 @@
+// A check in a terminal: worst findings first, each rule's reason and cure once.
+import type { ReadinessReport, Severity } from "../../core/records/readiness.ts";
+import { concat } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { type Language, messageText, say, type Text } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { wrapper } from "../columns.ts";
+import { oneLine } from "../html/escape.ts";
+import { SEVERITY_TEXT } from "../terms.ts";
+import { checkedTarget, type FindingGroup, fixesOf, groupFindings, headlineOf, isReady, scopeOf } from "./groups.ts";
+
+export interface CheckTextOptions {
+  readonly width: number;
+  /** Every finding, instead of some of each rule. */
+  readonly all: boolean;
+  readonly paint: (style: "bold" | "dim" | "red" | "green" | "yellow", text: string) => string;
+}
+
+const FEW = 5;
+const COLOUR: Readonly<Record<Severity, "red" | "yellow" | "dim">> = { high: "red", medium: "yellow", low: "dim" };
+
+export function renderCheckText(report: ReadinessReport, language: Language, options: CheckTextOptions): string {
+  const { paint } = options;
+  const wrap = wrapper(options.width, language);
+  const { findings, notChecked, accepted, unmatched } = report;
+  const ready = isReady(findings);
+  const headline = headlineOf(findings);
+  const print = (text: Text): string => messageText(text, language);
+  const lines = [
+    `${paint("bold", checkedTarget(report))}${report.target.kubernetes === null ? "" : `  Kubernetes ${oneLine(report.target.kubernetes)}`}`,
+    paint(ready ? "green" : "red", `${ready ? "✓" : "✗"} ${print(headline)}`),
+    ...wrap(scopeOf(report), "  "),
+    ...groupFindings(report).flatMap((group) => ["", ...groupLines(group, language, options)]),
+    ...section(
+      say`Not checked`,
+      [...groupBy(notChecked, ({ why }) => why)].map(([why, of]) => say`${listNames(of.map(({ rule }) => rule))}: ${why}`),
+    ),
+    ...section(
+      say`Accepted by the baseline`,
+      accepted.map(
+        ({ what, id, acceptance: { by, until, why } }) => concat`${what} [${id}] ${say`accepted until ${until} by ${by}: ${why}`}`,
+      ),
+    ),
+    ...section(
+      say`In the baseline, but not found`,
+      unmatched.map(({ finding }) => finding),
+      say`Nothing matches these entries any more: remove them, or correct their names.`,
+    ),
+  ];
+  return lines.map((line) => `${line}\n`).join("");
+
+  function section(title: Text, items: readonly Text[], how?: Text): readonly string[] {
+    if (items.length === 0) return [];
+    return [
+      "",
+      paint("bold", print(title)),
+      ...items.flatMap((item) => wrap(item, "  ", "- ")),
+      ...(how === undefined ? [] : wrap(how, "  ")),
+    ];
+  }
+}
+
+function groupLines(group: FindingGroup, language: Language, { all, paint, width }: CheckTextOptions): readonly string[] {
+  const { rule, severity, findings } = group;
+  const wrap = wrapper(width, language);
+  const shown = all ? findings : findings.slice(0, FEW);
+  const word = messageText(SEVERITY_TEXT[severity], language).toUpperCase();
+  return [
+    `${paint(COLOUR[severity], word)}  ${paint("bold", rule.title)}  ${paint("dim", rule.id)}`,
+    ...shown.flatMap(({ what, expired }) =>
+      wrap(
+        concat`${what}${expired === undefined ? "" : concat` (${say`accepted by ${expired.by} until ${expired.until}: that day has passed`})`}`,
+        "  ",
+        "- ",
+      ),
+    ),
+    ...(findings.length > shown.length ? wrap(say`and ${findings.length - shown.length} more: --all lists them`, "  ") : []),
+    ...wrap(say`${say`Why it matters`}: ${rule.why}`, "  ").map((line) => paint("dim", line)),
+    ...wrap(say`${say`What to do`}: ${fixesOf({ ...group, findings: shown }).join(" ")}`, "  "),
+  ];
+}

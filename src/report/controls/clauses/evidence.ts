@@ -1,0 +1,77 @@
+// The kinds of evidence that clauses point to, and how each is recognised in a run or an exercise.
+import type { Scenario } from "../../../core/drill.ts";
+import { type Message, say } from "../../../text/say.ts";
+import type { IndexEntry } from "../../history/attempts.ts";
+import type { IndexExercise } from "../../history/exercises.ts";
+import type { ReviewSummary } from "../../history/findings.ts";
+import type { KnownDrill } from "../coverage.ts";
+import type { RunTrait } from "../traits.ts";
+
+/** A run with a result, and the drills in it that took effect or failed. */
+export interface DrilledRun extends IndexEntry {
+  readonly drills: readonly KnownDrill[];
+}
+
+export interface EvidenceKind {
+  readonly title: Message;
+  readonly inRun?: (run: DrilledRun) => boolean;
+  /** What the exercise's authors wrote. Firedrill checks none of it. */
+  readonly stated?: (exercise: IndexExercise) => readonly string[];
+  readonly inReview?: (review: ReviewSummary) => boolean;
+}
+
+function scenario(id: Scenario, title: Message): EvidenceKind {
+  return { title, inRun: ({ drills }) => drills.some((drill) => drill.scenario === id) };
+}
+
+function trait(id: RunTrait, title: Message): EvidenceKind {
+  return { title, inRun: ({ record }) => record.traits.includes(id) };
+}
+
+function measured(kind: string, title: Message): EvidenceKind {
+  return { title, inRun: ({ record }) => record.objectives.some((each) => each.kind.startsWith(kind) && each.verdict !== "inconclusive") };
+}
+
+export const SCENARIOS: Readonly<Record<Scenario, EvidenceKind>> = {
+  component: scenario("component", say`Component failure`),
+  machine: scenario("machine", say`Machine loss`),
+  power: scenario("power", say`Power loss and cold start`),
+  network: scenario("network", say`Network failure`),
+  data: scenario("data", say`Data loss or corruption`),
+  backup: scenario("backup", say`Backup test`),
+  overload: scenario("overload", say`Overload or full storage`),
+  dependency: scenario("dependency", say`Dependency outage`),
+  change: scenario("change", say`Maintenance or misconfiguration`),
+};
+
+export const EVIDENCE = {
+  ...SCENARIOS,
+  fault: { title: say`Drills with a real fault`, inRun: ({ drills }) => drills.some((drill) => drill.scenario !== "backup") },
+  restore: {
+    title: say`Restore from a backup`,
+    inRun: ({ drills, record }) => drills.some((drill) => drill.restoresBackup === true) || record.traits.includes("restored"),
+  },
+  restoredData: trait("restoredDataChecked", say`Restored data compared with acknowledged writes`),
+  redundancy: trait("redundancyRestored", say`Redundancy lost and regained`),
+  normal: trait("normalRestored", say`Return to normal checked`),
+  journal: trait("journalSealed", say`Sealed journal`),
+  rto: measured("rto", say`Recovery time compared with a limit`),
+  rpo: measured("rpo", say`Data loss compared with a limit`),
+  alarm: measured("detection", say`Time to alarm compared with a limit`),
+  scenario: { title: say`Exercise scenario`, stated: ({ stated }) => stated.scenario },
+  risk: { title: say`Risk behind the scenario`, stated: ({ stated }) => stated.risk },
+  participants: { title: say`Participants and roles`, stated: ({ stated }) => stated.participants },
+  absent: { title: say`People absent on purpose`, stated: ({ stated }) => stated.absent },
+  providers: { title: say`Providers concerned`, stated: ({ stated }) => stated.providers },
+  assumptions: { title: say`Assumptions to test`, stated: ({ stated }) => stated.assumptions },
+  recoveryPlan: { title: say`Recovery plan revision`, stated: ({ stated }) => stated.recoveryPlan },
+  review: { title: say`Results reviewed`, inReview: ({ review }) => review !== undefined },
+  reported: { title: say`Review names who it was reported to`, inReview: ({ review }) => review?.reportedTo != null },
+  assigned: {
+    title: say`Findings with an owner and a due date`,
+    inReview: ({ findings = [] }) => findings.some(({ owner, due }) => owner !== null && due !== null),
+  },
+  fixed: { title: say`Findings marked as fixed`, inReview: ({ findings = [] }) => findings.some(({ status }) => status === "fixed") },
+} as const satisfies Record<string, EvidenceKind>;
+
+export type EvidenceId = keyof typeof EVIDENCE;

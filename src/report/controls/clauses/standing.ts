@@ -1,0 +1,68 @@
+// Where each playbook stands on each cluster: a pass on staging says nothing about when production is due.
+import { placeOf } from "../../../core/records/subject.ts";
+import { known } from "../../../text/layout.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import type { IndexEntry } from "../../history/attempts.ts";
+import type { IndexExercise } from "../../history/exercises.ts";
+import { historiesOf, type PlannedPlaybook, type PlaybookHistory } from "../../history/history.ts";
+import type { Retirement } from "../../history/subjects.ts";
+import type { RunSummary } from "../../history/summary.ts";
+
+export interface Standing {
+  /** null: the playbook is planned and never ran. */
+  readonly cluster: string | null;
+  readonly history: PlaybookHistory;
+  /** What is no longer as it was at the last result. */
+  readonly changedSince: readonly Text[];
+}
+
+/** `runs` and `exercises` come oldest first. */
+export function standingsOf(
+  runs: readonly IndexEntry[],
+  exercises: readonly IndexExercise[],
+  planned: readonly PlannedPlaybook[],
+  asOf: string,
+  retirements: readonly Retirement[],
+): readonly Standing[] {
+  const tried = [...groupBy(runs, ({ record }) => placeOf(record.target))].flatMap(([cluster, own]) => {
+    // Refused runs count here: they saw the cluster too.
+    const newest = own.findLast(({ record }) => Object.keys(record.versions).length > 0)?.record;
+    return historiesOf({ runs: own, attempts: [], planned, asOf, retirements })
+      .filter(({ rows }) => rows.length > 0)
+      .map((history): Standing => {
+        const then = history.lastResult?.entry?.record;
+        if (then === undefined) return { cluster, history, changedSince: [] };
+        const digest = planned.find(({ name }) => name === history.playbook)?.sha256 ?? history.last?.entry?.record.playbook.sha256;
+        const edited = digest === then.playbook.sha256 ? [] : [say`the playbook was edited`];
+        return { cluster, history, changedSince: [...clusterChanges(then, newest ?? then), ...edited, ...planChanges(then, exercises)] };
+      });
+  });
+  const untried = planned.filter(({ name }) => !tried.some(({ history }) => history.playbook === name));
+  return [
+    ...tried,
+    ...historiesOf({ runs: [], attempts: [], planned: untried, asOf }).map((history) => ({ cluster: null, history, changedSince: [] })),
+  ];
+}
+
+function clusterChanges(then: RunSummary, now: RunSummary): readonly Text[] {
+  // Each playbook gets a cluster of its own making, so two of those differ without any change.
+  if (then.target.throwAway) return [];
+  const current = { ...now.versions, ...now.constants };
+  const changes = Object.entries({ ...then.versions, ...then.constants }).flatMap(([name, before]) => {
+    const after = current[name] ?? before;
+    return after === before ? [] : [change(known(name), before, after)];
+  });
+  return then.target.fingerprint === now.target.fingerprint ? changes : [say`the cluster was replaced`, ...changes];
+}
+
+function planChanges(then: RunSummary, exercises: readonly IndexExercise[]): readonly Text[] {
+  const held = exercises.find(({ runs }) => runs.includes(then.run));
+  const newest = exercises.findLast(({ name, cluster }) => name === held?.name && cluster === held.cluster);
+  const [before, after] = [held?.stated.recoveryPlan[0], newest?.stated.recoveryPlan[0]];
+  return before === undefined || after === undefined || before === after ? [] : [change(say`Recovery plan revision`, before, after)];
+}
+
+function change(what: Text, before: string, after: string): Text {
+  return say`${what}: ${known(before)} → ${known(after)}`;
+}

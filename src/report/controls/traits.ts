@@ -1,0 +1,66 @@
+// What a run contains that somebody could look for, read off its record: from operations and measurements, never from a drill's name.
+
+import { thingsThatAre } from "../../core/backup/restored.ts";
+import type { RecoveryKind } from "../../core/fields.ts";
+import { factsOf } from "../../core/operations/index.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { rehearsedIn, restoredIn } from "../backup/facts.ts";
+
+/** Each with what it is and where in the run's folder it is found. */
+export const TRAIT_TEXT = {
+  faultInjected: { what: "a fault was injected at a recorded time", where: "events.jsonl (step.intent, act, step.injected); report.html" },
+  effectProved: { what: "the fault was shown to be in effect", where: "events.jsonl (effect.checked)" },
+  objectiveMeasured: {
+    what: "objectives set beforehand were compared with what was measured",
+    where: "run.json (objectives); report.html",
+  },
+  serviceRecovered: { what: "the time until clients were served again was measured", where: "run.json (steps, recoveries; probes)" },
+  redundancyRestored: { what: "redundancy was lost, and the time until it was back was measured", where: "run.json (steps, recoveries)" },
+  normalRestored: { what: "the steady state was checked again after the recovery", where: "run.json (assertions; steps, recoveries)" },
+  snapshotTaken: { what: "a snapshot was taken", where: "events.jsonl (act, snapshot.save)" },
+  snapshotVerified: { what: "a snapshot was verified", where: "events.jsonl (act, snapshot.verify or backup.rehearse)" },
+  restored: { what: "data was restored from a snapshot", where: "events.jsonl (act, data.restore or backup.rehearse)" },
+  restoredDataChecked: {
+    what: "after data was restored from a snapshot, acknowledged writes were compared with what is there",
+    where: "events.jsonl (act, data.restore); run.json (data)",
+  },
+  dataChecked: { what: "acknowledged writes were compared with what is there", where: "run.json (data)" },
+  journalSealed: {
+    what: "a chained, sealed record of every event with UTC times",
+    where: "events.jsonl; events.digests; SHA256SUMS.sig where it was signed (original.SHA256SUMS.sig in a redacted copy)",
+  },
+} as const;
+
+export type RunTrait = keyof typeof TRAIT_TEXT;
+
+/** The traits a run has. A refused run has none but its journal. */
+export function traitsOf(record: Pick<RunRecord, "steps" | "objectives" | "data" | "complete">): ReadonlySet<RunTrait> {
+  const { steps, objectives, data } = record;
+  // An attempt that came to nothing has a time as well: only an act that was carried out has broken anything.
+  const injected = steps.some(
+    (step) => step.kind === "drill" && step.faultAtMs !== null && step.acts.some(({ phase, ok }) => phase === "break" && ok),
+  );
+  const snapshots = new Set(steps.flatMap(({ acts }) => acts.filter(({ ok }) => ok).map(({ op }) => factsOf(op).snapshot)));
+  const rehearsed = steps.some(({ effect }) => effect?.backup !== undefined)
+    ? steps.some(({ effect }) => effect?.backup !== undefined && effect.proved)
+    : rehearsedIn(record).some(({ found }) => found.problem === null) ||
+      restoredIn(record).some((found) => found.of === "backup" && thingsThatAre("missing", found).length === 0);
+  const recovered = (kind: RecoveryKind): boolean =>
+    steps.some((step) => step.recoveries.some((one) => one.kind === kind && one.measured !== null && !one.neverLost));
+  const has: Readonly<Record<RunTrait, boolean>> = {
+    faultInjected: injected,
+    effectProved: steps.some((step) => step.effect?.proved === true),
+    objectiveMeasured: injected && objectives.some((objective) => objective.verdict !== "inconclusive"),
+    serviceRecovered: recovered("serviceRestored"),
+    redundancyRestored: recovered("redundancyRestored"),
+    normalRestored: recovered("normalRestored"),
+    snapshotTaken: snapshots.has("taken"),
+    snapshotVerified: snapshots.has("verified") || rehearsed,
+    restored: snapshots.has("restored") || rehearsed,
+    // A crash without a restore says nothing about a backup.
+    restoredDataChecked: snapshots.has("restored") && data?.complete === true,
+    dataChecked: data?.complete === true,
+    journalSealed: record.complete,
+  };
+  return new Set((Object.keys(has) as RunTrait[]).filter((trait) => has[trait]));
+}

@@ -1,0 +1,120 @@
+// What the index knows of each attempt: from the run's folder when there is one, else from the ledger alone.
+
+import type { Outcome } from "../../core/outcome.ts";
+import { lastingTarget } from "../../core/records/subject.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
+import type { ReviewSummary } from "./findings.ts";
+import { compareSubjects, groupBySubject, type Retirement, type SubjectGroup } from "./subjects.ts";
+import { type RunSummary, subjectKey } from "./summary.ts";
+
+export interface IndexEntry extends ReviewSummary {
+  /** Link to the run's folder, relative to the index. */
+  readonly dir: string;
+  readonly record: RunSummary;
+  /** Its sentence in the page's language, asked for where it is shown: it takes the journal. Without it the record's, which is English. */
+  readonly sentence?: () => string;
+}
+
+/** One attempt as the ledger has it; `outcome` null: opened and never closed. */
+export interface IndexAttempt {
+  readonly run: string;
+  readonly playbook: string;
+  readonly target: string;
+  readonly subject?: string | undefined;
+  readonly operator: string;
+  readonly openedAt: string;
+  readonly outcome: Outcome | null;
+  readonly detail: string | null;
+}
+
+/** What `attemptsOf` needs of a ledger line. */
+export interface LedgerLine {
+  readonly ts: string;
+  readonly event: "opened" | "closed";
+  readonly run: string;
+  readonly playbook: string;
+  readonly target: string;
+  readonly subject?: string;
+  readonly operator: string;
+  readonly outcome: Outcome | null;
+  readonly detail: string | null;
+}
+
+/** Pairs the ledger's lines: one attempt for each opened run, in the ledger's order. */
+export function attemptsOf(lines: readonly LedgerLine[]): readonly IndexAttempt[] {
+  const attempts = new Map<string, IndexAttempt>();
+  for (const { ts, event, run, playbook, target, subject, operator, outcome, detail } of lines) {
+    const known = attempts.get(run);
+    if (known === undefined) attempts.set(run, { run, playbook, target, subject, operator, openedAt: ts, outcome, detail });
+    else if (event === "closed") attempts.set(run, { ...known, outcome, detail });
+  }
+  return [...attempts.values()];
+}
+
+/** One line of the index. */
+export interface IndexRow {
+  readonly run: string;
+  readonly startedAt: string;
+  readonly target: string;
+  readonly operator: string;
+  readonly outcome: Outcome | null;
+  readonly hasResult: boolean;
+  readonly text: string;
+  /** What `text` is when nobody recorded a sentence. */
+  readonly unsaid: Message | null;
+  /** null: the ledger knows it, but there is no folder. */
+  readonly entry: IndexEntry | null;
+}
+
+export interface IndexGroup extends Omit<SubjectGroup<IndexRow>, "attempts"> {
+  /** Oldest first. */
+  readonly rows: readonly IndexRow[];
+}
+
+/** Runs and attempts merged by run id, grouped by playbook, target and subject; groups in alphabetical order. */
+export function groupRuns(
+  runs: readonly IndexEntry[],
+  attempts: readonly IndexAttempt[],
+  retirements: readonly Retirement[] = [],
+): readonly IndexGroup[] {
+  const known = new Set(runs.map((entry) => entry.record.run));
+  const ofRuns = runs.map((entry) => ({ ...subjectKey(entry.record), row: rowOfEntry(entry) }));
+  const ofLedger = attempts
+    .filter(({ run }) => !known.has(run))
+    .map((each) => ({
+      playbook: each.playbook,
+      target: lastingTarget(each.target),
+      subject: each.subject ?? null,
+      row: rowOfAttempt(each),
+    }));
+  const all = [...ofRuns, ...ofLedger].sort(({ row: a }, { row: b }) => compare(a.startedAt, b.startedAt) || compare(a.run, b.run));
+  return groupBySubject(
+    all,
+    ({ row: { run, startedAt, hasResult }, ...key }) => ({ ...key, run, startedAt, canJoin: !hasResult }),
+    retirements,
+  )
+    .map(({ attempts: members, ...group }) => ({ ...group, rows: members.map(({ row }) => row) }))
+    .sort(compareSubjects);
+}
+
+function compare(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+function rowOfEntry(entry: IndexEntry): IndexRow {
+  const { run, outcome, startedAt, target, operator, text, hasResult } = entry.record;
+  return { run, startedAt, target: target.name, operator, outcome, hasResult, text, unsaid: null, entry };
+}
+
+function rowOfAttempt(attempt: IndexAttempt): IndexRow {
+  const { run, target, operator, outcome, openedAt: startedAt } = attempt;
+  const unsaid =
+    attempt.detail !== null
+      ? null
+      : outcome === null
+        ? say`Never finished: the runner died, or is still running.`
+        : say`No reason was recorded.`;
+  const text = unsaid === null ? (attempt.detail ?? "") : messageText(unsaid);
+  const hasResult = outcome === "passed" || outcome === "failed";
+  return { run, startedAt, target, operator, outcome, hasResult, text, unsaid, entry: null };
+}

@@ -1,0 +1,165 @@
+// Two quarters side by side. A quarter has few runs: no averages, but the range of all its values, and worse only where the ranges do
+// not touch.
+
+import { type Message, say } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { groupRuns, type IndexAttempt, type IndexEntry, type IndexGroup, type IndexRow } from "./attempts.ts";
+import { type Change, changeWord, compareRanges } from "./compare-values.ts";
+import { quarterOf } from "./due.ts";
+import type { SubjectKey } from "./subjects.ts";
+import { environmentOf, type ObjectiveSummary, type RunSummary } from "./summary.ts";
+
+export interface QuarterSide {
+  /** Runs with a value. */
+  readonly runs: number;
+  /** Each of them, oldest first, in the unit of the objective's kind. */
+  readonly values: readonly number[];
+  /** Of all of them with their resolution; null when one of them has none. */
+  readonly low: number | null;
+  readonly high: number | null;
+  readonly missed: number;
+}
+
+export interface QuarterObjective {
+  readonly id: string;
+  readonly kind: ObjectiveSummary["kind"];
+  readonly environment: Message;
+  readonly change: Change | "only-a" | "only-b";
+  readonly word: Message;
+  readonly a: QuarterSide;
+  readonly b: QuarterSide;
+}
+
+export interface QuarterPlaybook extends SubjectKey {
+  /** Attempts by outcome; "unclosed" for those that never ended. */
+  readonly a: Readonly<Record<string, number>>;
+  readonly b: Readonly<Record<string, number>>;
+  readonly objectives: readonly QuarterObjective[];
+  /** Versions, constants and playbook texts that were seen in one quarter and not in the other. */
+  readonly differences: readonly {
+    readonly what: string;
+    readonly name: string;
+    readonly a: readonly string[];
+    readonly b: readonly string[];
+  }[];
+}
+
+export interface QuarterDiff {
+  readonly schema: "firedrill.dev/diff-quarters/v1";
+  readonly a: string;
+  readonly b: string;
+  readonly playbooks: readonly QuarterPlaybook[];
+}
+
+interface Input {
+  readonly runs: readonly IndexEntry[];
+  readonly attempts: readonly IndexAttempt[];
+}
+
+/** Compares quarter `b` with quarter `a`, each as "2026Q4" (UTC, by the start of a run). */
+export function diffQuarters(input: Input, a: string, b: string): QuarterDiff {
+  const groups = groupRuns(input.runs, input.attempts);
+  return { schema: "firedrill.dev/diff-quarters/v1", a, b, playbooks: groups.flatMap((group) => playbookDiff(group, a, b)) };
+}
+
+function playbookDiff({ playbook, target, subject, rows }: IndexGroup, a: string, b: string): readonly QuarterPlaybook[] {
+  const [before, after] = [a, b].map((quarter) => rows.filter(({ startedAt }) => quarterOf(startedAt) === quarter));
+  if (before === undefined || after === undefined || before.length + after.length === 0) return [];
+  const [left, right] = [recordsOf(before), recordsOf(after)];
+  return [
+    {
+      playbook,
+      target,
+      subject,
+      a: outcomes(before),
+      b: outcomes(after),
+      objectives: objectivesOf(left, right),
+      differences: differences(left, right),
+    },
+  ];
+}
+
+function recordsOf(rows: readonly IndexRow[]): readonly RunSummary[] {
+  return rows.flatMap(({ entry }) => (entry === null ? [] : [entry.record]));
+}
+
+function outcomes(rows: readonly IndexRow[]): Readonly<Record<string, number>> {
+  const counts: Record<string, number> = {};
+  for (const { outcome } of rows) counts[outcome ?? "unclosed"] = (counts[outcome ?? "unclosed"] ?? 0) + 1;
+  return counts;
+}
+
+interface Measured {
+  readonly objective: ObjectiveSummary;
+  readonly environment: Message;
+}
+
+/** Only values of the same objective, defined the same way, in the same class of environment are held against each other. */
+function objectivesOf(a: readonly RunSummary[], b: readonly RunSummary[]): readonly QuarterObjective[] {
+  const keyOf = ({ objective, environment }: Measured): string => JSON.stringify([objective.id, objective.definition, environment]);
+  const [before, after] = [a, b].map((runs) =>
+    groupBy(
+      runs.flatMap((run) => run.objectives.map((objective): Measured => ({ objective, environment: environmentOf(run.target) }))),
+      keyOf,
+    ),
+  );
+  return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])].flatMap((key) => {
+    const [left, right] = [before?.get(key) ?? [], after?.get(key) ?? []];
+    const first = left[0] ?? right[0];
+    return first === undefined ? [] : [objectiveDiff(first, left, right)];
+  });
+}
+
+function objectiveDiff({ objective, environment }: Measured, left: readonly Measured[], right: readonly Measured[]): QuarterObjective {
+  const { id, kind } = objective;
+  const [a, b] = [sideOf(left), sideOf(right)];
+  const base = { id, kind, environment, a, b };
+  if (a.runs === 0 && b.runs > 0) return { ...base, change: "only-b", word: say`no value in the first` };
+  if (b.runs === 0 && a.runs > 0) return { ...base, change: "only-a", word: say`no value in the second` };
+  const change = compareRanges(kind, rangeOf(a), rangeOf(b));
+  return { ...base, change, word: changeWord(kind, change) };
+}
+
+function sideOf(measured: readonly Measured[]): QuarterSide {
+  const known = measured.flatMap(({ objective }) => (objective.value === null ? [] : [objective]));
+  const lows = known.flatMap(({ low }) => (low === null ? [] : [low]));
+  const highs = known.flatMap(({ high }) => (high === null ? [] : [high]));
+  const whole = known.length > 0 && lows.length === known.length && highs.length === known.length;
+  return {
+    runs: known.length,
+    values: known.flatMap(({ value }) => (value === null ? [] : [value])),
+    low: whole ? Math.min(...lows) : null,
+    high: whole ? Math.max(...highs) : null,
+    missed: measured.filter(({ objective }) => objective.verdict === "missed").length,
+  };
+}
+
+function rangeOf({ low, high }: QuarterSide): { readonly low: number; readonly high: number } | null {
+  return low === null || high === null ? null : { low, high };
+}
+
+function differences(a: readonly RunSummary[], b: readonly RunSummary[]): QuarterPlaybook["differences"] {
+  if (a.length === 0 || b.length === 0) return [];
+  const [before, after] = [seen(a), seen(b)];
+  return [...new Set([...before.keys(), ...after.keys()])].flatMap((key) => {
+    const [left, right] = [[...(before.get(key) ?? [])].sort(), [...(after.get(key) ?? [])].sort()];
+    if (left.join("\n") === right.join("\n")) return [];
+    const [what, name] = JSON.parse(key) as [string, string];
+    return [{ what, name, a: left, b: right }];
+  });
+}
+
+function seen(runs: readonly RunSummary[]): ReadonlyMap<string, ReadonlySet<string>> {
+  const found = new Map<string, Set<string>>();
+  const add = (what: string, name: string, value: string): void => {
+    const key = JSON.stringify([what, name]);
+    found.set(key, (found.get(key) ?? new Set()).add(value));
+  };
+  for (const { playbook, versions, constants, tool } of runs) {
+    add("playbook", "text", playbook.sha256.slice(0, 12));
+    for (const [name, value] of Object.entries(versions)) add("version", name, value);
+    for (const [name, value] of Object.entries(constants)) add("constant", name, value);
+    add("tool", "firedrill", tool);
+  }
+  return found;
+}

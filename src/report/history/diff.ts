@@ -1,0 +1,192 @@
+// Two runs side by side: what became slower or faster beyond the resolution, and what else was different.
+import { lostWrites } from "../../core/data/data-ledger.ts";
+import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { type Message, messageText, say } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { stableStringify } from "../../util/json.ts";
+import { promiseLimit } from "../format.ts";
+import { boundsOf } from "../run/objective-bounds.ts";
+import { type Change, changeWord, compareRanges } from "./compare-values.ts";
+import { definitionOf, environmentOf, type ObjectiveSummary, type RunSummary, summaryOf } from "./summary.ts";
+
+export interface RunRef {
+  readonly run: string;
+  readonly playbook: string;
+  readonly startedAt: string;
+  readonly outcome: string;
+  readonly environment: Message;
+}
+
+/** One side of an objective; the unit of the numbers goes with the objective's kind: ms, writes, or a share from 0 to 1. */
+export interface DiffValue {
+  readonly value: number | null;
+  readonly low: number | null;
+  readonly high: number | null;
+  readonly limit: number;
+  readonly verdict: string;
+  readonly measured: string;
+}
+
+export interface ObjectiveDiff {
+  readonly id: string;
+  readonly kind: ObjectiveSummary["kind"];
+  readonly change: Change | "not-comparable" | "only-a" | "only-b";
+  /** "slower", "within the resolution", or why the two cannot be compared. */
+  readonly word: Message;
+  readonly a: DiffValue | null;
+  readonly b: DiffValue | null;
+}
+
+export interface Difference {
+  readonly what: "playbook" | "parameter" | "plan" | "probe" | "version" | "constant" | "tool" | "rule";
+  readonly name: string;
+  /** null: it is not there. */
+  readonly a: string | null;
+  readonly b: string | null;
+}
+
+export interface RunDiff {
+  readonly schema: "firedrill.dev/diff/v1";
+  readonly a: RunRef;
+  readonly b: RunRef;
+  /** Why no value of the two can be compared; empty when they can. */
+  readonly notComparable: readonly Message[];
+  readonly outcomeChanged: boolean;
+  readonly objectives: readonly ObjectiveDiff[];
+  readonly differences: readonly Difference[];
+}
+
+/** Compares run `b` with run `a`. Pure. Throws an Error for a record that is not what it should be. */
+export function diffRuns(a: RunRecord, b: RunRecord): RunDiff {
+  const [before, after] = [summaryOf(a), summaryOf(b)];
+  const notComparable = unlike(before, after);
+  return {
+    schema: "firedrill.dev/diff/v1",
+    a: refOf(before),
+    b: refOf(after),
+    notComparable,
+    outcomeChanged: before.outcome !== after.outcome,
+    objectives: objectiveDiffs(a, b, notComparable),
+    differences: differences(a, b),
+  };
+}
+
+function unlike(one: RunSummary, other: RunSummary): readonly Message[] {
+  const [a, b] = [environmentOf(one.target), environmentOf(other.target)];
+  const found: Message[] = [];
+  if (one.playbook.name !== other.playbook.name) found.push(say`different playbooks: ${one.playbook.name} and ${other.playbook.name}`);
+  if (messageText(a) !== messageText(b)) found.push(say`different environments: ${a} and ${b}`);
+  return found;
+}
+
+function refOf({ run, playbook, startedAt, outcome, target }: RunSummary): RunRef {
+  return { run, playbook: playbook.name, startedAt, outcome, environment: environmentOf(target) };
+}
+
+function objectiveDiffs(a: RunRecord, b: RunRecord, notComparable: readonly Message[]): readonly ObjectiveDiff[] {
+  const [unlike, more] = notComparable;
+  const ids = new Set([...a.objectives, ...b.objectives].map(({ spec }) => spec.id));
+  return [...ids].map((id): ObjectiveDiff => {
+    const one = a.objectives.find(({ spec }) => spec.id === id);
+    const other = b.objectives.find(({ spec }) => spec.id === id);
+    const kind = (other ?? one)?.spec.promise.kind ?? "rto";
+    const [left, right] = [one === undefined ? null : sideOf(one, a), other === undefined ? null : sideOf(other, b)];
+    const both = { id, kind, a: left, b: right };
+    if (one === undefined || left === null) return { ...both, change: "only-b", word: say`not an objective of the first` };
+    if (other === undefined || right === null) return { ...both, change: "only-a", word: say`not an objective of the second` };
+    if (unlike !== undefined) return { ...both, change: "not-comparable", word: more === undefined ? unlike : say`${unlike}; ${more}` };
+    if (definitionOf(one.spec) !== definitionOf(other.spec)) {
+      return { ...both, change: "not-comparable", word: say`the objective's definition changed (kind, probes or step)` };
+    }
+    if (left.value === null || right.value === null) return { ...both, change: "unknown", word: say`not measured in both` };
+    const change = compareRanges(kind, rangeOf(left), rangeOf(right));
+    return { ...both, change, word: changeWord(kind, change) };
+  });
+}
+
+function sideOf(objective: ObjectiveResult, record: RunRecord): DiffValue {
+  const { measuredValue, measured, verdict, spec } = objective;
+  const bounds = boundsOf(objective, record, lostWrites(record));
+  const limit = promiseLimit(spec.promise);
+  return { value: measuredValue, low: bounds?.low ?? null, high: bounds?.high ?? null, limit, verdict, measured };
+}
+
+function rangeOf({ low, high }: DiffValue): { readonly low: number; readonly high: number } | null {
+  return low === null || high === null ? null : { low, high };
+}
+
+function differences(a: RunRecord, b: RunRecord): readonly Difference[] {
+  return [
+    ...changed("playbook", { text: short(a.run.playbook.sha256) }, { text: short(b.run.playbook.sha256) }),
+    ...changed("parameter", texts(a.run.parameters), texts(b.run.parameters)),
+    ...changed("plan", planOf(a), planOf(b)),
+    ...changed("plan", promisesOf(a), promisesOf(b)),
+    ...changed("probe", probesOf(a), probesOf(b)),
+    ...changed("version", a.facts?.versions ?? {}, b.facts?.versions ?? {}),
+    ...changed("constant", a.facts?.constants ?? {}, b.facts?.constants ?? {}),
+    ...changed("rule", rulesOf(a), rulesOf(b)),
+    ...changed("tool", { firedrill: a.run.tool.version, node: a.run.tool.node }, { firedrill: b.run.tool.version, node: b.run.tool.node }),
+  ];
+}
+
+type Texts = Readonly<Record<string, string>>;
+
+function changed(what: Difference["what"], a: Texts, b: Texts): readonly Difference[] {
+  return [...new Set([...Object.keys(a), ...Object.keys(b)])]
+    .map((name): Difference => ({ what, name, a: own(a, name), b: own(b, name) }))
+    .filter((each) => each.a !== each.b);
+}
+
+function own(record: Texts, name: string): string | null {
+  return Object.hasOwn(record, name) ? (record[name] ?? null) : null;
+}
+
+function texts(values: Readonly<Record<string, unknown>>): Texts {
+  return Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [name, typeof value === "string" ? value : stableStringify(value)]),
+  );
+}
+
+function short(digest: string): string {
+  return digest.slice(0, 12);
+}
+
+/** What the plan was, step by step, without what is picked anew each time. */
+function planOf({ plan }: RunRecord): Texts {
+  if (plan === null) return {};
+  const steps = plan.steps.map(({ name, kind, drill, with: given, holdMs, victims }, index): readonly [string, string] => [
+    `step ${index + 1}`,
+    [
+      `${name}: ${drill ?? kind}`,
+      ...(given === null ? [] : [stableStringify(given)]),
+      ...(holdMs > 0 ? [`held ${formatDuration(holdMs)}`] : []),
+      ...(victims.length > 0 ? [`${victims.length} picked`] : []),
+    ].join(", "),
+  ]);
+  return {
+    members: String(plan.target.members.length),
+    components: String(plan.target.components?.length ?? 0),
+    ...Object.fromEntries(steps),
+  };
+}
+
+function promisesOf(record: RunRecord): Texts {
+  return Object.fromEntries(record.objectives.map(({ spec, promise }) => [`objective ${spec.id}`, promise]));
+}
+
+function probesOf(record: RunRecord): Texts {
+  return Object.fromEntries(
+    record.probes.map(({ probe, type, everyMs, deadlineMs }) => [
+      probe,
+      `${type} every ${formatDuration(everyMs)}, deadline ${formatDuration(deadlineMs)}`,
+    ]),
+  );
+}
+
+function rulesOf({ run: { rules } }: RunRecord): Texts {
+  return {
+    "recovered for": formatDuration(rules.recoveredForMs),
+    "recover within": formatDuration(rules.recoverWithinMs),
+    soak: formatDuration(rules.soakMs),
+  };
+}

@@ -1,0 +1,49 @@
+// What a check of the ledger found, for a terminal.
+
+import { concat, printLines } from "../../text/layout.ts";
+import { counted, ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
+import { oneLine } from "../html/escape.ts";
+
+export interface LedgerChecked {
+  readonly schema: "firedrill.dev/ledger-check/v1";
+  readonly ok: boolean;
+  /** Nothing is wrong but its line endings. */
+  readonly unreadable?: true;
+  readonly lines: number;
+  readonly attempts: number;
+  /** Run folders that it was held against. */
+  readonly runs: number;
+  /** Digest of the last line. */
+  readonly head: string;
+  /** What does not hold, first thing first. */
+  readonly problems: readonly Text[];
+  /** Attempts opened and not closed. */
+  readonly open: readonly string[];
+  readonly notChecked: readonly Text[];
+}
+
+/** Several lines, each ending in a newline. */
+export function renderLedgerCheck(file: string, checked: LedgerChecked, language: Language = ENGLISH): string {
+  const { ok, lines, attempts, runs, head, problems, open, notChecked } = checked;
+  if (checked.unreadable === true)
+    return printLines(
+      problems.map((problem) => say`could not check: ${problem}`),
+      language,
+    );
+  const scope = say`${counted(lines, "line")}, ${counted(attempts, "attempt")}, held against ${counted(runs, "run folder")}`;
+  const out = [
+    ok ? say`✓ holds: ${file}: ${scope}` : say`✗ does not hold: ${file}: ${scope}`,
+    ...problems.map((problem) => concat`  ✗ ${problem}`),
+    ...open.map((run) => concat`  – ${say`not closed: ${run} (still running, or its runner died: firedrill status)`}`),
+    concat`  ${say`head ${head}`}`,
+    ...notChecked.map((what) => concat`  ${say`not checked: ${what}`}`),
+  ];
+  return out
+    .map((line) => messageText(line, language))
+    .map((line) => `${indentOf(line)}${oneLine(line)}\n`)
+    .join("");
+}
+
+function indentOf(line: string): string {
+  return line.startsWith("  ") ? "  " : "";
+}

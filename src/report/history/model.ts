@@ -1,0 +1,58 @@
+// Everything the index says, before it is written as a page or as JSON.
+
+import { countText } from "../../text/count.ts";
+import type { Text } from "../../text/say.ts";
+import { type Coverage, coverageOf, type KnownDrill } from "../controls/coverage.ts";
+import type { IndexExercise } from "./exercises.ts";
+import { type OpenFinding, openFindings } from "./findings.ts";
+import { type HistoryInput, historiesOf, type PlaybookHistory } from "./history.ts";
+
+export interface IndexInput extends HistoryInput {
+  /** Oldest first. */
+  readonly exercises?: readonly IndexExercise[];
+  /** Drills there are; without them nothing can be said about what was never drilled. */
+  readonly drills?: readonly KnownDrill[];
+  /** Things wrong with what was read: a damaged ledger, folders without a journal. */
+  readonly problems?: readonly Text[];
+}
+
+export interface IndexModel {
+  readonly asOf: string;
+  /** Of one cluster in a bucket: its name. */
+  readonly cluster: string | null;
+  /** e.g. "12 folders and 31 attempts in the ledger". */
+  readonly generatedFrom: string;
+  readonly folders: number;
+  readonly attempts: number;
+  readonly problems: readonly Text[];
+  readonly histories: readonly PlaybookHistory[];
+  readonly exercises: readonly IndexExercise[];
+  readonly findings: readonly OpenFinding[];
+  readonly coverage: Coverage | null;
+  /** Runs that ended with something still broken. */
+  readonly leftBroken: readonly string[];
+}
+
+/** The index over runs and attempts. Pure: the same input gives the same model. */
+export function indexModel(input: IndexInput): IndexModel {
+  const { runs, attempts, asOf, drills, exercises = [] } = input;
+  return {
+    asOf,
+    cluster: input.cluster?.name ?? null,
+    generatedFrom: `${countText(runs.length, "folder")} and ${countText(attempts.length, "attempt")} in the ledger`,
+    folders: runs.length,
+    attempts: attempts.length,
+    problems: input.problems ?? [],
+    histories: historiesOf(input),
+    exercises,
+    findings: openFindings(runs, exercises, asOf),
+    coverage:
+      drills === undefined
+        ? null
+        : coverageOf(
+            runs.map(({ record }) => record),
+            drills,
+          ),
+    leftBroken: runs.filter(({ record }) => record.leftBroken).map(({ record }) => record.run),
+  };
+}

@@ -1,0 +1,377 @@
+import { describe, expect, test } from "vitest";
+import { failedRecord, hostileRecord, killedRecord, leftBrokenRecord, passedRecord } from "../../../test/fixtures/record.ts";
+import { entry, model, promising, startedAs } from "../../../test/support/index-entries.ts";
+import { all, type Element, parseMarkup, textOf, unsafeCharacters } from "../../../test/support/markup-check.ts";
+import { CHINESE } from "../../text/languages.ts";
+import { attemptsOf, type IndexAttempt, type IndexEntry } from "./attempts.ts";
+import { indexJson } from "./json.ts";
+import type { IndexInput } from "./model.ts";
+import { renderMetrics } from "./openmetrics.ts";
+import { renderIndex } from "./page.ts";
+import { summaryOf } from "./summary.ts";
+
+const RUNS: readonly IndexEntry[] = [
+  entry(passedRecord(), "r1", "2026-02-01T09:00:00.000Z"),
+  entry(passedRecord(), "r2", "2026-05-31T09:00:00.000Z"),
+  entry(failedRecord(), "r4", "2026-08-21T09:00:00.000Z"),
+];
+const REFUSED: IndexAttempt = {
+  run: "r3",
+  playbook: "etcd-leader-crash",
+  target: "orders",
+  operator: "ana",
+  openedAt: "2026-08-01T09:00:00.000Z",
+  outcome: "refused",
+  detail: "quorum would be lost",
+};
+
+function index(input: Partial<IndexInput>): Element {
+  return parseMarkup(renderIndex(model(input)), true);
+}
+
+/** Rows of the attempts' table, newest first. */
+function attempts(root: Element, caption = "newest first"): readonly string[] {
+  const table = all(root, "table").find((each) => textOf(all(each, "caption")[0] as Element).includes(caption));
+  return table === undefined ? [] : all(table, "tr").slice(1).map(textOf);
+}
+
+describe("attempts", () => {
+  test("results are listed newest first, and a refusal apart from them", () => {
+    const root = index({ runs: RUNS, attempts: [REFUSED] });
+    expect(attempts(root).map((row) => /passed|failed/.exec(row)?.[0])).toEqual(["failed", "passed", "passed"]);
+    expect(attempts(root, "Refused")).toEqual([expect.stringMatching(/no readable folder.*quorum would be lost/)]);
+    expect(textOf(root)).toMatch(/3 drills of 1 playbook: 2 passed, 1 failed\..*Not counted: 1 attempt without a result/);
+  });
+
+  const stopped = { outcome: "aborted", aborted: { by: "stop", reason: "" } } as const;
+  test.each([
+    ["a refusal", { ...passedRecord(), outcome: "refused" }, "r4"],
+    ["a killed runner", killedRecord(), "r4"],
+    ["a killed runner, recovered", { ...killedRecord(), complete: true, recoveredLater: true }, "r4"],
+    ["a stop", { ...passedRecord(), ...stopped }, "r4"],
+    ["a stop after a missed objective", { ...failedRecord(), ...stopped }, "r9"],
+    ["a stop by a guard", { ...passedRecord(), ...stopped, aborted: { by: "guard", reason: "" } }, "r9"],
+    ["a stop by a guard before any fault", { ...passedRecord(), ...stopped, aborted: { by: "guard", reason: "" }, steps: [] }, "r4"],
+    ["an inconclusive drill", { ...passedRecord(), outcome: "inconclusive" }, "r9"],
+  ] as const)("the last result after %s", (_what, record, run) => {
+    const runs = [...RUNS, entry(record, "r9", "2026-10-01T09:00:00.000Z")];
+    expect(JSON.parse(indexJson(model({ runs })))).toMatchObject({ playbooks: [{ last: { run: "r9" }, lastResult: { run } }] });
+    expect(/failed2026-08-21.*1 later attempt/.test(attempts(index({ runs }), "Every playbook").join())).toBe(run === "r4");
+    if (run === "r4") expect(renderMetrics(model({ runs }))).toMatch(/objective_missed\{.*"writes-back".*\} 1/);
+  });
+
+  test("one that has a folder is not listed twice", () => {
+    expect(attempts(index({ runs: RUNS, attempts: [{ ...REFUSED, run: "r4" }] }))).toHaveLength(3);
+  });
+
+  test("one never closed, and one that was killed, say so", () => {
+    const killed = entry(killedRecord(), "r9", "2026-10-01T09:00:00.000Z");
+    const [first, second] = attempts(index({ runs: [killed], attempts: [{ ...REFUSED, outcome: null, detail: null }] }), "Refused");
+    expect(first).toContain("the runner died, or is still running");
+    expect(second).toContain("unfinished");
+  });
+
+  test("beyond a hundred the page counts, and index.json has all", () => {
+    const runs = Array.from({ length: 130 }, (_each, at) =>
+      entry(passedRecord(), `r${at}`, `2026-05-01T09:00:${String(at % 60).padStart(2, "0")}.000Z`),
+    );
+    const input = { runs };
+    expect(attempts(index(input))).toHaveLength(100);
+    expect(textOf(index(input))).toContain("30 older runs in index.json");
+    const json = JSON.parse(indexJson(model(input))) as { readonly attempts: readonly unknown[] };
+    expect(json.attempts).toHaveLength(130);
+  });
+
+  test("the ledger's lines pair up; an attempt never closed has no outcome", () => {
+    const line = { playbook: "p", target: "t", operator: "o", detail: null, outcome: null };
+    const paired = attemptsOf([
+      { ...line, ts: "1", event: "opened", run: "a" },
+      { ...line, ts: "2", event: "opened", run: "b" },
+      { ...line, ts: "3", event: "closed", run: "a", outcome: "aborted", detail: "SIGINT" },
+    ]);
+    expect(paired.map((attempt) => [attempt.run, attempt.openedAt, attempt.outcome, attempt.detail])).toEqual([
+      ["a", "1", "aborted", "SIGINT"],
+      ["b", "2", null, null],
+    ]);
+  });
+});
+
+describe("what is due", () => {
+  const due = (input: Partial<IndexInput>): string =>
+    textOf(all(index(input), "section").find((each) => each.attributes["id"] === "due") as Element);
+
+  test("a drill that did not happen is overdue, with the days", () => {
+    const text = due({ runs: RUNS, attempts: [REFUSED] });
+    expect(text).toContain("✗ overdue: by 82 days");
+    expect(text).toContain("was due by 2026-08-31");
+    expect(text).toContain("2026-05-31");
+  });
+
+  test("in time it is not overdue, up to and on the day itself", () => {
+    expect(due({ runs: RUNS, asOf: "2026-08-31" })).not.toContain("overdue");
+    expect(due({ runs: RUNS, asOf: "2026-09-01" })).toContain("by 1 day");
+  });
+
+  test("never passed is overdue; without a cadence nothing is", () => {
+    const failed = failedRecord();
+    expect(due({ runs: [entry(failed, "r1", "2026-11-20T09:00:00.000Z")] })).toContain("never passed");
+    const free = startedAs(failed, { playbook: { cadence: null } });
+    expect(due({ runs: [entry(free, "r1", "2026-11-20T09:00:00.000Z")] })).not.toContain("overdue");
+  });
+
+  test("a pass that left something broken is none", () => {
+    const broken = { ...passedRecord(), leftBroken: true };
+    expect(due({ runs: [entry(broken, "r1", "2026-11-20T09:00:00.000Z")] })).toContain("never passed");
+  });
+
+  test("a playbook that is meant to be run and never was is listed, and its cadence counts", () => {
+    const planned = [
+      { name: "never", title: "Never tried", cadence: "weekly" },
+      { name: "etcd-leader-crash", title: "x", cadence: "10y" },
+    ];
+    const text = due({ runs: RUNS, planned });
+    expect(text).toContain("Never tried");
+    expect(text).toContain("overdue: never run");
+    expect(text).toContain("schedule not understood");
+  });
+});
+
+test("what needs somebody comes first, and a playbook with a single run has no section", () => {
+  const run = (name: string, record: ReturnType<typeof passedRecord>): IndexEntry =>
+    entry(startedAs(record, { playbook: { name, title: name } }), name, "2026-11-01T09:00:00.000Z");
+  const late = entry(startedAs(passedRecord(), { playbook: { name: "c-late", title: "c-late" } }), "c", "2025-01-01T09:00:00.000Z");
+  const runs = [
+    run("a-passed", passedRecord()),
+    run("b-passed", passedRecord()),
+    late,
+    run("d-failed", failedRecord()),
+    run("e-broken", leftBrokenRecord()),
+  ];
+  const root = index({ runs });
+  const rows = all(all(root, "table")[0] as Element, "tr")
+    .slice(1)
+    .map(textOf);
+  expect(rows.map((row) => /^[a-e]-[a-z]+?(?=[a-e]-)/.exec(row)?.[0])).toEqual(["e-broken", "d-failed", "c-late", "a-passed", "b-passed"]);
+  expect(all(root, "section").map(({ attributes }) => attributes["id"])).toEqual(["due"]);
+});
+
+describe("objectives over time", () => {
+  test("each run with its own value, its limit, and in words", () => {
+    const svg = all(index({ runs: RUNS, attempts: [REFUSED] }), "svg");
+    expect(svg).toHaveLength(3);
+    expect(all(svg[0] as Element, "circle")).toHaveLength(3);
+    expect(textOf(all(svg[0] as Element, "desc")[0] as Element)).toBe("3 runs, 3 measured, 1 missed; worst 20.9 s, limit 5 s.");
+    expect(textOf(all(svg[2] as Element, "desc")[0] as Element)).toContain("worst 98.1 %, limit 95 %");
+  });
+
+  test.each([
+    ["playbook", startedAs(passedRecord(), { playbook: { sha256: "other" } })],
+    ["parameters", startedAs(passedRecord(), { parameters: { hold: "21s" } })],
+    ["environment", startedAs(passedRecord(), { target: { disposable: false } })],
+    ["environment", startedAs(passedRecord(), { target: { type: "kind" } })],
+    ["objective", promising(passedRecord(), "writes-back", { probes: ["etcd-read"] })],
+  ])("another %s breaks the line, and the caption names it", (what, record) => {
+    const marks = (root: Element): number =>
+      all(all(root, "svg")[0] as Element, "line").filter(({ attributes }) => attributes["class"] === "mark-line").length;
+    expect(marks(index({ runs: RUNS }))).toBe(0);
+    const changed = index({ runs: [...RUNS, entry(record, "r5", "2026-09-01T09:00:00.000Z")], attempts: [REFUSED] });
+    expect(marks(changed)).toBe(1);
+    expect(textOf(all(changed, "figcaption")[0] as Element)).toContain(`${what} changed: don't compare across it`);
+  });
+
+  test("another limit moves the limit and breaks nothing", () => {
+    const stricter = promising(passedRecord(), "writes-back", { promise: { kind: "rto", limitMs: 1000, of: "serviceRestored" } });
+    const svg = all(index({ runs: [...RUNS, entry(stricter, "r5", "2026-09-01T09:00:00.000Z")] }), "svg")[0] as Element;
+    const heights = all(svg, "line")
+      .filter(({ attributes }) => attributes["class"] === "limit")
+      .map(({ attributes }) => attributes["y1"]);
+    expect(new Set(heights).size).toBe(2);
+    expect(all(svg, "line").some(({ attributes }) => attributes["class"] === "mark-line")).toBe(false);
+  });
+
+  test("first and last day stand below, the newest value and its limit above", () => {
+    const svg = all(index({ runs: RUNS, attempts: [REFUSED] }), "svg")[0] as Element;
+    const days = all(svg, "text")
+      .map(textOf)
+      .filter((each) => each.startsWith("2026"));
+    expect(days).toEqual(["2026-02-01", "2026-08-21"]);
+    const captions = all(index({ runs: RUNS }), "figcaption").map(textOf);
+    expect(captions[0]).toContain("writes-back: newest 20.9 s ± 20 ms on 2026-08-21, limit 5 s. Chart: the value of every run");
+    expect(captions[1]).toContain("nothing-lost: newest 3 writes on 2026-08-21, limit 0 writes");
+  });
+
+  test("one that got no value last is told by the newest that did", () => {
+    const unmeasured = { ...passedRecord(), objectives: passedRecord().objectives.map((each) => ({ ...each, measuredValue: null })) };
+    const root = index({ runs: [...RUNS, entry(unmeasured, "r5", "2026-09-01T09:00:00.000Z")] });
+    expect(textOf(all(root, "figcaption")[0] as Element)).toContain("newest 20.9 s ± 20 ms on 2026-08-21");
+    expect(all(all(root, "svg")[0] as Element, "text").map(textOf)).toContain("2026-09-01");
+  });
+
+  test("where there is no room for all, lost data stays and the others are counted", () => {
+    const base = passedRecord();
+    const [first, ...others] = base.objectives;
+    if (first === undefined) throw new Error("no objective");
+    const more = Array.from({ length: 5 }, (_, at) => ({ ...first, spec: { ...first.spec, id: `more-${at}` } }));
+    const root = index({
+      runs: ["r1", "r2"].map((id) => entry({ ...base, objectives: [...more, first, ...others] }, id, "2026-02-01T09:00:00.000Z")),
+    });
+    const table = all(root, "table").find((each) => textOf(all(each, "caption")[0] as Element).includes("newest first")) as Element;
+    expect(
+      all(all(table, "thead")[0] as Element, "th")
+        .map(textOf)
+        .slice(2, -1),
+    ).toEqual(["more-0", "more-1", "more-2", "nothing-lost"]);
+    expect(textOf(root)).toContain("4 more objectives in the report of each run: more-3, more-4, writes-back, mostly-up.");
+    expect(textOf(index({ runs: RUNS }))).not.toContain("more objective");
+  });
+
+  test("under two values there is nothing to draw", () => {
+    expect(all(index({ runs: RUNS.slice(0, 1) }), "svg")).toHaveLength(0);
+  });
+});
+
+test("says where its numbers come from, and that no signature was verified", () => {
+  expect(textOf(index({ runs: RUNS }))).toMatch(/Read from each run's run\.json .* To check signatures, run firedrill report verify/);
+});
+
+test("a day by which a drill is due is never broken in two", () => {
+  expect(renderIndex(model({ runs: RUNS.slice(0, 2), asOf: "2026-06-01" }))).toContain(
+    '<span class="keep">2026-08-31</span><small>quarterly',
+  );
+});
+
+test("in Chinese: cadence, values and promises too; what is not known stays as it was written", () => {
+  const base = passedRecord();
+  const said = [
+    "not measured",
+    "more than 30 s",
+    "at least 12 s",
+    "no interruption seen (up to 363 ms)",
+    "1.35 s (1.07 s to 1.37 s)",
+    "else",
+  ];
+  const runs = said.map((measured, at) => {
+    const objectives = base.objectives.map((each) => (each.spec.id === "writes-back" ? { ...each, measured } : each));
+    return entry({ ...base, objectives }, `r${at}`, `2026-02-0${at + 1}T09:00:00.000Z`);
+  });
+  const rows = attempts(parseMarkup(renderIndex(model({ runs }), CHINESE), true), "从新到旧");
+  const wanted = ["未测得", "超过 30 s", "至少 12 s", "未见中断（上限 363 ms）", "1.35 s（1.07 s 至 1.37 s）", "else"];
+  expect(rows.toReversed().map((row, at) => row.replaceAll("\u00a0", " ").includes(wanted[at] ?? "?"))).toEqual(wanted.map(() => true));
+  expect(rows[0]?.replaceAll("\u00a0", " ")).toContain("0 次写入");
+  const page = textOf(parseMarkup(renderIndex(model({ runs }), CHINESE), true)).replaceAll("\u00a0", " ");
+  expect(page).toContain("每季度");
+  expect(page).toContain("可用性 ≥ 95 %");
+  expect(page).not.toMatch(/quarterly|0 writes|availability ≥/);
+});
+
+test("names runs that were left broken, and what does not hold", () => {
+  const text = textOf(index({ runs: [entry(leftBrokenRecord(), "r9", "2026-08-21T09:00:00.000Z")], problems: ["line 3 was removed"] }));
+  expect(text).toContain("Still broken");
+  expect(text).toContain("line 3 was removed");
+});
+
+test("open findings, overdue ones first, with their age; closed ones are gone", () => {
+  const finding = { title: "", severity: "high", owner: "ana", ticket: "OPS-1", status: "open", openedAt: "2026-08-22T10:00:00.000Z" };
+  const findings = [
+    { ...finding, id: "F1", title: "Alert came late", due: null },
+    { ...finding, id: "F2", title: "Runbook wrong", due: "2026-09-30" },
+    { ...finding, id: "F3", title: "Done with", due: "2026-09-30", status: "fixed" },
+  ];
+  const root = index({ runs: [{ ...(RUNS[2] as IndexEntry), findings }] });
+  const section = all(root, "section").find(({ attributes }) => attributes["id"] === "findings") as Element;
+  const rows = all(section, "tr").slice(1).map(textOf);
+  expect(rows).toHaveLength(2);
+  expect(rows[0]).toContain("Runbook wrong");
+  expect(rows[0]).toContain("✗ overdue by 52 days");
+  expect(rows[1]).toContain("91 days");
+});
+
+describe("what was never drilled", () => {
+  const DRILLS = [
+    { id: "etcd-member-crash", title: "Crash an etcd member" },
+    { id: "etcd-partition", title: "Cut members off" },
+  ];
+  const coverage = (input: Partial<IndexInput>): string =>
+    textOf(all(index({ drills: DRILLS, ...input }), "section").find((each) => each.attributes["id"] === "coverage") as Element);
+
+  test("drills, component kinds and kinds of objectives", () => {
+    const text = coverage({ runs: RUNS });
+    expect(text).toContain("Drills: 1 of 2 drilled");
+    expect(text).toContain("never drilled: Cut members off");
+    expect(text).toContain("drilled: etcd members' processes (etcd-member, 3 runs, last 2026-08-21)");
+    expect(text).toMatch(/never drilled: .*API servers/);
+    expect(text).toMatch(/never measured: .*time until data checked/);
+  });
+
+  test("a drill whose effect was not proved was tried, not drilled", () => {
+    const base = passedRecord();
+    const record = {
+      ...base,
+      steps: base.steps.map((step) => (step.effect === null ? step : { ...step, effect: { ...step.effect, proved: false } })),
+    };
+    const text = coverage({ runs: [entry(record, "r1", "2026-02-01T09:00:00.000Z")] });
+    expect(text).toContain("tried 1 time, fault never confirmed");
+    expect(text).toContain("Components: 0 of 18 drilled");
+  });
+
+  test("an objective that never got a value is named", () => {
+    const base = passedRecord();
+    const record = { ...base, objectives: base.objectives.map((each) => ({ ...each, measuredValue: null })) };
+    expect(coverage({ runs: [entry(record, "r1", "2026-02-01T09:00:00.000Z")] })).toContain("etcd-leader-crash: writes-back");
+  });
+});
+
+test("links stay below the index whatever the folder is called", () => {
+  const record = summaryOf(passedRecord());
+  const link = (dir: string): string | undefined =>
+    all(index({ runs: [{ dir, record }] }), "a").find(({ attributes }) => attributes["href"]?.startsWith("#") !== true)?.attributes["href"];
+  expect(link("a/r 1#x")).toBe("a/r%201%23x/report.html");
+  expect(link("../../etc")).toBe("etc/report.html");
+  expect(link("javascript:alert(1)")).toBe("javascript%3Aalert(1)/report.html");
+  expect(link("//evil.example")).toBe("evil.example/report.html");
+});
+
+test("without runs it is a page that says so", () => {
+  expect(textOf(index({}))).toContain("No drill has a result yet.");
+});
+
+describe.each([
+  ["tags", `<script>x</script>"'&]]>`],
+  ["escapes and direction marks", `\u001b[31m\u202e\u200f\u0007`],
+  ["10,000 characters", "n".repeat(10_000)],
+])("hostile names: %s", (_what, text) => {
+  const record = summaryOf({ ...hostileRecord(text), outcome: "failed" });
+  const finding = { id: text, title: text, severity: text, owner: text, due: "2026-01-01", ticket: text, status: "open", openedAt: text };
+  const input = {
+    runs: [
+      { dir: text, record, findings: [finding] },
+      { dir: "y", record: { ...record, run: "other" } },
+    ],
+    attempts: [{ ...REFUSED, run: text, playbook: text, target: text, operator: text, detail: text }],
+    problems: [text],
+    drills: [{ id: text, title: text }],
+    planned: [{ name: `${text}x`, title: text, cadence: "weekly" }],
+  };
+
+  test("are only text, and the bytes are the same twice", () => {
+    const html = renderIndex(model(input));
+    expect(all(parseMarkup(html, true), "script")).toEqual([]);
+    expect(unsafeCharacters(html)).toEqual([]);
+    expect(html.length).toBeLessThan(200_000);
+    expect(renderIndex(model(input))).toBe(html);
+  });
+
+  test("index.json is one JSON document that gives them back", () => {
+    const json = JSON.parse(indexJson(model(input))) as { readonly problems: readonly string[]; readonly playbooks: readonly object[] };
+    expect(json.problems).toEqual([text]);
+  });
+});
+
+test("a folder's record that is none of ours is refused with a sentence", () => {
+  const base = passedRecord();
+  expect(() => summaryOf({ ...base, outcome: "great" as "passed" })).toThrow('"great" is no outcome');
+  expect(() => summaryOf({ ...base, startedAt: "yesterday" })).toThrow('"yesterday" is no time');
+  expect(() => summaryOf(promising(base, "writes-back", { promise: { kind: "rto", limitMs: Number.NaN, of: "serviceRestored" } }))).toThrow(
+    'objective "writes-back" promises nothing that is known',
+  );
+});

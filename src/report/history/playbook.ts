@@ -1,0 +1,167 @@
+// One playbook in the index: when it is due, each objective over time, and every result.
+
+import { known } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { cadenceText, formatInstant, NO_VALUE, unbroken, VERDICT_SIGN } from "../format.ts";
+import { type Markup, markup, sayMarkup } from "../html/markup.ts";
+import { type Cell, facts, outcomeBadge, paragraph, section, table, withNote } from "../html/parts.ts";
+import { measuredIn, promiseIn } from "../run/measured-in.ts";
+import { historyPlot } from "../svg/history.ts";
+import { OUTCOME_TEXT, VERDICT_TEXT } from "../terms.ts";
+import type { IndexRow } from "./attempts.ts";
+import { type ObjectiveHistory, objectivesOf, type PlaybookHistory, resultsOf } from "./history.ts";
+import { subjectDetail } from "./subjects.ts";
+import type { ObjectiveSummary } from "./summary.ts";
+
+/** Objectives with a column of their own: as many as leave room for the sentence. The report has all, and the page says that there are more. */
+const MOST_COLUMNS = 4;
+const MOST_PLOTS = 6;
+/** Attempts with a line of their own; index.json has all. At 600 bytes each a page of 50 playbooks stays readable. */
+export const MOST_ROWS = 100;
+
+/** The section of one playbook that was tried at least once. */
+export function playbookSection(history: PlaybookHistory, id: string): Markup {
+  const { lastResult, lastPass } = history;
+  const rows = resultsOf(history);
+  const objectives = objectivesOf(rows);
+  const columns = chosen(objectives, MOST_COLUMNS);
+  const plotted = chosen(objectives, MOST_PLOTS);
+  const further = objectives.filter((objective) => !columns.includes(objective)).map((objective) => objective.id);
+  const shown = rows.slice(-MOST_ROWS).toReversed();
+  const plots = plotted.map((objective, at) => plot(objective, `${id}-plot-${at + 1}`));
+  const detail = subjectDetail(history);
+  return section(id, detail === "" ? known(history.title) : say`${known(history.title)}: ${detail}`, [
+    facts([
+      [say`Playbook`, history.playbook],
+      [say`Last result`, lastResult === null ? NO_VALUE : rowBadge(lastResult)],
+      [say`Last pass`, lastPass === null ? say`never` : formatInstant(lastPass.startedAt)],
+      [say`Runs since the last pass`, String(rows.length - 1 - (lastPass === null ? -1 : rows.indexOf(lastPass)))],
+      [say`Schedule`, history.cadence === null ? say`none{@limit}` : cadenceText(history.cadence)],
+      [say`Next due`, dueCell(history)],
+      [say`Outcomes`, outcomesText(rows)],
+    ]),
+    ...plots.flatMap((each) => (each === false ? [] : [each])),
+    table({
+      caption:
+        rows.length > shown.length ? say`The last ${shown.length} of ${rows.length} runs, newest first` : say`All runs, newest first`,
+      columns: [
+        { title: say`Started` },
+        { title: say`Outcome` },
+        ...columns.map(({ id: title }) => ({ title })),
+        { title: say`What happened` },
+      ],
+      rows: shown.map((row) => attemptRow(row, columns)),
+    }),
+    ...(further.length > 0
+      ? [paragraph(say`${counted(further.length, "more objective")} in the report of each run: ${listNames(further)}.`)]
+      : []),
+    ...(rows.length > shown.length ? [paragraph(say`${counted(rows.length - shown.length, "older run")} in index.json.`)] : []),
+  ]);
+}
+
+/**
+ * The objectives that there is room for, in the playbook's order. Data that was lost is never what is left out: every restore has many times to
+ * tell, and one number of writes that do not come back.
+ */
+function chosen(objectives: readonly ObjectiveHistory[], most: number): readonly ObjectiveHistory[] {
+  const isRpo = ({ points }: ObjectiveHistory): boolean => points.some(({ objective }) => objective?.kind.startsWith("rpo") === true);
+  const first = new Set([...objectives.filter(isRpo), ...objectives.filter((objective) => !isRpo(objective))].slice(0, most));
+  return objectives.filter((objective) => first.has(objective));
+}
+
+/** When it is due, in a word and a day. */
+export function dueCell(history: PlaybookHistory): Cell {
+  const { cadence, nextDue, overdue, overdueDays, rows } = history;
+  if (history.retired !== null) return say`retired`;
+  if (cadence === null) return NO_VALUE;
+  if (!overdue) return nextDue === null ? say`schedule not understood` : markup`<span class="keep">${nextDue}</span>`;
+  const why = rows.length === 0 ? say`never run` : overdueDays === null ? say`never passed` : say`by ${counted(overdueDays, "day")}`;
+  const due = nextDue !== null && markup` <small>${sayMarkup`was due by ${nextDue}`}</small>`;
+  return markup`${sayMarkup`${markup`<strong class="missed">${say`✗ overdue`}</strong>`}: ${why}`}${due}`;
+}
+
+/** Sign and word of an attempt's end. */
+export function rowBadge(row: IndexRow): Markup {
+  return endingBadge(row.outcome, row.entry?.record.leftBroken === true);
+}
+
+export function endingBadge(outcome: IndexRow["outcome"], leftBroken: boolean): Markup {
+  const broken = leftBroken && markup` <small><strong class="missed">${say`✗ still broken`}</strong></small>`;
+  return outcome === null
+    ? markup`<span class="badge none">${say`– unfinished`}</span>${broken}`
+    : markup`${outcomeBadge(outcome)}${broken}`;
+}
+
+/** "7 passed, 2 failed" */
+export function outcomesText(rows: readonly Pick<IndexRow, "outcome">[]): Text {
+  return listNames(
+    Object.entries(OUTCOME_TEXT).flatMap(([outcome, word]) => {
+      const count = rows.filter((row) => row.outcome === outcome).length;
+      return count === 0 ? [] : [say`${count} ${word}{@runs}`];
+    }),
+  );
+}
+
+/** The day of an attempt, which leads to its report. */
+export function attemptLink({ entry, startedAt }: IndexRow): Markup {
+  return dayLink({ dir: entry?.dir ?? null, startedAt });
+}
+
+export function dayLink({ dir, startedAt }: { readonly dir: string | null; readonly startedAt: string }): Markup {
+  const day = formatInstant(startedAt).slice(0, 10);
+  return markup`<span class="keep">${dir === null ? day : markup`<a href="${relativeLink(dir)}">${day}</a>`}</span>`;
+}
+
+/** What happened, as far as anybody wrote it down. */
+export function attemptSentence(row: IndexRow): Cell {
+  return row.unsaid ?? row.entry?.sentence?.() ?? row.text;
+}
+
+function attemptRow(row: IndexRow, columns: readonly ObjectiveHistory[]): readonly Cell[] {
+  const objectives = row.entry?.record.objectives ?? [];
+  return [
+    startedCell(row),
+    rowBadge(row),
+    ...columns.map(({ id }) => objectiveCell(objectives.find((objective) => objective.id === id))),
+    happenedCell(row),
+  ];
+}
+
+export function startedCell(row: IndexRow): Markup {
+  const time = formatInstant(row.startedAt).slice(11);
+  return withNote(attemptLink(row), row.entry === null ? say`${time}, no readable folder` : time);
+}
+
+export function happenedCell(row: IndexRow): Markup {
+  const ended = row.entry === null || row.entry.record.complete;
+  return markup`<span class="sentence">${attemptSentence(row)}${!ended && markup`<small>${say`the runner died, or is still running`}</small>`}<small>${say`on ${row.target}, by ${row.operator}`}</small></span>`;
+}
+
+function objectiveCell(objective: ObjectiveSummary | undefined): Cell {
+  if (objective === undefined) return NO_VALUE;
+  const value = markup`<span class="keep ${objective.verdict}"><span aria-hidden="true">${VERDICT_SIGN[objective.verdict]}</span> ${unbroken(measuredIn(objective))}</span>`;
+  return markup`<span class="value">${withNote(value, say`${VERDICT_TEXT[objective.verdict]}: ${unbroken(promiseIn(objective))}`)}</span>`;
+}
+
+/** Never absolute, never another scheme: the link stays below the index. */
+export function relativeLink(dir: string): string {
+  const parts = dir.split("/").filter((part) => part !== "" && part !== "." && part !== "..");
+  return [...parts.map(encodeURIComponent), "report.html"].join("/");
+}
+
+function plot({ id: title, points }: ObjectiveHistory, id: string): Markup | false {
+  const kind = points.findLast(({ objective }) => objective !== undefined)?.objective?.kind ?? "rto";
+  return historyPlot({
+    id,
+    title,
+    kind,
+    points: points.map(({ row, objective, changed }) => {
+      // Another kind of promise under the same name has another unit: it cannot stand in this picture.
+      const own = objective?.kind === kind ? objective : undefined;
+      const { value = null, low = null, high = null, limit = null, verdict = null } = own ?? {};
+      const shown = own === undefined || value === null ? null : measuredIn(own);
+      return { startedAt: row.startedAt, value, shown, low, high, limit, verdict: value === null ? null : verdict, changed };
+    }),
+  });
+}

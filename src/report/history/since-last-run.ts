@@ -1,0 +1,49 @@
+// Better or worse than last time? For the terminal only: a stored report follows from its own journal alone.
+
+import { concat } from "../../text/layout.ts";
+import { type Language, say, type Text } from "../../text/say.ts";
+import { wrapper } from "../columns.ts";
+import { valueText } from "../run/objective-value.ts";
+import { OUTCOME_TEXT } from "../terms.ts";
+import { changeWord, compareRanges, type Range } from "./compare-values.ts";
+import type { ObjectiveSummary, RunSummary } from "./summary.ts";
+
+export function renderSinceLastRun(
+  { now, before }: Readonly<Record<"now" | "before", RunSummary>>,
+  width: number,
+  language: Language,
+): string {
+  const wrap = wrapper(width, language);
+  const changes = now.objectives.flatMap((objective) => {
+    const old = before.objectives.find(({ id, definition }) => id === objective.id && definition === objective.definition);
+    return old === undefined ? [] : [changeOf(old, objective)];
+  });
+  const isSameDrill = before.playbook.sha256 === now.playbook.sha256 && before.parameters === now.parameters;
+  const details = [
+    ...changes,
+    ...(isSameDrill ? [] : [say`The playbook or its parameters have changed since.`]),
+    say`Details: firedrill report diff ${shortId(before)} ${shortId(now)}`,
+  ];
+  const head = say`Compared with the last run (${before.startedAt.slice(0, 10)}, ${OUTCOME_TEXT[before.outcome]})`;
+  return `${[...wrap(head, ""), ...details.flatMap((line) => wrap(line, "  "))].join("\n")}\n`;
+}
+
+function changeOf(old: ObjectiveSummary, objective: ObjectiveSummary): Text {
+  const { id, kind, value } = objective;
+  if (value !== null && value === old.value) return say`${id}: ${figureOf(objective)}, as before`;
+  const change = changeWord(kind, compareRanges(kind, rangeOf(old), rangeOf(objective)));
+  return say`${id}: ${figureOf(objective)}, was ${figureOf(old)} (${change})`;
+}
+
+/** An interruption that was never seen has only an upper bound. */
+function figureOf({ kind, value, low, high }: ObjectiveSummary): Text {
+  return kind === "rto" && low === 0 && high !== null ? concat`≤ ${valueText(kind, high)}` : valueText(kind, value);
+}
+
+function rangeOf({ low, high }: ObjectiveSummary): Range | null {
+  return low === null || high === null ? null : { low, high };
+}
+
+function shortId({ run }: RunSummary): string {
+  return run.slice(run.lastIndexOf("-") + 1);
+}

@@ -1,0 +1,82 @@
+// Attempts sorted by what they drilled, the same way for a folder's index and for a bucket's records.
+import { groupBy } from "../../util/group-by.ts";
+
+export interface SubjectKey {
+  readonly playbook: string;
+  /** "TYPE:NAME"; empty where it goes without saying, or lasted for one run. */
+  readonly target: string;
+  /** Empty where playbook and target say it all. */
+  readonly subject: string;
+}
+
+interface SubjectAttempt extends Omit<SubjectKey, "subject"> {
+  readonly run: string;
+  /** ISO time. */
+  readonly startedAt: string;
+  /** Null: not recorded, as when a fleet could not reach the cluster, or a folder of 0.3 is gone. */
+  readonly subject: string | null;
+  /** It can be counted under a neighbour's subject without clearing that one's failure. */
+  readonly canJoin: boolean;
+}
+
+/** A person's word that the subject of a run is gone. */
+export interface Retirement {
+  readonly run: string;
+  /** ISO time. A later attempt brings the subject back. */
+  readonly at: string;
+  readonly by: string;
+  readonly why: string;
+}
+
+export interface SubjectGroup<T> extends SubjectKey {
+  /** Oldest first. */
+  readonly attempts: readonly T[];
+  readonly retired: Retirement | null;
+  /** Results of unknown subject beside known ones: a failure among them stays in sight, but nothing can be due. */
+  readonly isUnknown: boolean;
+}
+
+/** `attempts` come oldest first. Groups come in the order of their first attempts. */
+export function groupBySubject<T>(
+  attempts: readonly T[],
+  describe: (attempt: T) => SubjectAttempt,
+  retirements: readonly Retirement[],
+): readonly SubjectGroup<T>[] {
+  const described = attempts.map((attempt) => ({ ...describe(attempt), attempt }));
+  const retirementOf = new Map(retirements.map((each) => [each.run, each]));
+  return [...groupBy(described, ({ playbook, target }) => JSON.stringify([playbook, target])).values()].flatMap((ofPlaybook) => {
+    const firstKnown = ofPlaybook.find(({ subject }) => subject !== null)?.subject ?? null;
+    let neighbour = firstKnown ?? "";
+    const groups = groupBy(ofPlaybook, ({ subject, canJoin }) => {
+      neighbour = subject ?? neighbour;
+      return subject ?? (canJoin ? neighbour : "");
+    });
+    return [...groups].map(([subject, members]): SubjectGroup<T> => {
+      const { playbook = "", target = "", startedAt = "" } = members.at(-1) ?? {};
+      const retired = members.flatMap(({ run }) => retirementOf.get(run) ?? []).find(({ at }) => Date.parse(at) >= Date.parse(startedAt));
+      return {
+        playbook,
+        target,
+        subject,
+        attempts: members.map(({ attempt }) => attempt),
+        retired: retired ?? null,
+        isUnknown: firstKnown !== null && members.every((each) => each.subject === null),
+      };
+    });
+  });
+}
+
+/** "database-restore, standalone:db1, /backups/shop" */
+export function subjectName({ playbook, target, subject }: SubjectKey): string {
+  return [playbook, target, subject].filter((part) => part !== "").join(", ");
+}
+
+/** What tells a subject from the others of its playbook; empty where nothing does. */
+export function subjectDetail(key: SubjectKey): string {
+  return subjectName({ ...key, playbook: "" });
+}
+
+export function compareSubjects(a: SubjectKey, b: SubjectKey): number {
+  const differing = (["playbook", "target", "subject"] as const).find((part) => a[part] !== b[part]);
+  return differing === undefined ? 0 : a[differing] < b[differing] ? -1 : 1;
+}

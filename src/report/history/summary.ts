@@ -1,0 +1,212 @@
+// What history needs of a run. Ten thousand of these fit in memory; ten thousand records do not.
+
+import { type BackupFigures, backupFigures } from "../../core/backup/figures.ts";
+import { lostWrites } from "../../core/data/data-ledger.ts";
+import type { RecoveryKind } from "../../core/fields.ts";
+import type { ObjectiveSpec } from "../../core/objective.ts";
+import { partOf } from "../../core/operations/index.ts";
+import type { Outcome, Verdict } from "../../core/outcome.ts";
+import type { AlarmStage } from "../../core/records/alarm.ts";
+import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { isRehearsal, runSubject, runTarget } from "../../core/records/subject.ts";
+import { ENGLISH, type Message, messageText, say } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
+import { stableStringify } from "../../util/json.ts";
+import { type RunTrait, traitsOf } from "../controls/traits.ts";
+import { OUTCOME_SIGN, promiseLimit, sentenceAlone, VERDICT_SIGN } from "../format.ts";
+import { boundsOf } from "../run/objective-bounds.ts";
+import type { SubjectKey } from "./subjects.ts";
+
+/** The parts of a record that a summary is made of. */
+export const SUMMARY_KEYS = [
+  "schema",
+  "run",
+  "plan",
+  "startedAt",
+  "finishedAt",
+  "durationMs",
+  "outcome",
+  "leftBroken",
+  "complete",
+  "journal",
+  "verdict",
+  "objectives",
+  "steps",
+  "facts",
+  "data",
+  "aborted",
+  "recoveredLater",
+] as const;
+/** Probes only where an objective is a share: nothing else needs them, and they are the largest part. */
+export type SummarySource = Pick<RunRecord, (typeof SUMMARY_KEYS)[number]> & Partial<Pick<RunRecord, "probes">>;
+
+export interface ObjectiveSummary {
+  readonly id: string;
+  readonly kind: ObjectiveSpec["promise"]["kind"];
+  /** Of an RTO: which recovery. Of an alarm: how far it has to get. */
+  readonly of: RecoveryKind | AlarmStage | null;
+  /** Of a latency. */
+  readonly percentile?: number;
+  /** Pod status judged it, so it says nothing about requests. */
+  readonly isReplicas?: true;
+  /** Digest of what is measured: kind, probes and step, without the limit and its source. */
+  readonly definition: string;
+  /** Unit of these four: ms for rto, rpo-time and detection, writes for rpo-writes, a share from 0 to 1 for availability. */
+  readonly limit: number;
+  readonly value: number | null;
+  readonly low: number | null;
+  readonly high: number | null;
+  readonly verdict: Verdict;
+  /** e.g. "RTO ≤ 5 s". */
+  readonly promise: string;
+  /** e.g. "1.24 s ± 20 ms". */
+  readonly measured: string;
+}
+
+export interface RunSummary {
+  readonly run: string;
+  readonly playbook: RunRecord["run"]["playbook"];
+  /** Parameters as JSON with sorted keys. */
+  readonly parameters: string;
+  readonly target: RunRecord["run"]["target"];
+  /** The backup, database or service that was drilled; empty where playbook and target say it all. */
+  readonly subject: string;
+  /** It was meant to restore a backup that it had not taken itself. */
+  readonly isRehearsal: boolean;
+  readonly backup: BackupFigures | null;
+  readonly operator: string;
+  readonly tool: string;
+  readonly ledgerHead: string;
+  readonly journalHead: string;
+  readonly startedAt: string;
+  readonly finishedAt: string | null;
+  readonly durationMs: number;
+  readonly outcome: Outcome;
+  readonly leftBroken: boolean;
+  readonly complete: boolean;
+  /** False for a refusal and for a run that was cut short before it found anything. */
+  readonly hasResult: boolean;
+  /** The verdict's sentence, without the outcome's word. */
+  readonly text: string;
+  readonly objectives: readonly ObjectiveSummary[];
+  /** Drills that were carried out, and whether their effect was proved. */
+  readonly drills: readonly { readonly drill: string; readonly proved: boolean; readonly failed: boolean }[];
+  readonly traits: readonly RunTrait[];
+  /** Kinds of components that proved drills acted on. */
+  readonly components: readonly string[];
+  readonly versions: Readonly<Record<string, string>>;
+  readonly constants: Readonly<Record<string, string>>;
+}
+
+const INSTANT = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?Z$/;
+
+/** The summary of a record. Throws an Error with one sentence when the record is not what it should be: a folder can hold anything. */
+export function summaryOf(record: SummarySource): RunSummary {
+  const { run, outcome, startedAt } = record;
+  if (!(outcome in OUTCOME_SIGN)) throw new Error(`"${outcome}" is no outcome`);
+  if (!INSTANT.test(startedAt)) throw new Error(`"${startedAt}" is no time`);
+  const drilled = record.steps.filter((step) => step.kind === "drill" && step.drill !== null && step.effect !== null);
+  const acts = drilled.filter(({ effect }) => effect?.proved === true).flatMap((step) => step.acts);
+  const touched = acts.filter(({ ok, phase }) => ok && (phase === "break" || phase === "recover")).flatMap(({ op }) => partOf(op) ?? []);
+  const traits = traitsOf(record);
+  const lost = lostWrites(record);
+  return {
+    run: run.run,
+    playbook: run.playbook,
+    parameters: stableStringify(run.parameters),
+    target: run.target,
+    subject: runSubject(record),
+    isRehearsal: isRehearsal(record),
+    backup: backupFigures(record),
+    operator: run.operator,
+    tool: run.tool.version,
+    ledgerHead: run.ledgerHead,
+    journalHead: record.journal.head,
+    startedAt,
+    finishedAt: record.finishedAt,
+    durationMs: record.durationMs,
+    outcome,
+    leftBroken: record.leftBroken,
+    complete: record.complete,
+    hasResult: hasResult(record, traits.has("faultInjected")),
+    text: sentenceAlone(record, ENGLISH),
+    objectives: record.objectives.map((objective) => objectiveSummary(objective, record, lost)),
+    drills: drilled.map(({ drill, effect }) => ({ drill: drill ?? "", proved: effect?.proved === true, failed: effect?.failed === true })),
+    traits: [...traits],
+    components: [...new Set(touched)].sort(),
+    versions: record.facts?.versions ?? {},
+    constants: record.facts?.constants ?? {},
+  };
+}
+
+/** Bad news always counts: stopping a drill that is going badly must not bring the previous pass back. */
+function hasResult({ outcome, objectives, aborted, complete, recoveredLater }: SummarySource, hadFault: boolean): boolean {
+  if (outcome === "refused" || aborted?.voidsResult === true) return false;
+  if (outcome === "failed" || (aborted?.by === "guard" && hadFault) || objectives.some(({ verdict }) => verdict === "missed")) return true;
+  return (outcome === "passed" || outcome === "inconclusive") && complete && !recoveredLater;
+}
+
+function objectiveSummary(objective: ObjectiveResult, record: SummarySource, lost: number | null): ObjectiveSummary {
+  const { spec, verdict, promise, measured, measuredValue } = objective;
+  if (!(verdict in VERDICT_SIGN)) throw new Error(`"${verdict}" is no verdict`);
+  const limit = promiseLimit(spec.promise);
+  if (!Number.isFinite(limit)) throw new Error(`objective "${spec.id}" promises nothing that is known`);
+  const bounds = boundsOf(objective, record, lost);
+  return {
+    id: spec.id,
+    kind: spec.promise.kind,
+    of: ofPromise(spec.promise),
+    ...percentileOf(spec.promise),
+    ...(objective.subject === "replicas" && { isReplicas: true }),
+    definition: definitionOf(spec),
+    limit,
+    value: typeof measuredValue === "number" && Number.isFinite(measuredValue) ? measuredValue : null,
+    low: bounds?.low ?? null,
+    high: bounds?.high ?? null,
+    verdict,
+    promise,
+    measured,
+  };
+}
+
+/** What two objectives have to share to be compared: what is measured, with which probes, for which step. */
+export function definitionOf(spec: ObjectiveSpec): string {
+  const { promise, probes, step } = spec;
+  const alert = promise.kind === "detection" ? { alert: promise.alert } : {};
+  return sha256(stableStringify({ kind: promise.kind, of: ofPromise(promise), probes, step, ...alert, ...percentileOf(promise) })).slice(
+    0,
+    12,
+  );
+}
+
+function percentileOf(promise: ObjectiveResult["spec"]["promise"]): Pick<ObjectiveSummary, "percentile"> {
+  return promise.kind === "latency" ? { percentile: promise.percentile } : {};
+}
+
+function ofPromise(promise: ObjectiveSpec["promise"]): ObjectiveSummary["of"] {
+  return "of" in promise ? promise.of : null;
+}
+
+/** What can differ between two runs that cannot be compared. */
+export const BASES = ["playbook", "parameters", "objective", "environment"] as const;
+export type Basis = (typeof BASES)[number];
+
+/** What two runs have to share so that their values stand in one line. Each with what it is called when it differs. */
+export function basisOf(run: RunSummary, objective: ObjectiveSummary | undefined): Readonly<Record<Basis, string>> {
+  return {
+    playbook: run.playbook.sha256,
+    parameters: run.parameters,
+    objective: objective?.definition ?? "",
+    environment: messageText(environmentOf(run.target)),
+  };
+}
+
+/** The history that a run belongs to. */
+export function subjectKey({ playbook, target, subject }: RunSummary): SubjectKey {
+  return { playbook: playbook.name, target: runTarget(target), subject };
+}
+
+/** What kind of place the values come from. */
+export function environmentOf({ type, disposable }: RunRecord["run"]["target"]): Message {
+  return disposable ? say`${type}, disposable` : say`${type}, not disposable`;
+}

@@ -1,0 +1,44 @@
+// The trend for a terminal: each run with its own value. No averages, no line through them.
+
+import { concat, joinWith, wordOf } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { formatInstant, VERDICT_SIGN } from "../format.ts";
+import { oneLine } from "../html/escape.ts";
+import { valueText } from "../run/objective-value.ts";
+import { CHANGED_TEXT, OUTCOME_TEXT, VERDICT_TEXT } from "../terms.ts";
+import { textTable } from "../text-table.ts";
+import { subjectName } from "./subjects.ts";
+import type { Trend, TrendPoint } from "./trend.ts";
+
+/** One block for each objective of a subject, oldest run first; each line ends in a newline. */
+export function renderTrend({ points, problems }: Trend, language: Language = ENGLISH): string {
+  const groups = groupBy(points, ({ playbook, target, subject, objective }) => JSON.stringify([playbook, target, subject, objective]));
+  const blocks = [...groups.values()].map((members) => {
+    const [first] = members;
+    const title = oneLine(say`${first === undefined ? "" : subjectName(first)}: ${first?.objective ?? ""}`, 400);
+    return concat`${title}\n${textTable(members.map(rowOf))}`;
+  });
+  const none = points.length === 0 ? [concat`${say`No run in this folder has an objective.`}\n`] : [];
+  const found = joinWith(
+    problems.map((problem) => concat`✗ ${oneLine(problem)}\n`),
+    "",
+  );
+  return messageText(joinWith([...none, ...blocks, ...(problems.length === 0 ? [] : [found])], "\n"), language);
+}
+
+function rowOf(point: TrendPoint): readonly Text[] {
+  const { startedAt, verdict, measured, kind, limit, environment, outcome, changed } = point;
+  const sign = (VERDICT_SIGN as Readonly<Record<string, string>>)[verdict] ?? "–";
+  const what = listNames(changed.map((name) => wordOf(CHANGED_TEXT, name)));
+  return [
+    `  ${formatInstant(startedAt)}`,
+    concat`${sign} ${wordOf(VERDICT_TEXT, verdict)}`,
+    measured,
+    say`limit ${valueText(kind, limit)}`,
+    wordOf(OUTCOME_TEXT, outcome),
+    environment,
+    what === "" ? "" : say`not comparable with the one above: ${what} changed`,
+  ];
+}

@@ -1,0 +1,31 @@
+// The page around a report: one file that asks nobody for anything and runs nothing.
+
+import { ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
+import { type Markup, markup, trusted } from "./markup.ts";
+import { styleSheet } from "./style.ts";
+
+/** A whole HTML document. The policy allows this one style sheet, by digest, and nothing else: no script, no request, no form. */
+export function htmlPage(title: Text, body: Markup, language: Language = ENGLISH, ownStyle = ""): string {
+  const style = styleSheet(language.lang) + ownStyle;
+  const digest = Buffer.from(sha256(style), "hex").toString("base64");
+  const policy = `default-src 'none'; style-src 'sha256-${digest}'; img-src data:; base-uri 'none'; form-action 'none'`;
+  const page = markup`<!doctype html>
+<html lang="${language.lang}">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="referrer" content="no-referrer">
+<meta name="generator" content="firedrill">
+<link rel="icon" href="data:,">
+<title>${title}</title>
+<style>${trusted(style)}</style>
+</head>
+<body>
+${messageText(body.markup).includes('<main id="main"') && markup`<a class="skip" href="#main">${say`Skip to the content`}</a>\n`}${body}</body>
+</html>
+`;
+  return messageText(page.markup, language);
+}

@@ -1,0 +1,87 @@
+// The live view on a terminal. Sole importer of listr2, which only draws: it controls nothing, catches no signal and rolls nothing back.
+
+import { Listr } from "listr2";
+import { type Language, messageText } from "../../text/say.ts";
+import { deferred } from "../../util/deferred.ts";
+import { cutColumns } from "../columns.ts";
+import { liveStrips } from "../run/strips.ts";
+import { type Progress, type ProgressLine, progressLine } from "./progress.ts";
+
+const REDRAW_EVERY_MS = 250;
+
+/** What a phase's task shows; listr2's wrapper has these two. */
+interface Drawn {
+  title: string;
+  output: string;
+}
+
+interface Phase {
+  readonly title: string;
+  readonly finish: (ok: boolean) => void;
+  drawn: Drawn | null;
+  last: string;
+  ok: boolean;
+}
+
+/** One listr2 task for each phase of the run, what happens now below it, and the state of each probe. */
+export function ttyProgress(columns: number, language: Language, verbose = false): Progress {
+  const strips = liveStrips(language);
+  let phase: Phase | null = null;
+  let drawing: Promise<unknown> = Promise.resolve();
+  let drawnAtMs = 0;
+  const draw = (): void => {
+    if (phase?.drawn == null) return;
+    const lines = [phase.last === "" ? "…" : cutColumns(phase.last, columns - 6), ...strips.lines(columns)];
+    phase.drawn.output = lines.join("\n");
+  };
+  const begin = (title: string): void => {
+    phase?.finish(phase.ok);
+    const { promise, resolve } = deferred<boolean>();
+    const next: Phase = { title, finish: resolve, drawn: null, last: "", ok: true };
+    phase = next;
+    drawing = drawing.then(() => drawPhase(next, promise, draw));
+  };
+  const show = ({ kind, text: told }: ProgressLine): void => {
+    if (kind === "phase" || phase === null) return begin(told);
+    phase.last = kind === "bad" ? `✗ ${told}` : kind === "warn" ? `! ${told}` : told;
+    if (kind === "bad") phase.ok = false;
+    draw();
+    return undefined;
+  };
+  return {
+    event: (event) => {
+      strips.event(event);
+      const line = progressLine(event, language, verbose);
+      if (line !== null) show(line);
+      else if (event.type === "samples" && event.atMs - drawnAtMs > REDRAW_EVERY_MS) {
+        drawnAtMs = event.atMs;
+        draw();
+      }
+    },
+    line: (line) => show({ ...line, text: messageText(line.text, language) }),
+    end: async () => {
+      phase?.finish(phase.ok);
+      await drawing;
+    },
+  };
+}
+
+async function drawPhase(phase: Phase, done: Promise<boolean>, draw: () => void): Promise<void> {
+  await new Listr(
+    [
+      {
+        title: phase.title,
+        rendererOptions: { outputBar: 1, persistentOutput: false },
+        task: async (_context, wrapper): Promise<void> => {
+          phase.drawn = wrapper;
+          draw();
+          const ok = await done;
+          // What went on below it goes away with its phase; a failure keeps its sentence.
+          if (!ok) wrapper.title = `${phase.title} - ${phase.last}`;
+          if (!ok) throw new Error(phase.last);
+        },
+      },
+    ],
+    { exitOnError: false, registerSignalListeners: false, rendererOptions: { showErrorMessage: false, collapseErrors: false } },
+  ).run();
+}

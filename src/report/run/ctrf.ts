@@ -1,0 +1,76 @@
+// CTRF (Common Test Report Format, ctrf.io), specification 0.0.0: the same cases as JUnit, as JSON. Keys of our own stand under `extra` only.
+import type { RunRecord } from "../../core/records/record.ts";
+import { uuidOf } from "../../util/uuid.ts";
+import { NO_VALUE } from "../format.ts";
+import { clip, plainText } from "../html/escape.ts";
+import { type TestCase, testCases } from "./test-cases.ts";
+
+/** The run as CTRF. Inconclusive is `other`: neither passed nor skipped. Times are whole milliseconds, moments ms since 1970. */
+export function renderCtrf(record: RunRecord): string {
+  const { run } = record;
+  const cases = testCases(record);
+  const count = (status: Status): number => cases.filter((one) => statusOf(one) === status).length;
+  const start = Date.parse(record.startedAt);
+  return `${JSON.stringify(
+    {
+      reportFormat: "CTRF",
+      specVersion: "0.0.0",
+      reportId: uuidOf(`run/${run.run}/ctrf`),
+      runId: text(run.run),
+      generatedBy: text(run.tool.name),
+      results: {
+        tool: { name: text(run.tool.name), version: text(run.tool.version) },
+        summary: {
+          tests: cases.length,
+          passed: count("passed"),
+          failed: count("failed"),
+          skipped: 0,
+          pending: 0,
+          other: count("other"),
+          suites: 1,
+          start,
+          stop: start + whole(record.durationMs),
+          duration: whole(record.durationMs),
+          extra: { outcome: record.outcome, exitCode: record.exitCode, leftBroken: record.leftBroken },
+        },
+        tests: cases.map((one) => testOf(text(run.playbook.name), one)),
+        environment: {
+          reportName: text(run.playbook.title),
+          extra: {
+            target: text(run.target.name),
+            targetType: text(run.target.type),
+            targetFingerprint: text(run.target.fingerprint),
+            disposable: run.target.disposable,
+            playbookSha256: text(run.playbook.sha256),
+            planSha256: record.planDigest === null ? NO_VALUE : text(record.planDigest),
+            journalHead: text(record.journal.head),
+          },
+        },
+      },
+    },
+    null,
+    1,
+  )}\n`;
+}
+
+type Status = "passed" | "failed" | "other";
+
+function statusOf({ problem }: TestCase): Status {
+  if (problem === null) return "passed";
+  return problem.element === "failure" ? "failed" : "other";
+}
+
+function testOf(playbook: string, one: TestCase): object {
+  const base = { name: one.name, status: statusOf(one), duration: whole(one.timeMs), suite: [playbook, one.group], type: one.group };
+  if (one.problem === null) return base;
+  return { ...base, rawStatus: text(one.problem.type), message: text(one.problem.message), trace: text(one.problem.detail) };
+}
+
+/** JSON keeps any character; whoever prints it may not. */
+function text(value: string): string {
+  return clip(plainText(value));
+}
+
+function whole(ms: number): number {
+  return Math.max(0, Number.isFinite(ms) ? Math.round(ms) : 0);
+}

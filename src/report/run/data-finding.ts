@@ -1,0 +1,24 @@
+// What the check of the data found, in one sentence; the same in every report.
+import type { SentinelCheck } from "../../core/records/event.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { ledgerFinding } from "../../measure/ledgers.ts";
+import { formatCount } from "../../text/count.ts";
+import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+
+/** The finding in one sentence. */
+export function dataFinding(data: SentinelCheck): Text {
+  if (!data.complete) return say`The data check stopped early: ${data.problem ?? say`no reason was recorded`}.`;
+  if (data.firstLost === true)
+    return say`${formatCount(data.lost)} of ${counted(data.acked, "acknowledged write")} ${oneOrMany(data.lost, "was", "were")} lost, including the first: the loss reaches back further than these ${formatDuration(data.lostMs)}.`;
+  if (data.lost > 0)
+    return say`${formatCount(data.lost)} of ${counted(data.acked, "acknowledged write")} ${oneOrMany(data.lost, "was", "were")} lost, over ${formatDuration(data.lostMs)}.`;
+  return data.mismatched > 0
+    ? say`No acknowledged write is missing, but ${counted(data.mismatched, "write")} came back with another value or an older revision.`
+    : say`All ${counted(data.acked, "acknowledged write")} are present and unchanged.`;
+}
+
+/** Of etcd, and of each ledger probe. */
+export function dataFindings({ data, ledgers = [] }: RunRecord): readonly Text[] {
+  return [...(data === null ? [] : [dataFinding(data)]), ...ledgers.map(ledgerFinding)];
+}

@@ -1,0 +1,104 @@
+// What GitHub Actions shows of runs: the step's summary, and one annotation for each thing that is not good.
+import type { RunRecord } from "../../core/records/record.ts";
+import { concat, joinWith, printLines } from "../../text/layout.ts";
+import { counted, ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
+import { OUTCOME_SIGN, promiseLimit, sentenceAlone } from "../format.ts";
+import { clip, escapeMarkdown, oneLine } from "../html/escape.ts";
+import { OUTCOME_TEXT } from "../terms.ts";
+import { renderMarkdown } from "./markdown.ts";
+import { badness } from "./objective-value.ts";
+import { type TestCase, testCases } from "./test-cases.ts";
+
+/** GitHub drops a summary over 1 MiB a step whole; this much a command leaves room for others. Bytes. */
+export const SUMMARY_BYTES = 100_000;
+/** What one run needs at least to say anything; see `renderMarkdown`. Bytes. */
+const LEAST_FOR_ONE = 20_000;
+/** Runs in the table; more would push the verdicts of the first ones out of sight. */
+const MOST_ROWS = 100;
+/** GitHub shows ten annotations of a level a step and drops the rest without a word. */
+const MOST_ANNOTATIONS = 10;
+
+const WORST_FIRST: readonly RunRecord["outcome"][] = ["failed", "error", "aborted", "refused", "inconclusive", "passed"];
+
+/** Lines for $GITHUB_OUTPUT. The worst limit is a missed one, else the one that was closest to being missed. */
+export function stepOutputs(records: readonly RunRecord[]): string {
+  const outcome = records.some(({ leftBroken }) => leftBroken)
+    ? "left-broken"
+    : WORST_FIRST.find((each) => records.some((record) => record.outcome === each));
+  const limits = records.flatMap(({ run, objectives }) =>
+    objectives.map(({ spec, verdict, measured, measuredValue, promise }) => {
+      const { kind } = spec.promise;
+      const used = badness(kind, measuredValue ?? Number.NaN) / badness(kind, promiseLimit(spec.promise)) || 0;
+      return {
+        rank: ["missed", "inconclusive", "met"].indexOf(verdict),
+        used,
+        text: `${run.playbook.name}/${spec.id}: ${measured} (${promise})`,
+      };
+    }),
+  );
+  const [worst] = limits.toSorted((a, b) => a.rank - b.rank || b.used - a.used);
+  return `outcome=${outcome ?? "error"}\nworst-limit=${oneLine(worst?.text ?? "")}\n`;
+}
+
+/** A step's summary in at most SUMMARY_BYTES: a table when there are several runs, then each run as far as there is room. */
+export function renderStepSummary(records: readonly RunRecord[], language: Language = ENGLISH): string {
+  const [only] = records;
+  if (only === undefined) return "";
+  if (records.length === 1) return renderMarkdown(only, SUMMARY_BYTES, language);
+  let text = messageText(overview(records, language), language);
+  const inOrder = [...records].sort((a, b) => Number(a.outcome === "passed") - Number(b.outcome === "passed"));
+  for (const [index, record] of inOrder.entries()) {
+    const room = SUMMARY_BYTES - Buffer.byteLength(text) - 200;
+    if (room < LEAST_FOR_ONE) {
+      text += printLines([say`${counted(records.length - index, "more report")} in the run folders.`], language);
+      break;
+    }
+    text += `${renderMarkdown(record, Math.max(LEAST_FOR_ONE, Math.floor(room / (records.length - index))), language)}\n`;
+  }
+  return text;
+}
+
+function overview(records: readonly RunRecord[], language: Language): Text {
+  const cell = (text: string): string => escapeMarkdown(clip(text, 120));
+  const rows = records
+    .slice(0, MOST_ROWS)
+    .map(
+      (record) =>
+        concat`| ${OUTCOME_SIGN[record.outcome]} ${OUTCOME_TEXT[record.outcome]} | ${cell(record.run.playbook.title)} | ${cell(sentenceAlone(record, language))} |\n`,
+    );
+  const passed = records.filter(({ outcome }) => outcome === "passed").length;
+  const more = records.length > MOST_ROWS ? concat`\n${say`${counted(records.length - MOST_ROWS, "more run")} not shown.`}\n` : "";
+  return concat`### ${say`${passed} of ${records.length} drills passed`}\n\n| ${say`Outcome`} | ${say`Drill`} | ${say`What happened`} |\n| --- | --- | --- |\n${joinWith(rows, "")}${more}\n`;
+}
+
+/**
+ * Workflow commands, each a line of its own: an error for each promise that was not kept, a warning for each that could not be measured, at most ten of
+ * each level; the tenth counts the rest.
+ */
+export function annotations(records: readonly RunRecord[]): readonly string[] {
+  const found = records.flatMap((record) =>
+    testCases(record).flatMap((one) => (one.problem === null ? [] : [{ record, one, problem: one.problem }])),
+  );
+  return (["error", "warning"] as const).flatMap((level) => {
+    const lines = found
+      .filter(({ problem }) => (problem.element === "failure") === (level === "error"))
+      .map(({ record, one, problem }) => command(level, titleOf(record, one), problem.message));
+    if (lines.length <= MOST_ANNOTATIONS) return lines;
+    const shown = lines.slice(0, MOST_ANNOTATIONS - 1);
+    return [...shown, command(level, "Firedrill", `${lines.length - shown.length} more are in the reports`)];
+  });
+}
+
+function titleOf(record: RunRecord, one: TestCase): string {
+  return `${record.run.playbook.name}: ${one.name}`;
+}
+
+/** Escaped as the runner reads it: properties end at a comma or a colon, the message at the line's end. */
+function command(level: "error" | "warning", title: string, message: string): string {
+  const value = escapeData(oneLine(title, 200)).replaceAll(":", "%3A").replaceAll(",", "%2C");
+  return `::${level} title=${value}::${escapeData(oneLine(message, 500))}`;
+}
+
+function escapeData(text: string): string {
+  return text.replaceAll("%", "%25").replaceAll("\r", "%0D").replaceAll("\n", "%0A");
+}

@@ -1,0 +1,58 @@
+// The section that every kind of backup gets: five answers with their evidence, and what the backup holds.
+import { type Content, formatAmount, rowName } from "../../../core/backup/contents.ts";
+import type { BackupAnswer, BackupVerdict } from "../../../core/backup/verdict.ts";
+import type { RunRecord } from "../../../core/records/record.ts";
+import { counted, say } from "../../../text/say.ts";
+import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT, verdictFacts } from "../../backup/answers.ts";
+import { NO_VALUE, VERDICT_SIGN } from "../../format.ts";
+import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
+import { type Cell, code, facts, paragraph, section, table, unfold } from "../../html/parts.ts";
+
+const MAX_ROWS = 200;
+
+/** Null for runs that rehearsed no backup, and for those of 0.3.0. */
+export function backupVerdictSection(record: RunRecord): Markup | null {
+  const verdicts = backupVerdicts(record);
+  return verdicts.length === 0 ? null : section("answers", say`Would this backup have saved you?`, verdicts.flatMap(verdictBody));
+}
+
+function verdictBody(verdict: BackupVerdict): readonly (Markup | false)[] {
+  return [
+    table({
+      caption: verdict.source,
+      captionHidden: true,
+      columns: [{ title: say`Question` }, { title: say`Answer` }, { title: say`Evidence` }],
+      rows: verdict.answers.map(answerRow),
+    }),
+    facts(verdictFacts(verdict)),
+    verdict.contents.length > 0 && unfold(say`What it holds`, contentsTable(verdict.contents)),
+  ];
+}
+
+function answerRow(each: BackupAnswer): readonly Cell[] {
+  const look = ANSWER_VERDICT[each.answer];
+  return [
+    QUESTION_TEXT[each.question],
+    markup`<span class="badge ${look}"><span aria-hidden="true">${VERDICT_SIGN[look]}</span> ${ANSWER_TEXT[each.answer]}</span>`,
+    markup`<div>${evidenceSentences(each).map((text) => markup`<div>${text}</div>`)}</div>`,
+  ];
+}
+
+function contentsTable(contents: readonly Content[]): Markup {
+  const others = (
+    [
+      ["earlier", say`Last rehearsal`],
+      ["live", say`Live original`],
+    ] as const
+  ).filter(([field]) => contents.some((row) => row[field] !== null));
+  const amount = (count: number | null, { unit }: Content): Cell => (count === null ? NO_VALUE : formatAmount(count, unit));
+  const more = contents.length - MAX_ROWS;
+  return markup`${table({
+    caption: say`What it holds`,
+    captionHidden: true,
+    columns: [{ title: say`What` }, { title: say`Backup`, numeric: true }, ...others.map(([, title]) => ({ title, numeric: true }))],
+    rows: contents
+      .slice(0, MAX_ROWS)
+      .map((row) => [rowName(row), amount(row.count, row), ...others.map(([field]) => amount(row[field], row))]),
+  })}${more > 0 && paragraph(sayMarkup`See ${code("run.json")} for ${counted(more, "more count")}.`)}`;
+}

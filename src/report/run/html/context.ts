@@ -1,0 +1,122 @@
+// What the numbers stand on: settings and versions; who ran it with what; deviations from the plan, and what is left of it.
+import { measuresCluster } from "../../../core/records/event.ts";
+import type { RunRecord } from "../../../core/records/record.ts";
+import { damageIn, type Residue } from "../../../core/target/target.ts";
+import { wordOf } from "../../../text/layout.ts";
+import { listNames } from "../../../text/lists.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
+import { cadenceText, environmentMeaning, formatInstant, formatJson, NO_VALUE } from "../../format.ts";
+import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
+import { type Cell, code, facts, holdsBadge, list, type Part, paragraph, table } from "../../html/parts.ts";
+
+const PRECAUTIONS_TEXT = {
+  identity: say`Cluster identity`,
+  claim: say`Reserved for this run`,
+  healers: say`Automation that may interfere`,
+};
+
+export function contextPart(record: RunRecord): Part {
+  const { facts: found, run } = record;
+  const versions = Object.entries(found?.versions ?? {});
+  const programs = [
+    ...versions.map(([name, version]): readonly Cell[] => [name, version, found?.sources[name] ?? NO_VALUE]),
+    ["firedrill", run.tool.version, `Node.js ${run.tool.node}`],
+  ];
+  const constants = Object.entries(found?.constants ?? {});
+  return {
+    id: "context",
+    title: say`Settings and versions`,
+    finding: listNames(versions.map(([name, version]) => `${name} ${version}`)),
+    body: [
+      measuresCluster(run) &&
+        (constants.length > 0
+          ? markup`<h3>${say`Settings that recovery times depend on`}</h3>${facts(constants)}`
+          : paragraph(say`The target's settings could not be read, so nothing here explains these times.`)),
+      table({
+        caption: say`Programs`,
+        captionHidden: true,
+        columns: [{ title: say`Program` }, { title: say`Version` }, { title: say`Source` }],
+        rows: programs,
+      }),
+      found !== null && found.limits.length > 0 && markup`<h3>${say`Limits of these programs`}</h3>${list(found.limits)}`,
+    ],
+  };
+}
+
+/** Whose run it was, of which playbook, on what, and who allowed it. */
+export function runPart(record: RunRecord): Part {
+  const { guards, plan, run } = record;
+  const { playbook, repeat, target } = run;
+  const parameters = Object.entries(run.parameters)
+    .filter(([, value]) => run.copyOnly !== true || value !== "")
+    .map(([name, value]) => `${name} = ${formatJson(value)}`);
+  const optional: readonly (readonly [Text, Text | null])[] = [
+    [say`Playbook owner`, playbook.owner],
+    [say`Due{@cadence}`, playbook.cadence === null ? null : cadenceText(playbook.cadence)],
+    [say`Evidence relevant to`, listNames(playbook.controls)],
+    [say`Parameters`, listNames(parameters)],
+    [say`Repetition`, repeat === null ? null : say`${repeat.index} of ${repeat.of}{@runs}`],
+    [say`Members in the plan`, plan === null || !measuresCluster(run) ? null : listNames(plan.target.members.map((member) => member.name))],
+  ];
+  return {
+    id: "run",
+    title: say`About this run`,
+    finding: playbook.name,
+    body: [
+      playbook.description !== null && paragraph(playbook.description),
+      facts([
+        [say`Target`, say`${target.name} (${target.type}), ${environmentMeaning(target)}`],
+        [say`Approval`, approval(record)],
+        ...guards.flatMap(({ guard, detail }): (readonly [Text, Cell])[] =>
+          Object.hasOwn(PRECAUTIONS_TEXT, guard) ? [[wordOf(PRECAUTIONS_TEXT, guard), detail]] : [],
+        ),
+        [say`Playbook`, playbook.file],
+        ...optional.flatMap(([name, value]) => (value === null || value === "" ? [] : [[name, value] as const])),
+        [say`Runner`, say`${run.host.name}, ${run.host.os}, ${say`${counted(run.host.cpus, "CPU")}`}`],
+        [say`Random seed`, String(run.seed)],
+      ]),
+    ],
+  };
+}
+
+/** Where nobody had to approve, the plan's digest is all that the journal has. */
+function approval(record: RunRecord): Text {
+  if (record.approval !== undefined) {
+    const { approved, approver, operator } = record.approval;
+    return say`${approver.name} (${approver.key}) approved this plan for one run until ${formatInstant(approved.notAfter)}; ${operator.name} (${operator.key}) ran it`;
+  }
+  const unused = record.guards.find((each) => each.guard === "approval");
+  if (unused !== undefined) return unused.detail;
+  const guard = record.guards.find((each) => each.guard === "approved plan");
+  if (guard !== undefined)
+    return guard.ok ? say`Run from a saved plan. No second person approved it.` : say`The saved plan no longer matched.`;
+  if (record.run.target.type === "standalone" && record.run.target.throwAway) return say`none recorded`;
+  return record.run.target.disposable ? say`not needed: the cluster is disposable` : say`none recorded`;
+}
+
+/** What went otherwise than planned, and what is still on the target. Nothing for a run that touched nothing. */
+export function residuePart(record: RunRecord): Part | null {
+  const found = record.residue ?? [];
+  const deviations = record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text);
+  const other = record.notes.filter(({ kind }) => kind !== "deviation").map((note) => say`${note.kind}: ${note.text}{@note}`);
+  const isDamaged = damageIn(found).length > 0;
+  if (record.steps.length === 0 && found.length + record.notes.length === 0) return null;
+  const count = deviations.length + found.length;
+  const unseen = record.residue === null && say`The run ended before Firedrill could look for leftovers.`;
+  return {
+    id: "residue",
+    title: say`Deviations and leftovers`,
+    finding: unseen !== false ? unseen : count === 0 ? say`none` : holdsBadge(!isDamaged, String(count), String(count)),
+    isOpen: isDamaged,
+    body: [
+      list(deviations),
+      found.length > 0 && markup`<h3>${say`Left on the target:`}</h3>${list(found.map(leftover))}`,
+      other.length > 0 && markup`<h3>${say`Notes`}</h3>${list(other)}`,
+    ],
+  };
+}
+
+function leftover({ fix, harmless, what }: Residue): Markup {
+  const how = fix.length > 0 ? sayMarkup`(repair it with ${code("firedrill recover")})` : harmless === true ? "" : say`remove it by hand`;
+  return markup`${what} <small>${how}</small>`;
+}

@@ -1,0 +1,105 @@
+// Whether acknowledged writes are still there.
+import type { SentinelCheck } from "../../../core/records/event.ts";
+import type { RunRecord } from "../../../core/records/record.ts";
+import { ledgerFinding, someNumbers } from "../../../measure/ledgers.ts";
+import { formatCount } from "../../../text/count.ts";
+import { listNames } from "../../../text/lists.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
+import { type Cell, code, facts, holdsBadge, type Part, paragraph, table } from "../../html/parts.ts";
+import { dataFinding } from "../data-finding.ts";
+
+export function dataPart(record: RunRecord): Part | null {
+  const { data } = record;
+  if (data === null) return null;
+  const isBad = data.lost > 0 || data.mismatched > 0 || data.wentBackwards || !data.hashesAgree;
+  return {
+    id: "data",
+    title: say`Data`,
+    finding: dataFinding(data),
+    isOpen: isBad,
+    body: [
+      lostKeys(data, record.sentinelPrefix),
+      table({
+        caption: say`The writes that Firedrill itself made during the run, each with a sequence number and without retries`,
+        columns: [{ title: say`Count` }, { title: say`Writes`, numeric: true }, { title: say`Meaning` }],
+        rows: countRows(data),
+      }),
+      facts([
+        [say`Last acknowledged revision`, formatCount(data.highestAckedRevision)],
+        [say`Revision at the check`, formatCount(data.revisionNow)],
+        [say`Revision went backwards`, holdsBadge(!data.wentBackwards, say`no`, say`yes: watch caches can't notice the change`)],
+        [say`Members hold the same data (HashKV)`, markup`${holdsBadge(data.hashesAgree, say`yes`, say`no`)} ${hashes(data)}`],
+      ]),
+    ],
+  };
+}
+
+export function ledgerParts({ ledgers = [] }: RunRecord): readonly Part[] {
+  return ledgers.map((check) => {
+    const { probe, complete, acked, failed, indeterminate, landed, lost, doubled, reordered, stale, numbers } = check;
+    const named = (meaning: Text, which: string): Text => (which === "" ? meaning : say`${meaning}: ${someNumbers(which)}`);
+    const readBack = [
+      [say`Lost`, bad(lost), named(say`acknowledged and missing`, numbers.lost)],
+      [say`Doubled`, bad(doubled), named(say`present more than once`, numbers.doubled)],
+      [say`Reordered`, bad(reordered), named(say`stored before an earlier write`, numbers.reordered)],
+      [say`Stale`, formatCount(stale), say`not yet seen by a read right after the acknowledgement; no error`],
+      [say`Unanswered but present`, formatCount(landed), say`written without an acknowledgement; no error`],
+    ];
+    return {
+      id: `rows-${probe}`,
+      title: say`Rows of "${probe}"`,
+      finding: ledgerFinding(check),
+      isOpen: lost + doubled + reordered > 0,
+      body: [
+        table({
+          caption: say`The writes that Firedrill itself made during the run, each with a sequence number and without retries`,
+          columns: [{ title: say`Count` }, { title: say`Writes`, numeric: true }, { title: say`Meaning` }],
+          rows: [
+            [say`Sent`, formatCount(acked + failed + indeterminate), say`all writes`],
+            [say`Acknowledged`, formatCount(acked), say`the store promised to keep them`],
+            [say`Failed{@calls}`, formatCount(failed), say`no connection, or read-only`],
+            [say`Unanswered`, formatCount(indeterminate), say`no answer in time: written or not`],
+            ...(complete ? readBack : []),
+          ],
+        }),
+      ],
+    };
+  });
+}
+
+function bad(count: number): Cell {
+  return count > 0 ? markup`<strong class="missed">✗ ${formatCount(count)}</strong>` : "0";
+}
+
+function hashes(data: SentinelCheck): Text {
+  const each = Object.entries(data.hashes).map(([member, hash]) => `${member} ${hash}`);
+  return each.length === 0 ? "" : say`(${listNames(each)})`;
+}
+
+/** Which writes are gone: the numbers that end their keys. */
+function lostKeys(data: SentinelCheck, prefix: string | null): Markup | false {
+  if (data.lostExamples.length === 0) return false;
+  const more = data.lost - data.lostExamples.length;
+  const head = markup`<strong class="missed"><span aria-hidden="true">✗</span> ${say`Lost keys:`}</strong>`;
+  const listed = listNames(data.lostExamples.map(String));
+  const numbers = more > 0 ? say`${listed} and ${formatCount(more)} more{@keys}` : listed;
+  return paragraph(
+    prefix === null
+      ? sayMarkup`${head} sequence numbers ${numbers}.`
+      : sayMarkup`${head} sequence numbers ${numbers} under ${code(prefix)}.`,
+  );
+}
+
+function countRows(data: SentinelCheck): readonly (readonly Cell[])[] {
+  return [
+    [say`Sent`, formatCount(data.acked + data.failed + data.indeterminate), say`all writes`],
+    [say`Acknowledged`, formatCount(data.acked), say`etcd promised to keep them`],
+    [say`Present`, formatCount(data.present), say`found by the check`],
+    [say`Lost`, bad(data.lost), say`acknowledged and missing`],
+    [say`Changed`, bad(data.mismatched), say`present with another value or an older revision`],
+    [say`Failed{@calls}`, formatCount(data.failed), say`etcd said no`],
+    [say`Unanswered`, formatCount(data.indeterminate), say`no answer in time: written or not`],
+    [say`Unanswered but present`, formatCount(data.landed), say`written without an acknowledgement; no error`],
+  ];
+}

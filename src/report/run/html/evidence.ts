@@ -1,0 +1,75 @@
+// What binds the page to the journal, how anybody can check it, and what the report does not show.
+import type { RunRecord } from "../../../core/records/record.ts";
+import { counted, type Message, say, type Text } from "../../../text/say.ts";
+import { formatInstant } from "../../format.ts";
+import { markup, sayMarkup } from "../../html/markup.ts";
+import { type Cell, code, holdsBadge, list, type Part, paragraph, unfold } from "../../html/parts.ts";
+
+/** Small enough to read before it is run. */
+const CHAIN_CHECK = `python3 - events.jsonl <<'END'
+import hashlib, json, sys
+head = "0" * 64
+for number, line in enumerate(open(sys.argv[1], "rb"), 1):
+    line = line.rstrip(b"\\n")
+    if json.loads(line)["prev"] != head:
+        sys.exit(f"line {number} does not follow from the line before it")
+    head = hashlib.sha256(line).hexdigest()
+print(head)
+END`;
+
+/** In this order: the files against their list, the list against its signature, and everything again with Firedrill. PUBLIC.pem comes by another way than the report. */
+const COMMANDS: readonly (readonly [command: string, what: Message])[] = [
+  ["sha256sum --strict -c SHA256SUMS", say`no file was changed`],
+  [
+    "openssl dgst -sha256 -verify PUBLIC.pem -signature SHA256SUMS.sig SHA256SUMS",
+    say`the list of files was signed by the owner of PUBLIC.pem`,
+  ],
+  ["firedrill report verify --key PUBLIC.pem .", say`both of these, the journal's chain, and that this page follows from the journal`],
+];
+
+export function evidencePart(record: RunRecord): Part {
+  const { complete, journal } = record;
+  return {
+    id: "evidence",
+    title: say`Evidence, and how to check it`,
+    finding: complete ? holdsBadge(true, say`sealed, chain intact`, "") : holdsBadge(false, "", journal.problem ?? say`not sealed`),
+    body: [
+      markup`<dl class="evidence">${digests(record).map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
+`,
+      paragraph(
+        sayMarkup`Run these in the run's folder. Get ${code("PUBLIC.pem")}, the operator's public key, from the operator, not with this report. Without ${code("SHA256SUMS.sig")} the run was not signed. More in ${code("docs/verify.md")}.`,
+      ),
+      markup`<dl class="commands">${COMMANDS.map(([command, what]) => markup`<div><dt><code>${command}</code></dt><dd>${what}</dd></div>`)}</dl>
+`,
+      paragraph(
+        say`Each line of the journal holds the SHA-256 of the line before it, so the last digest covers everything. It shows that nothing was changed since that digest was noted, not who wrote it: give a copy to a second person.`,
+      ),
+      unfold(say`Check the chain with Python alone`, markup`<p><code>${CHAIN_CHECK}</code></p>`),
+    ],
+  };
+}
+
+function digests(record: RunRecord): readonly (readonly [Text, Cell])[] {
+  const { journal, run } = record;
+  const sealed = record.complete ? say`sealed, chain intact` : say`not sealed`;
+  return [
+    [say`Journal`, sayMarkup`${code("events.jsonl")}, ${counted(journal.events, "event")}, ${sealed}`],
+    [say`Last line of the journal (SHA-256)`, code(journal.head)],
+    [say`Playbook (SHA-256)`, markup`${code(run.playbook.sha256)} ${run.playbook.name}, ${run.playbook.file}`],
+    [say`Plan (SHA-256)`, record.planDigest === null ? say`no plan was made` : code(record.planDigest)],
+    ...(run.approvedPlan === undefined ? [] : [[say`Saved plan (SHA-256)`, code(run.approvedPlan)] as const]),
+    [say`Ledger before the run (SHA-256)`, code(run.ledgerHead)],
+    [say`Cluster fingerprint`, code(run.target.fingerprint)],
+    [say`Record`, say`${record.schema}, started ${formatInstant(record.startedAt)}, exit code ${record.exitCode}`],
+  ];
+}
+
+export function notShownPart({ notShown }: RunRecord): Part | null {
+  if (notShown.length === 0) return null;
+  return {
+    id: "not-shown",
+    title: say`What this report doesn't show`,
+    finding: say`${counted(notShown.length, "limit")}`,
+    body: [list(notShown)],
+  };
+}

@@ -1,0 +1,140 @@
+// What was done to the target, to the letter, and what took it back.
+import type { Act } from "../../../core/records/event.ts";
+import type { RunRecord, StepResult } from "../../../core/records/record.ts";
+import { listNames } from "../../../text/lists.ts";
+import { counted, oneOrMany, say } from "../../../text/say.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import type { Json } from "../../../util/json.ts";
+import { effectWord, formatJson, formatMoment } from "../../format.ts";
+import { clip } from "../../html/escape.ts";
+import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
+import { type Cell, code, holdsBadge, type Part, paragraph, table, unfold } from "../../html/parts.ts";
+import { isUnconfirmed } from "../phases.ts";
+
+const ACT_TEXT = {
+  break: say`break`,
+  recover: say`recover`,
+  undo: say`undo`,
+  cleanup: say`clean up`,
+  "dead-man": say`auto-undo timer`,
+};
+
+const STEP_TEXT = {
+  drill: say`drill`,
+  undo: say`undo`,
+  hold: say`hold`,
+  check: say`check`,
+};
+
+/** Longest evidence printed; the journal has it whole. */
+const LONGEST_EVIDENCE = 240;
+/** Longest command shown without unfolding. */
+const LONGEST_COMMAND = 140;
+/** Commands of one step; run.json has all. */
+const MOST_SHOWN = 200;
+
+export function methodPart({ steps }: RunRecord): Part | null {
+  // An undo's commands stand with the fault that they take back.
+  const shown = steps.filter(({ kind, acts, problem }) => kind !== "undo" || acts.length > 0 || problem !== null);
+  if (shown.length === 0) return null;
+  const undone = steps.flatMap(({ undo }) => undo ?? []);
+  const isUndone = undone.every(({ verified }) => verified);
+  return {
+    id: "method",
+    title: say`What was done and undone`,
+    finding:
+      undone.length === 0
+        ? say`${counted(steps.filter(({ faultAtMs }) => faultAtMs !== null).length, "fault")}`
+        : holdsBadge(isUndone, say`Undone and verified`, say`Undo not verified`),
+    isOpen: !isUndone || steps.some(({ problem }) => problem !== null),
+    body: shown.map(stepPart),
+  };
+}
+
+function stepPart(step: StepResult): Markup {
+  const what = step.drill ?? STEP_TEXT[step.kind];
+  const when = say`${formatMoment(step.startedAtMs)} to ${step.endedAtMs === null ? say`not finished` : formatMoment(step.endedAtMs)}`;
+  const head = step.victims.length === 0 ? sayMarkup`${what}, ${when}` : sayMarkup`${what} on ${listNames(step.victims)}, ${when}`;
+  return markup`<h3>${step.name} <small>${head}</small></h3>
+${step.problem !== null && paragraph(markup`<strong class="missed">✗ ${say`Problem:`}</strong> ${step.problem}`)}${proofs(step)}${step.acts.length > 0 && actsTable(step)}`;
+}
+
+function proofs(step: StepResult): readonly (Markup | false)[] {
+  return [step.effect !== null && effectPart(step, step.effect), step.undo !== null && undoPart(step.undo)];
+}
+
+function actsTable(step: StepResult): Markup {
+  const shown = step.acts.slice(0, MOST_SHOWN);
+  const more = step.acts.length - shown.length;
+  return markup`${table({
+    caption: say`Commands and calls of “${step.name}”`,
+    captionHidden: true,
+    columns: [
+      { title: say`What` },
+      { title: say`At`, numeric: true },
+      { title: say`Took`, numeric: true },
+      { title: say`Command` },
+      { title: say`Result` },
+    ],
+    rows: shown.map((act) => actRow(act, step)),
+  })}${more > 0 && paragraph(sayMarkup`${counted(more, "more command")} of this step ${oneOrMany(more, "is", "are")} in ${code("run.json")}.`)}`;
+}
+
+function actRow(act: Act, step: StepResult): readonly Cell[] {
+  // A snapshot is taken in the phase in which other steps break things; it breaks nothing.
+  const word = act.phase === "break" && step.faultAtMs === null ? say`run` : ACT_TEXT[act.phase];
+  const target = "member" in act.op ? act.op.member : "";
+  return [
+    markup`${word}${target !== "" && ` ${target}`}`,
+    formatMoment(act.startedAtMs),
+    formatDuration(act.tookMs),
+    markup`${command(act.exact)}<small>${evidence(act.evidence)}</small>`,
+    holdsBadge(act.ok, say`done`, say`failed{@call}`),
+  ];
+}
+
+/** A long command is cut to its beginning, to be unfolded. */
+function command(exact: string): Markup {
+  if (exact.length <= LONGEST_COMMAND) return markup`<code class="line">${exact}</code>`;
+  const start = Array.from(exact).slice(0, LONGEST_COMMAND).join("");
+  return markup`<details><summary><code class="line">${start}…</code></summary><code>${exact}</code></details>`;
+}
+
+/** What was seen, without what the command beside it says already. */
+function evidence(value: Json): Cell {
+  if (value === null || value === "") return "";
+  if (typeof value !== "object" || isList(value)) return clip(formatJson(value), LONGEST_EVIDENCE);
+  const entries = Object.entries(value).filter(([name]) => name !== "argv" && name !== "member");
+  return clip(entries.map(([name, inner]) => `${name}: ${formatJson(inner)}`).join(", "), LONGEST_EVIDENCE);
+}
+
+function isList(value: Json): value is readonly Json[] {
+  return Array.isArray(value);
+}
+
+function effectPart(step: StepResult, effect: NonNullable<StepResult["effect"]>): Markup {
+  const word = effectWord(step);
+  const words = effect.atMs === undefined ? word : say`${word} at ${formatMoment(effect.atMs)}`;
+  const badge = isUnconfirmed(step)
+    ? markup`<span class="badge inconclusive"><span aria-hidden="true">?</span> ${words}</span>`
+    : holdsBadge(effect.proved, words, words);
+  const { before, after } = effect;
+  const seen = table({
+    caption: say`The target before and after the fault`,
+    captionHidden: true,
+    columns: [{ title: say`When` }, { title: say`Observed{@state}` }],
+    rows: [
+      [say`before{@fault}`, code(clip(formatJson(before), LONGEST_EVIDENCE))],
+      [say`after{@fault}`, code(clip(formatJson(after), LONGEST_EVIDENCE))],
+    ],
+  });
+  return markup`<p>${sayMarkup`${badge}: ${effect.because}`}</p>
+${(before !== null || after !== null) && unfold(say`The target before and after`, seen)}`;
+}
+
+/** That an undo was verified needs no reason. */
+function undoPart(undo: NonNullable<StepResult["undo"]>): Markup {
+  const badge = holdsBadge(undo.verified, say`Undone and verified`, say`Undo not verified`);
+  return markup`<p>${undo.verified ? badge : sayMarkup`${badge}: ${clip(undo.because, LONGEST_EVIDENCE)}`}</p>
+`;
+}

@@ -1,0 +1,73 @@
+// Promise against measurement: one card each.
+import type { ObjectiveResult, RunRecord } from "../../../core/records/record.ts";
+import { listNames } from "../../../text/lists.ts";
+import { type Language, say, type Text } from "../../../text/say.ts";
+import { furtherReasons, promiseLimit, unbroken } from "../../format.ts";
+import { type Markup, markup, NOTHING } from "../../html/markup.ts";
+import { facts, section, unfold, verdictBadge } from "../../html/parts.ts";
+import { paint, VERDICT_PAINT } from "../../svg/defs.ts";
+import { recoveryName } from "../../terms.ts";
+
+const ALARM_TEXT = {
+  pending: say`Outage noticed by an alerting rule`,
+  firing: say`Alarm firing`,
+  received: say`Alarm delivered`,
+  acknowledged: say`Alarm acknowledged`,
+};
+
+/** Nothing where none was set, or nothing was touched. */
+export function objectivesSection(record: RunRecord, language: Language): Markup | null {
+  const { objectives, outcome } = record;
+  if (objectives.length === 0 || outcome === "refused") return null;
+  const unsaid = new Set(furtherReasons(record, language));
+  return section("objectives", say`Objectives`, [
+    markup`<ul class="goals" role="list">${objectives.map((objective) => card(objective, unsaid))}</ul>
+`,
+    unfold(say`Where these limits come from`, facts(objectives.map(({ spec }) => [spec.id, spec.source ?? say`no source given`]))),
+  ]);
+}
+
+function card(objective: ObjectiveResult, unsaid: ReadonlySet<string>): Markup {
+  const { because, fault, measured, promise, spec } = objective;
+  // The number says it all where it is good, and the headline where it is worst.
+  const why = objective.verdict !== "met" && unsaid.has(because) && markup`<small class="why">${because}</small>`;
+  return markup`<li><span class="goal">${goalName(objective)} <small>${listNames(spec.probes)}</small>${fault !== undefined && markup` <small class="fault">${fault}</small>`}</span>
+<span><span class="measured">${unbroken(measured)}</span> <span class="against">${verdictBadge(objective.verdict)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
+`;
+}
+
+function goalName({ spec: { promise }, subject }: ObjectiveResult): Text {
+  switch (promise.kind) {
+    case "rto":
+      return recoveryName({ kind: promise.of, subject });
+    case "rpo-writes":
+      return say`Data loss`;
+    case "rpo-time":
+      return say`Data loss`;
+    case "availability":
+      return subject === "replicas" ? say`Replicas ready` : say`Requests answered`;
+    case "failed-requests":
+    case "failed-share":
+      return say`Failed requests`;
+    case "latency":
+      return say`Latency`;
+    case "detection":
+      return ALARM_TEXT[promise.of];
+  }
+}
+
+/** A bar of what was used against what was allowed; an empty bar beside "100 %" would read as none. */
+function bullet(objective: ObjectiveResult): Markup {
+  const { measuredValue, verdict } = objective;
+  const { promise } = objective.spec;
+  if (measuredValue === null) return NOTHING;
+  const isShare = promise.kind === "availability";
+  const value = isShare ? 1 - measuredValue : measuredValue;
+  const limit = isShare ? 1 - promiseLimit(promise) : promiseLimit(promise);
+  if (value <= 0 && (isShare || limit <= 0)) return NOTHING;
+  const end = Math.max(limit, value) * 1.15;
+  const share = (of: number): number => Math.round((Math.max(0, of) / end) * 1000) / 10;
+  const look = verdict === "met" ? "b-met" : verdict === "missed" ? "b-missed" : "b-open";
+  // Decoration for the eye: the numbers stand beside it.
+  return markup`<svg class="bullet" aria-hidden="true" width="100%" height="10"><rect class="b-room" x="0" y="2" width="100%" height="6" ${paint("grey")}/><rect class="${look}" x="0" y="2" width="${Math.max(0.8, share(value))}%" height="6" ${paint(VERDICT_PAINT[verdict])}/><line class="b-limit" x1="${share(limit)}%" x2="${share(limit)}%" y1="0" y2="10" ${paint("line")}/></svg>`;
+}

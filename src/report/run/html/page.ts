@@ -1,0 +1,63 @@
+// One run as one page. Pure: the same record gives the same bytes.
+import type { RunRecord } from "../../../core/records/record.ts";
+import { ENGLISH, type Language, say } from "../../../text/say.ts";
+import { onlyRehearsed } from "../../backup/facts.ts";
+import { OUTCOME_SIGN } from "../../format.ts";
+import { type Markup, markup } from "../../html/markup.ts";
+import { htmlPage } from "../../html/page.ts";
+import { foldedPart, type Part } from "../../html/parts.ts";
+import { textures } from "../../svg/defs.ts";
+import { OUTCOME_TEXT } from "../../terms.ts";
+import { backupPart } from "./backup.ts";
+import { backupVerdictSection } from "./backup-verdict.ts";
+import { checksPart } from "./checks.ts";
+import { contextPart, residuePart, runPart } from "./context.ts";
+import { dataPart, ledgerParts } from "./data.ts";
+import { evidencePart, notShownPart } from "./evidence.ts";
+import { headSection } from "./head.ts";
+import { methodPart } from "./method.ts";
+import { objectivesSection } from "./objectives.ts";
+import { pictureSection } from "./picture.ts";
+import { probesPart } from "./probes.ts";
+import { recoveriesPart } from "./recoveries.ts";
+import { restoredPart } from "./restored.ts";
+
+export interface HtmlOptions {
+  /** Instead of the playbook's title. */
+  readonly title?: string;
+  /** The record has to be printed in the same language. English without it. */
+  readonly language?: Language;
+}
+
+/** The report: one file, no script, no outside request. The answer comes first, and everything behind it is folded. */
+export function renderHtml(record: RunRecord, options: HtmlOptions): string {
+  const title = options.title ?? record.run.playbook.title;
+  const language = options.language ?? ENGLISH;
+  const parts = [
+    backupPart(record),
+    restoredPart(record),
+    methodPart(record),
+    recoveriesPart(record),
+    dataPart(record),
+    ...ledgerParts(record),
+    checksPart(record),
+    probesPart(record),
+    residuePart(record),
+    contextPart(record),
+    runPart(record),
+    notShownPart(record),
+    evidencePart(record),
+  ].filter((part) => part !== null);
+  const body = markup`${textures()}${headSection(record, title, language)}${contents(parts)}<main id="main">
+${backupVerdictSection(record)}${objectivesSection(record, language)}${onlyRehearsed(record) ? "" : pictureSection(record)}${parts.map(foldedPart)}</main>
+`;
+  const [sign, outcome] = [OUTCOME_SIGN[record.outcome], OUTCOME_TEXT[record.outcome]];
+  const windowTitle = record.complete ? say`${sign} ${outcome}: ${title}` : say`${sign} ${outcome}, incomplete record: ${title}`;
+  return htmlPage(windowTitle, body, language);
+}
+
+/** Beside the report where there is room; elsewhere the folded headings are a list already. */
+function contents(parts: readonly Part[]): Markup {
+  return markup`<nav class="contents" aria-label="${say`On this page`}"><ul><li><a href="#top">${say`Result`}</a></li>${parts.map(({ id, title }) => markup`<li><a href="#${id}-all">${title}</a></li>`)}</ul></nav>
+`;
+}

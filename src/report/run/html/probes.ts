@@ -1,0 +1,79 @@
+// Every number behind the strips of the picture.
+
+import type { ProbeSummary, RunRecord } from "../../../core/records/record.ts";
+import { probeReasons } from "../../../measure/failure-reasons.ts";
+import { measuredText } from "../../../measure/fold/words.ts";
+import { formatCount } from "../../../text/count.ts";
+import { listNames } from "../../../text/lists.ts";
+import { counted, oneOrMany, say, type Text } from "../../../text/say.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { formatMoment, formatShare, NO_VALUE, probeLabel } from "../../format.ts";
+import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
+import { type Cell, code, type Part, paragraph, table, withNote } from "../../html/parts.ts";
+
+/** Rows of probes listed. */
+const MOST_ROWS = 48;
+
+export function probesPart(record: RunRecord): Part | null {
+  const { probes, stalls } = record;
+  if (probes.length === 0) return null;
+  const shots = probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
+  return {
+    id: "probes",
+    title: say`Probes`,
+    finding: say`${counted(shots, "request")} from ${counted(new Set(probes.map(({ probe }) => probe)).size, "probe")}`,
+    body: [probeTable(record), stalls.length > 0 && paragraph(stallNote(record))],
+  };
+}
+
+function probeTable(record: RunRecord): Markup {
+  // Where not all rows fit, those that have something to tell go first.
+  const rows =
+    record.probes.length <= MOST_ROWS
+      ? record.probes
+      : record.probes.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled);
+  const more = rows.length - MOST_ROWS;
+  return markup`${table({
+    caption: say`Requests go out on schedule whatever became of the last one, and are timed from when they were due. Availability is succeeded ÷ (succeeded + failed).`,
+    columns: [
+      { title: say`Probe` },
+      { title: say`Succeeded`, numeric: true },
+      { title: say`Failed{@calls}`, numeric: true },
+      { title: say`Not sampled`, numeric: true },
+      { title: say`Longest outage`, numeric: true },
+      { title: say`Down for`, numeric: true },
+      { title: say`Availability`, numeric: true },
+      { title: say`p50 / p99 / max`, numeric: true },
+    ],
+    rows: rows.slice(0, MOST_ROWS).map((probe) => probeRow(probe, record)),
+  })}${more > 0 && paragraph(sayMarkup`${counted(more, "more row")} with fewer failures ${oneOrMany(more, "is", "are")} in ${code("run.json")}.`)}`;
+}
+
+function probeRow(probe: ProbeSummary, { customers }: RunRecord): readonly Cell[] {
+  const request = customers?.find((view) => view.probe === probe.probe)?.request;
+  const pace = say`every ${formatDuration(probe.everyMs)}, timeout ${formatDuration(probe.deadlineMs)}`;
+  const latency = probe.latencyMs;
+  return [
+    withNote(probeLabel(probe), request === undefined ? pace : listNames([request, pace])),
+    formatCount(probe.ok),
+    withNote(formatCount(probe.failed), probeReasons(probe)),
+    formatCount(probe.notSampled),
+    gapCell(probe),
+    probe.gaps.length === 0 ? NO_VALUE : withNote(formatDuration(probe.failedMs), say`${counted(probe.gaps.length, "outage")}`),
+    formatShare(probe.availability),
+    latency === null ? NO_VALUE : `${[latency.p50, latency.p99, latency.max].map((ms) => ms.toFixed(ms < 10 ? 1 : 0)).join(" / ")} ms`,
+  ];
+}
+
+function gapCell(probe: ProbeSummary): Cell {
+  const gap = probe.longestGap;
+  if (gap === null) return NO_VALUE;
+  const from = gap.toMs === null ? say`from ${formatMoment(gap.fromMs)}, not over` : say`from ${formatMoment(gap.fromMs)}`;
+  const note = gap.notSampledMs > 0 ? say`${from}, ${formatDuration(gap.notSampledMs)} not sampled` : from;
+  return withNote(measuredText(gap), note);
+}
+
+function stallNote(record: RunRecord): Text {
+  const total = record.stalls.reduce((sum, stall) => sum + (stall.toMs - stall.fromMs), 0);
+  return say`This machine was too busy to measure for ${formatDuration(total)} (${counted(record.stalls.length, "pause")}). That time counts as not sampled.`;
+}

@@ -1,0 +1,62 @@
+// Four honest answers to "how long did it take", for each fault.
+import type { Recovery, RunRecord, StepResult } from "../../../core/records/record.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { formatRecovery, NO_VALUE, stepLabel } from "../../format.ts";
+import type { Markup } from "../../html/markup.ts";
+import { type Cell, type Part, paragraph, table, withNote } from "../../html/parts.ts";
+import { recoveryName } from "../../terms.ts";
+
+const RECOVERY_MEANING_TEXT = {
+  serviceRestored: say`clients get answers again`,
+  replicas: say`Kubernetes reports every watched pod as ready`,
+  api: say`the Kubernetes API answers again`,
+  probes: say`the probes named here succeed again`,
+  dataVerified: say`lost writes are counted and members agree`,
+  redundancyRestored: say`every member votes and has caught up`,
+  normalRestored: say`all checks pass again after the settling time`,
+};
+
+export function recoveriesPart(record: RunRecord): Part | null {
+  const faults = record.steps.filter((step) => step.kind === "drill" && step.faultAtMs !== null && step.recoveries.length > 0);
+  if (faults.length === 0) return null;
+  const { rules } = record.run;
+  return {
+    id: "recoveries",
+    title: say`Recovery times`,
+    finding: say`${counted(faults.length, "fault")}`,
+    body: [
+      ...faults.map(stepTable),
+      paragraph(
+        say`Recovered means working for ${formatDuration(rules.recoveredForMs)} without a break; the time is when that stretch began. Firedrill waits up to ${formatDuration(rules.recoverWithinMs)} for it. Limits are compared with the measured time plus its error.`,
+      ),
+    ],
+  };
+}
+
+function stepTable(step: StepResult): Markup {
+  return table({
+    caption: stepLabel(step),
+    columns: [
+      { title: say`Recovery` },
+      { title: say`After the fault`, numeric: true },
+      { title: say`After the repair began`, numeric: true },
+      { title: say`How it was measured` },
+    ],
+    rows: step.recoveries.map(recoveryRow),
+  });
+}
+
+function recoveryRow(recovery: Recovery): readonly Cell[] {
+  return [
+    withNote(recoveryName(recovery), RECOVERY_MEANING_TEXT[recovery.subject ?? recovery.kind]),
+    formatRecovery(recovery),
+    sinceRepair(recovery),
+    recovery.why,
+  ];
+}
+
+function sinceRepair(recovery: Recovery): Text {
+  if (recovery.sinceRepairMs !== null) return formatDuration(recovery.sinceRepairMs);
+  return recovery.measured === null || recovery.neverLost ? NO_VALUE : say`before the repair`;
+}

@@ -1,0 +1,37 @@
+// What came back from a backup of the user's data, or from git, and what didn't.
+
+import { type Restored, type Thing, thingsThatAre } from "../../../core/backup/restored.ts";
+import type { RunRecord } from "../../../core/records/record.ts";
+import { recordedText } from "../../../core/records/recorded.ts";
+import { joinTexts } from "../../../text/lists.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
+import { backupVerdicts } from "../../backup/answers.ts";
+import { itemCounts, restoredFacts, restoredIn } from "../../backup/facts.ts";
+import type { Markup } from "../../html/markup.ts";
+import { facts, holdsBadge, type Part, table, unfold } from "../../html/parts.ts";
+
+export function restoredPart(record: RunRecord): Part | null {
+  const all = restoredIn(record);
+  if (all.length === 0) return null;
+  // The five answers are the verdict; a tick here would contradict a "no" there.
+  const isJudged = backupVerdicts(record).length > 0;
+  const missing = all.flatMap((each) => thingsThatAre("missing", each)).length;
+  return {
+    id: "restored",
+    title: say`What came back`,
+    finding: isJudged
+      ? joinTexts(all.map(itemCounts), ";")
+      : holdsBadge(missing === 0, say`Nothing is missing.`, say`${counted(missing, "item")} missing.`),
+    isOpen: !isJudged || missing > 0,
+    body: all.flatMap(bodyOf),
+  };
+}
+
+function bodyOf(found: Restored): readonly (Markup | false)[] {
+  const tableOf = (state: Thing["state"], caption: Text): Markup | false => {
+    const rows = thingsThatAre(state, found).map(({ what, note, message }) => [what, recordedText(note, message)]);
+    const made = table({ caption, captionHidden: state !== "missing", columns: [{ title: say`What` }, { title: say`Result` }], rows });
+    return rows.length > 0 && (state === "missing" ? made : unfold(caption, made));
+  };
+  return [facts(restoredFacts(found)), tableOf("missing", say`Missing`), tableOf("leftOut", say`Left out`), tableOf("back", say`Back`)];
+}

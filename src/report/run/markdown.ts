@@ -1,0 +1,276 @@
+// A run as a comment on a pull request or a CI job's summary: verdict first, details folded.
+
+import type { ObjectiveResult, RunRecord, StepResult } from "../../core/records/record.ts";
+import { probeReasons } from "../../measure/failure-reasons.ts";
+import { measuredText } from "../../measure/fold/words.ts";
+import { formatCount } from "../../text/count.ts";
+import { concat, joinWith, printLines, type Reworded, reword } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT } from "../backup/answers.ts";
+import { allBackupFacts } from "../backup/facts.ts";
+import {
+  effectWord,
+  environmentWord,
+  formatInstant,
+  formatMoment,
+  formatRecovery,
+  formatShare,
+  furtherReasons,
+  NO_VALUE,
+  OUTCOME_SIGN,
+  probeLabel,
+  sentenceAlone,
+  VERDICT_SIGN,
+} from "../format.ts";
+import { escapeMarkdown, markdownCode } from "../html/escape.ts";
+import { ACT_TEXT, OUTCOME_MEANING_TEXT, OUTCOME_TEXT, recoveryName, VERDICT_TEXT, WHEN_TEXT } from "../terms.ts";
+import { dataFindings } from "./data-finding.ts";
+import { nextStep } from "./next-step.ts";
+import { momentsOf } from "./phases.ts";
+
+/** GitHub takes 65 536 characters in a comment, and counts some twice; below that in bytes fits in any case. */
+const LARGEST_BYTES = 60_000;
+
+/** What the sentence about parts that do not fit needs at most, bytes. */
+const FOR_THE_REST = 300;
+
+/** The run as Markdown in at most `largestBytes` (at least 20 000): parts that do not fit are left out whole, least important first, and named. */
+export function renderMarkdown(record: RunRecord, largestBytes: number = LARGEST_BYTES, language: Language = ENGLISH): string {
+  const parts: readonly (readonly [name: Text, text: Text])[] = [
+    [say`Would this backup have saved you?`, answers(record)],
+    [say`Objectives`, objectives(record)],
+    [say`Data`, data(record)],
+    [say`Deviations`, deviations(record)],
+    [say`Backup`, backups(record)],
+    [say`Recoveries`, recoveries(record)],
+    [say`Timeline`, timelineOf(record)],
+    [say`Commands`, acts(record)],
+    [say`Probes`, probes(record)],
+    [say`Checks`, checks(record)],
+  ];
+  const last = messageText(footer(record), language);
+  let text = `${head(record, language).trimEnd()}\n\n`;
+  const left: Text[] = [];
+  for (const [name, content] of parts) {
+    const part = messageText(content, language);
+    if (part === "") continue;
+    if (Buffer.byteLength(text) + Buffer.byteLength(part) + Buffer.byteLength(last) > largestBytes - FOR_THE_REST) left.push(name);
+    else text += `${part.trimEnd()}\n\n`;
+  }
+  if (left.length > 0) text += printLines([say`Left out to save space, see report.html: ${listNames(left)}.`, ""], language);
+  return text + last;
+}
+
+function head(record: RunRecord, language: Language): string {
+  const { run } = record;
+  const lines = [
+    concat`### ${say`${OUTCOME_SIGN[record.outcome]} ${escapeMarkdown(run.playbook.title.slice(0, 200))}: ${OUTCOME_TEXT[record.outcome]}`}`,
+    "",
+    concat`**${text(sentenceAlone(record, language))}**${meaningOf(record)}`,
+    "",
+  ];
+  if (record.leftBroken) lines.push(concat`> ${say`**Still broken.** Repair it now: ${markdownCode(`firedrill recover ${run.run}`)}`}`, "");
+  if (!record.complete)
+    lines.push(concat`> ${say`**Incomplete record:** ${text(record.journal.problem ?? say`the runner died, or is still running`)}.`}`, "");
+  if (record.aborted !== null) lines.push(concat`> ${say`**Stopped early** by ${record.aborted.by}: ${text(record.aborted.reason)}`}`, "");
+  const reasons = bullets(furtherReasons(record, language), 10, 8000);
+  if (reasons.length > 0) lines.push(...reasons, "");
+  const next = nextStep(record, markdownCode);
+  if (next !== null) lines.push(next, "");
+  return printLines(lines, language);
+}
+
+function objectives(record: RunRecord): Text {
+  if (record.objectives.length === 0) return "";
+  const row = (objective: ObjectiveResult): readonly Text[] => [
+    text(objective.promise),
+    text(objective.measured),
+    objective.verdict === "met"
+      ? concat`${VERDICT_SIGN.met} ${say`met`}`
+      : concat`**${VERDICT_SIGN[objective.verdict]} ${VERDICT_TEXT[objective.verdict]}**`,
+    text(objective.because),
+    objective.spec.source === null ? NO_VALUE : text(objective.spec.source),
+  ];
+  return markdownTable([say`Objective`, say`Measured`, say`Verdict`, say`Why`, say`Source{@limit}`], record.objectives.map(row));
+}
+
+function data(record: RunRecord): Text {
+  return dataFindings(record).reduce((all: Text, finding) => concat`${all}${say`Data: ${text(finding)}`}\n`, "");
+}
+
+/** What went otherwise than planned, such as a dead-man timer that fired because nobody came. */
+function deviations(record: RunRecord): Text {
+  const found = record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text);
+  return found.length === 0 ? "" : joinWith([concat`**${say`Deviations from the plan`}**`, "", ...bullets(found, 10, 8000)], "\n");
+}
+
+function recoveries(record: RunRecord): Text {
+  const rows = record.steps.flatMap((step) =>
+    step.recoveries.map((recovery) => [
+      text(step.name),
+      recoveryName(recovery),
+      formatRecovery(recovery),
+      recovery.sinceRepairMs === null ? NO_VALUE : formatDuration(recovery.sinceRepairMs),
+    ]),
+  );
+  return folded(
+    say`Recoveries`,
+    rows.length === 0 ? "" : markdownTable([say`Fault`, say`Recovery`, say`After the fault`, say`After the repair began`], rows),
+  );
+}
+
+function answers(record: RunRecord): Text {
+  const tables = backupVerdicts(record).map((verdict) =>
+    markdownTable(
+      [say`Question`, say`Answer`, say`Evidence`],
+      verdict.answers.map((each) => [
+        QUESTION_TEXT[each.question],
+        concat`${VERDICT_SIGN[ANSWER_VERDICT[each.answer]]} ${ANSWER_TEXT[each.answer]}`,
+        joinWith(evidenceSentences(each).map(text), " "),
+      ]),
+    ),
+  );
+  return tables.length === 0 ? "" : joinWith(tables, "");
+}
+
+function backups(record: RunRecord): Text {
+  const facts = allBackupFacts(record);
+  return joinWith(
+    facts.map(([name, value]) => concat`- ${escapeMarkdown(name)}: ${escapeMarkdown(value)}\n`),
+    "",
+  );
+}
+
+function timelineOf(record: RunRecord): Text {
+  const rows = momentsOf(record).map((moment) => [formatMoment(moment.atMs), text(moment.text)]);
+  return folded(say`Timeline`, rows.length === 0 ? "" : markdownTable([say`At`, say`What`], rows));
+}
+
+function acts(record: RunRecord): Text {
+  const rows = record.steps.flatMap((step) =>
+    step.acts.map((act) => [
+      formatMoment(act.startedAtMs),
+      ACT_TEXT[act.phase],
+      code(act.exact),
+      act.ok ? concat`✓ ${say`done`}` : concat`**✗ ${say`failed{@call}`}**`,
+    ]),
+  );
+  const proofs = record.steps.flatMap((step) => proof(step));
+  if (rows.length + proofs.length === 0) return "";
+  return folded(
+    say`Commands`,
+    concat`${rows.length === 0 ? "" : markdownTable([say`At`, say`What`, say`Command`, say`Result`], rows)}${joinWith(
+      proofs.map((line) => concat`- ${line}\n`),
+      "",
+    )}`,
+  );
+}
+
+function proof(step: StepResult): readonly Text[] {
+  const name = text(step.name);
+  const lines: Text[] = [];
+  if (step.effect !== null) {
+    const { proved, failed, because } = step.effect;
+    const state = proved
+      ? concat`✓ ${effectWord(step)}`
+      : failed === true
+        ? concat`**✗ ${effectWord(step)}**`
+        : concat`**? ${effectWord(step)}**`;
+    lines.push(say`${name}: ${state}: ${text(because)}`);
+  }
+  if (step.undo !== null)
+    lines.push(
+      step.undo.verified
+        ? say`${name}: ${concat`✓ ${say`undone and verified`}`}`
+        : say`${name}: ${concat`**✗ ${say`Undo not verified`}**`}: ${text(step.undo.because)}`,
+    );
+  if (step.problem !== null) lines.push(say`${name}: **✗** ${text(step.problem)}`);
+  return lines;
+}
+
+function probes(record: RunRecord): Text {
+  const rows = record.probes.map((probe) => [
+    text(probeLabel(probe)),
+    formatCount(probe.ok),
+    probe.failed === 0 ? "0" : concat`${formatCount(probe.failed)} (${text(probeReasons(probe))})`,
+    formatCount(probe.notSampled),
+    probe.longestGap === null ? NO_VALUE : measuredText(probe.longestGap),
+    formatShare(probe.availability),
+  ]);
+  return folded(
+    say`Probes`,
+    rows.length === 0
+      ? ""
+      : markdownTable([say`Probe`, say`Succeeded`, say`Failed{@calls}`, say`Not sampled`, say`Longest outage`, say`Availability`], rows),
+  );
+}
+
+function checks(record: RunRecord): Text {
+  const rows = record.assertions.map((one) => [
+    text(one.title),
+    WHEN_TEXT[one.phase],
+    one.unclear === true ? concat`? ${say`inconclusive{@objective}`}` : one.ok ? concat`✓ ${say`passed`}` : concat`**✗ ${say`failed`}**`,
+    text(one.observed),
+  ]);
+  return folded(say`Checks`, rows.length === 0 ? "" : markdownTable([say`Check`, say`When`, say`Result`, say`Observed`], rows));
+}
+
+function footer(record: RunRecord): Text {
+  const { run } = record;
+  const shown = bullets(record.notShown, 12, 10_000);
+  const limits = folded(say`What this report doesn't show`, shown.length === 0 ? "" : concat`${joinWith(shown, "\n")}\n`);
+  const parts = [
+    say`${environmentWord(run.target)} target ${text(run.target.name)}`,
+    ...(record.approval === undefined ? [] : [say`approved by ${text(record.approval.approver.name)}`]),
+    formatInstant(record.startedAt),
+    formatDuration(record.durationMs),
+    say`run ${code(run.run)}`,
+    say`playbook ${code(run.playbook.sha256.slice(0, 16))}`,
+    say`journal ${code(record.journal.head.slice(0, 16))}`,
+  ];
+  return concat`${limits}\n<sub>${joinWith(parts, " · ")}</sub>\n`;
+}
+
+/** A list of at most `most` lines and `largestBytes`; what is missing is counted. Escaping can make ten characters of one. */
+function bullets(lines: readonly string[], most: number, largestBytes: number): readonly Text[] {
+  const shown: string[] = [];
+  let bytes = 0;
+  for (const line of lines.slice(0, most)) {
+    const bullet = `- ${text(line)}`;
+    bytes += Buffer.byteLength(bullet);
+    if (bytes > largestBytes) break;
+    shown.push(bullet);
+  }
+  const missing = lines.length - shown.length;
+  return missing === 0 ? shown : [...shown, concat`- ${say`… and ${missing} more in report.html`}`];
+}
+
+export function markdownTable(columns: readonly Text[], rows: readonly (readonly Text[])[]): Text {
+  const line = (cells: readonly Text[]): Text => concat`| ${joinWith(cells, " | ")} |\n`;
+  return concat`${line(columns)}${line(columns.map(() => "---"))}${joinWith(rows.map(line), "")}\n`;
+}
+
+function folded(title: Text, body: Text): Text {
+  return body === "" ? "" : concat`<details><summary>${title}</summary>\n\n${reword(body, (words) => words.trimEnd())}\n\n</details>\n`;
+}
+
+/** Long texts are whole in the HTML report. */
+function text<T extends Text>(value: T): Reworded<T> {
+  return reword(value, (words) => escapeMarkdown(cut(words)));
+}
+
+function code(value: string): string {
+  return markdownCode(cut(value));
+}
+
+function cut(value: string): string {
+  return value.length <= 300 ? value : `${value.slice(0, 300)}…`;
+}
+
+/** A run can fail by a check, and pass without objectives. */
+function meaningOf({ outcome, objectives }: RunRecord): Text {
+  if (outcome === "failed" && objectives.every(({ verdict }) => verdict !== "missed")) return "";
+  return outcome === "passed" && objectives.length === 0 ? "" : concat` ${OUTCOME_MEANING_TEXT[outcome]}`;
+}

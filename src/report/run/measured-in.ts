@@ -1,0 +1,50 @@
+// Values of run.json, which holds English words only, as messages for the index.
+
+import { RECOVERY_KINDS } from "../../core/fields.ts";
+import { ALARM_STAGES } from "../../core/records/alarm.ts";
+import { recordedText } from "../../core/records/recorded.ts";
+import { promiseText } from "../../measure/fold/words.ts";
+import { known } from "../../text/layout.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import type { ObjectiveSummary } from "../history/summary.ts";
+
+/** The measured value; what is not recognised stays as it was recorded. */
+export function measuredIn({ kind, value, measured }: ObjectiveSummary): Text {
+  if (kind === "rpo-writes" && value !== null) return recordedText(measured, say`${counted(value, "write")}`);
+  if (kind === "failed-requests" && value !== null) return say`${counted(value, "request")}`;
+  for (const [pattern, message] of MEASURED) {
+    const found = pattern.exec(measured);
+    if (found !== null) return message(...found.slice(1));
+  }
+  return known(measured);
+}
+
+/** The promise: a limit of its kind. */
+export function promiseIn({ kind, of, limit, percentile = 99 }: ObjectiveSummary): Text {
+  switch (kind) {
+    case "rto":
+      return promiseText({ kind, limitMs: limit, of: RECOVERY_KINDS.find((each) => each === of) ?? "serviceRestored" });
+    case "rpo-time":
+      return promiseText({ kind, limitMs: limit });
+    case "rpo-writes":
+      return promiseText({ kind, limit });
+    case "detection":
+      return promiseText({ kind, limitMs: limit, of: ALARM_STAGES.find((each) => each === of) ?? "received", alert: "" });
+    case "failed-requests":
+      return promiseText({ kind, limit });
+    case "failed-share":
+      return promiseText({ kind, atMost: limit });
+    case "latency":
+      return promiseText({ kind, limitMs: limit, percentile });
+    case "availability":
+      return promiseText({ kind, atLeast: limit });
+  }
+}
+
+/** How run.json of the released versions words a measurement. */
+const MEASURED: readonly (readonly [RegExp, (...times: readonly string[]) => Message])[] = [
+  [/^more than (.+)$/, (time) => say`more than ${time}`],
+  [/^at least (.+)$/, (time) => say`at least ${time}`],
+  [/^no interruption seen \(up to (.+)\)$/, (time) => say`no interruption seen (up to ${time})`],
+  [/^([^()]+) \(([^()]+) to ([^()]+)\)$/, (time, low, high) => say`${time} (${low} to ${high})`],
+];

@@ -1,0 +1,25 @@
+import type { RunRecord } from "../../core/records/record.ts";
+import { say, type Text } from "../../text/say.ts";
+import { clip } from "../html/escape.ts";
+
+const LONGEST_OWNER = 80;
+
+/** What to do after a run that did not pass, and who. Null where the cluster is still broken: its repair comes first. */
+export function nextStep({ outcome, leftBroken, run }: RunRecord, verbatim: (text: string) => Text = (text) => text): Text | null {
+  if (leftBroken || outcome === "passed" || outcome === "aborted") return null;
+  const drill = {
+    failed: say`compare with earlier runs (${verbatim("firedrill report trend")}), record a finding (${verbatim("firedrill report review")}), fix it and run the drill again.`,
+    refused: say`fix this, check with ${verbatim("firedrill plan")}, and run the drill again.`,
+    inconclusive: say`remove the cause and run the drill again.`,
+    error: say`check the cluster with ${verbatim("firedrill status")}, remove the cause and run the drill again.`,
+  }[outcome];
+  const rehearsal = {
+    failed: say`take a good backup now, fix the job, and rehearse again.`,
+    refused: say`remove the cause and rehearse again.`,
+    inconclusive: say`remove the cause and rehearse again.`,
+    error: say`remove the cause and rehearse again.`,
+  }[outcome];
+  const step = run.copyOnly === true ? rehearsal : drill;
+  const { owner } = run.playbook;
+  return owner === null ? say`Next: ${step}` : say`Next, for ${verbatim(clip(owner, LONGEST_OWNER))}: ${step}`;
+}

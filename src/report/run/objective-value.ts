@@ -1,0 +1,30 @@
+// A measured value of an objective in words, whatever its unit is.
+
+import { counted, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { formatShare, NO_VALUE } from "../format.ts";
+import type { ObjectiveSummary } from "../history/summary.ts";
+
+/** "1.24 s", "14 writes", "98.1 %". */
+export function valueText(kind: ObjectiveSummary["kind"], value: number | null): Text {
+  if (value === null) return NO_VALUE;
+  switch (kind) {
+    case "rto":
+    case "rpo-time":
+    case "detection":
+    case "latency":
+      return formatDuration(value);
+    case "rpo-writes":
+      return say`${counted(value, "write")}`;
+    case "failed-requests":
+      return say`${counted(value, "request")}`;
+    case "availability":
+    case "failed-share":
+      return formatShare(value);
+  }
+}
+
+/** Height above "as good as it gets", so that for every kind of objective lower is better: for a share, what is missing of it. */
+export function badness(kind: ObjectiveSummary["kind"], value: number): number {
+  return kind === "availability" ? 1 - value : value;
+}

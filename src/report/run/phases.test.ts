@@ -1,0 +1,107 @@
+import { expect, test } from "vitest";
+import { killedRecord, passedRecord, refusedRecord } from "../../../test/fixtures/record.ts";
+import { inEnglish } from "../../../test/support/printed-run.ts";
+import type { RunRecord, StepResult } from "../../core/records/record.ts";
+import { messageText } from "../../text/say.ts";
+import { momentsOf, phasesOf } from "./phases.ts";
+
+function words(record: RunRecord): readonly string[] {
+  return inEnglish(phasesOf(record)).map((phase) => `${messageText(phase.label)} ${phase.fromMs}-${phase.toMs}`);
+}
+
+test("a fault that is undone", () => {
+  expect(words(passedRecord())).toEqual(["baseline 40-3210", "fault held 3210-23300", "undo 23300-24110", "settle and soak 24110-41310"]);
+});
+
+test("a fault that nobody took back lasts to the end", () => {
+  expect(words(killedRecord())).toEqual(["baseline 40-3210", "fault, not undone 3210-41310"]);
+});
+
+test("without a fault there is one phase", () => {
+  expect(inEnglish(phasesOf(refusedRecord()))).toHaveLength(1);
+});
+
+test("two faults that overlap leave no hole and no overlap", () => {
+  const base = passedRecord();
+  const first = base.steps[0] as StepResult;
+  const second: StepResult = { ...first, id: "s3", faultAtMs: 10_000, repairStartedAtMs: 30_000, repairedAtMs: 31_000 };
+  const record = { ...base, steps: [first, second] };
+  expect(words(record)).toEqual([
+    "baseline 40-3210",
+    "fault held 3210-23300",
+    "undo 23300-24110",
+    "fault held 24110-30000",
+    "undo 30000-31000",
+    "settle and soak 31000-41310",
+  ]);
+});
+
+test("time between two faults is named so", () => {
+  const base = passedRecord();
+  const first = base.steps[0] as StepResult;
+  const second: StepResult = { ...first, id: "s3", faultAtMs: 30_000, repairStartedAtMs: 32_000, repairedAtMs: 33_000 };
+  expect(words({ ...base, steps: [first, second] })[3]).toBe("between 24110-30000");
+});
+
+test("moments come in order of time", () => {
+  expect(inEnglish(momentsOf(passedRecord())).map((moment) => [moment.atMs, moment.kind])).toEqual([
+    [3210, "fault"],
+    [3290, "effect"],
+    [3290, "leader"],
+    [4452, "restored"],
+    [23_300, "repair"],
+    [24_110, "repaired"],
+  ]);
+});
+
+test("what was never lost is not marked as restored", () => {
+  const base = passedRecord();
+  const first = base.steps[0] as StepResult;
+  const steps = [{ ...first, recoveries: first.recoveries.map((recovery) => ({ ...recovery, neverLost: true })) }];
+  expect(inEnglish(momentsOf({ ...base, steps })).map((moment) => moment.kind)).not.toContain("restored");
+});
+
+test("a change of leader tells whom, since when nobody looked, and whose lease", () => {
+  const span = { term: null, fromMs: 1000, toMs: 2000 };
+  const later = { fromMs: 9000, toMs: 9500 };
+  const record = {
+    ...passedRecord(),
+    steps: [],
+    leaders: [
+      {
+        of: "etcd",
+        spans: [
+          { ...span, holder: "m2" },
+          { ...later, holder: "m3", term: 3 },
+        ],
+      },
+      {
+        of: "scheduler",
+        spans: [
+          { ...span, holder: "scheduler-1" },
+          { ...later, holder: "scheduler-1", term: 7, fromMs: 9100 },
+        ],
+      },
+    ],
+  };
+  expect(inEnglish(momentsOf(record)).map(({ atMs, text }) => [atMs, text])).toEqual([
+    [9000, "etcd leader: m3, term 3; it was m2"],
+    [9100, "scheduler leader: scheduler-1, as before"],
+  ]);
+});
+
+test("one that was out of sight and is what it was before is no change", () => {
+  const record = {
+    ...passedRecord(),
+    leaders: [
+      {
+        of: "etcd",
+        spans: [
+          { holder: "m1", term: 2, fromMs: 0, toMs: 2000 },
+          { holder: "m1", term: 2, fromMs: 8000, toMs: 9000 },
+        ],
+      },
+    ],
+  };
+  expect(inEnglish(momentsOf(record)).filter(({ kind }) => kind === "leader")).toEqual([]);
+});

@@ -1,0 +1,198 @@
+// What went on when: the phases of a run and its moments, read off the steps. Used by the picture, the tables and Markdown alike.
+
+import { ALARM_STAGES, type AlarmSeen } from "../../core/records/alarm.ts";
+import type { LeaderLine, LeaderSpan, Recovery, RunRecord, StepResult } from "../../core/records/record.ts";
+import { REACHED_TEXT } from "../../measure/detection.ts";
+import { reword, upperFirst } from "../../text/layout.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { stepLabel } from "../format.ts";
+import type { Span } from "../svg/scale.ts";
+import { recoveryName } from "../terms.ts";
+
+export type PhaseKind = "baseline" | "fault" | "repair" | "between" | "settle";
+
+export interface Phase extends Span {
+  readonly kind: PhaseKind;
+  readonly label: Text;
+}
+
+export type MomentKind = "fault" | "effect" | "restored" | "repair" | "repaired" | "leader" | "alarm";
+
+export interface Moment {
+  readonly atMs: number;
+  readonly kind: MomentKind;
+  readonly text: Text;
+}
+
+/** A fault in place: from its start until it was repaired, or until the run's end. */
+export interface FaultBand extends Span {
+  readonly step: StepResult;
+  readonly repairFromMs: number | null;
+  /** Nothing says it was put back. */
+  readonly open: boolean;
+}
+
+/** From the first sample to the run's end, also where sampling ended before. */
+export function runSpan(record: RunRecord): Span {
+  const firsts = record.probes.flatMap(({ strip }) => strip[0]?.fromMs ?? []);
+  const lasts = record.probes.flatMap(({ strip }) => strip.at(-1)?.toMs ?? []);
+  const steps = record.steps.flatMap((step) => [step.startedAtMs, step.endedAtMs ?? step.startedAtMs]);
+  const fromMs = Math.min(...(firsts.length === 0 ? [0] : firsts), ...steps);
+  return { fromMs, toMs: Math.max(record.durationMs, ...lasts, ...steps, fromMs + 1) };
+}
+
+/** Firedrill looked for the fault and did not find it. */
+export function isUnconfirmed({ effect }: StepResult): boolean {
+  return effect !== null && !effect.proved && effect.failed !== true;
+}
+
+/** One band for every drill step that broke something. */
+export function faultBands(record: RunRecord): readonly FaultBand[] {
+  const end = runSpan(record).toMs;
+  return record.steps.flatMap((step) => {
+    if (step.kind !== "drill" || step.faultAtMs === null) return [];
+    if (step.endedEarlyAtMs !== undefined)
+      return [{ step, fromMs: step.faultAtMs, toMs: step.endedEarlyAtMs, repairFromMs: null, open: false }];
+    const band = { step, fromMs: step.faultAtMs, toMs: step.repairedAtMs ?? end, repairFromMs: step.repairStartedAtMs };
+    return [{ ...band, open: step.repairedAtMs === null }];
+  });
+}
+
+/** The run cut into phases without holes or overlaps; repairing beats broken when two faults overlap. */
+export function phasesOf(record: RunRecord): readonly Phase[] {
+  const span = runSpan(record);
+  const bands = faultBands(record);
+  if (bands.length === 0) return [{ ...span, kind: "baseline", label: say`no fault` }];
+  const firstFault = Math.min(...bands.map((band) => band.fromMs));
+  const lastFault = Math.max(...bands.map((band) => band.fromMs));
+  const edges = [span.fromMs, span.toMs, ...bands.flatMap((band) => [band.fromMs, band.toMs, band.repairFromMs ?? band.fromMs])]
+    .filter((ms) => ms >= span.fromMs && ms <= span.toMs)
+    .sort((a, b) => a - b);
+  const phases: Phase[] = [];
+  for (const [index, fromMs] of edges.entries()) {
+    const toMs = edges[index + 1];
+    if (toMs === undefined || toMs <= fromMs) continue;
+    const active = bands.filter((band) => band.fromMs <= fromMs && band.toMs >= toMs);
+    const repairing = active.find((band) => band.repairFromMs !== null && band.repairFromMs <= fromMs);
+    const next: Phase = { fromMs, toMs, ...phaseAt({ fromMs, active, repairing, firstFault, lastFault }) };
+    const last = phases.at(-1);
+    if (last !== undefined && last.kind === next.kind && messageText(last.label) === messageText(next.label))
+      phases[phases.length - 1] = { ...last, toMs };
+    else phases.push(next);
+  }
+  return phases;
+}
+
+interface PhaseSource {
+  readonly fromMs: number;
+  readonly active: readonly FaultBand[];
+  readonly repairing: FaultBand | undefined;
+  readonly firstFault: number;
+  readonly lastFault: number;
+}
+
+function phaseAt(at: PhaseSource): Pick<Phase, "kind" | "label"> {
+  if (at.repairing !== undefined) return { kind: "repair", label: repairOf(at.repairing.step) === "undo" ? say`undo` : say`recovery` };
+  if (at.active.length > 0 && at.active.every(({ step }) => isUnconfirmed(step)))
+    return { kind: "between", label: say`fault not confirmed` };
+  if (at.active.length > 0) return { kind: "fault", label: at.active.some((band) => band.open) ? say`fault, not undone` : say`fault held` };
+  if (at.fromMs < at.firstFault) return { kind: "baseline", label: say`baseline` };
+  return at.fromMs < at.lastFault ? { kind: "between", label: say`between` } : { kind: "settle", label: say`settle and soak` };
+}
+
+/** "recovery" when the step has a procedure of its own, else "undo". */
+function repairOf(step: StepResult): "recovery" | "undo" {
+  return step.acts.some((act) => act.phase === "recover") ? "recovery" : "undo";
+}
+
+/** Everything worth a mark on the time axis, in order of time. */
+export function momentsOf(record: RunRecord): readonly Moment[] {
+  const moments = [
+    ...record.steps.flatMap((step) => stepMoments(step)),
+    ...record.leaders.flatMap((line) => leaderMoments(line)),
+    ...alarmMoments(record.alarms ?? []),
+  ];
+  return moments.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** How far each alarm got: the first sight of every stage. */
+function alarmMoments(alarms: readonly AlarmSeen[]): readonly Moment[] {
+  return [...new Set(alarms.map(({ alert }) => alert))].flatMap((alert) =>
+    ALARM_STAGES.flatMap((stage): readonly Moment[] => {
+      const first = alarms.find((one) => one.alert === alert && one.stage === stage);
+      if (first === undefined) return [];
+      const alarm = say`"${alert}"`;
+      const what = first.by === undefined ? REACHED_TEXT[stage](alarm) : say`alarm ${alarm} was acknowledged by ${first.by}`;
+      return [{ atMs: first.atMs, kind: "alarm", text: reword(what, upperFirst) }];
+    }),
+  );
+}
+
+/** When another leader, or the same one in another term, was first seen. One that was out of sight for a while, and is what it was, is no change. */
+function leaderMoments({ of, spans }: LeaderLine): readonly Moment[] {
+  return spans.flatMap((span, index): readonly Moment[] => {
+    const before = spans[index - 1];
+    if (before === undefined || (before.holder === span.holder && before.term === span.term)) return [];
+    return [{ atMs: span.fromMs, kind: "leader", text: sinceText(leadsText(of, span), before, span) }];
+  });
+}
+
+function leadsText(of: string, { holder, term }: LeaderSpan): Text {
+  if (of === "etcd") return term === null ? say`etcd leader: ${holder}` : say`etcd leader: ${holder}, term ${term}`;
+  return say`${of} leader: ${holder}`;
+}
+
+function sinceText(now: Text, before: LeaderSpan, { holder }: LeaderSpan): Text {
+  return before.holder === holder ? say`${now}, as before` : say`${now}; it was ${before.holder}`;
+}
+
+function stepMoments(step: StepResult): readonly Moment[] {
+  if (step.kind !== "drill" || step.faultAtMs === null) return [];
+  const { faultAtMs } = step;
+  const moments: Moment[] = [
+    {
+      atMs: faultAtMs,
+      kind: "fault",
+      text: isUnconfirmed(step) ? say`Fault attempted: ${stepLabel(step)}` : say`Fault: ${stepLabel(step)}`,
+    },
+  ];
+  const restored = step.recoveries.find((recovery) => recovery.kind === "serviceRestored");
+  const back = restored?.measured != null && !restored.neverLost ? restoredMoment(faultAtMs, restored, restored.measured) : null;
+  const effectAtMs = step.effect?.atMs;
+  if (step.effect?.proved === true && effectAtMs !== undefined) {
+    moments.push({
+      atMs: effectAtMs,
+      kind: "effect",
+      text: back !== null && back.atMs < effectAtMs ? say`Fault confirmed afterwards, by what it changed` : say`Fault confirmed`,
+    });
+  }
+  if (step.endedEarlyAtMs !== undefined)
+    moments.push({ atMs: step.endedEarlyAtMs, kind: "effect", text: step.healed === true ? say`Fault healed` : say`Fault ended early` });
+  if (back !== null) moments.push(back);
+  const repair = repairOf(step);
+  if (step.repairStartedAtMs !== null) {
+    moments.push({
+      atMs: step.repairStartedAtMs,
+      kind: "repair",
+      text: repair === "undo" ? say`Undo started` : say`Recovery procedure started`,
+    });
+  }
+  if (step.repairedAtMs !== null) {
+    moments.push({
+      atMs: step.repairedAtMs,
+      kind: "repaired",
+      text: repair === "undo" ? say`Undo finished` : say`Recovery procedure finished`,
+    });
+  }
+  return moments;
+}
+
+function restoredMoment(faultAtMs: number, recovery: Recovery, measured: NonNullable<Recovery["measured"]>): Moment {
+  const [name, time] = [recoveryName(recovery), formatDuration(measured.valueMs)];
+  return {
+    atMs: faultAtMs + measured.valueMs,
+    kind: "restored",
+    text: recovery.sinceRepairMs === null ? say`${name} ${time} after the fault` : say`${name} ${time} after the fault, during the repair`,
+  };
+}

@@ -1,0 +1,155 @@
+// The live view under the progress: each probe's state in words, and a strip of the last seconds.
+
+import { SHOT } from "../../core/probe.ts";
+import { REPLICAS_PROBE, samplesElsewhere } from "../../core/records/customers.ts";
+import type { ProbeRow, RunEvent, Shot } from "../../core/records/event.ts";
+import { outageThresholdMs } from "../../measure/threshold.ts";
+import { type Language, messageText, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { displayWidth, padColumns } from "../columns.ts";
+
+/** One character stands for this much time, ms. */
+const CELL_MS = 500;
+const MAX_ROWS = 8;
+const MAX_CELLS = 40;
+/** Samples arrive in batches, this much later than they were taken at most, ms. */
+const REPORTING_DELAY_MS = 500;
+/** The same for samples that another process took. */
+const DELIVERY_DELAY_MS = 2000;
+
+interface Cell {
+  ok: number;
+  bad: number;
+  /** A slow probe's sample stands for the cells up to its next one, which would otherwise look like flapping. */
+  untilMs: number;
+}
+
+interface Live {
+  readonly row: ProbeRow;
+  readonly cells: Map<number, Cell>;
+  /** The newest sample of each endpoint, by its row. */
+  readonly latest: Map<number, { readonly dueMs: number; readonly ok: boolean }>;
+  lastOkMs: number | null;
+  /** When the last sample was due that was not taken. */
+  skippedMs: number;
+  /** Since when every endpoint has failed, without a gap in the samples. */
+  failingSinceMs: number | null;
+  longestMs: number;
+}
+
+export interface Strips {
+  readonly event: (event: RunEvent) => void;
+  /** One line a probe, newest at the right, and a legend; none before there are probes. A probe is up when any of its endpoints answers. */
+  readonly lines: (columns: number) => readonly string[];
+}
+
+export function liveStrips(language: Language): Strips {
+  let rows: readonly ProbeRow[] = [];
+  const probes = new Map<string, Live>();
+  let newest = 0;
+  let nowMs = 0;
+  const take = (row: ProbeRow, shots: readonly Shot[]): void => {
+    const live = probes.get(row.probe) ?? newLive(row);
+    probes.set(row.probe, live);
+    for (const shot of shots) {
+      newest = Math.max(newest, Math.floor((row.t0Ms + shot[0] * row.everyMs) / CELL_MS));
+      addSample(live, row, shot);
+    }
+    for (const [at, { untilMs }] of live.cells) if (untilMs < (newest - MAX_CELLS) * CELL_MS) live.cells.delete(at);
+  };
+  return {
+    event: (event) => {
+      nowMs = Math.max(nowMs, event.atMs);
+      if (event.type === "probes.started") rows = event.data.rows;
+      const row = event.type === "samples" ? rows[event.data.row] : undefined;
+      if (event.type === "samples" && row !== undefined) take(row, event.data.shots);
+    },
+    lines: (columns) => {
+      const shown = [...probes]
+        .slice(0, MAX_ROWS)
+        .map(([name, live]) => ({ name, live, state: messageText(describeState(live, nowMs), language) }));
+      if (shown.length === 0) return [];
+      const [names, states] = [
+        Math.max(...shown.map(({ name }) => displayWidth(name))),
+        Math.max(...shown.map(({ state }) => displayWidth(state))),
+      ];
+      const room = Math.min(MAX_CELLS, columns - names - states - 10);
+      const lines = shown.map(({ name, live, state }) =>
+        `${padColumns(name, names)}  ${padColumns(state, states)}  ${room < 10 ? "" : drawStrip(live, newest - room + 1, room)}`.trimEnd(),
+      );
+      return room < 10 ? lines : [...lines, messageText(say`█ up  ▒ some failed  ░ down  · not sampled`, language)];
+    },
+  };
+}
+
+function newLive(row: ProbeRow): Live {
+  return { row, cells: new Map(), latest: new Map(), lastOkMs: null, skippedMs: -Infinity, failingSinceMs: null, longestMs: 0 };
+}
+
+function addSample(live: Live, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow, [n, code, latencyMs]: Shot): void {
+  const dueMs = t0Ms + n * everyMs;
+  const at = Math.floor(dueMs / CELL_MS);
+  const cell = live.cells.get(at) ?? { ok: 0, bad: 0, untilMs: 0 };
+  live.cells.set(at, cell);
+  cell.untilMs = Math.max(cell.untilMs, dueMs + everyMs * oneIn);
+  if (code === SHOT.notSampled) {
+    live.skippedMs = Math.max(live.skippedMs, dueMs);
+    return;
+  }
+  const ok = code === SHOT.ok;
+  cell[ok ? "ok" : "bad"] += 1;
+  const beforeMs = live.latest.get(row)?.dueMs ?? -Infinity;
+  if (dueMs < beforeMs) return;
+  live.latest.set(row, { dueMs, ok });
+  // Endpoints of a slow probe land in different cells, so each cell takes in how the others did last.
+  if (everyMs > CELL_MS) for (const other of live.latest.values()) cell[other.ok ? "ok" : "bad"] += 1;
+  const isElsewhere = samplesElsewhere(type);
+  if (isElsewhere && dueMs - beforeMs > outageThresholdMs(everyMs)) live.failingSinceMs = null;
+  if (!ok) {
+    if (![...live.latest.values()].some((each) => each.ok)) live.failingSinceMs ??= dueMs;
+    if (isElsewhere && live.failingSinceMs !== null) live.longestMs = Math.max(live.longestMs, dueMs + everyMs - live.failingSinceMs);
+    return;
+  }
+  const silentMs = dueMs + latencyMs - (live.lastOkMs ?? dueMs);
+  const wasHeld = silentMs > outageThresholdMs(everyMs) && live.skippedMs < (live.lastOkMs ?? 0);
+  if (!isElsewhere && (wasHeld || live.failingSinceMs !== null)) live.longestMs = Math.max(live.longestMs, silentMs);
+  live.lastOkMs = Math.max(live.lastOkMs ?? 0, dueMs + latencyMs);
+  live.failingSinceMs = null;
+}
+
+function describeState({ row, latest, lastOkMs, skippedMs, failingSinceMs, longestMs }: Live, nowMs: number): Text {
+  const { type, everyMs, deadlineMs } = row;
+  const rounded = (ms: number): string => formatDuration(Math.max(100, Math.round(ms / 100) * 100));
+  const isReplicas = type === REPLICAS_PROBE;
+  const down = (ms: number): Text => (isReplicas ? say`too few replicas for ${rounded(ms)}` : say`down for ${rounded(ms)}`);
+  if (latest.size === 0) return say`not sampled`;
+  const sampledMs = Math.max(...[...latest.values()].map(({ dueMs }) => dueMs));
+  const unsampled = say`not sampled for ${rounded(nowMs - sampledMs)}`;
+  if (samplesElsewhere(type)) {
+    // Silence only says that samples have not been delivered yet.
+    if (nowMs - sampledMs > everyMs + deadlineMs + DELIVERY_DELAY_MS) return unsampled;
+    if (failingSinceMs !== null) return down(sampledMs + everyMs - failingSinceMs);
+  } else if (lastOkMs === null) return isReplicas ? say`too few replicas` : say`no answer yet`;
+  else if (failingSinceMs !== null) return down(nowMs - lastOkMs);
+  else if (nowMs - lastOkMs > outageThresholdMs(everyMs) + REPORTING_DELAY_MS)
+    return isReplicas || skippedMs > sampledMs ? unsampled : down(nowMs - lastOkMs);
+  if (isReplicas) return longestMs > 0 ? say`replicas ready, too few for ${formatDuration(longestMs)} before` : say`replicas ready`;
+  const failing = [...latest.values()].filter(({ ok }) => !ok).length;
+  if (failing > 0) return say`${failing} of ${latest.size} endpoints down`;
+  return longestMs > 0 ? say`up, was down for ${formatDuration(longestMs)}` : say`up`;
+}
+
+function drawStrip({ cells }: Live, first: number, length: number): string {
+  let last = cells.get(Math.max(...[...cells.keys()].filter((at) => at < first)));
+  return Array.from({ length }, (_, index) => {
+    const own = cells.get(first + index);
+    last = own ?? last;
+    return glyph(own ?? (last !== undefined && last.untilMs > (first + index) * CELL_MS ? last : undefined));
+  }).join("");
+}
+
+function glyph(cell: Cell | undefined): string {
+  if (cell === undefined || cell.ok + cell.bad === 0) return "·";
+  if (cell.bad === 0) return "█";
+  return cell.ok === 0 ? "░" : "▒";
+}

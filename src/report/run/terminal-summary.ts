@@ -1,0 +1,154 @@
+// The end of a run in a terminal: verdict, objectives, recoveries, data.
+import type { Outcome, Verdict } from "../../core/outcome.ts";
+import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { concat, continued, joinWith, reword, sentence, upperFirst } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { ENGLISH, type Language, messageText, say } from "../../text/say.ts";
+import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT } from "../backup/answers.ts";
+import { allBackupFacts, onlyRehearsed, restoredIn } from "../backup/facts.ts";
+import { type Wrap, wrapper } from "../columns.ts";
+import { furtherReasons, OUTCOME_SIGN, sentenceAlone, shortRecovery, stepLabel, VERDICT_SIGN } from "../format.ts";
+import { oneLine } from "../html/escape.ts";
+import { OUTCOME_TEXT, recoveryName } from "../terms.ts";
+import { dataFindings } from "./data-finding.ts";
+import { nextStep } from "./next-step.ts";
+
+export interface SummaryOptions {
+  readonly color: boolean;
+  /** Columns of the terminal. */
+  readonly width: number;
+  /** The record has to be printed in the same language. English without it. */
+  readonly language?: Language;
+}
+
+type Paint = (text: string, colour: Colour) => string;
+
+/** SGR codes (ECMA-48). */
+const COLOUR = { bold: 1, dim: 2, red: 31, green: 32, yellow: 33 } as const;
+type Colour = keyof typeof COLOUR;
+
+const OUTCOME_COLOUR: Readonly<Record<Outcome, Colour>> = {
+  passed: "green",
+  failed: "red",
+  inconclusive: "yellow",
+  refused: "yellow",
+  aborted: "yellow",
+  error: "red",
+};
+const VERDICT_COLOUR: Readonly<Record<Verdict, Colour>> = { met: "green", missed: "red", inconclusive: "yellow" };
+
+const INDENT = "  ";
+
+/** Several lines, each ending in a newline and none wider than `width` (words longer than that excepted). */
+export function renderSummary(record: RunRecord, options: SummaryOptions): string {
+  const language = options.language ?? ENGLISH;
+  const wrap = wrapper(options.width, language);
+  const escape = String.fromCodePoint(0x1b);
+  const paint: Paint = options.color ? (plain, colour) => `${escape}[${COLOUR[colour]}m${plain}${escape}[0m` : (plain) => plain;
+  const next = record.outcome === "failed" ? nextStep(record) : null;
+  const isOnlyCopy = record.run.copyOnly === true || (onlyRehearsed(record) && restoredIn(record).length > 0);
+  const blocks = [
+    verdict(record, wrap, paint, language),
+    answers(record, wrap, paint),
+    backups(record, wrap),
+    isOnlyCopy ? [] : recoveries(record, wrap, paint, language),
+    data(record, wrap),
+    isOnlyCopy ? [] : limits(record, wrap, language),
+    next === null ? [] : wrap(next, ""),
+    advice(record, language).flatMap((reason) => wrap(reason, "").map((line) => paint(line, "yellow"))),
+  ];
+  return blocks
+    .filter((block) => block.length > 0)
+    .map((block) => block.map((line) => `${line}\n`).join(""))
+    .join("\n");
+}
+
+function answers(record: RunRecord, wrap: Wrap, paint: Paint): readonly string[] {
+  return backupVerdicts(record)
+    .flatMap((each) => each.answers)
+    .flatMap((each) => {
+      const look = ANSWER_VERDICT[each.answer];
+      const head = wrap(
+        concat`${QUESTION_TEXT[each.question]} ${reword(ANSWER_TEXT[each.answer], upperFirst)}`,
+        INDENT,
+        `${VERDICT_SIGN[look]} `,
+      );
+      const evidence = evidenceSentences(each).flatMap((text) => wrap(oneLine(text), INDENT.repeat(3)));
+      return [...head.map((line) => paint(line, VERDICT_COLOUR[look])), ...evidence];
+    });
+}
+
+function backups(record: RunRecord, wrap: Wrap): readonly string[] {
+  const facts = allBackupFacts(record);
+  return facts.flatMap(([name, value]) => wrap(concat`${name}: ${oneLine(value)}`, INDENT));
+}
+
+/** What this target and its programs cannot do: it may explain the verdict. */
+function limits(record: RunRecord, wrap: Wrap, language: Language): readonly string[] {
+  const found = record.facts?.limits ?? [];
+  return found.length === 0 ? [] : [messageText(say`Limits of this run`, language), ...found.flatMap((limit) => wrap(limit, INDENT, "- "))];
+}
+
+/** What helps to get an answer: said last, where whoever waited looks. */
+function advice(record: RunRecord, language: Language): readonly string[] {
+  return record.reasons.filter((reason) => reason.endsWith(messageText(say`Close other programs and run it again.`, language)));
+}
+
+/** Each result once: what an objective says stands in its line, and what is said there is not said again. */
+function verdict(record: RunRecord, wrap: Wrap, paint: Paint, language: Language): readonly string[] {
+  const outcome = messageText(OUTCOME_TEXT[record.outcome], language);
+  const word = record.leftBroken
+    ? `✗ ${messageText(say`STILL BROKEN (${outcome})`, language)}`
+    : `${OUTCOME_SIGN[record.outcome]} ${outcome.toUpperCase()}`;
+  const headline = sentenceAlone(record, language);
+  const judged = record.objectives.map(({ because }) => because);
+  const elsewhere = [...judged, ...advice(record, language)];
+  const isSaidBelow = elsewhere.some((reason) => headline.includes(reason));
+  const reasons = furtherReasons(isSaidBelow ? { ...record, verdict: "" } : record, language).filter(
+    (reason) => !elsewhere.includes(reason),
+  );
+  const colour = record.leftBroken ? "red" : OUTCOME_COLOUR[record.outcome];
+  const lines = [paint(paint(word, colour), "bold"), ...(isSaidBelow ? [] : wrap(headline, INDENT))];
+  if (record.leftBroken)
+    lines.push(...wrap(say`Repair it now: firedrill recover ${record.run.run}`, INDENT).map((line) => paint(line, "red")));
+  for (const reason of reasons.slice(0, 5)) lines.push(...wrap(reason, INDENT, "- "));
+  const results = new Set(record.objectives.map((objective) => result(objective, wrap, paint).join("\n")));
+  if (record.outcome !== "refused") lines.push(...[...results].flatMap((text) => text.split("\n")));
+  if (!record.complete)
+    lines.push(
+      ...wrap(say`Incomplete: ${record.journal.problem ?? say`the runner died, or is still running`}`, INDENT).map((line) =>
+        paint(line, "yellow"),
+      ),
+    );
+  return lines;
+}
+
+function result({ verdict: given, because, fault, spec }: ObjectiveResult, wrap: Wrap, paint: Paint): readonly string[] {
+  // The other sentences name their fault themselves.
+  const line =
+    fault !== undefined && spec.promise.kind.startsWith("rpo") ? sentence(say`${fault}, ${continued(because)}{@scope}`) : because;
+  const [first = "", ...rest] = wrap(line, INDENT, `${VERDICT_SIGN[given]} `);
+  const sign = paint(VERDICT_SIGN[given], VERDICT_COLOUR[given]);
+  return [`${INDENT}${sign}${first.slice(INDENT.length + VERDICT_SIGN[given].length)}`, ...rest];
+}
+
+/** What was measured beside the objectives, a line for each fault. */
+function recoveries(record: RunRecord, wrap: Wrap, paint: Paint, language: Language): readonly string[] {
+  const judged = new Set(
+    record.objectives.flatMap(({ spec: { promise }, subject }) => (promise.kind === "rto" ? [subject ?? promise.of] : [])),
+  );
+  const lines = record.steps.flatMap((step) => {
+    const times = step.recoveries.flatMap((recovery) => {
+      if (judged.has(recovery.subject ?? recovery.kind) || recovery.measured === null) return [];
+      const name = recoveryName(recovery);
+      return [joinWith([recovery.subject === "api" ? name : continued(name), shortRecovery(recovery)], " ")];
+    });
+    return times.length === 0 ? [] : wrap(say`${stepLabel(step)}: ${listNames(times)}`, INDENT);
+  });
+  return lines.length === 0 ? [] : [paint(messageText(say`Also measured, from the fault`, language), "bold"), ...lines];
+}
+
+function data(record: RunRecord, wrap: Wrap): readonly string[] {
+  const isJudged = record.objectives.some(({ spec: { promise } }) => promise.kind === "rpo-writes" || promise.kind === "rpo-time");
+  return isJudged ? [] : dataFindings(record).flatMap((finding) => wrap(finding, INDENT));
+}

@@ -1,0 +1,103 @@
+// A run as test cases, for every format that CI reads: one for each objective and each check, and one for the run itself, so that a refused or
+// broken run is never an empty, green file. Not one for each step: that would bury the objective.
+
+import { countsRequests } from "../../core/objective.ts";
+import type { AssertionChecked } from "../../core/records/event.ts";
+import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { oneLine } from "../html/escape.ts";
+
+export interface TestCase {
+  readonly group: "objective" | "check" | "run";
+  /** One line of plain text, at most LONGEST_NAME characters and a little; no two cases of a run have the same. */
+  readonly name: string;
+  readonly timeMs: number;
+  readonly problem: Problem | null;
+}
+
+interface Problem {
+  /** failure: a promise was not kept. error: nothing can be concluded, which is not a pass and not a skip either. */
+  readonly element: "failure" | "error";
+  readonly type: string;
+  readonly message: string;
+  readonly detail: string;
+}
+
+/** Longest test name in characters; some servers cut or refuse longer ones. */
+export const LONGEST_NAME = 200;
+
+/** All cases of a run, in the order in which they are printed. */
+export function testCases(record: RunRecord): readonly TestCase[] {
+  const others = [...record.objectives.map(objectiveCase), ...record.assertions.map(checkCase)];
+  return unique([...others, runCase(record, others)]);
+}
+
+function objectiveCase(objective: ObjectiveResult): TestCase {
+  const { spec, verdict, promise, measured, because } = objective;
+  const isTime = spec.promise.kind !== "rpo-writes" && !countsRequests(spec.promise);
+  const message = `measured ${measured}, promised ${promise}: ${because}`;
+  return {
+    group: "objective",
+    name: `${promise} (${spec.id})`,
+    timeMs: isTime ? (objective.measuredValue ?? 0) : 0,
+    problem:
+      verdict === "met"
+        ? null
+        : {
+            element: verdict === "missed" ? "failure" : "error",
+            type: verdict === "missed" ? `objective.${spec.promise.kind}` : "inconclusive",
+            message,
+            detail: spec.source === null ? message : `${message}\nsource of the objective: ${spec.source}`,
+          },
+  };
+}
+
+function checkCase(assertion: AssertionChecked): TestCase {
+  const where = assertion.step === null ? assertion.phase : `${assertion.phase} ${assertion.step}`;
+  return {
+    group: "check",
+    name: `${assertion.title} (${assertion.assertion}, ${where})`,
+    timeMs: assertion.tookMs ?? (assertion.ok ? 0 : assertion.withinMs),
+    problem: assertion.ok
+      ? null
+      : {
+          ...(assertion.unclear === true
+            ? ({ element: "error", type: "inconclusive" } as const)
+            : ({ element: "failure", type: `check.${assertion.assertion}` } as const)),
+          message: assertion.observed,
+          detail: assertion.observed,
+        },
+  };
+}
+
+/** The run as such: silent when another case says already why it did not pass. */
+function runCase(record: RunRecord, others: readonly TestCase[]): TestCase {
+  const detail = [record.verdict, ...record.reasons].join("\n");
+  const problem = (element: Problem["element"], type: string): Problem => ({ element, type, message: record.verdict, detail });
+  const base = { group: "run", name: "the run itself", timeMs: record.durationMs } as const;
+  if (record.leftBroken) return { ...base, problem: problem("failure", "left-broken") };
+  switch (record.outcome) {
+    case "passed":
+      return { ...base, problem: null };
+    case "failed":
+      return { ...base, problem: others.some((one) => one.problem?.element === "failure") ? null : problem("failure", "failed") };
+    case "inconclusive":
+      return { ...base, problem: others.some((one) => one.problem?.type === "inconclusive") ? null : problem("error", "inconclusive") };
+    case "refused":
+    case "aborted":
+    case "error":
+      return { ...base, problem: problem("error", record.outcome) };
+  }
+}
+
+/** GitLab keeps only the first of several cases of one name. */
+function unique(cases: readonly TestCase[]): readonly TestCase[] {
+  const taken = new Set(cases.map((one) => oneLine(one.name, LONGEST_NAME)));
+  const used = new Set<string>();
+  return cases.map((one) => {
+    const plain = oneLine(one.name, LONGEST_NAME);
+    let name = plain;
+    for (let number = 2; used.has(name) || (name !== plain && taken.has(name)); number++) name = `${plain} #${number}`;
+    used.add(name);
+    return { ...one, name };
+  });
+}

@@ -1,0 +1,55 @@
+// A notice as each kind of webhook takes it. What people wrote stays text: nobody is mentioned, and nothing becomes a link.
+import type { Notice, WebhookFormat } from "../../core/records/notice.ts";
+import { concat } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { type Language, messageText, say, type Text } from "../../text/say.ts";
+import { plainText } from "../html/escape.ts";
+import { OUTCOME_TEXT } from "../terms.ts";
+
+/** The request's body, as JSON. */
+export function webhookBody(notice: Notice, format: WebhookFormat, language: Language): string {
+  const said = plainText(messageText(sentence(notice), language));
+  return JSON.stringify(BODIES[format](said, notice));
+}
+
+const BODIES: Readonly<Record<WebhookFormat, (said: string, notice: Notice) => object>> = {
+  json: (said, notice) => ({ firedrill: "notice/v1", ...notice, text: said }),
+  // https://api.slack.com/reference/surfaces/formatting#escaping; Mattermost and Rocket.Chat take the same.
+  // These two also notify on a plain @name, which a zero-width space prevents.
+  slack: (said) => ({
+    text: said
+      .replaceAll("&", "&amp;")
+      .replaceAll("<", "&lt;")
+      .replaceAll(">", "&gt;")
+      .replace(/(?<![a-z0-9])@/gi, "@\u200b"),
+  }),
+  // An adaptive card, as Teams' workflows take it. Its texts are Markdown.
+  teams: (said) => ({
+    type: "message",
+    attachments: [
+      {
+        contentType: "application/vnd.microsoft.card.adaptive",
+        content: {
+          type: "AdaptiveCard",
+          version: "1.4",
+          body: [{ type: "TextBlock", wrap: true, text: said.replace(/[\\`*_[\]<>#]/g, "\\$&") }],
+        },
+      },
+    ],
+  }),
+};
+
+function sentence(notice: Notice): Text {
+  const { title, target, operator, host, run } = notice;
+  switch (notice.event) {
+    case "run.started":
+      return say`Drill on ${target}: "${title}" begins, run by ${operator}. To stop and undo it, on ${host}: firedrill stop ${run}`;
+    case "step.started":
+      return say`Drill on ${target}: ${notice.victims.length === 0 ? notice.step : say`${notice.step} (${listNames(notice.victims)})`}`;
+    case "run.finished": {
+      const over = say`Drill on ${target}: "${title}" is over: ${OUTCOME_TEXT[notice.outcome]}.`;
+      const ended = notice.reason ? say`${over} ${notice.reason}{@sentences}` : over;
+      return notice.leftBroken ? concat`${ended} ${say`The cluster is still broken. On ${host}, run: firedrill recover`}` : ended;
+    }
+  }
+}

@@ -1,0 +1,50 @@
+// Who led, on the same time axis as the probes: a block with a name where it was seen, slanted lines where nobody looked.
+import type { LeaderLine, LeaderSpan } from "../../core/records/record.ts";
+import { listNames } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { formatMoment } from "../format.ts";
+import { type Markup, markup } from "../html/markup.ts";
+import { paint, UNSAMPLED_FILL } from "./defs.ts";
+import { labelFit, percent, type Span, width } from "./scale.ts";
+
+export const LEADER_ROW_HEIGHT = 31;
+const TOP = 13;
+const HEIGHT = 15;
+const LONGEST_NAME = 28;
+
+/** Name of the line, what was seen, and the blocks; `y` is its top. */
+export function leaderRow(line: LeaderLine, span: Span, y: number): Markup {
+  const seen = line.spans.filter(({ fromMs, toMs }) => toMs >= span.fromMs && fromMs <= span.toMs);
+  return markup`<g><text class="row" x="0" y="${y + 10}">${leaderLabel(line)}</text>
+<text class="value" x="100%" y="${y + 10}" text-anchor="end">${changesText(line)}</text>
+<rect class="s-none" fill="${UNSAMPLED_FILL}" x="0" width="100%" y="${y + TOP}" height="${HEIGHT}"/>${seen.map((each) => block(each, span, y + TOP))}</g>
+`;
+}
+
+/** "Leader of etcd", "Lease of the scheduler". */
+export function leaderLabel({ of }: Pick<LeaderLine, "of">): Text {
+  return of === "etcd" ? say`etcd leader` : say`${of} leader`;
+}
+
+/** The line in a sentence, for people who do not see it. */
+export function leaderInWords(line: LeaderLine): Text {
+  const spans = line.spans.map(({ holder, fromMs, toMs }) => say`${holder} seen from ${formatMoment(fromMs)} to ${formatMoment(toMs)}`);
+  return say`${leaderLabel(line)}: ${listNames(spans)}; in between, no leader or no data.`;
+}
+
+function changesText({ spans }: LeaderLine): Text {
+  const changes = spans.filter((each, index) => index > 0 && spans[index - 1]?.holder !== each.holder).length;
+  return changes === 0 ? say`no change seen` : say`${counted(changes, "change")} seen`;
+}
+
+function block({ holder, fromMs, toMs }: LeaderSpan, span: Span, top: number): Markup {
+  const from = Math.max(fromMs, span.fromMs);
+  const x = percent(span, from);
+  // One look is a moment: it gets a width that is seen, and no claim beyond it.
+  const share = Math.min(100 - x, Math.max(0.5, width(span, from, toMs)));
+  const name = holder.length > LONGEST_NAME ? `${holder.slice(0, LONGEST_NAME - 1)}…` : holder;
+  const fit = labelFit(name, share);
+  const middle = Math.round((x + share / 2) * 1000) / 1000;
+  const label = markup`<text class="holder${fit === "wide" && " wide"}" x="${middle}%" y="${top + 11}" text-anchor="middle">${name}</text>`;
+  return markup`<rect class="leader" x="${x}%" width="${share}%" y="${top}" height="${HEIGHT}" ${paint("box")}/>${fit !== "none" && label}`;
+}

@@ -1,0 +1,135 @@
+// Which rows the picture has: what clients saw first, then each probe as a whole. Members have rows of their own in a second picture.
+import { declaredProbe } from "../../core/records/customers.ts";
+import type { Gap, ProbeSummary, RunRecord, StripSegment } from "../../core/records/record.ts";
+import { measuredText } from "../../measure/fold/words.ts";
+import { LAYERS, type Layer, layerOf } from "../../measure/layers.ts";
+import { standsForClients } from "../../measure/recovery.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { formatShare, probeLabel } from "../format.ts";
+
+/** Rows of a closer look. */
+const MOST_ROWS = 14;
+
+/** Rows of the second picture, which paper leaves out: one an endpoint. */
+const MOST_ENDPOINTS = 18;
+
+/** One row of the picture: one probe at one endpoint, or several laid over each other, the worst on top. */
+export interface DrawnRow {
+  readonly label: Text;
+  /** The number that stands at its right. */
+  readonly value: Text;
+  readonly strips: readonly (readonly StripSegment[])[];
+  readonly gaps: readonly Gap[];
+  /** The row in a sentence, for people who do not see it. */
+  readonly words: Text;
+}
+
+/** The rows of a run's picture. */
+export function drawnRows(record: RunRecord): readonly DrawnRow[] {
+  const probes = wholes(record);
+  if (probes.some((probe) => ["application", "replicas"].includes(layerOfProbe(probe)))) return byLayer(probes);
+  const clients = probes.filter(({ rows }) => rows.some((row) => standsForClients(row.type) && !neverWorked(row)));
+  const [first] = clients;
+  if (first === undefined) return probes.map(({ drawn }) => drawn);
+  const others = probes.filter((probe) => probe !== first);
+  // A single probe for clients is the row of clients.
+  if (clients.length === 1) return [{ ...first.drawn, label: say`clients (${first.probe})` }, ...others.map(({ drawn }) => drawn)];
+  const rows = clients.flatMap((probe) => probe.rows);
+  return [together(rows, say`clients`), ...probes.map(({ drawn }) => drawn)];
+}
+
+const LAYER_LABEL: Readonly<Record<Layer, (probe: string) => Text>> = {
+  application: (probe) => (probe === declaredProbe(probe) ? say`customers (${probe})` : probe),
+  replicas: (probe) => say`replicas (${probe})`,
+  api: (probe) => say`API (${probe})`,
+  other: (probe) => probe,
+};
+
+function layerOfProbe({ rows: [row] }: Whole): Layer {
+  return row === undefined || (neverWorked(row) && layerOf(row.type) === "application") ? "other" : layerOf(row.type);
+}
+
+/** Customers above what Kubernetes believed. A row that summed them up would hide the difference. */
+function byLayer(probes: readonly Whole[]): readonly DrawnRow[] {
+  return LAYERS.flatMap((layer) =>
+    probes.filter((each) => layerOfProbe(each) === layer).map(({ probe, drawn }) => ({ ...drawn, label: LAYER_LABEL[layer](probe) })),
+  );
+}
+
+/** Such a row says nothing about what the fault did to clients. */
+function neverWorked({ ok, failed }: ProbeSummary): boolean {
+  return ok === 0 && failed > 0;
+}
+
+interface Whole {
+  readonly probe: string;
+  /** What stands for it: the row that is up when any endpoint is; where there is none, every endpoint. */
+  readonly rows: readonly ProbeSummary[];
+  readonly drawn: DrawnRow;
+}
+
+function wholes({ probes }: RunRecord): readonly Whole[] {
+  return [...groupBy(probes, ({ probe }) => probe)].map(([probe, each]) => {
+    const whole = each.find(({ endpoint }) => endpoint === "any") ?? (each.length === 1 ? each[0] : undefined);
+    if (whole === undefined)
+      return { probe, rows: each, drawn: together(each, say`${probe}, the worst of ${counted(each.length, "endpoint")}`) };
+    return { probe, rows: [whole], drawn: { ...single(whole), label: probe } };
+  });
+}
+
+/** Every endpoint of probes that have several, those that failed longest before others; how many are not among them. */
+export function endpointRows(record: RunRecord): { readonly rows: readonly DrawnRow[]; readonly left: number } {
+  const members = [...groupBy(record.probes, ({ probe }) => probe).values()]
+    .filter((rows) => rows.length > 1)
+    .flatMap((rows) => rows.filter(({ endpoint }) => endpoint !== "any"));
+  const worst = new Set(members.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled).slice(0, MOST_ENDPOINTS));
+  return { rows: members.filter((row) => worst.has(row)).map(single), left: members.length - worst.size };
+}
+
+/** Only single rows, those that `chosen` picks; for a second, closer look. */
+export function rowsWhere(record: RunRecord, chosen: (row: ProbeSummary) => boolean): readonly DrawnRow[] {
+  return record.probes.filter(chosen).slice(0, MOST_ROWS).map(single);
+}
+
+/** Several rows as one, which shows the worst of them at every moment: no failure is left out. */
+function together(rows: readonly ProbeSummary[], label: Text): DrawnRow {
+  const longest = rows.toSorted((a, b) => (b.longestGap?.valueMs ?? 0) - (a.longestGap?.valueMs ?? 0))[0];
+  const value = longest === undefined ? "" : keyNumber(longest);
+  const failed = rows.reduce((sum, row) => sum + row.failed, 0);
+  const words =
+    longest === undefined || longest.longestGap === null
+      ? say`${label}: ${failed} failed in all.`
+      : say`${label}: ${failed} failed in all, ${value} on ${probeLabel(longest)}.`;
+  return { label, value, strips: rows.map(({ strip }) => strip), gaps: longest?.gaps ?? [], words };
+}
+
+function single(row: ProbeSummary): DrawnRow {
+  return {
+    label: probeLabel(row),
+    value: keyNumber(row),
+    strips: [row.strip],
+    gaps: row.gaps,
+    words: inWords(row),
+  };
+}
+
+function keyNumber(row: ProbeSummary): Text {
+  if (row.failed + row.ok === 0) return say`nothing sampled`;
+  if (neverWorked(row)) return say`never succeeded`;
+  // In a partial outage the gaps are short and many, and say nothing.
+  if (layerOf(row.type) === "application" && row.failed > 0) return say`${row.failed} of ${counted(row.ok + row.failed, "request")} failed`;
+  if (row.longestGap === null) return say`${formatShare(row.availability)} ok`;
+  const time = formatDuration(row.longestGap.valueMs);
+  // Sampling ends some time after the last success, also where all is well.
+  if (row.longestGap.toMs === null && row.failed > 0) return say`longest gap ${time}, still open`;
+  return row.gaps.length > 1 ? say`${row.gaps.length} gaps, longest ${time}` : say`longest gap ${time}`;
+}
+
+function inWords(row: ProbeSummary): Text {
+  const { ok, failed, notSampled, longestGap } = row;
+  const label = probeLabel(row);
+  if (longestGap === null) return say`${label}: ${ok} ok, ${failed} failed, ${notSampled} not sampled, no gap measured.`;
+  return say`${label}: ${ok} ok, ${failed} failed, ${notSampled} not sampled, longest time without a success ${measuredText(longestGap)}.`;
+}

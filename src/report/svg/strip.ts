@@ -1,0 +1,126 @@
+// One row of the picture as a strip of four looks that differ in height and texture, so that no colour is needed to tell them apart:
+// succeeded is a thin band, late a taller one, failed a full block, and time without samples has slanted lines.
+import type { StripSegment, StripState } from "../../core/records/record.ts";
+import { SEVERITY } from "../../measure/strip.ts";
+import { concat, reword } from "../../text/layout.ts";
+import { oneLine } from "../html/escape.ts";
+import { type Markup, markup, trusted, withWords } from "../html/markup.ts";
+import { paint, UNSAMPLED_FILL } from "./defs.ts";
+import type { DrawnRow } from "./rows.ts";
+import { labelFit, percent, type Span } from "./scale.ts";
+
+export const ROW_HEIGHT = 28;
+/** Below the row's label. */
+export const STRIP_TOP = 13;
+export const STRIP_HEIGHT = 10;
+const LONGEST_LABEL = 34;
+
+/** The strip's own scale, as fine as a pixel of a wide page; beyond it a page of strips grows for nothing. */
+const COLUMNS = 900;
+/** A failure shorter than this many columns would not be seen: it is drawn this wide. */
+const THINNEST = 3;
+/** Rows begin a shot or two after each other: so many columns without one are no time that is missing. */
+const SLACK = 3;
+/** Gaps drawn per row, longest first; the table has the count. */
+const MOST_GAPS = 12;
+/** More stretches without samples than this share one background, which costs nothing. */
+const MOST_HATCHED = 20;
+
+interface Run {
+  readonly from: number;
+  readonly to: number;
+  readonly state: StripState;
+}
+
+/** Label, number, strip and gap brackets of one row; `y` is its top. */
+export function stripRow(row: DrawnRow, span: Span, y: number): Markup {
+  const runs = withMissing(runsOf(columnsOf(row.strips, span)));
+  const gaps = row.gaps.filter((gap) => (gap.toMs ?? span.toMs) > span.fromMs && gap.fromMs < span.toMs).slice(0, MOST_GAPS);
+  const label = reword(row.label, shorten);
+  const wide = withWords(concat`${label} ${row.value}`, (words) => labelFit(words, 100) !== "always" && " wide");
+  return markup`<g><text class="row" x="0" y="${y + 10}">${label}</text>
+<text class="value${wide}" x="100%" y="${y + 10}" text-anchor="end">${row.value}</text>
+${unsampled(runs, y + STRIP_TOP)}<svg aria-hidden="true" width="100%" y="${y + STRIP_TOP}" height="${STRIP_HEIGHT + 5}" viewBox="0 0 ${COLUMNS} ${STRIP_HEIGHT + 5}" preserveAspectRatio="none">
+<path class="s-ok" d="${blocks(runs, "ok", 2.5, STRIP_HEIGHT - 5)}" ${paint("good")}/>${runs.some(({ state }) => state === "late") && markup`<path class="s-late" d="${blocks(runs, "late", 1, STRIP_HEIGHT - 2)}" ${paint("late")}/>`}<path class="s-failed" d="${blocks(runs, "failed", 0, STRIP_HEIGHT)}" ${paint("bad")}/><path class="gap" d="${gaps.map((gap) => bracket(column(span, gap.fromMs), column(span, gap.toMs ?? span.toMs)))}"/></svg></g>
+`;
+}
+
+function shorten(label: string): string {
+  const characters = Array.from(oneLine(label));
+  return characters.length <= LONGEST_LABEL ? characters.join("") : `${characters.slice(0, LONGEST_LABEL - 1).join("")}…`;
+}
+
+/** What each column shows: the worst that any of the strips has there, so that a failure is never drawn over. */
+function columnsOf(strips: readonly (readonly StripSegment[])[], span: Span): readonly (StripState | undefined)[] {
+  const columns: (StripState | undefined)[] = Array.from({ length: COLUMNS }, () => undefined);
+  for (const { fromMs, toMs, state } of strips.flat()) {
+    if (toMs <= span.fromMs || fromMs >= span.toMs) continue;
+    const first = Math.min(COLUMNS - 1, Math.floor(column(span, fromMs)));
+    const last = Math.max(first, Math.ceil(column(span, toMs)) - 1);
+    for (let at = first; at <= last; at++) {
+      const seen = columns[at];
+      if (seen === undefined || SEVERITY[state] > SEVERITY[seen]) columns[at] = state;
+    }
+  }
+  return columns;
+}
+
+function column(span: Span, ms: number): number {
+  return Math.round(percent(span, ms) * COLUMNS) / 100;
+}
+
+function runsOf(columns: readonly (StripState | undefined)[]): readonly Run[] {
+  const runs: Run[] = [];
+  for (const [at, state] of columns.entries()) {
+    if (state === undefined) continue;
+    const last = runs.at(-1);
+    if (last?.state === state && last.to === at) runs[runs.length - 1] = { ...last, to: at + 1 };
+    else runs.push({ from: at, to: at + 1, state });
+  }
+  return runs;
+}
+
+/** Time without any sample, as after the runner died, is time that was not sampled. */
+function withMissing(runs: readonly Run[]): readonly Run[] {
+  const all: Run[] = [];
+  let at = 0;
+  for (const run of [...runs, { from: COLUMNS, to: COLUMNS, state: "notSampled" } as const]) {
+    if (run.from - at > SLACK) all.push({ from: at, to: run.from, state: "notSampled" });
+    if (run.to > run.from) all.push(run);
+    at = run.to;
+  }
+  return all;
+}
+
+/** Filled shapes only: strokes would be stretched with the strip, and lines of no length are lost in print. */
+function blocks(runs: readonly Run[], state: StripState, top: number, height: number): Markup {
+  const shapes: (readonly [from: number, to: number])[] = [];
+  for (const run of runs.filter((each) => each.state === state)) {
+    const width = state === "failed" ? Math.max(THINNEST, run.to - run.from) : run.to - run.from;
+    const from = Math.max(0, Math.min(COLUMNS - width, run.from - Math.floor((width - (run.to - run.from)) / 2)));
+    const last = shapes.at(-1);
+    // What was made wider may touch the next.
+    if (last !== undefined && from <= last[1]) shapes[shapes.length - 1] = [last[0], Math.max(last[1], from + width)];
+    else shapes.push([from, from + width]);
+  }
+  // Numbers of our own: as text they would be cut where a long text is.
+  return trusted(shapes.map(([from, to]) => `M${from} ${top}h${to - from}v${height}h-${to - from}z`).join(""));
+}
+
+function bracket(from: number, to: number): Markup {
+  const top = STRIP_HEIGHT + 2.5;
+  const width = Math.max(1, Math.round((to - from) * 100) / 100);
+  const edge = (x: number): string => `M${x} ${top - 1.5}h1.6v4h-1.6z`;
+  return trusted(`M${from} ${top}h${width}v1h-${width}z${edge(from)}${edge(Math.round(Math.max(0, to - 1.6) * 100) / 100)}`);
+}
+
+/** Outside of the stretched strip, so that its slanted lines stay slanted. */
+function unsampled(runs: readonly Run[], top: number): readonly Markup[] {
+  const none = runs.filter((run) => run.state === "notSampled");
+  const shown = none.length <= MOST_HATCHED ? none : [{ from: none[0]?.from ?? 0, to: none.at(-1)?.to ?? COLUMNS }];
+  const share = (columns: number): number => Math.round((columns / COLUMNS) * 100_000) / 1000;
+  return shown.map(
+    ({ from, to }) =>
+      markup`<rect class="s-none" fill="${UNSAMPLED_FILL}" x="${share(from)}%" width="${share(to - from)}%" y="${top}" height="${STRIP_HEIGHT}"/>`,
+  );
+}

@@ -1,0 +1,127 @@
+// The picture: one time axis for the phases, the faults, every probe and the marks.
+
+import type { LeaderLine, RunRecord } from "../../core/records/record.ts";
+import type { Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { type Markup, markup, trusted, withWords } from "../html/markup.ts";
+import { type FaultBand, faultBands, isUnconfirmed, type Moment, type Phase, phasesOf } from "../run/phases.ts";
+import { chartHeight, drawChart, type ShareChart } from "./customers.ts";
+import { paint } from "./defs.ts";
+import { LEADER_ROW_HEIGHT, leaderRow } from "./leaders.ts";
+import type { DrawnRow } from "./rows.ts";
+import { labelFit, percent, type Span, ticks, width } from "./scale.ts";
+import { ROW_HEIGHT, STRIP_HEIGHT, STRIP_TOP, stripRow } from "./strip.ts";
+
+const MARK_LANE = 20;
+const PHASE_HEIGHT = 20;
+const AXIS_HEIGHT = 24;
+/** On the narrowest screen a mark is this wide. */
+const MARK_PERCENT = 6.5;
+export interface TimelineOptions {
+  readonly record: RunRecord;
+  readonly span: Span;
+  /** Moment that the axis counts from. */
+  readonly originMs: number;
+  /** Unique in the page. */
+  readonly id: string;
+  readonly title: Text;
+  /** The finding in words. */
+  readonly description: Text;
+  readonly marks: readonly NumberedMoment[];
+  readonly leaders: readonly LeaderLine[];
+  readonly charts?: readonly ShareChart[];
+  readonly rows: readonly DrawnRow[];
+}
+
+export interface NumberedMoment extends Moment {
+  readonly number: number;
+}
+
+/** Draws it. Widths are percentages and heights pixels, so there is no view box. */
+export function timeline(options: TimelineOptions): Markup {
+  const { span, record, charts = [] } = options;
+  const marks = place(options.marks, span);
+  const lanes = Math.max(0, ...marks.map((mark) => mark.lane + 1));
+  const phasesTop = lanes * MARK_LANE + 2;
+  const leadersTop = phasesTop + PHASE_HEIGHT + 5;
+  const chartTop = (index: number): number =>
+    charts.slice(0, index).reduce((top, chart) => top + chartHeight(chart), leadersTop + options.leaders.length * LEADER_ROW_HEIGHT);
+  const rowsTop = chartTop(charts.length);
+  const axisTop = rowsTop + options.rows.length * ROW_HEIGHT + 2;
+  const strips = options.rows.map((_, index) => rowsTop + index * ROW_HEIGHT + STRIP_TOP);
+  const bands = faultBands(record).filter((band) => !isUnconfirmed(band.step) && band.toMs > span.fromMs && band.fromMs < span.toMs);
+  const phases = phasesOf(record).filter((phase) => phase.toMs > span.fromMs && phase.fromMs < span.toMs);
+  return markup`<svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${axisTop + AXIS_HEIGHT}" ${paint("text")}>
+<title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${options.description}</desc>
+${bands.map((band) => bandShape(band, span, phasesTop, axisTop))}${marks.map((mark) => markLine(mark, phasesTop))}
+${phases.map((phase) => phaseShape(phase, span, phasesTop))}${options.leaders.map((line, index) => leaderRow(line, span, leadersTop + index * LEADER_ROW_HEIGHT))}${charts.map((chart, index) => drawChart(chart, span, chartTop(index)))}${options.rows.map((row, index) => stripRow(row, span, rowsTop + index * ROW_HEIGHT))}
+${marks.map((mark) => markTicks(mark, strips))}${axis(span, options.originMs, axisTop)}${marks.map(markSign)}</svg>`;
+}
+
+interface PlacedMark {
+  readonly mark: NumberedMoment;
+  readonly x: number;
+  readonly lane: number;
+}
+
+/** Marks close to each other go one below the other, in as many lanes as it takes. */
+function place(marks: readonly NumberedMoment[], span: Span): readonly PlacedMark[] {
+  const lastX: number[] = [];
+  return marks
+    .filter((mark) => mark.atMs >= span.fromMs && mark.atMs <= span.toMs)
+    .map((mark) => {
+      const x = percent(span, mark.atMs);
+      const free = lastX.findIndex((last) => x - last >= MARK_PERCENT);
+      const lane = free < 0 ? lastX.length : free;
+      lastX[lane] = x;
+      return { mark, x, lane };
+    });
+}
+
+function markSign({ mark, x, lane }: PlacedMark): Markup {
+  const y = lane * MARK_LANE + 10;
+  return markup`<circle class="mark m-${mark.kind}" cx="${x}%" cy="${y}" r="8" ${paint("box")}/><text class="mark-n m-${mark.kind}" x="${x}%" y="${y + 3.5}" text-anchor="middle">${mark.number}</text>`;
+}
+
+/** From the sign to the phases. */
+function markLine({ mark, x, lane }: PlacedMark, phasesTop: number): Markup {
+  return markup`<line class="mark-line m-${mark.kind}" x1="${x}%" x2="${x}%" y1="${lane * MARK_LANE + 18}" y2="${phasesTop}" ${paint("line")}/>`;
+}
+
+/** Across each strip, and never through the words between them. */
+function markTicks({ x }: PlacedMark, strips: readonly number[]): Markup {
+  const across = strips.map((top) => `M0 ${top}v${STRIP_HEIGHT}`).join("");
+  return markup`<svg aria-hidden="true" x="${x}%" overflow="visible"><path class="mark-tick" d="${trusted(across)}" ${paint("line")}/></svg>`;
+}
+
+function bandShape(band: FaultBand, span: Span, top: number, bottom: number): Markup {
+  const x = percent(span, band.fromMs);
+  return markup`<rect class="band" x="${x}%" width="${width(span, band.fromMs, band.toMs)}%" y="${top}" height="${bottom - top}" ${paint("tint")}/>`;
+}
+
+function phaseShape(phase: Phase, span: Span, top: number): Markup {
+  const from = Math.max(phase.fromMs, span.fromMs);
+  const share = width(span, from, phase.toMs);
+  const x = percent(span, from);
+  const middle = Math.round((x + share / 2) * 1000) / 1000;
+  const label = withWords(phase.label, (words) => {
+    const fit = labelFit(words, share);
+    return (
+      fit !== "none" &&
+      markup`<text class="phase${fit === "wide" && " wide"}" x="${middle}%" y="${top + 14}" text-anchor="middle">${words}</text>`
+    );
+  });
+  return markup`<rect class="phase p-${phase.kind}" x="${x}%" width="${share}%" y="${top}" height="${PHASE_HEIGHT}" ${paint("box")}/>${label}`;
+}
+
+function axis(span: Span, originMs: number, top: number): Markup {
+  const at = ticks(span, originMs, 8);
+  return markup`<line class="axis" x1="0" x2="100%" y1="${top}" y2="${top}" ${paint("line")}/>${at.map((ms, index) => tick(ms, originMs, percent(span, ms), top, index % 2 === 1))}`;
+}
+
+function tick(ms: number, originMs: number, x: number, top: number, wide: boolean): Markup {
+  // Text that crosses the edge is cut off in print.
+  const anchor = x < 4 ? "start" : x > 96 ? "end" : "middle";
+  const text = ms === originMs ? "0" : formatDuration(ms - originMs).replace("-", "−");
+  return markup`<line class="axis" x1="${x}%" x2="${x}%" y1="${top}" y2="${top + 4}" ${paint("line")}/><text class="tick${wide && " wide"}" x="${x}%" y="${top + 17}" text-anchor="${anchor}">${text}</text>`;
+}

@@ -1,0 +1,68 @@
+// The words of every approval that does not count: English as journals have always had it, and Chinese from the same record.
+import { expect, test } from "vitest";
+import type { Approval, KnownSigner } from "../../core/records/approval.ts";
+import { recordedText } from "../../core/records/recorded.ts";
+import { CHINESE } from "../../text/languages.ts";
+import { messageText } from "../../text/say.ts";
+import { type ApprovalFacts, checkApproval } from "./approval-guards.ts";
+
+const AGAIN = "ask for a new one: firedrill approve plan.json";
+const target = {
+  type: "cluster",
+  name: "prod",
+  environment: "production",
+  fingerprint: "f1",
+  approvers: { allowedSigners: "signers", revokedKeys: null },
+} as const;
+const signer = (name: string): KnownSigner => ({ name, key: `SHA256:${name}`, signature: "" });
+const approved = {
+  plan: "p1",
+  playbook: "x",
+  cluster: "f1",
+  notBefore: "2026-01-01T00:00:00.000Z",
+  notAfter: "2026-01-01T02:00:00.000Z",
+  nonce: "1",
+};
+const approval: Approval = { approved, approver: signer("ada"), operator: signer("bob") };
+const facts: ApprovalFacts = { approval, digest: "p1", now: new Date("2026-01-01T01:00:00.000Z"), longestMs: 60_000, usedBy: null };
+
+test.each<[Partial<ApprovalFacts>, string, string]>([
+  [
+    { approval: null },
+    "this run is not approved, and cluster:prod asks for a second person; ask a colleague to run: firedrill approve plan.json",
+    "该运行尚未获批",
+  ],
+  [{ approval: { ...approval, approver: { problem: "no key" } } }, "the approval does not count: no key", "批准无效：no key"],
+  [{ approval: { ...approval, operator: { problem: "no key" } } }, "the operator has to sign as well: no key", "执行人也必须签名"],
+  [
+    { approval: { ...approval, operator: signer("ada") } },
+    "ada approved this plan and runs it; ask a second person to approve or to run it",
+    "ada 既批准又执行该计划",
+  ],
+  [
+    { approval: { ...approval, approved: { ...approved, cluster: "f2" } } },
+    `the approval is for another cluster than cluster:prod; ${AGAIN}`,
+    "请重新申请批准",
+  ],
+  [
+    { digest: "p2" },
+    `the approval is for another plan: this one, its playbook or the cluster has changed since; ${AGAIN}`,
+    "批准针对的是另一份计划",
+  ],
+  [{ usedBy: "r1" }, `the approval was used by run "r1", and counts once; ${AGAIN}`, "批准已被运行“r1”使用"],
+  [
+    { now: new Date("2025-12-31T23:00:00.000Z") },
+    "the approval counts from 2026-01-01T00:00:00.000Z, and now it is 2025-12-31T23:00:00.000Z; wait until then",
+    "现在是 2025-12-31T23:00:00.000Z",
+  ],
+  [{ now: new Date("2026-01-01T03:00:00.000Z") }, `the approval ended at 2026-01-01T02:00:00.000Z; ${AGAIN}`, "失效；请重新申请批准"],
+  [
+    { longestMs: 7_200_000 },
+    `the approval ends at 2026-01-01T02:00:00.000Z, and the run with its undo may take 2 h; ${AGAIN}`,
+    "最长可能需要 2 h",
+  ],
+])("%j is refused in both languages", (over, english, chinese) => {
+  const [finding] = checkApproval(target, { ...facts, ...over });
+  expect(finding).toMatchObject({ ok: false, detail: english });
+  expect(finding && messageText(recordedText(finding.detail, finding.message), CHINESE)).toContain(chinese);
+});

@@ -1,0 +1,90 @@
+// Two people for a production cluster: somebody else than the operator approved this plan, for this cluster, for now, and for one run.
+import {
+  type Approval,
+  approvalTarget,
+  isOnePerson,
+  type KnownSigner,
+  type SignatureProblem,
+  type UsedApproval,
+} from "../../core/records/approval.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import type { Target } from "../../core/target/target.ts";
+import { type Message, say } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { GuardFinding } from "./guards.ts";
+import { explainRules } from "./target-guards.ts";
+
+export interface ApprovalFacts {
+  readonly approval: Approval | null;
+  /** Digest of the plan as it is made now. */
+  readonly digest: string;
+  /** For the hint. */
+  readonly planFile?: string;
+  readonly now: Date;
+  /** The run with its undo, at most. */
+  readonly longestMs: number;
+  /** The run that used the approval up; null: none did. */
+  readonly usedBy: string | null;
+}
+
+type Cluster = Pick<Target, "type" | "name" | "environment" | "fingerprint" | "approvers" | "inheritedRules">;
+
+/** Whether a run has to be approved by a second person. */
+export function wantsApproval({ environment, approvers }: Pick<Target, "environment" | "approvers">): boolean {
+  return environment === "production" && approvers !== undefined;
+}
+
+/** Nothing to say where no approval is required and none was given. */
+export function checkApproval(target: Cluster, facts: ApprovalFacts): readonly GuardFinding[] {
+  const { approval } = facts;
+  if (approval === null && !wantsApproval(target)) return [];
+  const refusal = refusalOf(target, approval, facts);
+  if (refusal !== null)
+    return [{ guard: "approval", ok: false, ...recorded("detail", approval === null ? explainRules(target, refusal) : refusal) }];
+  const { approver, operator } = usedApproval(approval) ?? {};
+  return [
+    {
+      guard: "approval",
+      ok: true,
+      ...recorded("detail", say`${approver?.name ?? ""} approved this plan, and ${operator?.name ?? ""} runs it`),
+    },
+  ];
+}
+
+/** The approval, when both signatures count. */
+export function usedApproval(approval: Approval | null): UsedApproval | null {
+  if (approval === null || !isKnown(approval.approver) || !isKnown(approval.operator)) return null;
+  return { approved: approval.approved, approver: approval.approver, operator: approval.operator };
+}
+
+function isKnown(signer: KnownSigner | SignatureProblem): signer is KnownSigner {
+  return "name" in signer;
+}
+
+function refusalOf(cluster: Cluster, approval: Approval | null, facts: ApprovalFacts): Message | null {
+  const { type, name, fingerprint } = cluster;
+  const where = `${type}:${name}`;
+  const { planFile = "plan.json" } = facts;
+  const again = say`ask for a new one: firedrill approve ${planFile}`;
+  if (approval === null)
+    return say`this run is not approved, and ${where} asks for a second person; ask a colleague to run: firedrill approve ${planFile}`;
+  const { approved, approver, operator } = approval;
+  const { digest, longestMs, now, usedBy } = facts;
+  if (!isKnown(approver)) return say`the approval does not count: ${approver.problem}`;
+  if (!isKnown(operator)) return say`the operator has to sign as well: ${operator.problem}`;
+  if (isOnePerson(approver, operator))
+    return say`${approver.name} approved this plan and runs it; ask a second person to approve or to run it`;
+  if (approved.cluster !== fingerprint) return inOne(say`the approval is for another cluster than ${where}`, again);
+  if (approved.target !== undefined && approved.target !== approvalTarget(cluster))
+    return say`the approval is for "${approved.target}", but this is "${approvalTarget(cluster)}"; make a new plan and have it approved`;
+  if (approved.plan !== digest)
+    return inOne(say`the approval is for another plan: this one, its playbook or the cluster has changed since`, again);
+  if (usedBy !== null) return inOne(say`the approval was used by run "${usedBy}", and counts once`, again);
+  const until = approved.notAfter;
+  if (now.getTime() < Date.parse(approved.notBefore))
+    return say`the approval counts from ${approved.notBefore}, and now it is ${now.toISOString()}; wait until then`;
+  if (now.getTime() > Date.parse(until)) return inOne(say`the approval ended at ${until}`, again);
+  if (now.getTime() + longestMs > Date.parse(until))
+    return inOne(say`the approval ends at ${until}, and the run with its undo may take ${formatDuration(longestMs)}`, again);
+  return null;
+}

@@ -1,0 +1,22 @@
+// Credentials must outlast a run and its undo: once they end, no fault can be undone through them.
+import { recorded } from "../../core/records/recorded.ts";
+import type { Target } from "../../core/target/target.ts";
+import { say } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { GuardFinding } from "./guards.ts";
+
+/** Says nothing of credentials that last, or whose end can't be read. */
+export async function checkCredentials(
+  { credentialEnds }: Pick<Target, "credentialEnds">,
+  now: Date,
+  longestMs: number,
+): Promise<readonly GuardFinding[]> {
+  const early = ((await credentialEnds?.()) ?? []).filter(({ at }) => at.getTime() < now.getTime() + longestMs);
+  return early.map(({ what, at, mayBeRenewed }) => {
+    const [end, took] = [at.toISOString(), formatDuration(longestMs)];
+    const detail = mayBeRenewed
+      ? say`${what} expires at ${end}, and the run with its undo may take ${took}; the undo relies on its file being renewed`
+      : say`${what} expires at ${end}, and the run with its undo may take ${took}; use credentials that last longer, or a credential plugin`;
+    return { guard: "credentials", ok: mayBeRenewed, ...recorded("detail", detail) };
+  });
+}

@@ -1,0 +1,36 @@
+// Times in which nothing may be broken. A run has to fit in before the next one, with the time that its undo may take.
+
+import { errorAndCure, FiredrillError } from "../../core/errors.ts";
+import type { FreezeWindow } from "../../core/records/approval.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { Target } from "../../core/target/target.ts";
+import { type Message, say } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { GuardFinding } from "./guards.ts";
+
+/** Nothing to say where no freeze windows are kept. */
+export function checkFreeze({ freeze }: Pick<Target, "freeze">, now: Date, longestMs: number): readonly GuardFinding[] {
+  if (freeze === undefined) return [];
+  const took = formatDuration(longestMs);
+  try {
+    const [first] = freeze(now, new Date(now.getTime() + longestMs)).toSorted((a, b) => a.from.getTime() - b.from.getTime());
+    if (first === undefined)
+      return [
+        {
+          guard: "freeze",
+          ok: true,
+          ...recorded("detail", say`no freeze begins within ${took}, the longest the run and its undo may take`),
+        },
+      ];
+    return [{ guard: "freeze", ok: false, ...recorded("detail", refusalOf(first, now, took)) }];
+  } catch (error) {
+    if (!(error instanceof FiredrillError)) throw error;
+    return [{ guard: "freeze", ok: false, ...recorded("detail", say`the freeze windows cannot be read: ${errorAndCure(error)}`) }];
+  }
+}
+
+function refusalOf({ from, until, reason }: FreezeWindow, now: Date, took: string): Message {
+  const end = until.toISOString();
+  if (from.getTime() <= now.getTime()) return say`nothing may be broken until ${end} (${reason}); wait until then`;
+  return say`a freeze begins at ${from.toISOString()} (${reason}), and the run with its undo may take ${took}; run it after ${end}`;
+}

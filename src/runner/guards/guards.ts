@@ -1,0 +1,303 @@
+// Conditions that refuse a run before anything is touched. Each says what it compared.
+
+import { errorOf } from "../../core/errors.ts";
+import { largestFollowing } from "../../core/etcd/partition.ts";
+import { electorateOf, missingVotes } from "../../core/etcd/voters.ts";
+import { isComponentUp } from "../../core/kube/client.ts";
+import { quorumOf } from "../../core/kube/selector.ts";
+import type { Plan, PlannedStep } from "../../core/plan.ts";
+import type { Playbook, Registry } from "../../core/playbook.ts";
+import type { Danger } from "../../core/records/exercise.ts";
+import { type FromMessage, inOne, recorded } from "../../core/records/recorded.ts";
+import { type Need, THIS_MACHINE } from "../../core/target/need.ts";
+import { needsOf, onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
+import type { Target } from "../../core/target/target.ts";
+import { CAPABILITIES } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { drillOf } from "../plan/plan.ts";
+
+export interface GuardFinding extends FromMessage {
+  readonly guard: string;
+  readonly ok: boolean;
+  readonly detail: string;
+}
+
+/** Refuses with TARGET_LACKS_CAPABILITY when a drill, assertion or probe needs what the target cannot do. Checked before planning. */
+export function checkCapabilities(
+  playbook: Playbook,
+  registry: Registry,
+  target: Pick<Target, "type" | "capabilities" | "lacks">,
+): GuardFinding {
+  const missing = new Map<string, { readonly lack: Message; readonly why: Text | undefined }>();
+  for (const { part, id, needs } of needsOf(playbook, registry)) {
+    for (const capability of needs.filter((each) => !target.capabilities.has(each))) {
+      const what = CAPABILITIES[capability];
+      const lack = {
+        drill: say`drill "${id}" needs to ${what}`,
+        assertion: say`assertion "${id}" needs to ${what}`,
+        probe: say`probe "${id}" needs to ${what}`,
+      }[part];
+      const why = target.lacks?.get(capability);
+      missing.set(`${part} ${id} ${capability}`, { lack, why });
+    }
+  }
+  const lacks = [...groupBy([...missing.values()], ({ why }) => why)].map(([why, same]) => {
+    const lack = joinTexts(
+      same.map((each) => each.lack),
+      ";",
+    );
+    return why === undefined ? lack : say`${lack} (${why}){@lack}`;
+  });
+  return {
+    guard: "capabilities",
+    ok: missing.size === 0,
+    ...recorded(
+      "detail",
+      missing.size === 0
+        ? say`the ${target.type} target can do all that is asked`
+        : say`the ${target.type} target cannot: ${joinTexts(lacks, ";")}`,
+    ),
+  };
+}
+
+/** A manual step that nobody can answer would fail with the faults before it already in. Problems only. */
+export function checkAttended(playbook: Playbook, registry: Registry, isUnattended = false): readonly GuardFinding[] {
+  if (!isUnattended || !needsOf(playbook, registry).some(({ needs }) => needs.includes("operator"))) return [];
+  const why = inOne(
+    say`a manual step needs a person at a terminal, and standard input is not a terminal`,
+    say`run it in a terminal, or leave the step out`,
+  );
+  return [{ guard: "capabilities", ok: false, ...recorded("detail", why) }];
+}
+
+/** `requires` of the playbook against the live target. */
+export function checkRequires(
+  playbook: Playbook,
+  view: ClusterView,
+  etcdVersion: string | undefined,
+  nodeCount: number,
+): readonly GuardFinding[] {
+  const findings: GuardFinding[] = [];
+  const { members, etcdVersion: wanted } = playbook.requires;
+  if (members !== null) {
+    const voters = electorateOf(view).all.length;
+    findings.push({
+      guard: "requires.etcd.members",
+      ok: members.op === "=" ? voters === members.count : voters >= members.count,
+      ...recorded("detail", say`${counted(voters, "voting member")}, ${ruleText(members)} required`),
+    });
+  }
+  if (wanted !== null) {
+    findings.push({
+      guard: "requires.etcd.version",
+      ok: etcdVersion !== undefined && versionFits(etcdVersion, wanted),
+      ...recorded("detail", say`etcd ${etcdVersion ?? say`of unknown version`}, ${wanted} required`),
+    });
+  }
+  const { apiServers, nodes } = playbook.requires;
+  const count = (guard: string, have: number, rule: Rule, detail: (wanted: Text) => Message): void => {
+    findings.push({
+      guard,
+      ok: rule.op === "=" ? have === rule.count : have >= rule.count,
+      ...recorded("detail", detail(ruleText(rule))),
+    });
+  };
+  const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver").length;
+  if (apiServers !== null)
+    count("requires.kubernetes.apiServers", servers, apiServers, (wanted) => say`${counted(servers, "API server")}, ${wanted} required`);
+  if (nodes !== null)
+    count("requires.kubernetes.nodes", nodeCount, nodes, (wanted) => say`${counted(nodeCount, "node")}, ${wanted} required`);
+  return findings;
+}
+
+type Rule = NonNullable<Playbook["requires"]["members"]>;
+
+function ruleText({ op, count }: Rule): Message {
+  return op === "=" ? say`exactly ${count}` : say`at least ${count}{@count}`;
+}
+
+/** True when `version` is at least the one in a requirement such as ">=3.5.10". */
+export function versionFits(version: string, requirement: string): boolean {
+  const numbers = (text: string): readonly number[] =>
+    text
+      .replace(/^[^\d]*/, "")
+      .split(/[.-]/)
+      .map((part) => Number.parseInt(part, 10) || 0);
+  const have = numbers(version);
+  for (const [index, want] of numbers(requirement).entries()) {
+    const has = have[index] ?? 0;
+    if (has !== want) return has > want;
+  }
+  return true;
+}
+
+/** Blast radius of the whole drill, by quorum arithmetic on live membership. */
+export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: Plan, view: ClusterView): readonly GuardFinding[] {
+  if (onlyRestoresCopies(playbook, registry)) return [];
+  const { all: voters, up } = electorateOf(view);
+  const alreadyDown = voters.filter((name) => !up.includes(name));
+  const quorum = quorumOf(voters.length);
+  const worst = worstDown(plan, voters, alreadyDown);
+  const left = voters.length - worst.length;
+  const losesQuorum = worst.length > 0 && left < quorum;
+  const limit = playbook.guards.maxUnavailableMembers;
+  return [
+    ...checkApiServers(playbook, plan, view),
+    ...(voters.length === 0
+      ? []
+      : [
+          {
+            guard: "quorum",
+            ok: !losesQuorum || playbook.guards.allowQuorumLoss,
+            ...recorded(
+              "detail",
+              inOne(
+                say`the drill takes down up to ${worst.length} of ${counted(voters.length, "voting member")}; a quorum needs ${quorum}`,
+                ...missingVotes(view),
+                ...(losesQuorum
+                  ? [
+                      playbook.guards.allowQuorumLoss
+                        ? say`the playbook allows losing it`
+                        : say`to lose it on purpose, set spec.guards.allowQuorumLoss: true`,
+                    ]
+                  : []),
+              ),
+            ),
+          },
+        ]),
+    ...(limit === null
+      ? []
+      : [
+          {
+            guard: "maxUnavailableMembers",
+            ok: worst.length <= limit,
+            ...recorded("detail", say`the drill takes down up to ${counted(worst.length, "member")}; the playbook allows ${limit}`),
+          },
+        ]),
+    ...(destroysData(registry, plan)
+      ? [
+          {
+            guard: "dataLoss",
+            ok: playbook.guards.allowDataLoss,
+            ...recorded(
+              "detail",
+              playbook.guards.allowDataLoss
+                ? say`a step gives up writes; the playbook allows it`
+                : say`a step discards writes that are newer than its snapshot, or that only other members have; to lose them on purpose, set spec.guards.allowDataLoss: true`,
+            ),
+          },
+        ]
+      : []),
+  ];
+}
+
+function destroysData(registry: Registry, { steps }: Plan): boolean {
+  return steps.some((step) => step.drill !== null && drillOf(registry, step.drill).blastRadius === "cluster");
+}
+
+/** What a plan does to a whole cluster, the gravest first. */
+export function dangersOf(registry: Registry, plan: Plan, view: ClusterView): readonly Danger[] {
+  const voters = electorateOf(view).all;
+  const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver").map(({ name }) => name);
+  const fallsBelow = (names: readonly string[], needed: number): boolean =>
+    names.length > 0 && names.length - worstDown(plan, names, []).length < needed;
+  const does = { data: destroysData(registry, plan), quorum: fallsBelow(voters, quorumOf(voters.length)), api: fallsBelow(servers, 1) };
+  return (["data", "quorum", "api"] as const).filter((danger) => does[danger]);
+}
+
+/** Whether an API server is left at every moment. Nothing to say where the plan takes none down. */
+function checkApiServers(playbook: Playbook, plan: Plan, view: ClusterView): readonly GuardFinding[] {
+  const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver");
+  const names = servers.map(({ name }) => name);
+  const alreadyDown = servers.filter((server) => !isComponentUp(server)).map(({ name }) => name);
+  const worst = worstDown(plan, names, alreadyDown);
+  if (worst.length === 0) return [];
+  const allowed = playbook.guards.allowApiOutage;
+  if (alreadyDown.length === names.length && !allowed)
+    return [
+      {
+        guard: "apiServers",
+        ok: false,
+        ...recorded("detail", say`no API server is ready, even before the drill; see why: firedrill status`),
+      },
+    ];
+  const none = worst.length === names.length;
+  return [
+    {
+      guard: "apiServers",
+      ok: !none || allowed,
+      ...recorded(
+        "detail",
+        inOne(
+          say`the drill takes down up to ${worst.length} of ${counted(names.length, "API server")}`,
+          ...(none
+            ? [allowed ? say`the playbook allows losing all` : say`to lose all on purpose, set spec.guards.allowApiOutage: true`]
+            : []),
+        ),
+      ),
+    },
+  ];
+}
+
+/** Whether a step keeps a member from the leader, and not from a quorum. */
+function isCutOff({ victims, membersApart = [] }: PlannedStep, name: string): boolean {
+  return victims.includes(name) && membersApart.some((pair) => pair.includes(name));
+}
+
+/** The largest set of `names` that is without service at any moment of a plan. */
+function worstDown(plan: Plan, names: readonly string[], alreadyDown: readonly string[]): readonly string[] {
+  let worst: readonly string[] = alreadyDown;
+  const open = new Map<string, PlannedStep>();
+  for (const step of plan.steps) {
+    if (step.undoes !== null) open.delete(step.undoes);
+    if (step.kind !== "drill") continue;
+    open.set(step.name, step);
+    const steps = [...open.values()];
+    const apart = steps.flatMap(({ membersApart = [] }) => membersApart);
+    const lost = new Set([...alreadyDown, ...steps.flatMap((each) => each.victims.filter((name) => !isCutOff(each, name)))]);
+    const left = names.filter((name) => !lost.has(name));
+    // While the leader has a quorum, whoever is cut off from it is without service. After that somebody may lead whom they reach.
+    const led = largestFollowing(
+      left.filter((name) => !steps.some((each) => isCutOff(each, name))),
+      apart,
+    );
+    const served = led.length >= quorumOf(names.length) ? led : largestFollowing(left, apart);
+    const down = names.filter((name) => !served.includes(name));
+    if (down.length > worst.length) worst = down;
+    // A rehearsed procedure brings its victims back before the next step.
+    if (step.recovers.length > 0) open.delete(step.name);
+  }
+  return worst;
+}
+
+/** Whether everything that the operations take is there. Names all that is missing, so that nobody has to come back for each. */
+export function checkNeeds({ needs = [] }: Plan): GuardFinding {
+  const missing = needs.filter(({ ok }) => !ok);
+  return {
+    guard: "tools and space",
+    ok: missing.length === 0,
+    ...recorded(
+      "detail",
+      missing.length === 0 ? say`everything that the drill and its undo need is there` : joinTexts(missing.map(lackText), "."),
+    ),
+  };
+}
+
+function lackText({ on, texts, ...words }: Need): Message {
+  const { what, purpose, found, cure } = texts ?? words;
+  const where: Text = on === THIS_MACHINE ? say`this machine` : on;
+  const lack: Message = say`${where} needs ${what} to ${purpose}: ${found}`;
+  return cure === undefined ? lack : inOne(lack, say`${cure}{@cure}`);
+}
+
+/** Turns the first failed guard into the refusal it stands for. */
+export function refuse(findings: readonly GuardFinding[]): void {
+  const failed = findings.find((finding) => !finding.ok);
+  if (failed === undefined) return;
+  const code = failed.guard === "capabilities" ? "TARGET_LACKS_CAPABILITY" : "GUARD_REFUSED";
+  const said = say`refused by guard "${failed.guard}": ${failed.message ?? failed.detail}`;
+  throw errorOf(code, said, say`nothing was touched`);
+}

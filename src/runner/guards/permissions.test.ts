@@ -1,0 +1,58 @@
+// A run that the API would stop half-way is refused while everything is still whole.
+import { expect, test } from "vitest";
+import { fakeKube } from "../../../test/support/fake-kube.ts";
+import { memoryTarget } from "../../../test/support/memory-target.ts";
+import { assertions } from "../../assertions/index.ts";
+import { refusedAccesses } from "../../clients/kube/access-review.ts";
+import { mergeAccesses, sayAccess } from "../../core/kube/permission.ts";
+import { drills } from "../../drills/index.ts";
+import { parsePlaybook } from "../../playbook/parse.ts";
+import { probes } from "../../probes/index.ts";
+import { say } from "../../text/say.ts";
+import { checkPermissions, permissionsOf } from "./permissions.ts";
+
+const registry = { drills, assertions, probes };
+const { signal } = new AbortController();
+
+function playbook(spec: string) {
+  const text = `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: p, title: P }\nspec:\n${spec}`;
+  const parsed = parsePlaybook(text, "p.yaml", registry, { set: {} });
+  if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
+  return parsed.playbook;
+}
+const DRAIN = "  method: [{ name: d, drill: node-drain, with: { node: w-1 }, hold: 1s }]\n";
+const said = (spec: string, etcd = false): readonly string[] =>
+  mergeAccesses(permissionsOf(playbook(spec), registry, etcd)).map(({ access }) => sayAccess(access));
+
+test("everything that is missing is named at once, undo included", async () => {
+  const kube = fakeKube();
+  const permissions = {
+    own: [{ verbs: ["list"], on: "nodepools.karpenter.sh", purpose: say`see who would step in` }] as const,
+    refused: (asked: Parameters<typeof refusedAccesses>[1], within: AbortSignal) => refusedAccesses(kube, asked, within),
+  };
+  const target = { ...memoryTarget({ lacks: ["etcd"] }), permissions };
+  const check = () => checkPermissions(playbook(DRAIN), registry, target, signal);
+  expect(await check()).toMatchObject([{ guard: "permissions", ok: true }]);
+  for (const each of ['patch nodes "w-1"', "create pods/eviction in every namespace", "list nodepools.karpenter.sh in every namespace"])
+    kube.forbidden.add(each);
+  const [finding] = await check();
+  expect(finding?.ok).toBe(false);
+  expect(finding?.detail).toContain('may not patch nodes "w-1" (to cordon and uncordon a node)');
+  expect(finding?.detail).toContain("create pods/eviction in every namespace (to evict a node's pods)");
+  expect(finding?.detail).toContain("list nodepools.karpenter.sh");
+});
+
+test("a target whose administrator we are is not asked", async () => {
+  expect(await checkPermissions(playbook(DRAIN), registry, memoryTarget(), signal)).toEqual([]);
+});
+
+test("canaries take a namespace to make, or stay within the one that is named", () => {
+  const probe = "  probes: { writes: { type: api-write } }\n";
+  const own = said(`${probe}${DRAIN}`);
+  expect(own).toEqual(expect.arrayContaining(["create namespaces", "delete namespaces", "create configmaps in every namespace"]));
+  const named = said(`${probe}  canaries: { namespace: drills }\n${DRAIN}`);
+  expect(named).toEqual(expect.arrayContaining(["create configmaps in namespace drills", 'get namespaces "drills"']));
+  expect(named.filter((each) => /configmaps in every|(create|delete) namespaces/.test(each))).toEqual([]);
+  expect(said(DRAIN).filter((each) => /configmaps|(create|delete) namespaces/.test(each))).toEqual([]);
+  expect(said(DRAIN, true)).toContain("create configmaps in every namespace");
+});

@@ -1,0 +1,136 @@
+// What a run asks of the Kubernetes API besides opening and looking at its target, and whether it may: asked for in one pass, before anything is touched.
+
+import { SCRATCH_PREFIX } from "../../core/backup/velero.ts";
+import { DELIVER_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
+import {
+  accessText,
+  CANARY_NAMESPACE,
+  mergeAccesses,
+  type Permission,
+  PROBES_NAMESPACE,
+  type ReasonedAccess,
+} from "../../core/kube/permission.ts";
+import { opPermissions } from "../../core/operations/index.ts";
+import { canaryCleanup } from "../../core/operations/namespaces.ts";
+import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
+import type { Target } from "../../core/target/target.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+import type { GuardFinding } from "./guards.ts";
+
+/** A permission, and which part of a run it is for: `drill "node-drain"`. */
+export interface AskedPermission extends Permission {
+  readonly by: string;
+}
+
+/** In place of a part that somebody wrote into a playbook. */
+export const EVERY_RUN = "every run";
+
+/** Everything that a run of the playbook asks for. `etcd`: its members are reached as well, so that their data can be held against the API's. */
+export function permissionsOf(playbook: Playbook, registry: Registry, etcd: boolean): readonly AskedPermission[] {
+  const { method, steadyState, after, probes, canaries } = playbook;
+  const drills = drillPermissions(playbook, registry);
+  const expected: readonly Expectation[] = [
+    ...steadyState,
+    ...method.flatMap((step) => (step.kind === "check" ? step.expect : [])),
+    ...after.expect,
+    ...playbook.guards.stopWhenTrue,
+  ];
+  const assertions = expected.flatMap(({ assertion: id, params }) =>
+    by(`assertion "${id}"`, registry.assertions.find((each) => each.id === id)?.permissions(params) ?? []),
+  );
+  const measured = probes.flatMap(({ type, params }) =>
+    by(`probe "${type}"`, registry.probes.find(({ id }) => id === type)?.permissions?.(params) ?? []),
+  );
+  const redundancy = registry.probes.find(({ id }) => id === "kube-redundancy")?.permissions?.({}) ?? [];
+  const all = [...drills, ...assertions, ...measured, ...by(EVERY_RUN, [...redundancy, ...(etcd ? CACHES : [])])];
+  return [...all, ...by(EVERY_RUN, cleaning(all, canaries.namespace))].map((each) => placed(each, canaries.namespace));
+}
+
+/** What its drills ask for. */
+export function drillPermissions({ method }: Playbook, registry: Registry): readonly AskedPermission[] {
+  return method.flatMap((step) => {
+    const drill = step.kind === "drill" ? registry.drills.find(({ id }) => id === step.drill) : undefined;
+    return drill === undefined || step.kind !== "drill" ? [] : by(`drill "${drill.id}"`, drill.bind(step.with).permissions);
+  });
+}
+
+function by(who: string, asked: readonly Permission[]): readonly AskedPermission[] {
+  return asked.map((each) => ({ ...each, by: who }));
+}
+
+/** Data counts as verified when API servers serve what etcd holds (`checkCaches` in watch.ts). */
+const CACHES: readonly Permission[] = [
+  ...(["pods", "nodes", "configmaps"] as const).map((on) => ({
+    verbs: ["get", "list"] as const,
+    on,
+    purpose: say`compare watch caches with what etcd holds`,
+  })),
+  ...DELIVER_CONFIGMAPS,
+];
+
+/** For canaries there is a namespace to look for, and where the playbook names none, one to make and remove. */
+function cleaning(asked: readonly Permission[], namespace: string | null): readonly Permission[] {
+  const look: Permission = {
+    verbs: ["get"],
+    on: "namespaces",
+    name: namespace ?? undefined,
+    purpose: say`see whether the run's canaries left anything`,
+  };
+  const cleanup = opPermissions(canaryCleanup(namespace));
+  // Whoever makes canaries of a kind may delete them; all kinds are looked for.
+  if (namespace !== null) return [look, ...cleanup.map((each): Permission => ({ ...each, verbs: ["list"] }))];
+  if (!asked.some((each) => each.namespace === CANARY_NAMESPACE)) return [look];
+  return [look, { verbs: ["create"], on: "namespaces", purpose: say`make the run's own namespace` }, ...cleanup];
+}
+
+/** A run's own namespace has a new name each time, so that roles can only allow what is done there everywhere. */
+function placed(asked: AskedPermission, namespace: string | null): AskedPermission {
+  // A scratch namespace lives only during the run, so no Role can be put into it.
+  if (asked.namespace?.startsWith(SCRATCH_PREFIX) === true) return { ...asked, namespace: undefined };
+  if (asked.namespace === PROBES_NAMESPACE) return { ...asked, namespace: namespace ?? PROBES_NAMESPACE };
+  return asked.namespace === CANARY_NAMESPACE ? { ...asked, namespace: namespace ?? undefined } : asked;
+}
+
+/** Whether the API lets us do all that the run, its proof and its undo take. Names everything that is missing. */
+export async function checkPermissions(
+  playbook: Playbook,
+  registry: Registry,
+  target: Pick<Target, "permissions" | "capabilities">,
+  signal: AbortSignal,
+): Promise<readonly GuardFinding[]> {
+  if (target.permissions === undefined) return [];
+  const etcd = target.capabilities.has("etcd");
+  const required = { ...playbook, probes: playbook.probes.filter((probe) => !isOptionalProbe(probe, registry)) };
+  const asked = mergeAccesses([...permissionsOf(required, registry, etcd), ...target.permissions.own]);
+  const told = await describeRefused(asked, target, signal);
+  const detail: Message =
+    told.length === 0
+      ? say`the API allows all that the run, its proof and its undo ask for (${asked.length} permissions)`
+      : say`the kubeconfig's user may not ${joinTexts(told, ";")}. \`${`firedrill rbac${etcd ? " --ssh" : ""} PLAYBOOK`}\` prints the roles that this playbook needs`;
+  return [{ guard: "permissions", ok: told.length === 0, ...recorded("detail", detail) }];
+}
+
+/** With those of optional probes. */
+export async function missingPermissions(
+  playbook: Playbook,
+  registry: Registry,
+  target: Pick<Target, "permissions" | "capabilities">,
+  signal: AbortSignal,
+): Promise<readonly Message[]> {
+  return describeRefused(mergeAccesses(permissionsOf(playbook, registry, target.capabilities.has("etcd"))), target, signal);
+}
+
+async function describeRefused(
+  asked: readonly ReasonedAccess<Permission>[],
+  { permissions }: Pick<Target, "permissions">,
+  signal: AbortSignal,
+): Promise<readonly Message[]> {
+  const accesses = asked.map(({ access }) => access);
+  const missing = new Set(await permissions?.refused(accesses, signal));
+  return asked
+    .filter(({ access }) => missing.has(access))
+    .map(({ access, reasons }): Message => say`${accessText(access)} (to ${reasons[0]?.purpose ?? ""})`);
+}

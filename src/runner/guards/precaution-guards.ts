@@ -1,0 +1,142 @@
+// What was found out about a cluster that others use, held against the plan: every reason not to begin, in one pass.
+
+import { strayText } from "../../core/etcd/voters.ts";
+import type { Plan } from "../../core/plan.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import type { Circumstances, ClockOffset, Healer, Unread } from "../../core/target/precautions.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { GuardFinding } from "./guards.ts";
+
+/** Certificates and tokens that are made on one machine must count on the others, and times in logs must fit together. */
+const CLOCKS_APART_MS = 60_000;
+/** A member further behind gets a whole snapshot instead of what it lacks (SnapshotCatchUpEntries in etcd's server/etcdserver). */
+const BEHIND_ENTRIES = 5000;
+const THIS_MACHINE = "this machine";
+/** How many of a list are named. */
+const NAMED = 5;
+
+export function checkCircumstances(plan: Plan, view: ClusterView, found: Circumstances): readonly GuardFinding[] {
+  return [
+    ...checkMembers(view),
+    ...checkClocks(found.clocks),
+    checkChanges(found),
+    checkHealers(plan, found.healers, found.unread?.healers),
+    // A machine whose clock can't be read is down, which other guards judge.
+    ...(found.notAsked.length === 0 ? [] : [{ guard: "not asked", ok: true, ...recorded("detail", some(found.notAsked)) }]),
+  ];
+}
+
+function checkChanges({ underWay, unread }: Circumstances): GuardFinding {
+  const guard = "changes under way";
+  if (underWay.length > 0) return { guard, ok: false, ...recorded("detail", say`${some(underWay)}; wait until that is done, or pause it`) };
+  if (unread?.underWay !== undefined) return judgeUnread(guard, unread.underWay);
+  return { guard, ok: true, ...recorded("detail", say`nothing is being rolled out or upgraded`) };
+}
+
+/** A missing permission refuses nothing, because an account that may not list Deployments may still drill etcd. An API that fails does. */
+function judgeUnread(guard: string, { why, isForbidden }: Unread, seen?: Message): GuardFinding {
+  const detail = isForbidden
+    ? say`not checked, because a permission is missing: ${why}`
+    : say`could not check, even after retrying: ${why}; try again when the API is healthy`;
+  return { guard, ok: isForbidden, ...recorded("detail", seen === undefined ? detail : inOne(seen, detail)) };
+}
+
+/** Every member answers, votes, raises no alarm, and is level with the others. */
+function checkMembers({ members, strays = [] }: ClusterView): readonly GuardFinding[] {
+  if (members.length === 0) return [];
+  const newest = Math.max(...members.map(({ raftIndex }) => raftIndex ?? 0));
+  const troubles = members.flatMap(({ name, answers, learner, alarms, raftIndex }): readonly Message[] => {
+    if (!answers) return [say`${name} does not answer`];
+    return [
+      ...(learner ? [say`${name} is a learner`] : []),
+      ...alarms.map((alarm) => say`${name} has the alarm ${alarm}`),
+      ...(newest - (raftIndex ?? newest) > BEHIND_ENTRIES ? [say`${name} is ${newest - (raftIndex ?? 0)} entries behind`] : []),
+    ];
+  });
+  troubles.push(...strays.filter(({ answers }) => !answers).map(strayText));
+  const ok = troubles.length === 0;
+  const seen: Message = ok
+    ? say`${members.length} etcd members are healthy and level, without an alarm`
+    : say`${some(troubles)}; repair etcd before you drill it`;
+  return [{ guard: "etcd members", ok, ...recorded("detail", seen) }];
+}
+
+/** The runner's own clock is one of them: its times are in the report. */
+function checkClocks(clocks: readonly ClockOffset[]): readonly GuardFinding[] {
+  if (clocks.length === 0) return [];
+  const all = [{ node: THIS_MACHINE, offsetMs: 0, withinMs: 0 }, ...clocks].toSorted((a, b) => a.offsetMs - b.offsetMs);
+  const middle = all[Math.floor(all.length / 2)]?.offsetMs ?? 0;
+  const wrong = all.filter(({ offsetMs, withinMs }) => Math.abs(offsetMs - middle) - withinMs > CLOCKS_APART_MS);
+  const told = ({ node, offsetMs }: ClockOffset): Message =>
+    offsetMs > middle
+      ? say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} ahead`
+      : say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} behind`;
+  const measured = clocks.map(({ node, offsetMs, withinMs }) => `${node} ${signed(offsetMs)} ± ${formatDuration(withinMs)}`).join(", ");
+  return [
+    {
+      guard: "clocks",
+      ok: wrong.length === 0,
+      ...recorded(
+        "detail",
+        wrong.length === 0
+          ? say`clocks against this machine's: ${measured}`
+          : say`${some(wrong.map(told))}; set it there (chronyc makestep, or systemctl restart systemd-timesyncd). Against this machine's: ${measured}`,
+      ),
+    },
+  ];
+}
+
+function signed(ms: number): string {
+  return ms < 0 ? `−${formatDuration(-ms)}` : `+${formatDuration(ms)}`;
+}
+
+/** One that deletes a silent machine within the longest outage of a node takes the undo with it. The others are named. */
+function checkHealers(plan: Plan, healers: readonly Healer[], unread: Unread | undefined): GuardFinding {
+  const outage = longestNodeOutage(plan);
+  const deadly = healers.filter(
+    ({ deletes, actsOn, actsAfterMs }) =>
+      outage !== null && deletes && actsOn !== "changed-workload" && actsAfterMs !== null && actsAfterMs <= outage.ms,
+  );
+  const when = ({ actsAfterMs }: Healer): Message =>
+    actsAfterMs === null ? say`at a time that Firedrill cannot read` : say`after ${formatDuration(actsAfterMs)}`;
+  if (outage !== null && deadly.length > 0) {
+    const told = deadly.map((healer): Message => say`${healer.name} deletes such a machine ${when(healer)}: ${healer.pause}`);
+    const [nodes, time] = [outage.nodes.join(", "), formatDuration(outage.ms)];
+    const healersInTime: Message = say`the plan keeps ${nodes} down for ${time}, and nothing can be undone on a machine that is deleted. ${joinTexts(told, ".")}; or hold for a shorter time`;
+    return { guard: "healers", ok: false, ...recorded("detail", healersInTime) };
+  }
+  const named = healers.map(
+    (healer): Message => (healer.deletes ? say`${healer.name} (deletes ${when(healer)})` : say`${healer.name} (acts ${when(healer)})`),
+  );
+  const seen: Message = named.length === 0 ? say`no auto-repair was found` : say`may step in: ${joinTexts(named, ";")}`;
+  // Checks have no planned length, so they refuse nothing, but they and a dead runner can keep a node down until its timer fires.
+  const timerMs = Math.max(0, ...plan.steps.filter(({ nodesDown = [] }) => nodesDown.length > 0).map(({ deadlineMs }) => deadlineMs));
+  const isLate = healers.some(
+    ({ deletes, actsOn, actsAfterMs }) => deletes && actsOn === "silent-node" && actsAfterMs !== null && actsAfterMs <= timerMs,
+  );
+  const late = say`${seen}. The auto-undo timer fires only after ${formatDuration(timerMs)}: give the step a shorter deadline to be safe`;
+  if (unread !== undefined) return judgeUnread("healers", unread, named.length === 0 ? undefined : isLate ? late : seen);
+  return { guard: "healers", ok: true, ...recorded("detail", isLate ? late : seen) };
+}
+
+/** The longest time that a step keeps nodes down on purpose; null when none does. */
+export function longestNodeOutage({ steps }: Plan): { readonly nodes: readonly string[]; readonly ms: number } | null {
+  const outages = steps.flatMap((step, index) => {
+    const nodes = step.nodesDown ?? [];
+    if (nodes.length === 0) return [];
+    const later = steps.slice(index + 1);
+    const undone = later.findIndex(({ undoes }) => undoes === step.name);
+    const during = step.recovers.length > 0 ? [] : later.slice(0, undone < 0 ? later.length : undone);
+    return [{ nodes, ms: [step, ...during].reduce((sum, { holdMs }) => sum + holdMs, 0) }];
+  });
+  return outages.toSorted((a, b) => b.ms - a.ms)[0] ?? null;
+}
+
+function some(things: readonly Text[]): Text {
+  const more = things.length - NAMED;
+  const items = joinTexts(things.slice(0, NAMED), ";");
+  return more > 0 ? say`${items}; and ${more} more` : items;
+}

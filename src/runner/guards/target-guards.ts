@@ -1,0 +1,116 @@
+// Whether a playbook may break this cluster at all: what the cluster is for, whether it is still the one that was added, and whether somebody has
+// seen the plan. Asked before anything else.
+import type { Plan } from "../../core/plan.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import type { Target } from "../../core/target/target.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { findPlanChanges } from "../plan/plan-changes.ts";
+import type { GuardFinding } from "./guards.ts";
+
+const MAX_CHANGES = 4;
+
+/** The cluster's environment is one that the playbook names, and the cluster is the one that was added. */
+export function checkTarget(
+  playbook: Pick<Playbook, "name" | "environments">,
+  target: Pick<Target, "type" | "name" | "environment" | "identity" | "hostsRunner" | "inheritedRules">,
+): readonly GuardFinding[] {
+  const { environment, identity } = target;
+  const named = playbook.environments.includes(environment);
+  const where = `${target.type}:${target.name}`;
+  const environments = playbook.environments.reduce<Text>((one, other) => (one === "" ? other : say`${one} and ${other}`), "");
+  return [
+    {
+      guard: "environment",
+      ok: named,
+      ...recorded(
+        "detail",
+        explainRules(
+          target,
+          named
+            ? say`the playbook may run on ${environment} clusters`
+            : say`${where} is a ${environment} cluster, and the playbook is for ${environments} clusters; if it is meant for this one, add ${environment} to spec.environments`,
+        ),
+      ),
+    },
+    // Also on a disposable cluster: what the profile says of one cluster says nothing of another.
+    ...(identity === null ? [] : [{ guard: "identity", ...identity }]),
+    ...(target.hostsRunner === true
+      ? [
+          {
+            guard: "own cluster",
+            ok: true,
+            ...recorded("detail", say`Firedrill runs in a pod of ${where}, so a fault may hit the runner itself`),
+          },
+        ]
+      : []),
+  ];
+}
+
+/** A verdict that contradicts the target's own profile starts with the reason. */
+export function explainRules({ inheritedRules }: Pick<Target, "inheritedRules">, verdict: Message): Message {
+  return inheritedRules === undefined ? verdict : inOne(inheritedRules, verdict);
+}
+
+/** A cluster that may not be thrown away is broken only by a plan that somebody has seen. */
+export function checkConsent(
+  target: Pick<Target, "type" | "name" | "environment"> & Partial<Pick<Target, "throwAway" | "inheritedRules">>,
+  approvedPlan: string | null,
+  isRehearsalCommand = false,
+): GuardFinding {
+  const where = `${target.type}:${target.name}`;
+  const finding = (ok: boolean, detail: Message): GuardFinding => ({
+    guard: "consent",
+    ok,
+    ...recorded("detail", ok ? detail : explainRules(target, detail)),
+  });
+  if (target.type === "standalone" && target.throwAway === true)
+    return finding(
+      true,
+      isRehearsalCommand
+        ? say`the copy is restored on this machine`
+        : say`no target was named, so no plan or approval is required; guard a database that matters with: firedrill target add --standalone NAME`,
+    );
+  if (target.environment === "disposable") return finding(true, say`${where} is a disposable cluster`);
+  if (isRehearsalCommand)
+    return target.environment === "staging"
+      ? finding(true, say`${where} is for staging, and a rehearsal only adds a copy`)
+      : finding(false, say`${where} is for production, where a rehearsal needs a saved plan`);
+  const ok = approvedPlan !== null;
+  const { environment } = target;
+  if (target.type === "standalone")
+    return finding(
+      ok,
+      ok
+        ? say`${where} is for ${environment}, and the run follows a saved plan`
+        : say`${where} is for ${environment}, and needs a saved plan; write one with: firedrill plan --target ${where} --out plan.json PLAYBOOK`,
+    );
+  return finding(
+    ok,
+    ok
+      ? say`${where} is a ${environment} cluster, and the run follows a saved plan`
+      : say`${where} is a ${environment} cluster, which only a saved plan may break; write one with: firedrill plan --target ${where} --out plan.json PLAYBOOK, read it, then: firedrill run --target ${where} --plan plan.json PLAYBOOK`,
+  );
+}
+
+/** The plan that somebody has seen is the one that is carried out. */
+export function checkApproved(
+  approvedPlan: string | null,
+  digest: string,
+  plans?: { readonly saved: Plan | undefined; readonly now: Plan },
+): readonly GuardFinding[] {
+  if (approvedPlan === null) return [];
+  const finding = (ok: boolean, detail: Message): GuardFinding => ({ guard: "approved plan", ok, ...recorded("detail", detail) });
+  if (approvedPlan === digest) return [finding(true, say`the live target matches the plan ${digest.slice(0, 12)}`)];
+  const changes = plans?.saved === undefined ? [] : findPlanChanges(plans.saved, plans.now);
+  const [shown, more] = [joinTexts(changes.slice(0, MAX_CHANGES), ";"), changes.length - MAX_CHANGES];
+  return [
+    finding(
+      false,
+      changes.length === 0
+        ? say`the live target, the playbook or its parameters no longer match the saved plan; make a new one with: firedrill plan`
+        : say`the live target or the playbook no longer match the saved plan: ${more > 0 ? say`${shown}; and ${more} more` : shown}; make a new one with: firedrill plan`,
+    ),
+  ];
+}

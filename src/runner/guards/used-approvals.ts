@@ -1,0 +1,51 @@
+// Approvals that were used, in Firedrill's home: one file each, named by its nonce. Made before the first fault, so that it holds after any end of the runner.
+
+import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from "node:fs";
+import { join } from "node:path";
+import { errorOf } from "../../core/errors.ts";
+import { type Message, say } from "../../text/say.ts";
+import { fsyncFolder } from "../../util/files/atomic-file.ts";
+import { makeFolder } from "../../util/files/make-folder.ts";
+import { systemCode } from "../../util/files/write-error.ts";
+
+/** The run that used an approval up; null when it is still good. It stays good for all drills of the exercise `user`. */
+export function approvalUsedBy(home: string, nonce: string, user?: string): string | null {
+  const file = fileOf(home, nonce);
+  // Empty where the machine went down while it was written: used all the same.
+  const usedBy = existsSync(file) ? readFileSync(file, "utf8").trim() || "unknown" : null;
+  return usedBy === user ? null : usedBy;
+}
+
+/** Uses it up, durably. Of two runs at once, one is refused. Throws GUARD_REFUSED, and JOURNAL_UNWRITABLE where it cannot be recorded. */
+export function useApproval(home: string, nonce: string, run: string): void {
+  const folder = join(home, "approvals");
+  try {
+    makeFolder(folder, 0o700);
+    const handle = openSync(fileOf(home, nonce), "wx", 0o600);
+    try {
+      writeSync(handle, `${run}\n`);
+      fsyncSync(handle);
+    } finally {
+      closeSync(handle);
+    }
+    fsyncFolder(folder);
+  } catch (error) {
+    const code = systemCode(error);
+    if (code === "EEXIST") {
+      if (approvalUsedBy(home, nonce) === run) return;
+      const used: Message = say`the approval was used by run "${approvalUsedBy(home, nonce) ?? ""}", and counts once`;
+      throw errorOf("GUARD_REFUSED", used, say`ask for a new one: firedrill approve plan.json`);
+    }
+    if (code === null) throw error;
+    throw errorOf(
+      "JOURNAL_UNWRITABLE",
+      say`the use of the approval cannot be recorded in "${folder}" (${code})`,
+      say`free some space there, or allow Firedrill to write to it`,
+      error,
+    );
+  }
+}
+
+function fileOf(home: string, nonce: string): string {
+  return join(home, "approvals", nonce);
+}

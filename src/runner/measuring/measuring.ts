@@ -1,0 +1,234 @@
+// Probes and the sentinel writer over a whole run: started before the first fault, journaled as they report, stopped after the soak.
+import { type CheckContext, type Following, followAll, followedKey, rememberAll } from "../../core/assertion.ts";
+import { errorWhat } from "../../core/errors.ts";
+import { isComponentUp } from "../../core/kube/client.ts";
+import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
+import { lifelineType, type ProbeSpec, WRITE } from "../../core/probe.ts";
+import type { SentinelCheck, SentinelWrite } from "../../core/records/event.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { startProbes } from "../../probes/client.ts";
+import type { ProbeSetup } from "../../probes/protocol.ts";
+import { say, type Text } from "../../text/say.ts";
+import { deadline, sleep } from "../../util/clock.ts";
+import type { Json } from "../../util/json.ts";
+import { appendIfPossible } from "../acts.ts";
+import { type Live, liveProbes } from "../live.ts";
+import { GENTLE_LOOK_MS } from "../plan/pace.ts";
+import { lookAtCluster } from "../recheck.ts";
+import { requireWorkingProbes } from "./working-probes.ts";
+
+const BATCH_EVERY_MS = 250;
+/** etcd answers a write within 5 s + 2 × election timeout (server/config ReqTimeout, 7 s by default); after 8 s nothing can land any more. */
+const LANDING_MS = 8000;
+const REDUNDANCY_EVERY_MS = 200;
+/** For the way to the probes' thread, and for an answer of a healthy endpoint. */
+const ANSWER_MS = 25;
+
+export interface MeasuringOptions {
+  readonly playbook: Playbook;
+  readonly registry: Registry;
+  readonly target: Target;
+  readonly journal: Journal;
+  readonly runId: string;
+  readonly shell?: ProbeSetup["shell"];
+  /** Told once what the live view is, so that stop conditions can look at it. */
+  readonly onLive: (live: Live) => void;
+  /** Told when shots find that something in the cluster has changed. */
+  readonly onChange: () => void;
+}
+
+export interface Measuring extends AsyncDisposable {
+  readonly live: Live;
+  readonly expectedVoters: number;
+  readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
+  /** Processes of the Kubernetes layer that were up when the run began. */
+  readonly expectedComponents: readonly string[];
+  /** What an assertion gets to look with: what was seen before the first fault, and what was followed since. */
+  readonly checkContext: (expectation: Expectation, outputs: ReadonlyMap<string, Json>) => Omit<CheckContext, "signal">;
+  /** A fault goes in or comes out: for some seconds every shot is fired. */
+  readonly attend: () => void;
+  /** Within this time after `attend`, every endpoint that was resting has been asked and has had time to answer, ms. */
+  readonly roundMs: number;
+  /** Sentinel writes whose outcome is known, since the last `turnBack`. */
+  readonly writes: () => readonly SentinelWrite[];
+  /** What came of the writes before it; null: there was none. */
+  readonly earlier: () => SentinelCheck | null;
+  /** Older data has come back on purpose: writes are counted anew, beside what was found out about the others. */
+  readonly turnBack: (found: SentinelCheck) => void;
+  /** Waits until probes have run for the playbook's baseline; refuses the run when one of them doesn't work. */
+  readonly baseline: (signal: AbortSignal) => Promise<void>;
+  readonly waitUntilNothingCanLand: (signal: AbortSignal) => Promise<void>;
+  /** Stops the probes and the sentinel, once; in-flight shots are waited for. What assertions follow goes on until the end. */
+  readonly stop: () => Promise<void>;
+}
+
+export async function startMeasuring(options: MeasuringOptions, signal: AbortSignal): Promise<Measuring> {
+  const { playbook, registry, target, journal, runId } = options;
+  const view = await lookAtCluster(target, signal);
+  const expectedVoters = view.members.filter((member) => !member.learner && member.id !== null).length;
+  // Before our own writers start, so that what is compared later is what was there.
+  const expectations = [
+    ...playbook.steadyState,
+    ...playbook.method.flatMap((step) => (step.kind === "check" ? step.expect : [])),
+    ...playbook.after.expect,
+  ];
+  const remembered = await rememberAll(registry.assertions, expectations, {
+    target,
+    signal,
+    runId,
+    baseline: null,
+    output: () => undefined,
+  });
+  const followings = await followAll(registry.assertions, expectations, { target, signal, runId, baseline: null, output: () => undefined });
+  const isCopyOnly = onlyRestoresCopies(playbook, registry);
+  const live = liveProbes();
+  const lifelines = new Set(playbook.lifelines.map(({ id }) => id));
+  const failures = new Map<string, Text>();
+  const lost = new Map<string, Text>();
+  const writes: SentinelWrite[] = [];
+  let turned: { readonly found: SentinelCheck; readonly atMs: number } | null = null;
+  const run = await startProbes(
+    {
+      connection: target.connection(),
+      expectedVoters,
+      probes: [...(isCopyOnly ? [] : withRedundancy(playbook.probes, target)), ...playbook.lifelines],
+      sentinel: target.capabilities.has("etcd") && !isCopyOnly ? playbook.sentinel : null,
+      runId,
+      monoAnchorMs: journal.anchorMs,
+      batchEveryMs: BATCH_EVERY_MS,
+      shell: options.shell,
+    },
+    {
+      onSamples: (row, shots) => {
+        live.samples(row, shots);
+        appendIfPossible(journal, { type: "samples", data: { row, shots } });
+      },
+      onSentinel: (batch) => {
+        writes.push(...batch);
+        appendIfPossible(journal, { type: "sentinel", data: { writes: batch } });
+      },
+      onStall: (fromMs, toMs) => {
+        live.stalled(fromMs, toMs);
+        appendIfPossible(journal, { type: "stalled", data: { fromMs, toMs } });
+      },
+      onLedger: (data) => appendIfPossible(journal, { type: "ledger.checked", data }),
+      onClock: (probe, errorMs) => appendIfPossible(journal, { type: "probe.clock", data: { probe, errorMs } }),
+      onLost: (probe, why) => {
+        lost.set(probe, why);
+        live.drop(probe);
+        appendIfPossible(journal, {
+          type: "note",
+          data: { kind: "deviation", ...recorded("text", say`probe "${probe}" stopped sampling: ${why}`) },
+        });
+      },
+      onChange: options.onChange,
+      onFailure: (probe, why) => void failures.set(probe, why),
+      onError: (why) =>
+        appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", say`probe worker: ${why}`) } }),
+    },
+    signal,
+  ).catch(async (error: unknown) => {
+    await endFollowing(followings);
+    throw error;
+  });
+  const sentinel =
+    run.sentinelPrefix === null || playbook.sentinel === null ? null : { prefix: run.sentinelPrefix, everyMs: playbook.sentinel.everyMs };
+  live.start(run.rows, journal.nowMs());
+  journal.append({
+    type: "probes.started",
+    data: {
+      rows: run.rows.map((row) => (lifelines.has(row.probe) ? { ...row, type: lifelineType(row.type) } : row)),
+      sentinel: sentinel === null || playbook.sentinel === null ? null : { ...sentinel, deadlineMs: playbook.sentinel.deadlineMs },
+    },
+  });
+  const startedMs = journal.nowMs();
+  const resting = run.rows.filter(({ oneIn = 1 }) => oneIn > 1);
+  let stopping: Promise<void> | null = null;
+  const stop = (): Promise<void> => {
+    stopping ??= (async () => {
+      using budget = deadline(say`stopping the probes`, 60_000);
+      const atMs = journal.nowMs();
+      await run.stop(budget.signal).catch((error: unknown) =>
+        appendIfPossible(journal, {
+          type: "note",
+          data: {
+            kind: "warning",
+            ...recorded("text", say`stopping the probes: ${errorWhat(error)}`),
+          },
+        }),
+      );
+      appendIfPossible(journal, { type: "probes.stopped", data: { atMs } });
+    })();
+    return stopping;
+  };
+  const seenAtStart: Json = {
+    leader: view.leader,
+    terms: Object.fromEntries(view.members.map((member) => [member.name, member.term])),
+    members: view.members.map(({ name, id }) => ({ name, id })),
+    revision: Math.max(0, ...view.members.map((member) => member.revision ?? 0)),
+    remembered,
+  };
+  return {
+    live,
+    expectedVoters,
+    sentinel,
+    expectedComponents: (view.kube?.components ?? []).filter(isComponentUp).map(({ name }) => name),
+    checkContext: (expectation, outputs) => {
+      const context = { target, runId, baseline: seenAtStart, output: (step: string) => outputs.get(step) };
+      const following = followingOf(registry, followings, expectation);
+      if (following === undefined) return context;
+      // Read anew at every look: an expectation that is polled must see what came since.
+      return {
+        ...context,
+        get followed() {
+          return following.seen();
+        },
+      };
+    },
+    attend: run.attend,
+    roundMs: resting.length === 0 ? 0 : Math.max(...resting.map(({ everyMs }) => everyMs)) + ANSWER_MS,
+    writes: () => {
+      const sinceMs = turned?.atMs;
+      return sinceMs === undefined ? writes : writes.filter((write) => write[3] >= sinceMs);
+    },
+    earlier: () => turned?.found ?? null,
+    turnBack: (found) => {
+      turned = { found, atMs: journal.nowMs() };
+    },
+    baseline: async (baselineSignal) => {
+      await sleep(startedMs + playbook.baselineMs - journal.nowMs(), baselineSignal);
+      await requireWorkingProbes({ playbook, journal, live, failures, lost }, baselineSignal);
+      options.onLive(live);
+    },
+    waitUntilNothingCanLand: async (landSignal) => {
+      const last = writes.findLast((write) => write[1] === WRITE.indeterminate);
+      if (last !== undefined) await sleep(last[3] + LANDING_MS - journal.nowMs(), landSignal);
+    },
+    stop,
+    [Symbol.asyncDispose]: async () => {
+      await stop();
+      await endFollowing(followings);
+    },
+  };
+}
+
+/** Redundancy is one of the four recoveries, so it is always measured where it can be. */
+function withRedundancy(probes: readonly ProbeSpec[], target: Target): readonly ProbeSpec[] {
+  const missing = [["etcd", "redundancy", "etcd-redundancy"] as const, ["kube", "kube-redundancy", "kube-redundancy"] as const].filter(
+    ([capability, , type]) => target.capabilities.has(capability) && !probes.some((probe) => probe.type === type),
+  );
+  const everyMs = target.environment === "disposable" ? REDUNDANCY_EVERY_MS : GENTLE_LOOK_MS;
+  return [...probes, ...missing.map(([, id, type]) => ({ id, type, everyMs, deadlineMs: 1000, params: {} }))];
+}
+
+async function endFollowing(followings: ReadonlyMap<string, Following>): Promise<void> {
+  for (const following of followings.values()) await following[Symbol.asyncDispose]();
+}
+
+function followingOf(registry: Registry, followings: ReadonlyMap<string, Following>, expectation: Expectation): Following | undefined {
+  const assertion = registry.assertions.find(({ id }) => id === expectation.assertion);
+  return assertion === undefined ? undefined : followings.get(followedKey(assertion.id, assertion.params.parse(expectation.params)));
+}

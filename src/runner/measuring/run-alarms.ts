@@ -1,0 +1,140 @@
+// Alarms through a run: looked at before anything breaks, journaled at each change, and waited for until somebody has answered.
+import { type Alarms, followAlarms } from "../../alarms/follow.ts";
+import type { ObjectiveSpec } from "../../core/objective.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import { ALARM_STAGES, type AlarmStage } from "../../core/records/alarm.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { type Journal, readJournal } from "../../journal/journal.ts";
+import { collect } from "../../measure/fold/collect.ts";
+import { measureRun } from "../../measure/fold/steps.ts";
+import { windowOf } from "../../measure/objectives.ts";
+import { type Message, say } from "../../text/say.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { appendIfPossible } from "../acts.ts";
+import { type GuardFinding, refuse } from "../guards/guards.ts";
+
+/** Prometheus evaluates its rules four times a minute at most, as most have it. */
+const LOOK_EVERY_MS = 2000;
+const WAIT_MS = 200;
+
+type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
+
+export interface RunAlarms extends AsyncDisposable {
+  /** Where webhooks are taken in, and people acknowledge; null: nowhere. */
+  readonly url: string | null;
+  /** Waits for alarms that are still on their way when everything else is over, for as long as they were given. */
+  readonly answered: (signal: AbortSignal) => Promise<void>;
+}
+
+const NONE: RunAlarms = { url: null, answered: async () => undefined, [Symbol.asyncDispose]: async () => undefined };
+
+/** Refuses the run where its alarms cannot be seen, or have been raised already: its outage would show nothing about them. */
+export async function followRunAlarms(
+  { playbook, journal }: { readonly playbook: Pick<Playbook, "after" | "alerting" | "objectives">; readonly journal: Journal },
+  signal: AbortSignal,
+): Promise<RunAlarms> {
+  const { alerting, objectives } = playbook;
+  const promised = objectives.flatMap((spec) => (spec.promise.kind === "detection" ? [{ spec, promise: spec.promise }] : []));
+  if (alerting === null || promised.length === 0) return NONE;
+  const alerts = [...new Set(promised.map(({ promise }) => promise.alert))];
+  const alarms = await followAlarms(
+    {
+      alerting,
+      alerts,
+      everyMs: LOOK_EVERY_MS,
+      nowMs: journal.nowMs,
+      onSeen: (data) => appendIfPossible(journal, { type: "alarm.seen", data }),
+    },
+    signal,
+  );
+  try {
+    await untilQuiet(alarms, alerts, { journal, waitMs: playbook.after.recoverWithinMs }, signal);
+    const findings = alerts.map((alert) => findingOf(alarms, alert));
+    for (const data of findings) journal.append({ type: "guard.checked", data });
+    refuse(findings);
+  } catch (error) {
+    await alarms[Symbol.asyncDispose]();
+    throw error;
+  }
+  return {
+    url: alarms.url,
+    answered: async (within) => {
+      const { windows } = measureRun(collect(readJournal(journal.file).events)).evidence;
+      for (const { spec, promise } of promised) {
+        const window = windowOf(spec, windows);
+        if (window !== undefined) await arrival(alarms, promise, { faultAtMs: window.faultAtMs, journal }, within);
+      }
+    },
+    [Symbol.asyncDispose]: () => alarms[Symbol.asyncDispose](),
+  };
+}
+
+/** For a plan: one look, with no receiver. An alarm that is raised now may be quiet by the time of the run, so only one that can't be read refuses. */
+export async function previewAlarms(
+  { alerting, objectives }: Pick<Playbook, "alerting" | "objectives">,
+  signal: AbortSignal,
+): Promise<readonly GuardFinding[]> {
+  const alerts = [...new Set(objectives.flatMap(({ promise }) => (promise.kind === "detection" ? [promise.alert] : [])))];
+  if (alerting === null || alerts.length === 0) return [];
+  await using alarms = await followAlarms(
+    { alerting: { ...alerting, receiver: null }, alerts, everyMs: LOOK_EVERY_MS, nowMs: monoMs, onSeen: () => undefined },
+    signal,
+  );
+  return alerts.map((alert) => ({ ...findingOf(alarms, alert), ok: alarms.now(alert) !== "unread" }));
+}
+
+/** The alarm of a drill before this one is resolved some time after its cluster is whole. */
+async function untilQuiet(
+  alarms: Alarms,
+  alerts: readonly string[],
+  { journal, waitMs }: { readonly journal: Journal; readonly waitMs: number },
+  signal: AbortSignal,
+): Promise<void> {
+  const raised = (): string | undefined => alerts.find((alert) => isFrom(alarms.now(alert), "pending"));
+  const first = raised();
+  if (first === undefined) return;
+  const untilMs = journal.nowMs() + waitMs;
+  const waiting: Message = say`waiting up to ${formatDuration(waitMs)} until alarm "${first}" is resolved`;
+  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
+  while (raised() !== undefined && journal.nowMs() < untilMs) await sleep(WAIT_MS, signal);
+}
+
+async function arrival(
+  alarms: Alarms,
+  { alert, of, limitMs }: Promised,
+  { faultAtMs, journal }: { readonly faultAtMs: number; readonly journal: Journal },
+  signal: AbortSignal,
+): Promise<void> {
+  const hasArrived = (): boolean => alarms.seen().some((one) => one.alert === alert && one.atMs > faultAtMs && isFrom(one.stage, of));
+  // One that has gone quiet before it reached anybody is not sent any more.
+  const isOnItsWay = (): boolean => isFrom(alarms.now(alert), "firing") && !hasArrived();
+  const leftMs = (): number => faultAtMs + limitMs - journal.nowMs();
+  if (leftMs() <= 0 || !isOnItsWay()) return;
+  const time = formatDuration(leftMs());
+  const where = alarms.url === null ? "" : say` at ${alarms.url}`;
+  const waiting: Message =
+    of === "acknowledged"
+      ? say`waiting up to ${time} for an acknowledgement of alarm "${alert}"${where}`
+      : say`waiting up to ${time} for alarm "${alert}" to be delivered`;
+  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
+  while (leftMs() > 0 && isOnItsWay()) await sleep(Math.min(WAIT_MS, leftMs()), signal);
+}
+
+function isFrom(stage: string, least: AlarmStage): boolean {
+  return (ALARM_STAGES as readonly string[]).indexOf(stage) >= ALARM_STAGES.indexOf(least);
+}
+
+function findingOf(alarms: Alarms, alert: string): GuardFinding {
+  const stage = alarms.now(alert);
+  const why = alarms.seen().findLast((one) => one.alert === alert)?.why ?? say`no reason given`;
+  const found: Message =
+    stage === "unread"
+      ? say`Prometheus does not say how its alarms are: ${why}`
+      : stage === "noRule"
+        ? say`Prometheus has no alerting rule "${alert}": no alarm will be raised`
+        : stage === "quiet"
+          ? say`alarm "${alert}" is quiet`
+          : say`alarm "${alert}" has been raised already, so a drill shows nothing about it; resolve it first`;
+  return { guard: "alarm", ok: stage === "quiet" || stage === "noRule", ...recorded("detail", found) };
+}

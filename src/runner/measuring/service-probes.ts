@@ -1,0 +1,145 @@
+// `service` probes before a run: what they will ask, and from where. One that finds its own Services is left out where it can't work; any other refuses the run.
+
+import { errorAndCure, errorOf, FiredrillError } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Plan } from "../../core/plan.ts";
+import type { Playbook, Registry } from "../../core/playbook.ts";
+import type { ProbeSpec } from "../../core/probe.ts";
+import { declaredProbe, SERVICE_PROBE } from "../../core/records/customers.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { NO_SERVICE, probeImage, serviceParams } from "../../probes/kinds/service.ts";
+import type { ProbeSetup } from "../../probes/protocol.ts";
+import { describeRequest } from "../../probes/request/fields.ts";
+import { type Destinations, findDestinations } from "../../probes/service/find.ts";
+import { placeProbe } from "../../probes/service/place.ts";
+import { findPlaces, type Place, refuseTraffic } from "../../probes/service/pod.ts";
+import { joinTexts, some } from "../../text/lists.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { DeadlineError } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { type GuardFinding, refuse } from "../guards/guards.ts";
+import { missingPermissions } from "../guards/permissions.ts";
+
+/** Beyond the longest fault, for which the API may be down. */
+const SILENCE_MS = 120_000;
+
+export interface ServiceContext {
+  readonly playbook: Playbook;
+  readonly registry: Registry;
+  readonly target: Target;
+  readonly plan: Plan;
+}
+
+interface Planned extends Destinations {
+  readonly places: readonly Place[];
+  readonly kube: KubeClient;
+}
+
+/** For the plan: the requests that the application will get. Only reads. */
+export async function previewServiceProbes(context: ServiceContext, signal: AbortSignal): Promise<readonly GuardFinding[]> {
+  const findings: GuardFinding[] = [];
+  for (const probe of context.playbook.probes.filter(({ type }) => type === SERVICE_PROBE)) {
+    try {
+      const requests = (await planProbe(context, probe, signal)).asked.map(({ settings }) => describeRequest(settings));
+      const detail = say`probe "${probe.id}" sends ${requests.join(", ")} every ${formatDuration(probe.everyMs)}, from a pod (${probeImage(serviceParams.parse(probe.params))}) on a node that the drill spares`;
+      findings.push({ guard: "requests", ok: true, ...recorded("detail", detail) });
+    } catch (error) {
+      const why = explain(error, signal);
+      if (!isOptionalProbe(probe, context.registry)) findings.push(refusal(probe, why));
+      else findings.push({ guard: "requests", ok: true, ...recorded("detail", say`probe "${probe.id}" will send no request: ${why}`) });
+    }
+  }
+  return findings;
+}
+
+/** The playbook as it is measured: each `service` probe replaced by those that work, and objectives that name them. */
+export async function placeServiceProbes(
+  context: ServiceContext & { readonly runId: string; readonly journal: Journal; readonly shell: ProbeSetup["shell"] },
+  signal: AbortSignal,
+): Promise<Playbook> {
+  const { playbook, registry, target, plan, runId, journal, shell } = context;
+  const note = (text: Message): void => void journal.append({ type: "note", data: { kind: "deviation", ...recorded("text", text) } });
+  const silenceMs = SILENCE_MS + Math.max(0, ...plan.steps.map(({ deadlineMs }) => deadlineMs));
+  const place = async (probe: ProbeSpec): Promise<readonly ProbeSpec[]> => {
+    const { asked, unasked, objections, places, kube } = await planProbe(context, probe, signal);
+    const connection = target.connection().kube;
+    if (connection === null) throw noPods();
+    const { working, failing } = await placeProbe(
+      { probe, destinations: asked, places, kube, connection, shell, runId, silenceMs },
+      signal,
+    );
+    if (working.length === 0 || (failing.length > 0 && !isOptionalProbe(probe, registry)))
+      throw errorOf("GUARD_REFUSED", say`it fails before any fault: ${joinTexts(failing.slice(0, 3), ";")}`);
+    for (const why of failing) note(say`probe "${probe.id}" leaves out a Service that fails before any fault: ${why}`);
+    for (const objection of objections) note(say`probe "${probe.id}" leaves out a Service: ${errorAndCure(objection)}`);
+    if (unasked.length > 0) note(say`probe "${probe.id}" doesn't ask ${some(unasked)}; name a Service to ask it`);
+    for (const { placed } of working) journal.append({ type: "probe.placed", data: placed });
+    return working.map(({ spec }) => spec);
+  };
+  const probes: ProbeSpec[] = [];
+  for (const probe of playbook.probes) {
+    try {
+      probes.push(...(probe.type === SERVICE_PROBE ? await place(probe) : [probe]));
+    } catch (error) {
+      const why = explain(error, signal);
+      const isOwnImage =
+        error instanceof FiredrillError && error.code === "CANARY_REFUSED" && serviceParams.parse(probe.params).image !== "";
+      // A user who names an image wants requests to be sent.
+      if (isOptionalProbe(probe, registry) && !isOwnImage)
+        journal.append({ type: "probe.skipped", data: { probe: probe.id, ...recorded("why", why) } });
+      else {
+        journal.append({ type: "guard.checked", data: refusal(probe, why) });
+        refuse([refusal(probe, why)]);
+      }
+    }
+  }
+  const objectives = playbook.objectives.flatMap((objective) => {
+    const named = probes.map(({ id }) => id).filter((id) => objective.probes.includes(declaredProbe(id)));
+    const others = objective.probes.filter((id) => !playbook.probes.some((probe) => probe.id === id));
+    return objective.probes.length > 0 && named.length + others.length === 0 ? [] : [{ ...objective, probes: [...named, ...others] }];
+  });
+  return playbook.probes.some(({ type }) => type === SERVICE_PROBE) ? { ...playbook, probes, objectives } : playbook;
+}
+
+async function planProbe({ playbook, registry, target, plan }: ServiceContext, probe: ProbeSpec, signal: AbortSignal): Promise<Planned> {
+  const params = serviceParams.parse(probe.params);
+  const { kube } = target;
+  if (params.url === "" && params.service === NO_SERVICE) throw errorOf("NOTHING_PICKED", say`it is turned off (service: none)`);
+  if (kube === null || !runsRealPods(target)) throw noPods();
+  const hit = new Set(plan.steps.flatMap(({ victims }) => victims));
+  const destinations = await findDestinations(kube, params, hit, signal);
+  // The run's own check leaves optional probes out, so that roles from earlier versions keep working.
+  const missing = await missingPermissions(playbook, registry, target, signal);
+  if (missing.length > 0)
+    throw errorOf(
+      "KUBE_FORBIDDEN",
+      say`the kubeconfig's user may not ${joinTexts(missing.slice(0, 3), ";")}`,
+      say`apply the roles that firedrill rbac prints`,
+    );
+  await refuseTraffic(kube, params, signal);
+  const zones = destinations.asked.some(({ isZonal }) => isZonal) ? "each" : params.zones;
+  return { ...destinations, places: await findPlaces(kube, { ...params, zones }, hit, signal), kube };
+}
+
+/** A cluster runs pods also where Firedrill can't reach its nodes. The local target only pretends to. */
+export function runsRealPods({ type, capabilities }: Target): boolean {
+  return type === "cluster" || capabilities.has("container");
+}
+
+function noPods(): FiredrillError {
+  return errorOf("TARGET_LACKS_CAPABILITY", say`this target runs no real pods`);
+}
+
+function explain(error: unknown, signal: AbortSignal): Message {
+  signal.throwIfAborted();
+  if (error instanceof DeadlineError) return error.said;
+  if (error instanceof FiredrillError) return say`${errorAndCure(error)}`;
+  throw error;
+}
+
+function refusal({ id }: ProbeSpec, why: Text): GuardFinding {
+  return { guard: "requests", ok: false, ...recorded("detail", say`${say`probe "${id}"`} can't work: ${why}`) };
+}

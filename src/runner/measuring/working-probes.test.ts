@@ -1,0 +1,37 @@
+import { beforeEach, expect, test, vi } from "vitest";
+import { clock, resetClock } from "../../../test/support/waiting-clock.ts";
+import type { EventBody } from "../../core/records/event.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { liveProbes } from "../live.ts";
+import { requireWorkingProbes } from "./working-probes.ts";
+
+vi.mock("../../util/clock.ts", async (original) => {
+  const { sleep } = await import("../../../test/support/waiting-clock.ts");
+  return { ...(await original<typeof import("../../util/clock.ts")>()), sleep };
+});
+beforeEach(resetClock);
+
+const shop = { id: "shop", type: "http", everyMs: 1000, deadlineMs: 1000, params: {} };
+
+async function baseline(worksFromMs: number, as: "probes" | "lifelines" = "probes"): Promise<readonly EventBody[]> {
+  const events: EventBody[] = [];
+  const journal = { append: (event: EventBody) => void events.push(event), nowMs: () => clock.nowMs } as unknown as Journal;
+  const live = { ...liveProbes(), goodSinceMs: () => (clock.nowMs < worksFromMs ? null : 0) };
+  const playbook = { probes: [], lifelines: [], [as]: [shop] };
+  await requireWorkingProbes({ playbook, journal, live, failures: new Map([["shop", "404"]]) }, new AbortController().signal);
+  return events;
+}
+
+test("a probe that never works refuses the run with its own error", async () => {
+  await expect(baseline(Infinity)).rejects.toThrow('probe "shop" fails before any fault: 404');
+});
+
+test("a slow first answer is waited for", async () => {
+  expect(await baseline(12_000)).toEqual([]);
+});
+
+test("a lifeline that is down gets a note", async () => {
+  expect(await baseline(Infinity, "lifelines")).toMatchObject([
+    { data: { text: 'lifeline "shop" was already down before the fault: 404' } },
+  ]);
+});

@@ -1,0 +1,58 @@
+// An outage that can't be measured is an outage for nothing, so every probe has to work before the first fault.
+
+import type { Playbook } from "../../core/playbook.ts";
+import type { ProbeSpec } from "../../core/probe.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { say, type Text } from "../../text/say.ts";
+import { sleep } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { refuse } from "../guards/guards.ts";
+import type { Live } from "../live.ts";
+
+/** Long enough for a slow cluster's first answer. */
+const PATIENCE_MS = 15_000;
+const LEAST_SHOTS = 3;
+
+export interface Baseline {
+  readonly playbook: Pick<Playbook, "probes" | "lifelines">;
+  readonly journal: Pick<Journal, "append" | "nowMs">;
+  readonly live: Live;
+  /** The last error of each probe. */
+  readonly failures: ReadonlyMap<string, Text>;
+  /** Probes whose pod or program has ended, with the reason. */
+  readonly lost?: ReadonlyMap<string, Text>;
+}
+
+/** Returns as soon as each probe has been seen to work, and refuses the run otherwise. A lifeline decides no verdict, so it only gets a note. */
+export async function requireWorkingProbes({ playbook, journal, live, failures, lost }: Baseline, signal: AbortSignal): Promise<void> {
+  const sampledMs = (): number => journal.nowMs() - live.stalledMs();
+  const isDown = ({ id }: ProbeSpec): boolean => live.goodSinceMs(id, journal.nowMs()) === null;
+  const startedMs = sampledMs();
+  const hasTime = ({ everyMs, deadlineMs }: ProbeSpec): boolean =>
+    sampledMs() - startedMs < Math.max(PATIENCE_MS, LEAST_SHOTS * everyMs + deadlineMs);
+  let down = playbook.probes.filter(isDown);
+  while (down.some(hasTime)) {
+    await sleep(50, signal);
+    down = down.filter(isDown);
+  }
+  const broken = playbook.probes.filter((probe) => down.includes(probe) || lost?.has(probe.id) === true);
+  const findings = broken.map(({ id, deadlineMs }) => {
+    const why = lost?.get(id) ?? failures.get(id) ?? say`no success within its deadline of ${formatDuration(deadlineMs)}`;
+    return {
+      guard: "probes",
+      ok: false,
+      ...recorded("detail", say`probe "${id}" fails before any fault: ${why}; fix the probe or what it measures`),
+    };
+  });
+  for (const data of findings) journal.append({ type: "guard.checked", data });
+  refuse(findings);
+  for (const { id } of playbook.lifelines.filter(isDown)) {
+    const why = failures.get(id);
+    if (why !== undefined)
+      journal.append({
+        type: "note",
+        data: { kind: "deviation", ...recorded("text", say`lifeline "${id}" was already down before the fault: ${why}`) },
+      });
+  }
+}

@@ -1,0 +1,74 @@
+import { expect, test } from "vitest";
+import { smallRegistry } from "../../../test/support/small-registry.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import type { Environment } from "../../core/target/environment.ts";
+import type { Connection, Target } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { parsePlaybook } from "../../playbook/parse.ts";
+import { probes } from "../../probes/index.ts";
+import { messageText } from "../../text/say.ts";
+import { gentleLooks, gentlePace } from "./pace.ts";
+
+const registry = { ...smallRegistry, probes };
+const members = ["m1", "m2", "m3"].map((name) => ({ name, clientUrl: "" }));
+const target = (environment: Environment) => ({ environment, connection: (): Connection => ({ members, tls: null, kube: null }) });
+
+function playbook(measured: string): Playbook {
+  const text = `apiVersion: firedrill.dev/v1
+kind: Playbook
+metadata: { name: p, title: P }
+spec:
+${measured}
+  method: [{ name: Crash, drill: crash }]
+`;
+  const parsed = parsePlaybook(text, "p.yaml", registry, { set: {} });
+  if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
+  return parsed.playbook;
+}
+
+/** Of every member and the sentinel, when all fire. */
+function writesASecond({ probes: specs, sentinel }: Playbook): number {
+  const each = specs.filter(({ type }) => type === "etcd-write").map(({ everyMs }) => (members.length * 1000) / everyMs);
+  return each.reduce((sum, rate) => sum + rate, 0) + (sentinel === null ? 0 : 1000 / sentinel.everyMs);
+}
+
+test("a cluster that others use gets fewer than five writes a second, and one look a second", () => {
+  const book = playbook("  probes: { writes: { type: etcd-write }, more: { type: etcd-write }, reads: { type: etcd-read } }");
+  const gentle = gentlePace(book, registry, target("production"));
+  expect(writesASecond(book)).toBeGreaterThan(5);
+  expect(writesASecond(gentle.playbook)).toBeLessThan(5);
+  expect(gentle.playbook.probes.find(({ id }) => id === "reads")?.everyMs).toBe(1000);
+  expect(writesASecond(gentlePace(playbook("  probes: {}"), registry, target("staging")).playbook)).toBe(4);
+  expect(messageText(gentle.told ?? "")).toContain("measured gently on a production cluster: at most 4 writes a second");
+});
+
+test("a playbook that says so is measured as it is written, and the record tells", () => {
+  const probes = "  probes: { writes: { type: etcd-write, every: 20ms }, reads: { type: etcd-read } }\n  sentinel: { every: 100ms }";
+  const intervals = ({ probes: specs, sentinel }: Playbook) => [sentinel?.everyMs, ...specs.map(({ everyMs }) => everyMs)];
+  expect(intervals(gentlePace(playbook(probes), registry, target("staging")).playbook)).toEqual([1000, 1000, 1000]);
+  const { playbook: fine, told } = gentlePace(playbook(`  gentle: false\n${probes}`), registry, target("staging"));
+  expect(intervals(fine)).toEqual([100, 20, 100]);
+  expect(messageText(told ?? "")).toBe("measured as the playbook says (gentle: false), on a staging cluster");
+});
+
+test("all who look at such a cluster together look once a second, and nobody gets a look that began before he asked", async () => {
+  const { signal } = new AbortController();
+  const began: number[] = [];
+  const look = async () => {
+    began.push(performance.now());
+    return { leader: String(began.length) } as ClusterView;
+  };
+  const gentle = gentleLooks({ environment: "production", look } as unknown as Target);
+  const seen = [gentle.look(signal), gentle.look(signal)];
+  await seen[0];
+  seen.push(gentle.look(signal), gentle.look(signal));
+  expect((await Promise.all(seen)).map(({ leader }) => leader)).toEqual(["1", "1", "2", "2"]);
+  expect((began[1] ?? 0) - (began[0] ?? 0)).toBeGreaterThan(990);
+  const disposable = { environment: "disposable", look } as unknown as Target;
+  expect(gentleLooks(disposable)).toBe(disposable);
+});
+
+test("a program keeps its interval on production, since a longer one would spare no request", () => {
+  const book = playbook("  probes: { load: { type: command, argv: [k6], every: 50ms } }");
+  expect(gentlePace(book, registry, target("production")).playbook.probes[0]?.everyMs).toBe(50);
+});

@@ -1,0 +1,82 @@
+// How often a cluster is asked that others use: gently, unless the playbook says otherwise.
+
+import type { Playbook, Registry } from "../../core/playbook.ts";
+import type { ProbeSpec } from "../../core/probe.ts";
+import { SERVICE_PROBE } from "../../core/records/customers.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { type Message, say } from "../../text/say.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
+import { unlessAborted } from "../../util/deferred.ts";
+
+/** Writes of all together, a second: below five with room for the claim's own. */
+const WRITES_A_SECOND = 4;
+/** Between two looks at one node. */
+export const GENTLE_LOOK_MS = 1000;
+
+/**
+ * A probing pod's requests cost the API nothing, and a share of failures takes many of them. A program sends at its own rate, so a longer
+ * interval would only blur its times.
+ */
+const GENTLE_EVERY_MS: Readonly<Record<string, number>> = { [SERVICE_PROBE]: 200, command: 0 };
+
+/** Between two looks at a metric that may stop the run. The page of a large cluster's API server has 10 MB. */
+export function stopLookMs({ environment }: Pick<Target, "environment">): number {
+  return environment === "disposable" ? 3000 : 15_000;
+}
+
+export interface Pace {
+  readonly playbook: Playbook;
+  /** What is measured less often than by default, and how to ask for more; null where nothing is. */
+  readonly told: Message | null;
+}
+
+/** The playbook with the intervals that it is measured with. */
+export function gentlePace(playbook: Playbook, registry: Registry, target: Pick<Target, "environment" | "connection">): Pace {
+  if (target.environment === "disposable") return { playbook, told: null };
+  if (!playbook.gentle) return { playbook, told: say`measured as the playbook says (gentle: false), on a ${target.environment} cluster` };
+  const { members, kube } = target.connection();
+  const writesOf = (probe: ProbeSpec): number => {
+    const kind = registry.probes.find(({ id }) => id === probe.type);
+    const endpoints = kind?.rows === "per-member" ? members.length : kind?.rows === "per-server" ? (kube?.servers.length ?? 1) : 1;
+    return (kind?.writes ?? 0) * endpoints;
+  };
+  const { probes, sentinel } = playbook;
+  const writes = probes.reduce((sum, probe) => sum + writesOf(probe), sentinel === null ? 0 : 1);
+  // All writers at one interval, so that the sentinel's writes ride on a probe's where there is one.
+  const writeMs = Math.ceil((writes * 1000) / WRITES_A_SECOND);
+  const slower = (probe: ProbeSpec): ProbeSpec => ({
+    ...probe,
+    everyMs: Math.max(probe.everyMs, GENTLE_EVERY_MS[probe.type] ?? GENTLE_LOOK_MS, writesOf(probe) === 0 ? 0 : writeMs),
+  });
+  return {
+    playbook: {
+      ...playbook,
+      probes: probes.map(slower),
+      sentinel: sentinel === null ? null : { ...sentinel, everyMs: Math.max(sentinel.everyMs, writeMs) },
+    },
+    told: say`measured gently on a ${target.environment} cluster: at most ${WRITES_A_SECOND} writes a second, one look a second at each node; an interruption shorter than a probe's interval may go unseen, and \`gentle: false\` in the playbook's spec measures as finely as it says`,
+  };
+}
+
+/** The target, looked at once a second at most where others use it, whoever asks: all who wait get the next look, which begins after they asked. */
+export function gentleLooks(target: Target): Target {
+  if (target.environment === "disposable") return target;
+  const never = new AbortController().signal;
+  let lastMs = Number.NEGATIVE_INFINITY;
+  let next: Promise<ClusterView> | null = null;
+  const lookInTurn = async (): Promise<ClusterView> => {
+    await sleep(lastMs + GENTLE_LOOK_MS - monoMs(), never);
+    next = null;
+    lastMs = monoMs();
+    return target.look(never);
+  };
+  return {
+    ...target,
+    look: async (signal) => {
+      signal.throwIfAborted();
+      next ??= lookInTurn();
+      return unlessAborted(next, signal);
+    },
+  };
+}

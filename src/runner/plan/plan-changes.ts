@@ -1,0 +1,43 @@
+// How the plan made now differs from a saved one, in the parts that their digests cover.
+import type { Plan, PlannedStep } from "../../core/plan.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
+import { stableStringify } from "../../util/json.ts";
+
+/** Another playbook, parameter or cluster is reported alone: the steps follow from it, and the saved ones may quote a secret that this run can't redact. */
+export function findPlanChanges(saved: Plan, now: Plan): readonly Message[] {
+  const parameters = Object.keys({ ...saved.parameters, ...now.parameters });
+  const causes = [
+    ...(differ(saved.playbook, now.playbook) ? [say`the playbook's text has changed`] : []),
+    ...parameters
+      .filter((name) => differ(saved.parameters[name], now.parameters[name]))
+      .map((name) => say`parameter "${name}" has another value`),
+    ...(differ(saved.target.fingerprint, now.target.fingerprint) ? [say`the plan was made for another cluster`] : []),
+  ];
+  if (causes.length > 0) return causes;
+  const members = ({ target }: Plan): readonly string[] => target.members.map(({ name, id }) => (id === null ? name : `${name} (${id})`));
+  return [
+    ...compareLists(say`etcd members`, members(saved), members(now)),
+    ...compareLists(say`Kubernetes components`, saved.target.components ?? [], now.target.components ?? []),
+    ...now.steps.flatMap((step, index) => compareSteps(saved.steps[index] ?? step, step)),
+  ];
+}
+
+/** Other victims change every command, so they are reported alone. */
+function compareSteps(saved: PlannedStep, now: PlannedStep): readonly Message[] {
+  const compare = (field: "victims" | "breaks" | "recovers" | "undo" | "blastRadius" | "deadlineMs"): readonly Message[] =>
+    compareLists(say`${field} of step "${now.name}"`, [saved[field]].flat().map(String), [now[field]].flat().map(String));
+  const victims = compare("victims");
+  return victims.length > 0 ? victims : (["breaks", "recovers", "undo", "blastRadius", "deadlineMs"] as const).flatMap(compare);
+}
+
+function compareLists(what: Text, saved: readonly string[], now: readonly string[]): readonly Message[] {
+  if (!differ(saved, now)) return [];
+  const [gone, added] = [saved.filter((each) => !now.includes(each)), now.filter((each) => !saved.includes(each))];
+  const [before, after] = [gone.join(", "), added.join(", ")];
+  if (gone.length === 0) return [added.length === 0 ? say`${what}: the order has changed` : say`${what}: "${after}" is new`];
+  return [added.length === 0 ? say`${what}: "${before}" is gone` : say`${what}: was "${before}", is now "${after}"`];
+}
+
+function differ(one: unknown, other: unknown): boolean {
+  return stableStringify(one ?? null) !== stableStringify(other ?? null);
+}

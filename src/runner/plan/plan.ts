@@ -1,0 +1,302 @@
+import { type BoundDrill, type Drill, type LookContext, type StepPlan, victimsOf } from "../../core/drill.ts";
+import { errorOf } from "../../core/errors.ts";
+import { electorateOf } from "../../core/etcd/voters.ts";
+import { KUBE_ROLES, type KubeRole } from "../../core/kube/client.ts";
+import { quorumOf } from "../../core/kube/selector.ts";
+import { factsOf, type Op } from "../../core/operations/index.ts";
+import type { Plan, PlannedStep } from "../../core/plan.ts";
+import type { MethodStep, Playbook, Registry } from "../../core/playbook.ts";
+import type { ProbeSpec } from "../../core/probe.ts";
+import { watchingProbes } from "../../core/records/reach.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { say } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
+import { type Json, stableStringify } from "../../util/json.ts";
+import { seeded } from "../../util/random.ts";
+import { timeForSize } from "../../util/size.ts";
+import type { RunOptions } from "../execute.ts";
+import { lookAtCluster, lookUntilPicked } from "../recheck.ts";
+import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
+import { UNDO_BUDGET_MS } from "../undo/undo.ts";
+import { requireHealable } from "../watch/faults.ts";
+import { describeReach, readReach } from "./reach.ts";
+
+/** Added to the holds that come after a fault when a step has no deadline of its own: time for everything that is not waiting, ms. */
+const STEP_ALLOWANCE_MS = 60_000;
+
+/** Stands for the id of a run in a plan, so that two plans of the same cluster have the same digest. */
+const PLANNING = "plan";
+
+export interface StepIds {
+  readonly id: string;
+  /** `fd-<run>-<n>`: marks what the step leaves behind. */
+  readonly tag: string;
+}
+
+/** The names a step goes by in one run: `s1`, `s2`, … and its tag. */
+export function stepIds(runId: string, index: number): StepIds {
+  const short = runId.split("-").at(-1) ?? runId;
+  return { id: `s${index + 1}`, tag: `fd-${short.toLowerCase()}-${index + 1}` };
+}
+
+/** What a drill gets to look with. Every step has a random sequence of its own, so that adding a step does not change the others' picks. */
+export function lookContext(
+  target: Target,
+  runId: string,
+  index: number,
+  seed: number,
+  outputs: ReadonlyMap<string, Json>,
+  signal: AbortSignal,
+): LookContext {
+  return {
+    target,
+    signal,
+    random: seeded(seed + index * 7919),
+    runId,
+    tag: stepIds(runId, index).tag,
+    ahead: runId === PLANNING,
+    output: (step) => outputs.get(step),
+  };
+}
+
+export function drillOf(registry: Registry, id: string): Drill {
+  const drill = registry.drills.find((candidate) => candidate.id === id);
+  if (drill === undefined) throw errorOf("PLAYBOOK_INVALID", say`there is no drill "${id}"`, say`see: firedrill list drills`);
+  return drill;
+}
+
+export function bindStep(registry: Registry, step: Extract<MethodStep, { kind: "drill" }>): BoundDrill {
+  return drillOf(registry, step.drill).bind(step.with);
+}
+
+/**
+ * Longest a fault may stay in before the target undoes it by itself: what its own operations and the proof of its effect may take, the
+ * holds and checks from here to the end, plus an allowance for each step.
+ */
+export function deadlineOf(
+  playbook: Playbook,
+  index: number,
+  drill: Pick<Drill, "effectWithinMs">,
+  planned: Pick<StepPlan, "breaks" | "recovers" | "dataBytes" | "recoverWithinMs">,
+): number {
+  const step = playbook.method[index];
+  if (step?.kind === "drill" && step.deadlineMs !== null) return step.deadlineMs;
+  const operationsMs = [...planned.breaks, ...planned.recovers].reduce((sum, op) => sum + ("timeoutMs" in op ? op.timeoutMs : 0), 0);
+  const later = playbook.method.slice(index).reduce((sum, each) => sum + waitingMs(each) + STEP_ALLOWANCE_MS, 0);
+  // A floor, so that plans whose deadline was long enough keep their digest.
+  const leastMs = planned.recoverWithinMs === undefined || step === undefined ? 0 : planned.recoverWithinMs + waitingMs(step);
+  return timeForData(planned.dataBytes ?? 0) + Math.max(leastMs, operationsMs + (drill.effectWithinMs ?? EFFECT_WITHIN_MS) + later);
+}
+
+/** What the allowance has time for. */
+const SMALL_BYTES = 256 * 1024 ** 2;
+
+/** Rounded up to a power of two, so that a database that grows a little between plan and run leaves the plan's digest as it was. */
+function timeForData(bytes: number): number {
+  return bytes <= SMALL_BYTES ? 0 : timeForSize(2 ** Math.ceil(Math.log2(bytes)));
+}
+
+/** How long a step may wait on purpose. */
+function waitingMs(step: MethodStep): number {
+  if (step.kind === "check") return step.expect.reduce((sum, { withinMs }) => sum + withinMs, 0);
+  return "holdMs" in step ? step.holdMs : 0;
+}
+
+/** How long an effect may take to show when its drill says nothing: an election, a probe of a paused process, a relay's counters. ms. */
+export const EFFECT_WITHIN_MS = 20_000;
+
+/**
+ * Resolves a playbook against the live target: victims, exact operations, their inverse, and what they take down. Touches nothing.
+ */
+export async function makePlan(
+  playbook: Playbook,
+  registry: Registry,
+  target: Target,
+  seed: number,
+  signal: AbortSignal,
+  prefersWatched = true,
+): Promise<Plan> {
+  const watched = prefersWatched ? watchingProbes(playbook.probes) : [];
+  const view = await lookAtCluster(target, signal);
+  const outputs = new Map<string, Json>();
+  const steps: PlannedStep[] = [];
+  const ops: Op[] = [];
+  const undos: StepOps[] = [];
+  let undoMs = 0;
+  for (const [index, step] of playbook.method.entries()) {
+    const planned = await planStep(playbook, registry, target, view, step, index, { seed, outputs, watched }, signal);
+    steps.push(planned.step);
+    ops.push(...planned.ops);
+    undos.push(planned.stepOps ?? { recovers: [], undo: [] });
+    undoMs += planned.undoMs;
+  }
+  for (const [index, step] of steps.entries()) {
+    if (step.autoUndo === undefined || !mayUndoEarly(playbook.method, undos, index)) continue;
+    if ((await target.runnerWatch?.covers(step.autoUndo, signal)) === true) steps[index] = { ...step, undoesEarly: true };
+  }
+  return {
+    playbook: { name: playbook.name, sha256: playbook.sha256 },
+    parameters: Object.fromEntries(Object.entries(playbook.parameters).map(([name, { value }]) => [name, value])),
+    target: {
+      type: target.type,
+      fingerprint: target.throwAway ? "throw-away" : target.fingerprint,
+      throwAway: target.throwAway,
+      members: view.members.map(({ name, id }) => ({ name, id: target.throwAway ? null : id })),
+      ...(view.kube === null ? {} : { components: view.kube.components.map(({ name }) => name) }),
+    },
+    seed,
+    ...(watched.length > 0 && steps.some(({ nodesDown }) => nodesDown !== undefined) && { prefersWatched: true }),
+    steps,
+    longestMs: Math.min(playbook.guards.maxDurationMs, longestOf(playbook, steps)) + undoMs,
+    needs: await target.needs(ops, signal),
+  };
+}
+
+/** The plan of a run. One that an earlier version planned picks its nodes as that version did, so that its approval holds. */
+export async function makeRunPlan(
+  { playbook, registry, seed, approvedPlan, exercise }: Pick<RunOptions, "playbook" | "registry" | "seed" | "approvedPlan" | "exercise">,
+  target: Target,
+  signal: AbortSignal,
+): Promise<Plan> {
+  const make = (prefersWatched: boolean): Promise<Plan> => makePlan(playbook, registry, target, seed, signal, prefersWatched);
+  if (exercise !== undefined) return await make(exercise.planned.prefersWatched === true);
+  const plan = await make(true);
+  if (approvedPlan === null || plan.prefersWatched !== true || planDigest(plan) === approvedPlan) return plan;
+  const earlier = await make(false);
+  return planDigest(earlier) === approvedPlan ? earlier : plan;
+}
+
+/** Longest the method may take: each step's own deadline, which has time for what comes after it, and what is waited before the first fault. */
+function longestOf({ baselineMs }: Playbook, steps: readonly PlannedStep[]): number {
+  return steps.reduce((sum, { deadlineMs, holdMs }) => sum + deadlineMs + (deadlineMs === 0 ? holdMs : 0), baselineMs);
+}
+
+async function planStep(
+  playbook: Playbook,
+  registry: Registry,
+  target: Target,
+  view: ClusterView,
+  step: MethodStep,
+  index: number,
+  { seed, outputs, watched }: { readonly seed: number; readonly outputs: Map<string, Json>; readonly watched: readonly ProbeSpec[] },
+  signal: AbortSignal,
+): Promise<{ readonly step: PlannedStep; readonly ops: readonly Op[]; readonly undoMs: number; readonly stepOps?: StepOps }> {
+  const base = {
+    id: stepIds(PLANNING, index).id,
+    name: step.name,
+    kind: step.kind,
+    drill: null,
+    with: null,
+    victims: [],
+    holdMs: 0,
+    deadlineMs: 0,
+    breaks: [],
+    recovers: [],
+    undo: [],
+    undoes: null,
+    blastRadius: "none",
+  } as const;
+  if (step.kind === "undo") return { step: { ...base, undoes: step.of }, ops: [], undoMs: 0 };
+  if (step.kind === "hold") return { step: { ...base, holdMs: step.holdMs }, ops: [], undoMs: 0 };
+  if (step.kind === "check")
+    return { step: { ...base, with: step.expect.map((expectation) => expectation.assertion) }, ops: [], undoMs: 0 };
+  const bound = bindStep(registry, step);
+  const prepare = (patient: Target): Promise<Json> =>
+    bound.prepare({ ...lookContext(patient, PLANNING, index, seed, outputs, signal), watched });
+  const state = await lookUntilPicked(target, prepare, signal);
+  const planned = bound.plan(state);
+  if (step.heals === true) requireHealable(step, planned);
+  outputs.set(step.name, planned.output ?? null);
+  const notes = [...describeReach(await readReach(target, playbook.probes, planned, signal)), ...(planned.notes ?? [])];
+  const resolved: PlannedStep = {
+    ...base,
+    drill: step.drill,
+    with: step.with as Json,
+    victims: victimsOf(planned),
+    holdMs: step.holdMs,
+    ...(step.heals === true && { heals: true }),
+    deadlineMs: deadlineOf(playbook, index, drillOf(registry, step.drill), planned),
+    breaks: planned.breaks.map(target.describe),
+    recovers: planned.recovers.map(target.describe),
+    undo: planned.undo.map(target.describe),
+    ...(await autoUndoOf(planned.undo, target, signal)),
+    blastRadius: describeBlastRadius(view, planned),
+    ...((planned.nodesDown ?? []).length === 0 ? {} : { nodesDown: planned.nodesDown ?? [] }),
+    ...((planned.membersApart ?? []).length === 0 ? {} : { membersApart: planned.membersApart ?? [] }),
+    ...(notes.length === 0 ? {} : { notes }),
+    ...(planned.stands === undefined || planned.stands.length === 0 ? {} : { stands: planned.stands }),
+  };
+  return {
+    step: resolved,
+    ops: [...planned.breaks, ...planned.recovers, ...planned.undo, ...planned.cleanup],
+    undoMs: planned.undoWithinMs ?? UNDO_BUDGET_MS,
+    stepOps: planned,
+  };
+}
+
+async function autoUndoOf(undo: readonly Op[], target: Target, signal: AbortSignal): Promise<Pick<PlannedStep, "autoUndo">> {
+  if (undo.length === 0) return {};
+  if (undo.some((op) => factsOf(op).role === "prompt")) return { autoUndo: "person" };
+  return { autoUndo: (await target.autoUndo?.(undo, signal)) ?? "supervisor" };
+}
+
+/** Quorum arithmetic from live membership, and what of the control plane and of the nodes is left, in words. */
+export function describeBlastRadius(
+  view: ClusterView,
+  planned: Pick<StepPlan, "membersDown" | "membersApart" | "componentsDown" | "nodesDown" | "nodesState">,
+): string {
+  const { all: voters, up } = electorateOf(view);
+  const hit = voters.filter((name) => planned.membersDown.includes(name));
+  const cutOff = hit.filter((name) => planned.membersApart?.some((pair) => pair.includes(name)) === true).length;
+  const down = hit.length - cutOff;
+  const before = voters.filter((name) => !up.includes(name) && !hit.includes(name)).length;
+  const besides = before === 0 ? "" : ` and ${before} down already`;
+  const left = voters.length - down - before;
+  const quorum = quorumOf(voters.length);
+  const parts = KUBE_ROLES.flatMap((role) => {
+    const all = (view.kube?.components ?? []).filter((component) => component.role === role);
+    const hit = all.filter(({ name }) => planned.componentsDown?.includes(name) === true).length;
+    return hit === 0 ? [] : [`${hit} of ${all.length} ${ROLE_WORDS[role]} down`];
+  });
+  const nodes = planned.nodesDown ?? [];
+  if (nodes.length > 0) parts.push(`${nodes.length === 1 ? "1 node" : `${nodes.length} nodes`} ${planned.nodesState ?? NO_NEW_PODS}`);
+  if (cutOff > 0) parts.unshift(`${cutOff} of ${voters.length} voting members cut off from the leader, quorum (${quorum}) kept`);
+  if (down > 0)
+    parts.unshift(
+      `${down} of ${voters.length} voting members down${besides}, ${left} left, quorum (${quorum}) ${left >= quorum ? "kept" : "LOST"}`,
+    );
+  if (parts.length > 0) return parts.join("; ");
+  return view.members.length === 0 && view.kube === null ? "no cluster" : "no member without service";
+}
+
+const NO_NEW_PODS = "without new pods";
+
+const ROLE_WORDS: Readonly<Record<KubeRole, string>> = {
+  apiserver: "API servers",
+  "controller-manager": "controller managers",
+  scheduler: "schedulers",
+  kubelet: "kubelets",
+};
+
+/** SHA-256 of the plan without its notes, the nodes that go down and what stands there, its longest time, its needs and the surroundings of its commands. Runs of an approved plan are refused when the plan made now has another. */
+export function planDigest(plan: Plan): string {
+  const { commands: _commands, needs: _needs, longestMs: _longestMs, prefersWatched: _prefersWatched, ...planned } = plan;
+  const steps = plan.steps.map(
+    ({
+      notes: _notes,
+      nodesDown: _nodesDown,
+      membersApart: _membersApart,
+      stands: _stands,
+      autoUndo: _autoUndo,
+      undoesEarly: _undoesEarly,
+      ...step
+    }) => ({
+      ...step,
+      // Up to 0.3 every node fault had these words, and plans that were approved then keep their digest.
+      blastRadius: step.blastRadius.replace(/(?<=\d nodes? )(cut off|down)$/, NO_NEW_PODS),
+    }),
+  );
+  // Up to 0.2 this verb was plural for one member too, and plans that were approved then keep their digest.
+  return sha256(stableStringify({ ...planned, steps }).replace(/(?<=[" ]wait until \S+ )answers(?= Maintenance\.Status\(\))/g, "answer"));
+}

@@ -1,0 +1,55 @@
+// What a run would do, and what the guards would say of it. Only looks.
+import type { Plan } from "../../core/plan.ts";
+import type { TargetFacts } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { wallNow } from "../../util/clock.ts";
+import { checkPrecautions } from "../claim.ts";
+import type { RunOptions } from "../execute.ts";
+import { checkCredentials } from "../guards/credential-guards.ts";
+import { checkFreeze } from "../guards/freeze-guards.ts";
+import { checkBlastRadius, checkCapabilities, checkNeeds, checkRequires, type GuardFinding } from "../guards/guards.ts";
+import { checkMeasurable } from "../guards/measurable.ts";
+import { checkPermissions } from "../guards/permissions.ts";
+import { checkTarget } from "../guards/target-guards.ts";
+import { previewAlarms } from "../measuring/run-alarms.ts";
+import { previewServiceProbes } from "../measuring/service-probes.ts";
+import { withCanaries } from "../measuring/with-canaries.ts";
+import { countNodes } from "../prepare.ts";
+import { lookAtCluster } from "../recheck.ts";
+import { surroundCommands, surroundingsOf, withCommands } from "../surroundings.ts";
+import { gentlePace } from "./pace.ts";
+import { makePlan } from "./plan.ts";
+
+export type PreviewRequest = Pick<RunOptions, "playbook" | "registry" | "target" | "seed" | "shell">;
+
+export interface Preview {
+  /** Null where a capability or a permission is missing. */
+  readonly plan: Plan | null;
+  readonly findings: readonly GuardFinding[];
+  readonly view: ClusterView;
+}
+
+/** Throws where a drill finds no victim. */
+export async function previewRun(request: PreviewRequest, facts: TargetFacts, signal: AbortSignal): Promise<Preview> {
+  const { playbook, registry, target, seed } = request;
+  const view = await lookAtCluster(target, signal);
+  const access = [checkCapabilities(playbook, registry, target), ...(await checkPermissions(playbook, registry, target, signal))];
+  const first = [...access, ...checkTarget(playbook, target)];
+  if (access.some(({ ok }) => !ok)) return { plan: null, findings: first, view };
+  const surrounded = surroundCommands(request, surroundingsOf(request, "plan"));
+  const plan = withCommands(await makePlan(playbook, surrounded.registry, surrounded.target, seed, signal), request);
+  const paced = gentlePace(playbook, registry, target).playbook;
+  const findings = [
+    ...first,
+    ...checkRequires(playbook, view, facts.versions["etcd"], await countNodes(playbook, target, signal)),
+    ...checkBlastRadius(playbook, registry, plan, view),
+    checkNeeds(plan),
+    ...checkFreeze(target, wallNow(), plan.longestMs ?? 0),
+    ...(await checkCredentials(target, wallNow(), plan.longestMs ?? 0)),
+    ...(await checkPrecautions(target, plan, view, signal)),
+    ...(await checkMeasurable(paced, registry, withCanaries(target, playbook.canaries, facts), signal)),
+    ...(await previewServiceProbes({ playbook: paced, registry, target: withCanaries(target, playbook.canaries, facts), plan }, signal)),
+    ...(await previewAlarms(playbook, signal)),
+  ];
+  return { plan, findings, view };
+}

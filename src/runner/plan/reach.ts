@@ -1,0 +1,97 @@
+// Reads which workloads a step takes all ready pods from, and whether it hits any that the playbook watches.
+import type { StepPlan } from "../../core/drill.ts";
+import { FiredrillError } from "../../core/errors.ts";
+import { isPodHealthy, objectName, type Pod } from "../../core/kube/objects.ts";
+import { ownerOf } from "../../core/kube/pod-owner.ts";
+import type { ProbeSpec } from "../../core/probe.ts";
+import {
+  describeLost,
+  isDnsPod,
+  isWatchedBy,
+  isWorkloadPod,
+  type LostWorkload,
+  ownerKind,
+  type Reach,
+  watchingProbes,
+} from "../../core/records/reach.ts";
+import type { Target } from "../../core/target/target.ts";
+import { messageText } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+
+const MAX_LOST = 200;
+const MAX_PLAN_NAMES = 15;
+const MAX_WATCHED_NODES = 3;
+/** Short, because an earlier fault of the run may be in place meanwhile. */
+const LIST_WITHIN_MS = 15_000;
+
+type Fault = Pick<StepPlan, "membersDown" | "componentsDown" | "nodesDown" | "nodesState" | "podsDown">;
+
+/** Undefined where the step takes no pods. */
+export async function readReach(
+  { kube }: Pick<Target, "kube">,
+  probes: readonly ProbeSpec[],
+  fault: Fault,
+  signal: AbortSignal,
+): Promise<Reach | undefined> {
+  const takesNodes = fault.nodesState !== undefined && (fault.nodesDown ?? []).length > 0;
+  if (kube === null || (!takesNodes && fault.podsDown === undefined)) return undefined;
+  const { namespace } = fault.podsDown ?? {};
+  try {
+    const query = { cached: true, deadlineMs: LIST_WITHIN_MS, ...(namespace !== undefined && { namespace }) };
+    return findReach((await kube.list<Pod>("pods", query, signal)).items, probes, fault);
+  } catch (error) {
+    signal.throwIfAborted();
+    // Roles printed by earlier versions may not allow this list, and their drills have to keep running.
+    if (error instanceof FiredrillError) return { lost: [], isUnread: true };
+    throw error;
+  }
+}
+
+function findReach(all: readonly Pod[], probes: readonly ProbeSpec[], fault: Fault): Reach {
+  const nodes = new Set(fault.nodesDown);
+  const named = fault.podsDown === undefined ? null : new Set(fault.podsDown.pods);
+  const isOnNodes = (pod: Pod): boolean => nodes.has(pod.spec?.nodeName ?? "");
+  const isTaken = (pod: Pod): boolean => named?.has(objectName(pod)) ?? isOnNodes(pod);
+  const pods = all.filter(isWorkloadPod);
+  const lost = findLost(pods, isTaken);
+  // A drain leaves the pods of DaemonSets running.
+  const exposed = named === null ? pods : pods.filter((pod) => ownerKind(pod) !== "DaemonSet");
+  const watching = nodes.size === 0 ? [] : watchingProbes(probes);
+  const missed = watching.filter((probe) => !exposed.some((pod) => isOnNodes(pod) && isWatchedBy(probe, pod)));
+  const elsewhere = exposed.filter((pod) => missed.some((probe) => isWatchedBy(probe, pod))).flatMap(({ spec }) => spec?.nodeName ?? []);
+  const hitsControlPlane = fault.membersDown.length > 0 || (fault.componentsDown ?? []).some((name) => name.startsWith("apiserver"));
+  return {
+    lost: lost.slice(0, MAX_LOST),
+    ...(lost.length > MAX_LOST && { moreLost: lost.length - MAX_LOST }),
+    ...(named === null && all.filter(isPodHealthy).every(isOnNodes) && { isEverywhere: true }),
+    ...(missed.length > 0 && {
+      missedProbes: missed.map(({ id }) => id),
+      watchedNodes: [...new Set(elsewhere)].toSorted().slice(0, MAX_WATCHED_NODES),
+      ...(hitsControlPlane && { hitsControlPlane }),
+    }),
+  };
+}
+
+function findLost(pods: readonly Pod[], isTaken: (pod: Pod) => boolean): readonly LostWorkload[] {
+  const isDnsGone = pods.filter(isDnsPod).every(isTaken);
+  // A DaemonSet serves the nodes that it runs on, and a Job serves no requests.
+  const serving = pods.filter((pod) => isDnsPod(pod) || !["DaemonSet", "Job"].includes(ownerKind(pod) ?? ""));
+  return [...groupBy(serving, ownerOf)]
+    .filter(([, own]) => own.every(isTaken))
+    .map(([name, own]): LostWorkload => ({ name, pods: own.length, ...(isDnsGone && own.some(isDnsPod) && { isDns: true }) }))
+    .toSorted((a, b) => Number(b.isDns ?? false) - Number(a.isDns ?? false) || (a.name < b.name ? -1 : 1));
+}
+
+/** The same as notes of a plan. */
+export function describeReach(reach: Reach | undefined): readonly string[] {
+  if (reach === undefined) return [];
+  if (reach.isUnread === true) return ["could not list pods, so the workloads that this hits are unknown"];
+  const { lost, moreLost = 0, missedProbes = [], watchedNodes = [] } = reach;
+  const names = lost.slice(0, MAX_PLAN_NAMES).map((each) => messageText(describeLost(each)));
+  const more = lost.length + moreLost - names.length;
+  const elsewhere = watchedNodes.length === 0 ? "" : `; some run on ${watchedNodes.join(", ")}`;
+  return [
+    ...(names.length === 0 ? [] : [`takes ALL READY PODS of ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`]),
+    ...missedProbes.map((probe) => `hits NO POD that probe "${probe}" watches${elsewhere}`),
+  ];
+}

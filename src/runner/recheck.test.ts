@@ -1,0 +1,107 @@
+import { expect, test, vi } from "vitest";
+import { memoryTarget } from "../../test/support/memory-target.ts";
+import { errorOf } from "../core/errors.ts";
+import { pickMembers } from "../core/kube/selector.ts";
+import type { Residue, Target } from "../core/target/target.ts";
+import type { ClusterView } from "../core/target/view.ts";
+import { say } from "../text/say.ts";
+import { lookAtCluster, lookForResidue, lookUntilPicked } from "./recheck.ts";
+
+// What is counted here are looks, not seconds.
+vi.mock("../util/clock.ts", async (original) => {
+  const clock = await original<typeof import("../util/clock.ts")>();
+  let sleptMs = 0;
+  return {
+    ...clock,
+    monoMs: () => clock.monoMs() + sleptMs,
+    sleep: async (ms: number, signal: AbortSignal) => {
+      sleptMs += ms;
+      await clock.sleep(1, signal);
+    },
+  };
+});
+
+const never = new AbortController().signal;
+
+/** A target whose first looks are as `bad` makes them. */
+function blinking(times: number, bad: (view: ClusterView) => ClusterView): { readonly target: Target; readonly looks: () => number } {
+  const memory = memoryTarget({ kubernetes: "own" });
+  let looks = 0;
+  const look = async (signal: AbortSignal): Promise<ClusterView> => {
+    looks += 1;
+    const view = await memory.look(signal);
+    return looks <= times ? bad(view) : view;
+  };
+  return { target: { ...memory, look }, looks: () => looks };
+}
+const silent = (view: ClusterView): ClusterView => ({
+  ...view,
+  leader: null,
+  members: view.members.map((member) => ({ ...member, answers: false, believesLeader: null })),
+});
+const withKube =
+  (change: (kube: NonNullable<ClusterView["kube"]>) => Partial<NonNullable<ClusterView["kube"]>>) => (view: ClusterView) => ({
+    ...view,
+    kube: view.kube === null ? null : { ...view.kube, ...change(view.kube) },
+  });
+
+test.each([
+  ["members are silent", silent],
+  ["the leases could not be read", withKube(() => ({ leases: [] }))],
+  ["one lease could not be read", withKube(({ leases }) => ({ leases: leases.slice(1) }))],
+  [
+    "an API server is slow to say that it is ready",
+    withKube(({ components }) => ({
+      components: components.map((each) => (each.role === "apiserver" ? { ...each, ready: false } : each)),
+    })),
+  ],
+] as const)("one look in which %s is followed by another, which counts", async (_what, bad) => {
+  const { target, looks } = blinking(1, bad);
+  expect(await lookAtCluster(target, never)).toEqual(await target.look(never));
+  expect(looks()).toBe(3);
+});
+
+test("one that is known to be down needs no second look, and one that stays silent is told to be so", async () => {
+  const { target, looks } = blinking(0, silent);
+  await target.perform({ op: "member.stop", member: "m2", how: "kill" }, never);
+  await lookAtCluster(target, never);
+  expect(looks()).toBe(1);
+  expect((await lookAtCluster(blinking(9, silent).target, never)).leader).toBeNull();
+});
+
+test("damage that is gone at the second look is none", async () => {
+  const down: Residue = { kind: "component-down", what: "kubelet-n1 is down", fix: [] };
+  const found = [[down], [], [down], [down]];
+  const target = { residue: async () => found.shift() ?? [] };
+  expect(await lookForResidue(target, never)).toEqual([]);
+  expect(await lookForResidue(target, never)).toEqual([down]);
+});
+
+test("a role that fits nobody while members are silent is looked for until they answer", async () => {
+  const { target } = blinking(5, silent);
+  const picked = await lookUntilPicked(target, async (patient) => pickMembers(await patient.look(never), "leader", () => 0), never);
+  expect(picked.map(({ name }) => name)).toEqual(["m1"]);
+});
+
+test("a role that fits nobody because nobody answers says so", async () => {
+  const { target } = blinking(Number.POSITIVE_INFINITY, silent);
+  const picked = lookUntilPicked(target, async (patient) => pickMembers(await patient.look(never), "leader", () => 0), never);
+  await expect(picked).rejects.toMatchObject({
+    code: "NOTHING_PICKED",
+    message: '"leader" fits no member now: m1, m2, m3 do not answer',
+    hint: expect.stringContaining("too busy"),
+  });
+});
+
+test("what fits nobody in a cluster where everybody answers is said after two tries, and a refusal after one", async () => {
+  let tries = 0;
+  const pick = (code: "NOTHING_PICKED" | "GUARD_REFUSED") => async (patient: Target) => {
+    tries += 1;
+    await patient.look(never);
+    throw errorOf(code, say`no`);
+  };
+  await expect(lookUntilPicked(memoryTarget(), pick("NOTHING_PICKED"), never)).rejects.toThrow("no");
+  expect(tries).toBe(2);
+  await expect(lookUntilPicked(memoryTarget(), pick("GUARD_REFUSED"), never)).rejects.toThrow("no");
+  expect(tries).toBe(3);
+});

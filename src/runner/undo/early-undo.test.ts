@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import type { Op } from "../../core/operations/index.ts";
+import type { MethodStep } from "../../core/playbook.ts";
+import { mayUndoEarly, type StepOps } from "./early-undo.ts";
+
+const START: Op = { op: "member.start", member: "m1" };
+const DRILLS: Readonly<Record<string, StepOps>> = {
+  crash: { recovers: [], undo: [START, { op: "wait.nodesReady", nodes: ["w1"] }] },
+  timed: { recovers: [], undo: [START] },
+  cut: { recovers: [], undo: [{ op: "links.set", links: [] }] },
+  power: { recovers: [], undo: [{ op: "node.power", node: "w1", how: "start" }, START] },
+  procedure: { recovers: [START], undo: [START] },
+  snapshot: { recovers: [], undo: [{ op: "snapshot.remove", file: "/a.db" }] },
+  compact: { recovers: [], undo: [] },
+};
+
+test.each([
+  ["crash", "crash"],
+  ["timed", ""],
+  ["power", ""],
+  ["procedure", ""],
+  ["snapshot crash compact", "crash"],
+  ["crash cut", ""],
+  ["crash procedure", ""],
+  ["procedure crash", "crash"],
+  ["procedure crash -procedure", ""],
+  ["crash -crash cut", "crash cut"],
+  ["crash cut -crash", ""],
+])("of the steps '%s', these are undone early: '%s'", (steps, early) => {
+  const names = steps.split(" ");
+  const method = names.map((name) =>
+    name.startsWith("-") ? { kind: "undo", name, of: name.slice(1) } : { kind: "drill", name, deadlineMs: name === "timed" ? 1 : null },
+  ) as unknown as readonly MethodStep[];
+  const ops = names.map((name) => DRILLS[name] ?? { recovers: [], undo: [] });
+  expect(names.filter((_name, index) => mayUndoEarly(method, ops, index)).join(" ")).toBe(early);
+});

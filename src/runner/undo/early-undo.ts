@@ -1,0 +1,27 @@
+// Which faults are undone as soon as their runner is gone. All others wait for their deadline.
+import type { StepPlan } from "../../core/drill.ts";
+import { factsOf } from "../../core/operations/index.ts";
+import type { MethodStep } from "../../core/playbook.ts";
+
+export type StepOps = Pick<StepPlan, "recovers" | "undo">;
+
+/** A procedure may be half-way through, and its timers count on their deadline. */
+export function isSafeAnyTime({ recovers, undo }: StepOps): boolean {
+  const acts = undo.map(factsOf).filter(({ role }) => role !== "wait");
+  return recovers.length === 0 && acts.length > 0 && acts.every(({ anyTime }) => anyTime === true);
+}
+
+/** `ops` has an entry for each step of the method. Faults that overlap are undone last first, and only their deadlines keep that order. */
+export function mayUndoEarly(method: readonly MethodStep[], ops: readonly StepOps[], index: number): boolean {
+  const [step, own] = [method[index], ops[index]];
+  if (step?.kind !== "drill" || step.deadlineMs !== null || own === undefined || !isSafeAnyTime(own)) return false;
+  const lastStep = (first: number): number => {
+    const undoneAt = method.findIndex((each) => each.kind === "undo" && each.of === method[first]?.name);
+    if (undoneAt !== -1) return undoneAt;
+    return ops[first]?.recovers.length === 0 ? method.length : first;
+  };
+  return ops.every(
+    ({ undo }, other) =>
+      other === index || undo.every((op) => factsOf(op).role === "offline") || lastStep(other) < index || lastStep(index) < other,
+  );
+}

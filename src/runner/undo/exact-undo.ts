@@ -1,0 +1,30 @@
+// The journal redacts what looks like a secret, also inside of an undo. Run as it stands there, `PASSWORD=[redacted]` would set that password.
+import { existsSync, readFileSync } from "node:fs";
+import type { StepIntent } from "../../core/records/event.ts";
+import { type Message, say } from "../../text/say.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { holdsSecret, wasRedacted } from "../../util/redact.ts";
+import { exactUndoFile } from "../state.ts";
+
+type ExactUndos = Readonly<Record<string, StepIntent["undo"]>>;
+
+function readAll(file: string): ExactUndos {
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as ExactUndos) : {};
+}
+
+/** Keeps an undo that the journal would change in the home, for its owner only, until the run is closed. */
+export function keepExactUndo(home: string, run: string, { step, undo }: StepIntent): void {
+  const file = exactUndoFile(home, run);
+  if (holdsSecret(undo)) writeFileAtomic(file, JSON.stringify({ ...readAll(file), [step]: undo }));
+}
+
+/** A journal's intent as it was planned. Null when this machine doesn't have what was redacted. */
+export function exactIntent(home: string, run: string, intent: StepIntent): StepIntent | null {
+  if (!wasRedacted(intent.undo)) return intent;
+  const undo = readAll(exactUndoFile(home, run))[intent.step];
+  return undo === undefined ? null : { ...intent, undo };
+}
+
+export function undoByHand(run: string, { name }: StepIntent): Message {
+  return say`"${name}": its undo holds a secret that the journal doesn't keep. Undo it by hand, then run: firedrill recover --forget ${run}`;
+}

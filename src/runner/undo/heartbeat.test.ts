@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import type { Beat } from "../../core/target/heartbeat.ts";
+import { startHeartbeat } from "./heartbeat.ts";
+
+const SILENT = null;
+
+/** A node that gives these answers in turn. */
+function node(...answers: readonly (boolean | typeof SILENT)[]): Beat {
+  const left = [...answers];
+  return async () => {
+    const answer = left.shift();
+    if (answer == null) throw new Error("no answer");
+    return answer;
+  };
+}
+
+test.each([
+  ["a recent beat is enough", 1000, [true, false], true],
+  ["a node that says it has fired is believed at once", 0, [false], false],
+  ["after a pause the node is asked, and is still armed", 60_000, [true, true], true],
+  ["after a pause the node is asked, and has fired", 60_000, [true, false], false],
+  ["after a pause silence is no evidence", 60_000, [true, SILENT], false],
+  ["a lost beat does no harm where the next arrives", 60_000, [SILENT, true], true],
+])("%s", async (_title, pauseMs, answers, isHeld) => {
+  let nowMs = 0;
+  const stop = startHeartbeat([node(true, true), node(...answers)], () => nowMs);
+  nowMs += pauseMs;
+  expect(await stop()).toBe(isHeld);
+});

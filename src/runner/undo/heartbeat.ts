@@ -1,0 +1,39 @@
+// Tells a fault's auto-undo timers that the runner lives, and finds out whether one may have fired all the same.
+import { type Beat, MAX_SILENCE_MS } from "../../core/target/heartbeat.ts";
+import { say } from "../../text/say.ts";
+import { deadline, sleep, uptimeMs } from "../../util/clock.ts";
+
+const BEAT_EVERY_MS = 3000;
+const ANSWER_MS = 8000;
+/** No node can have fired this soon after a beat that it took. The rest of the limit is the undo's time to replace the timer. */
+const MAX_AGE_MS = MAX_SILENCE_MS / 2;
+
+/** Ends the heartbeat. False when a timer has fired, or when a node can't show that its own hasn't. */
+export type StopHeartbeat = () => Promise<boolean>;
+
+/** Each node has its own loop, so one that hangs silences no other. The clock has to count a suspended machine's time. */
+export function startHeartbeat(beats: readonly Beat[], nowMs: () => number = uptimeMs): StopHeartbeat {
+  const stop = new AbortController();
+  const keepAlive = async (beat: Beat): Promise<boolean> => {
+    let heardAtMs = nowMs();
+    for (;;) {
+      const [sentAtMs, isLast] = [nowMs(), stop.signal.aborted];
+      const isArmed = await sendBeat(beat);
+      if (isArmed === false) return false;
+      if (isArmed === true) heardAtMs = sentAtMs;
+      if (isLast) return isArmed === true;
+      await sleep(BEAT_EVERY_MS, stop.signal).catch(() => undefined);
+      if (stop.signal.aborted && nowMs() - heardAtMs < MAX_AGE_MS) return true;
+    }
+  };
+  const held = Promise.all(beats.map(keepAlive));
+  return async () => {
+    stop.abort();
+    return !(await held).includes(false);
+  };
+}
+
+async function sendBeat(beat: Beat): Promise<boolean | null> {
+  using limit = deadline(say`the heartbeat`, ANSWER_MS);
+  return await beat(limit.signal).catch(() => null);
+}

@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { errorOf } from "../../core/errors.ts";
+import type { ClusterView, MachineView } from "../../core/target/view.ts";
+import { say } from "../../text/say.ts";
+import { lostBy, lostTarget } from "./lost-target.ts";
+
+const machine = (name: string, power: MachineView["power"], why?: string): MachineView => ({
+  name,
+  controlPlane: true,
+  power,
+  boot: null,
+  address: null,
+  cuts: [],
+  ...(why === undefined ? {} : { why }),
+});
+const by = (...machines: readonly MachineView[]) => lostBy({ machines }, "kind:lab");
+const AWAY = "the docker daemon does not answer";
+
+test("a target is lost when none of its machines can be asked, and gone when none is there", () => {
+  expect(by(machine("a", "gone"), machine("b", "stopped"))).toBeNull();
+  expect(by(machine("a", "silent", AWAY), machine("b", "running"))).toBeNull();
+  expect(by()).toBeNull();
+  expect(by(machine("a", "gone"), machine("b", "gone"))).toEqual({
+    gone: true,
+    why: say`${"kind:lab"} is gone: all of its machines were deleted; firedrill recover closes the run`,
+  });
+  expect(by(machine("a", "silent", AWAY), machine("b", "silent", AWAY))).toEqual({
+    gone: false,
+    why: say`${AWAY}; when it can be reached again: firedrill recover`,
+  });
+});
+
+test("machines that are silent without anybody saying why are looked at again, and are not taken for lost", async () => {
+  let looks = 0;
+  const target = (second: readonly MachineView[]) => ({
+    type: "kind",
+    name: "lab",
+    look: async () => ({ machines: ++looks === 1 ? [machine("a", "silent")] : second }) as unknown as ClusterView,
+  });
+  expect(await lostTarget(target([machine("a", "silent", AWAY)]))).toMatchObject({ gone: false });
+  looks = 0;
+  expect(await lostTarget(target([machine("a", "running")]))).toBeNull();
+});
+
+test("a target that cannot be looked at at all says so", async () => {
+  const look = async () => {
+    throw errorOf("TARGET_UNREACHABLE", say`its supervisor does not answer`);
+  };
+  expect(await lostTarget({ type: "local", name: "lab", look })).toEqual({
+    gone: false,
+    why: say`${say`${say`its supervisor does not answer`} (${"TARGET_UNREACHABLE"})`}; when it can be reached again: firedrill recover`,
+  });
+});

@@ -1,0 +1,43 @@
+// How long an undo is given to show. Time passes only where it is waited for.
+import { beforeEach, expect, test, vi } from "vitest";
+import { memoryTarget } from "../../../test/support/memory-target.ts";
+import { intent } from "../../../test/support/synthetic-run.ts";
+import { clock, resetClock } from "../../../test/support/waiting-clock.ts";
+import type { KubeComponentView } from "../../core/kube/client.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { undoStep } from "./undo.ts";
+
+vi.mock("../../util/clock.ts", async (original) => {
+  const { deadline, sleep } = await import("../../../test/support/waiting-clock.ts");
+  return { ...(await original<typeof import("../../util/clock.ts")>()), deadline, sleep };
+});
+beforeEach(resetClock);
+
+/** Undoes the freeze of an API server that looks like this, at a time. */
+async function resumed(
+  seen: (nowMs: number) => Partial<KubeComponentView>,
+): Promise<{ readonly verified: boolean; readonly afterMs: number }> {
+  const memory = memoryTarget();
+  const server = { name: "a", role: "apiserver", running: true, paused: false, pid: 1, startTime: "1", ready: true, restarts: 0, etcd: [] };
+  const look = async (signal: AbortSignal): Promise<ClusterView> => {
+    const components = [{ ...server, ...seen(clock.nowMs) }];
+    return { ...(await memory.look(signal)), kube: { components } } as unknown as ClusterView;
+  };
+  const context = {
+    target: { ...memory, look, perform: async () => null },
+    journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal,
+  };
+  const { verified } = await undoStep(context, "run", intent("s1", "x", { undo: [{ op: "component.resume", component: "a" }] }));
+  return { verified, afterMs: clock.nowMs };
+}
+
+test("a server that runs and is not ready yet is waited for as long as the undo has time", async () => {
+  expect(await resumed((nowMs) => ({ ready: nowMs >= 100_000 }))).toEqual({ verified: true, afterMs: 100_000 });
+  clock.nowMs = 0;
+  expect(await resumed(() => ({ ready: false }))).toEqual({ verified: false, afterMs: 180_000 });
+});
+
+test("one that is still frozen is told sooner", async () => {
+  expect(await resumed(() => ({ paused: true, ready: false }))).toEqual({ verified: false, afterMs: 45_000 });
+});

@@ -1,0 +1,239 @@
+// Putting right what a dead runner left: from its journal when there is one, by looking at the target (sweep.ts) when there is not.
+
+import { existsSync } from "node:fs";
+import { isStandaloneCommand } from "../../core/operations/custom.ts";
+import { factsOf, opsSchema } from "../../core/operations/index.ts";
+import { exitCode } from "../../core/outcome.ts";
+import type { RunEvent, RunStarted, StepIntent } from "../../core/records/event.ts";
+import { openIntents } from "../../core/records/open-intents.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import { damageIn, type Target } from "../../core/target/target.ts";
+import { continueJournal, readJournal } from "../../journal/journal.ts";
+import { appendLedger } from "../../journal/ledger.ts";
+import { judge } from "../../measure/fold/fold.ts";
+import { joinTexts, some } from "../../text/lists.ts";
+import { type Message, messageText, say, type Text } from "../../text/say.ts";
+import { deadline, monoMs } from "../../util/clock.ts";
+import { opened } from "../../util/opened.ts";
+import { bootId } from "../../util/process-identity.ts";
+import { type ActContext, appendIfPossible, performOpsStubbornly } from "../acts.ts";
+import { announcer } from "../announce.ts";
+import { takeOver } from "../claim.ts";
+import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
+import { type ActiveRun, closeActive, lockCluster, thisProcess } from "../state.ts";
+import { exactIntent, undoByHand } from "./exact-undo.ts";
+import { lookForLeftovers, type Recovered, type RecoverOptions, sweepTarget } from "./sweep.ts";
+import { deadManId, disarm, type Undone, uncleanedIntents, undoStep } from "./undo.ts";
+
+/** A node that was off takes up to three minutes until it is ready. */
+const CLEANUP_BUDGET_MS = 300_000;
+
+/** What recovering a run would do, without doing it: the names of steps that are still in, or whose leftovers remain. */
+export function pendingOf(run: ActiveRun): readonly Message[] {
+  if (run.isExercise === true) return [say`release the cluster that the exercise held`];
+  const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
+  if (startedOf(events) === null) return [say`search the target for leftovers (there is no journal to follow)`];
+  return [
+    ...openIntents(events).map((intent): Message => say`undo "${intent.name}" (${drillText(intent)})`),
+    ...uncleanedIntents(events).map(({ name }): Message => say`clean up after "${name}"`),
+  ];
+}
+
+/** Whether nothing of a run can be undone without a shell on its machines. The API and power switches are reached in other ways. */
+export function needsMachines(run: ActiveRun): boolean {
+  const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
+  return !openIntents(events).some(({ undo }) => {
+    const ops = opsSchema.safeParse(undo).data ?? [];
+    const acts = ops.filter((op) => factsOf(op).role !== "wait");
+    if (acts.some((op) => factsOf(op).undone?.place === "power" || isStandaloneCommand(op))) return true;
+    return acts.length > 0 && acts.every((op) => factsOf(op).permissions !== null);
+  });
+}
+
+function drillText({ drill, victims }: StepIntent): Text {
+  return victims.length === 0 ? drill : say`${drill} on ${some(victims)}{@victims}`;
+}
+
+/** Restores what a run's journal says is still broken, last first, and seals the journal. Idempotent: a second call finds nothing. */
+export async function recoverRun(run: ActiveRun, first: Target, options: RecoverOptions): Promise<Recovered> {
+  if (run.isExercise === true) return await releaseExercise(run, first, options);
+  const read = existsSync(run.journal) ? readJournal(run.journal) : null;
+  if (read === null || startedOf(read.events) === null) {
+    // Killed before its first line was on the disk, it has done nothing; but who can say that there never was more in that file?
+    options.onProgress(say`run ${run.run} left no journal; searching the target for leftovers instead`);
+    const swept = await sweepTarget(first, run.run, options);
+    if (swept.left.length === 0) closeActive(options.home, run.run);
+    if (swept.left.length + swept.restored.length === 0) options.onProgress(say`nothing left behind`);
+    return { ...swept, run: run.run };
+  }
+  const holder = thisProcess(run.run);
+  using _lock = lockCluster(options.home, first.fingerprint, holder);
+  await using reopened = opened();
+  let target = first;
+  let claim = await takeOver(target, run.run, options.operator);
+  await using _claim = { [Symbol.asyncDispose]: async () => claim?.[Symbol.asyncDispose]() };
+  const journal = continueJournal(run.journal, anchorOf(read.events), options.onEvent);
+  const undo = async (intent: StepIntent): Promise<Undone> => {
+    const undone = await undoStep({ journal, target }, run.run, intent);
+    const again = undone.verified ? null : ((await options.reopen?.()) ?? null);
+    if (again === null || [...reopened.use(again).capabilities].every((each) => target.capabilities.has(each))) return undone;
+    options.onProgress(say`machines that were off are back; once more, with what is on them`);
+    target = again;
+    return undoStep({ journal, target }, run.run, intent);
+  };
+  journal.append({
+    type: "recover.started",
+    data: { by: options.operator, ...recorded("reason", read.problem ?? say`the runner ended before its run did`) },
+  });
+  const restored: Text[] = [];
+  const left: Text[] = [];
+  for (const journaled of openIntents(read.events)) {
+    const intent = exactIntent(options.home, run.run, journaled);
+    if (intent === null) {
+      left.push(undoByHand(run.run, journaled));
+      continue;
+    }
+    const foreign = opsSchema.safeParse(intent.undo);
+    if (!foreign.success) {
+      left.push(
+        say`"${intent.name}": the journal holds undo operations that this version does not know; use the version that made the run`,
+      );
+      continue;
+    }
+    options.onProgress(say`undoing "${intent.name}" (${drillText(intent)})`);
+    const undone = await undo(intent);
+    if (undone.warning !== undefined) options.onProgress(undone.warning);
+    if (undone.verified) restored.push(say`"${intent.name}" undone`);
+    else left.push(say`"${intent.name}" could not be undone: ${undone.message ?? undone.because}`);
+  }
+  const context = { journal, target };
+  using budget = deadline(say`cleaning up`, CLEANUP_BUDGET_MS);
+  await disarmEnded(context, run.run, read.events, budget.signal);
+  for (const intent of uncleanedIntents(read.events)) {
+    options.onProgress(say`cleaning up after "${intent.name}"`);
+    const failures = await performOpsStubbornly(context, intent.step, "cleanup", intent.cleanup, budget.signal);
+    if (failures.length === 0) appendIfPossible(journal, { type: "step.cleaned", data: { step: intent.step } });
+    if (failures.length === 0) restored.push(say`leftovers of "${intent.name}" removed`);
+    else left.push(joinTexts(failures, ";"));
+  }
+  await performOpsStubbornly(
+    context,
+    "-",
+    "cleanup",
+    [
+      ...ownLeftovers(target, run.run, startedOf(read.events)?.canaryNamespace ?? null),
+      ...(await probingPodLeftovers(target, run.run, budget.signal)),
+    ],
+    budget.signal,
+  );
+  let residue = await lookForLeftovers(target);
+  if (residue.some(({ kind }) => kind === "claim")) {
+    // Machines that were off when it was taken over have the dead runner's mark still.
+    await claim?.[Symbol.asyncDispose]();
+    claim = await takeOver(target, run.run, options.operator);
+    residue = await lookForLeftovers(target);
+  }
+  appendIfPossible(journal, { type: "residue.scanned", data: { found: residue } });
+  left.push(...damageIn(residue).map(({ message, what }) => message ?? what));
+  for (const { message, what } of residue.filter(({ harmless }) => harmless === true)) options.onProgress(message ?? what);
+  const announce = announcer(options.webhooks ?? [], read.events);
+  for (const told of await announce.finish(judge(readJournal(journal.file).events)))
+    appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", told) } });
+  close(run, journal, read.events, options, "recovered by a later process");
+  // Before the run is closed: if we are killed in between, the next `recover` still finds it.
+  await claim?.[Symbol.asyncDispose]();
+  claim = null;
+  if (left.length === 0) closeActive(options.home, run.run);
+  return { run: run.run, target: `${target.type}:${target.name}`, restored, left, dir: journal.file };
+}
+
+/** A runner that died right after a step had ended left its timer, which would undo a completed procedure. */
+async function disarmEnded(context: ActContext, run: string, events: readonly RunEvent[], signal: AbortSignal): Promise<void> {
+  const open = new Set(openIntents(events).map(({ step }) => step));
+  const ended = events.flatMap((event) => (event.type === "step.intent" && !open.has(event.data.step) ? [event.data.step] : []));
+  if (ended.length === 0) return;
+  const timers = new Set((await context.target.deadMen(signal).catch(() => [])).map(({ id }) => id));
+  for (const step of ended) if (timers.has(deadManId(run, step))) await disarm(context, run, step, false, signal);
+}
+
+async function releaseExercise({ run }: ActiveRun, target: Target, options: RecoverOptions): Promise<Recovered> {
+  using _lock = lockCluster(options.home, target.fingerprint, thisProcess(run));
+  await (await takeOver(target, run, options.operator))?.[Symbol.asyncDispose]();
+  closeActive(options.home, run);
+  const released = say`exercise ${run} no longer holds the cluster; firedrill run --plan continues it`;
+  return { run, target: `${target.type}:${target.name}`, restored: [released], left: [], dir: null };
+}
+
+/**
+ * Closes a run without undoing anything, because its target is gone or a person says so: `why` stands in its journal and in the ledger. Gives the
+ * journal, null where there is none to go on with.
+ */
+export function closeUnrecovered(run: ActiveRun, why: Text, options: RecoverOptions): string | null {
+  if (run.isExercise === true) {
+    closeActive(options.home, run.run);
+    return null;
+  }
+  const read = existsSync(run.journal) ? readJournal(run.journal) : null;
+  if (read === null || startedOf(read.events) === null) {
+    const entry = { event: "closed", run: run.run, playbook: run.playbook, target: `${run.target.type}:${run.target.name}` } as const;
+    const ended = { outcome: "error", exitCode: exitCode({ outcome: "error", leftBroken: true, byGuard: false }) } as const;
+    appendLedger(reportsDirOf(run), {
+      ...entry,
+      ...ended,
+      operator: options.operator,
+      detail: messageText(why),
+      journalHead: read?.head ?? null,
+    });
+  } else {
+    const journal = continueJournal(run.journal, anchorOf(read.events), options.onEvent);
+    journal.append({ type: "recover.started", data: { by: options.operator, ...recorded("reason", why) } });
+    close(run, journal, read.events, options, messageText(why));
+  }
+  closeActive(options.home, run.run);
+  return read === null || startedOf(read.events) === null ? null : run.journal;
+}
+
+function close(
+  run: ActiveRun,
+  journal: ReturnType<typeof continueJournal>,
+  before: readonly RunEvent[],
+  options: RecoverOptions,
+  how: string,
+): void {
+  const verdict = judge(readJournal(journal.file).events);
+  appendIfPossible(journal, {
+    type: "run.finished",
+    data: { outcome: verdict.outcome, leftBroken: verdict.leftBroken, reasons: verdict.reasons, verdicts: verdict.verdicts },
+  });
+  appendIfPossible(journal, { type: "run.sealed", data: { events: journal.count() } });
+  journal.close();
+  const started = startedOf(before);
+  appendLedger(reportsDirOf(run), {
+    event: "closed",
+    run: run.run,
+    playbook: run.playbook,
+    target: `${run.target.type}:${run.target.name}`,
+    operator: started?.operator ?? options.operator,
+    outcome: verdict.outcome,
+    exitCode: exitCode(verdict),
+    detail: `${how}: ${verdict.reasons[0] ?? "the runner had died"}`,
+    journalHead: journal.head(),
+  });
+}
+
+/** `<reports>` of a journal at `<reports>/<run>/events.jsonl`. */
+function reportsDirOf(run: ActiveRun): string {
+  return run.journal.split("/").slice(0, -2).join("/") || ".";
+}
+
+function startedOf(events: readonly RunEvent[]): RunStarted | null {
+  const first = events[0];
+  return first?.type === "run.started" ? first.data : null;
+}
+
+/** The clock goes on where the run's stood; after a restart of the machine it goes on from the last line. */
+function anchorOf(events: readonly RunEvent[]): number {
+  const started = startedOf(events);
+  if (started !== null && started.host.bootId === bootId()) return started.monoAnchorMs;
+  return monoMs() - (events.at(-1)?.atMs ?? 0);
+}

@@ -1,0 +1,131 @@
+// What is swept in which order. With real processes: test/e2e/kube-trouble.test.ts.
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
+import { claimed } from "../../../test/support/watched-run.ts";
+import { errorOf } from "../../core/errors.ts";
+import type { Node } from "../../core/kube/objects.ts";
+import type { Residue, Target } from "../../core/target/target.ts";
+import { findKubeResidue } from "../../operations/kube/residue/residue.ts";
+import { messageText, say } from "../../text/say.ts";
+import { startApiServers, sweepTarget } from "./sweep.ts";
+
+const signal = new AbortController().signal;
+const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];
+let home = "";
+beforeEach(() => {
+  home = mkdtempSync(join(tmpdir(), "fd-sweep-"));
+});
+afterEach(() => rmSync(home, { recursive: true, force: true }));
+const options = () => ({ home, operator: "test", onEvent: () => undefined, onProgress: () => undefined });
+
+/** With a residue as real targets have it: processes that are down, and what the API shows when a server that is ready is asked. */
+function looking(memory: MemoryTarget): Target {
+  const residue = async (): Promise<readonly Residue[]> => {
+    const { kube } = await memory.look(signal);
+    const components = kube?.components ?? [];
+    const down = components
+      .filter(({ running }) => !running)
+      .map(({ name }): Residue => ({ kind: "component-down", what: `${name} is down`, fix: [{ op: "component.start", component: name }] }));
+    const answers = components.some(({ ready }) => ready === true) && memory.kube !== null;
+    return [...down, ...(answers && memory.kube !== null ? await findKubeResidue(memory.kube, [], signal) : [])];
+  };
+  return { ...memory, residue };
+}
+
+/** A node cordoned by a step, its undo armed, and no API server left. */
+async function stranded(): Promise<MemoryTarget> {
+  const memory = memoryTarget({ kubernetes: "own" });
+  await memory.perform({ op: "kube.cordon", node: "node-1", unschedulable: true, tag: "fd-ab12-1" }, signal);
+  for (const component of SERVERS) await memory.perform({ op: "component.stop", component, how: "kill" }, signal);
+  return memory;
+}
+const cordoned = ({ plane }: MemoryTarget): boolean =>
+  plane?.kube.all<Node>("nodes").some(({ spec }) => spec?.unschedulable === true) === true;
+const done = ({ performed }: MemoryTarget): readonly string[] => performed.slice(4).map(({ op }) => op);
+
+test("API servers are started and waited for before a recorded undo that goes through them", async () => {
+  const memory = await stranded();
+  const undo = [{ op: "kube.cordon", node: "node-1", unschedulable: false, tag: "fd-ab12-1" } as const];
+  await memory.armDeadMan({ id: "ab12/1", afterMs: 60_000, ops: undo }, signal);
+  const swept = await sweepTarget(looking(memory), null, options());
+  expect(swept.left).toEqual([]);
+  expect(swept.restored.map((what) => messageText(what))).toEqual([...SERVERS.map((name) => `${name} is down`), "recorded undo of ab12/1"]);
+  expect(done(memory)).toEqual([...SERVERS.map(() => "component.start"), "kube.cordon"]);
+  expect(cordoned(memory)).toBe(false);
+});
+
+test("a cluster that a dead runner has taken is taken over before anything is put back", async () => {
+  const memory = await stranded();
+  const log: string[] = [];
+  const perform: Target["perform"] = async (op, within) => {
+    log.push(op.op);
+    return memory.perform(op, within);
+  };
+  const target = { ...looking(memory), perform, precautions: claimed(log) };
+  await startApiServers(target, options());
+  expect(log).toEqual(["taken over", ...SERVERS.map(() => "component.start"), "given back"]);
+  log.length = 0;
+  await sweepTarget(target, null, options());
+  expect(log).toEqual(["taken over", "kube.cordon", "given back"]);
+});
+
+test("and what the API shows is seen in the same sweep, also when a server takes its time", async () => {
+  const memory = await stranded();
+  const slow = new Set(SERVERS);
+  const target: Target = {
+    ...looking(memory),
+    look: async (within) => {
+      const view = await memory.look(within);
+      const components = (view.kube?.components ?? []).map((each) => (slow.has(each.name) ? { ...each, ready: false } : each));
+      return { ...view, kube: view.kube === null ? null : { ...view.kube, components } };
+    },
+    residue: async (tags, within) => {
+      const found = await looking(memory).residue(tags, within);
+      return slow.size > 0 ? found.filter(({ kind }) => kind === "component-down") : found;
+    },
+    perform: async (op, within) => {
+      if (op.op === "wait.apiReady") for (const name of op.components) slow.delete(name);
+      return memory.perform(op, within);
+    },
+  };
+  const swept = await sweepTarget(target, null, options());
+  expect(swept.left).toEqual([]);
+  expect(done(memory)).toEqual([...SERVERS.map(() => "component.start"), "wait.apiReady", "kube.cordon"]);
+  expect(cordoned(memory)).toBe(false);
+});
+
+test("one whose etcd is down is not waited for: it cannot be ready", async () => {
+  const memory = memoryTarget({ kubernetes: "own" });
+  await memory.perform({ op: "member.stop", member: "m1", how: "kill" }, signal);
+  for (const component of SERVERS.slice(0, 2)) await memory.perform({ op: "component.stop", component, how: "kill" }, signal);
+  const waited: string[] = [];
+  const target: Target = {
+    ...looking(memory),
+    perform: async (op, within) => {
+      if (op.op === "wait.apiReady") waited.push(...op.components);
+      return memory.perform(op, within);
+    },
+  };
+  expect((await startApiServers(target, options())).map((what) => messageText(what))).toEqual(["apiserver-2 is down"]);
+  expect(waited).toEqual([]);
+  await sweepTarget(target, null, options());
+  expect(waited).not.toContain("apiserver-1");
+});
+
+test("one that is never ready does not keep the rest from being done, and is named", async () => {
+  const memory = await stranded();
+  const target: Target = {
+    ...looking(memory),
+    perform: async (op, within) => {
+      if (op.op === "component.start" && op.component === "apiserver-1") throw errorOf("TIMED_OUT", say`it does not start`);
+      return memory.perform(op, within);
+    },
+  };
+  const swept = await sweepTarget(target, null, options());
+  expect(swept.left[0]).toBe("apiserver-1 is down");
+  expect(swept.left.map((what) => messageText(what))).toContainEqual(expect.stringContaining("it does not start"));
+  expect(cordoned(memory)).toBe(false);
+});

@@ -1,0 +1,210 @@
+// Putting back what a step broke. The same code runs after success, after an abort, and in another process after the runner died:
+// all it needs is the recorded intent and a target that can be reached.
+
+import { errorText } from "../../core/errors.ts";
+import { reachesQuorum } from "../../core/operations/etcd.ts";
+import { factsOf, type Op, rewindsEtcd, subjectOf } from "../../core/operations/index.ts";
+import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../../core/operations/undone.ts";
+import type { RunEvent, StepIntent } from "../../core/records/event.ts";
+import { type FromMessage, recorded } from "../../core/records/recorded.ts";
+import type { DeadManState, Residue } from "../../core/target/target.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import { readJournal } from "../../journal/journal.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+import { deadline, sleep } from "../../util/clock.ts";
+import { type ActContext, appendIfPossible, performOpsStubbornly } from "../acts.ts";
+
+/** Undo's own time where its drill says nothing, ms: it never inherits the deadline or the signal that may be the reason for undoing. */
+export const UNDO_BUDGET_MS = 180_000;
+/** Setting the timer anew is a precaution: on a machine that barely answers it must not take the time of the undo itself. */
+const ARM_MS = 60_000;
+/** A timer that stays armed fires later, and has every further run refused. */
+const DISARM_MS = 15_000;
+/** How long the look that verifies an undo may wait for what takes time by itself (a member joining, an election), ms. */
+const VERIFY_BUDGET_MS = 45_000;
+/** The same when an operation has failed for good: one look says what is missing. */
+const VERIFY_FAILED_MS = 5_000;
+/** A process or a machine has one state, so a later operation on it overrides an earlier one. */
+const LAST_COUNTS: ReadonlySet<CheckedPlace> = new Set(["member", "component", "power"]);
+
+const TIMER_STATE = { fired: say`fired`, firing: say`firing{@timer}`, failed: say`failed{@timer}` };
+
+export interface Undone extends FromMessage {
+  readonly verified: boolean;
+  readonly because: string;
+  /** What a person still has to do. */
+  readonly warning?: Message;
+}
+
+/** The id of a step's dead-man timer on the target. */
+export function deadManId(run: string, step: string): string {
+  return `${run}/${step}`;
+}
+
+/** Undoes one step by its recorded operations, looks whether it worked, journals both, and takes the dead-man timer back. */
+export async function undoStep(context: ActContext, run: string, intent: StepIntent): Promise<Undone> {
+  const startedAtMs = context.journal.nowMs();
+  const id = deadManId(run, intent.step);
+  const withinMs = intent.undoWithinMs ?? UNDO_BUDGET_MS;
+  const isHeld = (await context.heartbeats?.get(intent.step)?.()) ?? true;
+  const { state, left } = await settleTimer(context, intent, id, withinMs);
+  // "failed" may be a guardian that was killed, and did nothing.
+  if (context.heartbeats !== undefined && (!isHeld || state === "fired"))
+    appendIfPossible(context.journal, { type: "deadman.lapsed", data: { step: intent.step } });
+  using budget = deadline(say`undoing "${intent.name}"`, withinMs);
+  const failures = await performOpsStubbornly(context, intent.step, "undo", left, budget.signal);
+  const problems = [
+    ...failures,
+    ...(await verifyUndone(context, intent.undo, failures.length === 0 ? VERIFY_BUDGET_MS : VERIFY_FAILED_MS, budget.signal)),
+  ];
+  const undone: Undone =
+    problems.length === 0
+      ? { verified: true, ...recorded("because", say`looked: everything recorded is as it was`) }
+      : { verified: false, ...recorded("because", joinTexts(problems, ";")) };
+  appendIfPossible(context.journal, { type: "step.undone", data: { step: intent.step, ...undone, startedAtMs } });
+  const warning = warnOfStaleWatchers(context, intent);
+  if (undone.verified) await disarm(context, run, intent.step, state !== null, budget.signal);
+  return warning === null ? undone : { ...undone, warning };
+}
+
+/** The undo restarts the control plane. Whatever else has seen the newer revisions waits for still newer ones, and no plan covers restarting it. */
+function warnOfStaleWatchers({ target, journal }: ActContext, intent: StepIntent): Message | null {
+  const { name, undo } = intent;
+  if (target.kube === null || !rewindsEtcd(undo)) return null;
+  const progress = recoveryProgress(journal.file, intent);
+  if (progress === "none") return null;
+  const text =
+    progress === "quorum"
+      ? say`undoing "${name}" took etcd back to older data, so clients that saw the newer data may miss changes. Restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`
+      : say`"${name}" was undone before the new etcd was seen to have a quorum, so clients probably never saw its data. Only if etcd's logs show that it elected a leader, restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`;
+  appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...recorded("text", text) } });
+  return text;
+}
+
+/** How far the new etcd got. "begun" proves no absence of a quorum: a start that the runner didn't live to journal may have completed. */
+function recoveryProgress(file: string, { step, recovers }: StepIntent): "none" | "begun" | "quorum" {
+  let events: readonly RunEvent[];
+  try {
+    events = readJournal(file).events;
+  } catch {
+    return "quorum";
+  }
+  const acts = events.flatMap(({ type, data }) => (type === "act" && data.step === step && data.phase === "recover" ? [data] : []));
+  if (acts.length === 0) return "none";
+  const done = acts.filter(({ ok }) => ok).map(({ op }) => op);
+  return reachesQuorum(done, recovers) ? "quorum" : "begun";
+}
+
+/** The timer must not fire into the middle of an undo, but stay in case this process dies now. Gives its state if it had fired, and what is left to do. */
+async function settleTimer(
+  context: ActContext,
+  { name, undo }: StepIntent,
+  id: string,
+  withinMs: number,
+): Promise<{ readonly state: DeadManState["state"] | null; readonly left: readonly Op[] }> {
+  using looking = deadline(say`the auto-undo timer of "${name}"`, withinMs);
+  const state = await noteIfFired(context, name, id, looking.signal);
+  // Repeating this undo would take a working control plane down a second time.
+  if (state === "fired" && rewindsEtcd(undo) && (await verifyUndone(context, undo, VERIFY_BUDGET_MS, looking.signal)).length === 0)
+    return { state, left: undo.filter((op) => factsOf(op).role === "offline") };
+  using arming = deadline(say`arming the auto-undo timer of "${name}"`, ARM_MS);
+  await context.target.armDeadMan({ id, afterMs: withinMs + ARM_MS, ops: undo }, arming.signal).catch(() => undefined);
+  return { state, left: undo };
+}
+
+/** Takes a step's timer back and journals whether it had fired, by now or (`firedBefore`) before it was armed anew. */
+export async function disarm(context: ActContext, run: string, step: string, firedBefore: boolean, signal: AbortSignal): Promise<void> {
+  const id = deadManId(run, step);
+  using patience = deadline(id, DISARM_MS, signal);
+  for (;;) {
+    try {
+      const takenBack = await context.target.disarmDeadMan(id, signal);
+      appendIfPossible(context.journal, { type: "deadman.disarmed", data: { step, id, hadFired: firedBefore || !takenBack } });
+      return;
+    } catch (error) {
+      await sleep(500, patience.signal).catch(() => undefined);
+      if (!patience.signal.aborted) continue;
+      const text = say`the auto-undo timer ${id} may still be armed: ${errorText(error)}; run: firedrill recover --sweep`;
+      appendIfPossible(context.journal, { type: "note", data: { kind: "warning", ...recorded("text", text) } });
+      return;
+    }
+  }
+}
+
+/** Nobody came in time and the target put itself back: journals what the timer did, which only the target knows. Waits for one that is at it. */
+async function noteIfFired(context: ActContext, name: string, id: string, signal: AbortSignal): Promise<DeadManState["state"] | null> {
+  const find = async (): Promise<DeadManState | undefined> =>
+    (await context.target.deadMen(signal).catch(() => [])).find((deadMan) => deadMan.id === id);
+  let fired = await find();
+  while (fired?.state === "firing" && !signal.aborted) {
+    await sleep(250, signal).catch(() => undefined);
+    fired = await find();
+  }
+  if (fired === undefined || fired.state === "armed") return null;
+  appendIfPossible(context.journal, {
+    type: "note",
+    data: {
+      kind: "deviation",
+      ...recorded(
+        "text",
+        say`the auto-undo timer of "${name}" fired on the target before the runner's undo (${TIMER_STATE[fired.state]}): ${fired.detail}`,
+      ),
+    },
+  });
+  return fired.state;
+}
+
+async function verifyUndone(context: ActContext, ops: readonly Op[], budgetMs: number, signal: AbortSignal): Promise<readonly Message[]> {
+  using budget = deadline(say`verifying the undo`, budgetMs, signal);
+  // After an operation that failed, waiting mends nothing.
+  const isPatient = budgetMs === VERIFY_BUDGET_MS;
+  for (;;) {
+    const problems = await lookForProblems(context, ops, budgetMs, signal);
+    const isPending = isPatient && problems.every((problem) => "pending" in problem);
+    if (problems.length === 0 || (isPending ? signal : budget.signal).aborted) return problems.map(problemMessage);
+    await sleep(250, signal).catch(() => undefined);
+  }
+}
+
+async function lookForProblems(
+  { target }: ActContext,
+  ops: readonly Op[],
+  withinMs: number,
+  signal: AbortSignal,
+): Promise<readonly UndoProblem[]> {
+  using limit = deadline(say`looking at what was undone`, withinMs, signal);
+  try {
+    const [view, residue] = await Promise.all([target.look(limit.signal), target.residue([], limit.signal)]);
+    return undoProblems(ops, view, residue);
+  } catch (error) {
+    return [{ pending: say`could not look: ${errorText(error)}` }];
+  }
+}
+
+/** What does not (yet) look as these undo operations should leave it; empty when all does. */
+export function undoProblems(ops: readonly Op[], view: ClusterView, residue: readonly Residue[]): readonly UndoProblem[] {
+  return CHECKED_PLACES.flatMap((place) => {
+    const all = ops.filter((op) => factsOf(op).undone?.place === place);
+    const checked = LAST_COUNTS.has(place) ? [...new Map(all.map((op) => [subjectOf(op), op])).values()] : all;
+    return checked.flatMap((op) => factsOf(op).undone?.problems(op, { view, residue }) ?? []);
+  });
+}
+
+export function problemMessage(problem: UndoProblem): Message {
+  return "pending" in problem ? problem.pending : problem;
+}
+
+/** Steps that were settled and whose leftovers were not cleaned up yet, last first. */
+export function uncleanedIntents(events: readonly RunEvent[]): readonly StepIntent[] {
+  const intents = new Map<string, StepIntent>();
+  const settled = new Map<string, StepIntent>();
+  for (const event of events) {
+    if (event.type === "step.intent") intents.set(event.data.step, event.data);
+    else if (event.type === "step.settled") {
+      const intent = intents.get(event.data.step);
+      if (intent !== undefined && intent.cleanup.length > 0) settled.set(event.data.step, intent);
+    } else if (event.type === "step.cleaned" || event.type === "step.reopened") settled.delete(event.data.step);
+  }
+  return [...settled.values()].toReversed();
+}

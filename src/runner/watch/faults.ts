@@ -1,0 +1,155 @@
+// Autoscalers, GitOps and people put back what a drill took away. While the runner waits, this looks whether each fault is still in.
+
+import { errorOf } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import { factsOf, type Op } from "../../core/operations/index.ts";
+import type { EndCheck } from "../../core/operations/lasting.ts";
+import type { StepIntent } from "../../core/records/event.ts";
+import { recorded } from "../../core/records/recorded.ts";
+import type { ClusterView } from "../../core/target/view.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { type Message, say } from "../../text/say.ts";
+import { deadline, every, sleep } from "../../util/clock.ts";
+import { appendIfPossible } from "../acts.ts";
+import type { Watch } from "./watch.ts";
+
+const LOOK_EVERY_MS = 1000;
+/** Views come from the run's own watch, so comparing them costs the cluster nothing. */
+const VIEW_EVERY_MS = 100;
+const API_LOOK_MS = 5000;
+/** The look at the end of a hold delays the undo, and so lengthens the outage. */
+const LAST_LOOK_MS = 500;
+/** A label may be gone from a thousand nodes, which then take turns. */
+const READS_A_LOOK = 5;
+
+type Fault = Pick<StepIntent, "step" | "breaks" | "healsWithinMs">;
+
+export interface FaultWatch {
+  /** Looks at these faults while `wait` runs, and journals each that has ended. `wait` must not act on the cluster. */
+  readonly during: (faults: readonly Fault[], wait: () => Promise<void>, signal: AbortSignal) => Promise<void>;
+  /** A later step has acted: whichever of these faults is over now was ended by the playbook itself. */
+  readonly excuse: (faults: readonly Fault[], signal: AbortSignal) => Promise<void>;
+  readonly isOver: (step: string) => boolean;
+}
+
+export interface FaultWatchOptions {
+  readonly journal: Journal;
+  readonly kube: KubeClient | null;
+  readonly lastLook: Watch["lastLook"];
+}
+
+interface Ending {
+  readonly step: string;
+  readonly op: Op;
+  readonly why: Message;
+  readonly atMs: number;
+}
+
+export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): FaultWatch {
+  const over = new Set<string>();
+  const ended = new Set<Op>();
+  const watched = (faults: readonly Fault[]): readonly Watched[] =>
+    faults
+      .filter(({ step }) => !over.has(step))
+      .flatMap(lastingOps)
+      .filter(({ op }) => !ended.has(op));
+  const record = (faults: readonly Fault[], endings: readonly Ending[]): void => {
+    for (const { step, op, why, atMs } of endings) {
+      ended.add(op);
+      const healing = faults.filter((fault) => fault.step === step && fault.healsWithinMs !== undefined);
+      // One part that is put back spoils a fault, but it has healed only when all are.
+      if (over.has(step) || watched(healing).length > 0) continue;
+      appendIfPossible(journal, {
+        type: "fault.ended",
+        data: { step, atMs, ...recorded("because", why), ...(healing.length > 0 && { expected: true }) },
+      });
+      over.add(step);
+    }
+  };
+  let turn = 0;
+  const askApi = async (faults: readonly Fault[], withinMs: number, signal: AbortSignal): Promise<readonly Ending[]> => {
+    const all = watched(faults).filter(({ check }) => check.inApi !== undefined);
+    if (kube === null || all.length === 0) return [];
+    using limit = deadline(say`checking that the fault lasts`, withinMs, signal);
+    turn = (turn + READS_A_LOOK) % all.length;
+    const asked = [...all.slice(turn), ...all.slice(0, turn)].slice(0, READS_A_LOOK).map(async ({ step, op, check }) => {
+      const why = await check.inApi?.(op, kube, limit.signal).catch(() => null);
+      return why == null ? [] : [{ step, op, why, atMs: journal.nowMs() }];
+    });
+    return (await Promise.all(asked)).flat();
+  };
+  const lookAtApi = async (faults: readonly Fault[], withinMs: number, signal: AbortSignal): Promise<void> => {
+    const endings = await askApi(faults, withinMs, signal);
+    record(faults, endings);
+    // The other parts may be back too, and waiting for their turn would add to the measured time.
+    if (endings.some(({ step }) => !over.has(step))) await lookAtApi(faults, withinMs, signal);
+  };
+  return {
+    isOver: (step) => over.has(step),
+    excuse: async (faults, signal) => {
+      for (const { step } of await askApi(faults, API_LOOK_MS, signal)) over.add(step);
+    },
+    during: async (faults, wait, signal) => {
+      const done = new AbortController();
+      const compare = compareViews(watched(faults), journal.nowMs());
+      using _views = every(VIEW_EVERY_MS, () => record(faults, compare(lastLook())));
+      const asking = (async () => {
+        while (!done.signal.aborted) {
+          await sleep(LOOK_EVERY_MS, done.signal).then(
+            () => lookAtApi(faults, API_LOOK_MS, done.signal),
+            () => undefined,
+          );
+        }
+      })();
+      try {
+        await wait();
+      } finally {
+        done.abort();
+        await asking;
+      }
+      await lookAtApi(faults, LAST_LOOK_MS, signal);
+    },
+  };
+}
+
+/** Refuses `healsWithin` for a fault whose end can't be seen, or that the drill itself repairs. */
+export function requireHealable({ name }: { readonly name: string }, { breaks, recovers }: Pick<StepIntent, "breaks" | "recovers">): void {
+  if (recovers.length === 0 && lastingOps({ step: name, breaks }).length > 0) return;
+  throw errorOf(
+    "GUARD_REFUSED",
+    say`step "${name}" has healsWithin, but leaves no fault that Firedrill could see something else end`,
+    say`remove healsWithin, and time the recovery with an rto objective`,
+  );
+}
+
+interface Watched {
+  readonly step: string;
+  readonly op: Op;
+  readonly check: EndCheck<Op>;
+}
+
+/** What a step stops and starts again on the way to its fault is not meant to last. */
+function lastingOps({ step, breaks }: Fault): readonly Watched[] {
+  return breaks.slice(breaks.findLastIndex((op) => factsOf(op).role === "undo") + 1).flatMap((op) => {
+    const check = factsOf(op).ended;
+    return check === undefined ? [] : [{ step, op, check }];
+  });
+}
+
+/** Holds each new view against the first since `fromMs`. An ending counts when two views in a row show it. */
+function compareViews(watched: readonly Watched[], fromMs: number): (look: ReturnType<Watch["lastLook"]>) => readonly Ending[] {
+  let first: ClusterView | undefined;
+  let lastMs = fromMs;
+  let suspected: readonly Ending[] = [];
+  return (look) => {
+    if (look === null || look.atMs <= lastMs) return [];
+    lastMs = look.atMs;
+    first ??= look.view;
+    const [before, earlier] = [first, suspected];
+    suspected = watched.flatMap(({ step, op, check }) => {
+      const why = check.inView?.(op, before, look.view);
+      return why == null ? [] : [{ step, op, why, atMs: look.atMs }];
+    });
+    return earlier.filter(({ op }) => suspected.some((again) => again.op === op));
+  };
+}

@@ -1,0 +1,131 @@
+// When redundancy was lost and restored since the last fault, from looks at the cluster.
+
+import { componentOf, isComponentUp } from "../../core/kube/client.ts";
+import { leasesRead } from "../../core/records/answers.ts";
+import type { EventBody } from "../../core/records/event.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import { CAUGHT_UP_ENTRIES, type ClusterView, replacedNodeOf } from "../../core/target/view.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { counted, type Message, say } from "../../text/say.ts";
+import { appendIfPossible } from "../acts.ts";
+import { AGAIN_AFTER_MS } from "../recheck.ts";
+
+export interface RedundancyWatch {
+  /** A fault is in: its loss counts from the first look that shows it. */
+  readonly expectLoss: () => void;
+  /** Takes in a look that began at `atMs`, `everyMs` after the one before it. What is missing, or could not be seen; null when all is there. */
+  readonly see: (view: ClusterView, atMs: number, everyMs: number) => Message | null;
+  readonly redundant: () => boolean;
+  /** Redundancy was there, and the last look did not find it: one look alone is no loss. */
+  readonly doubted: () => boolean;
+  /** Redundant, and not doubted. */
+  readonly whole: () => boolean;
+}
+
+export interface RedundancyOptions {
+  readonly journal: Journal;
+  readonly expectedVoters: number;
+  readonly expectedComponents: readonly string[];
+}
+
+/** A runner that hardly gets any time misses somebody in two looks running. */
+const LOOKS_OF_A_LOSS = 3;
+
+/** Journals each loss and each return. Once it has been back, only what all looks of a second agree on is a loss again. */
+export function watchRedundancy({ journal, expectedVoters, expectedComponents }: RedundancyOptions): RedundancyWatch {
+  let lost = false;
+  let redundant = true;
+  let doubt: { readonly atMs: number; readonly everyMs: number; looks: number } | null = null;
+  const observed = (
+    what: Observed["what"],
+    detail: Pick<Observed, "detail" | "message">,
+    { atMs, everyMs }: { readonly atMs: number; readonly everyMs: number },
+  ): void =>
+    appendIfPossible(journal, {
+      type: "observed",
+      data: { what, ok: what === "redundancyRestored", ...detail, atMs, resolutionMs: everyMs },
+    });
+  const miss = (problem: Message, look: { readonly atMs: number; readonly everyMs: number }): void => {
+    if (lost) return;
+    if (redundant) {
+      doubt ??= { ...look, looks: 0 };
+      doubt.looks += 1;
+      if (look.atMs - doubt.atMs < AGAIN_AFTER_MS || doubt.looks < LOOKS_OF_A_LOSS) return;
+    }
+    observed("redundancyLost", recorded("detail", problem), doubt ?? look);
+    [lost, redundant, doubt] = [true, false, null];
+  };
+  return {
+    expectLoss: () => {
+      [lost, redundant, doubt] = [false, false, null];
+    },
+    see: (view, atMs, everyMs) => {
+      // What could not be read is neither lost nor back.
+      if (nobodyAnswers(view)) return say`no member could be asked`;
+      const problem = redundancyProblem(view, expectedVoters, expectedComponents);
+      if (problem !== null) {
+        miss(problem, { atMs, everyMs });
+        return problem;
+      }
+      const expected = view.kube?.components.filter(({ name }) => expectedComponents.includes(name)) ?? [];
+      if (view.kube !== null && !leasesRead(view.kube, expected)) return say`the leader leases could not be read`;
+      doubt = null;
+      if (!redundant) {
+        const etcd: Message = say`${counted(expectedVoters, "voter answers", "voters answer")}, agree on leader ${view.leader ?? "?"} and are caught up`;
+        const kube: Message = say`${counted(expectedComponents.length, "Kubernetes process is", "Kubernetes processes are")} up, leases are held`;
+        const seen = expectedVoters === 0 ? kube : expectedComponents.length === 0 ? etcd : inOne(etcd, kube);
+        observed("redundancyRestored", recorded("detail", seen), { atMs, everyMs });
+        [lost, redundant] = [false, true];
+      }
+      return null;
+    },
+    redundant: () => redundant,
+    doubted: () => doubt !== null,
+    whole: () => redundant && doubt === null,
+  };
+}
+
+type Observed = Extract<EventBody, { type: "observed" }>["data"];
+
+/** All members run, and none answers: that is the runner's trouble, or the probes tell of it. */
+function nobodyAnswers({ members }: ClusterView): boolean {
+  return members.length > 0 && members.every(({ running, paused, answers }) => running && !paused && !answers);
+}
+
+/** What keeps the Kubernetes layer from having its full redundancy. */
+function kubeProblem(view: ClusterView, expected: readonly string[]): Message | null {
+  for (const name of expected) {
+    if (replacedNodeOf(view, name) !== undefined) continue;
+    const component = componentOf(view.kube, name);
+    if (component === undefined || !component.running) return say`${name} is down`;
+    if (component.paused) return say`${name} is frozen`;
+    if (component.ready === false) return say`${name} is not ready{@yet}`;
+  }
+  for (const { name, role, holder, holderIdentity } of view.kube?.leases ?? []) {
+    if (!expected.some((each) => componentOf(view.kube, each)?.role === role)) continue;
+    if (holderIdentity === "") return say`the ${role}'s lease has no holder`;
+    const component = holder === null ? undefined : componentOf(view.kube, holder);
+    if (holder !== null && (component === undefined || !isComponentUp(component)))
+      return say`the lease ${name} is held by ${holder}, which is down`;
+  }
+  return null;
+}
+
+/** What keeps the cluster from having its full redundancy; null when nothing that was seen does. */
+function redundancyProblem(view: ClusterView, expectedVoters: number, expectedComponents: readonly string[]): Message | null {
+  // Nobody gets to the etcd of a managed cluster.
+  if (expectedVoters === 0 && view.members.length === 0) return kubeProblem(view, expectedComponents);
+  const voters = view.members.filter((member) => !member.learner && member.id !== null);
+  if (voters.length !== expectedVoters) return say`${voters.length} of ${counted(expectedVoters, "voting member")}{@only}`;
+  const silent = voters.find((member) => !member.answers);
+  if (silent !== undefined) return say`${silent.name} does not answer`;
+  if (view.leader === null) return say`no leader that all agree on`;
+  const astray = voters.find((member) => member.believesLeader !== view.leader);
+  if (astray !== undefined) return say`${astray.name} does not follow leader ${view.leader}`;
+  const newest = Math.max(...voters.map((member) => member.raftIndex ?? 0));
+  const behind = voters.find((member) => newest - (member.raftIndex ?? 0) > CAUGHT_UP_ENTRIES);
+  if (behind !== undefined) return say`${behind.name} is ${counted(newest - (behind.raftIndex ?? 0), "raft entry", "raft entries")} behind`;
+  const alarmed = voters.find((member) => member.alarms.length > 0);
+  if (alarmed !== undefined) return say`${alarmed.name} has alarm ${alarmed.alarms.join(", ")}`;
+  return kubeProblem(view, expectedComponents);
+}

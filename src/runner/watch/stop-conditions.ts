@@ -1,0 +1,85 @@
+// What ends a run early: a signal, `firedrill stop`, the playbook's longest duration, a probe that is down for too long, a full disk, a suspend.
+
+import { recorded } from "../../core/records/recorded.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { say } from "../../text/say.ts";
+import { every, monoMs, uptimeMs } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { RunAborted } from "../abort.ts";
+import { appendIfPossible } from "../acts.ts";
+import type { Live } from "../live.ts";
+import { stopRequested } from "../state.ts";
+
+/** A stop request is honoured well within the second that is promised. */
+const LOOK_EVERY_MS = 250;
+const SLEPT_MS = 3000;
+
+export interface StopConditions extends Disposable {
+  /** Aborts when the run must end; undo does not listen to it. */
+  readonly signal: AbortSignal;
+  /** Ends the run for a reason that somebody else found. */
+  readonly end: (reason: RunAborted) => void;
+  /** Gives the probes' live view, once there is one. */
+  readonly live: (live: Live) => void;
+}
+
+export interface StopOptions {
+  readonly home: string;
+  readonly runId: string;
+  readonly maxDurationMs: number;
+  readonly stopWhen: readonly { readonly probe: string; readonly downForMs: number }[];
+  readonly journal: Journal;
+}
+
+export function stopConditions(options: StopOptions, userSignal: AbortSignal): StopConditions {
+  const controller = new AbortController();
+  let live: Live | null = null;
+  const end = (reason: unknown): void => {
+    if (controller.signal.aborted) return;
+    // Nothing listens to the signal while the recovery is measured.
+    if (reason instanceof RunAborted && reason.voidsResult)
+      appendIfPossible(options.journal, {
+        type: "aborted",
+        data: { by: reason.by, voidsResult: true, ...recorded("reason", reason.said) },
+      });
+    controller.abort(reason);
+  };
+  const follow = (): void => end(userSignal.reason);
+  if (userSignal.aborted) follow();
+  userSignal.addEventListener("abort", follow, { once: true });
+  const suspendedBeforeMs = uptimeMs() - monoMs();
+  const look = (): void => {
+    // Our clock stands still in a suspend, so an outage would look shorter than it was.
+    const sleptMs = uptimeMs() - monoMs() - suspendedBeforeMs;
+    if (sleptMs > SLEPT_MS) return end(new RunAborted("guard", say`the runner's machine slept for ${formatDuration(sleptMs)}`, true));
+    const asked = stopRequested(options.home, options.runId);
+    if (asked !== null) return end(new RunAborted("stop", say`firedrill stop: ${asked === "" ? say`no reason given` : asked}`));
+    if (options.journal.diskFull()) return end(new RunAborted("guard", say`the disk with the journal is full`));
+    const nowMs = options.journal.nowMs();
+    if (nowMs > options.maxDurationMs)
+      return end(new RunAborted("guard", say`the run took longer than maxDuration (${formatDuration(options.maxDurationMs)})`));
+    for (const { probe, downForMs } of options.stopWhen) {
+      const downMs = live?.downForMs(probe, nowMs) ?? 0;
+      if (downMs > downForMs)
+        return end(
+          new RunAborted(
+            "guard",
+            say`stopWhen: probe "${probe}" has been down for ${formatDuration(downMs)}, more than ${formatDuration(downForMs)}`,
+          ),
+        );
+    }
+    return undefined;
+  };
+  const ticking = every(LOOK_EVERY_MS, look);
+  return {
+    signal: controller.signal,
+    end,
+    live: (given) => {
+      live = given;
+    },
+    [Symbol.dispose]: () => {
+      ticking[Symbol.dispose]();
+      userSignal.removeEventListener("abort", follow);
+    },
+  };
+}

@@ -1,0 +1,240 @@
+// Looks at the cluster every two seconds, and around a fault five times a second. Journals who leads, and from the first fault on the moments at which
+// redundancy was lost and restored and the data was first found whole.
+
+import { errorText } from "../../core/errors.ts";
+import { checkWatchCaches } from "../../core/kube/watch-fresh.ts";
+import type { SentinelCheck, SentinelWrite } from "../../core/records/event.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
+import type { Target } from "../../core/target/target.ts";
+import { type ClusterView, replacedNodeOf } from "../../core/target/view.ts";
+import type { Journal } from "../../journal/journal.ts";
+import { wentBackwards } from "../../measure/fold/words.ts";
+import { joinChecks } from "../../probes/compare-sentinel.ts";
+import { checkSentinel } from "../../probes/sentinel-check.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { deadline, sleep } from "../../util/clock.ts";
+import { holdsWithin } from "../../util/holds-within.ts";
+import { appendIfPossible } from "../acts.ts";
+import { leaderSightings } from "./leaders.ts";
+import { machineOutages } from "./machines.ts";
+import { watchRedundancy } from "./redundancy.ts";
+
+/** Between two looks around a fault, while something is missing, and for some seconds after anything has changed. */
+const LOOK_EVERY_MS = 200;
+const CLOSE_FOR_MS = 5000;
+/** Between two looks while nothing happens: the probes tell of an election, and of whatever stops answering, at once. */
+const LOOK_CALMLY_MS = 2000;
+/** Pause between two data checks while they do not hold yet, ms. */
+const CHECK_EVERY_MS = 1000;
+const CHECK_BUDGET_MS = 15_000;
+/** Longest that the end waits until a doubt is settled, ms. */
+const LAST_DOUBT_MS = 5_000;
+/** What is compared between watch caches and quorum. */
+const CACHED = ["pods", "nodes", "configmaps"] as const;
+/** Checks in a row, each of several looks, after which a stale cache is not waited for any more: it does not mend itself. */
+const STALE_FOR_GOOD = 5;
+
+export interface Watch extends AsyncDisposable {
+  /** A fault goes in now: recovery is to be observed anew. */
+  readonly fault: () => void;
+  /** The fault is in: from here on, what is seen is its effect or its recovery. */
+  readonly injected: () => void;
+  /** When the last fault was in, ms since the run's start; null before the first. */
+  readonly injectedMs: () => number | null;
+  /** The newest view, and when that look began. */
+  readonly lastLook: () => { readonly view: ClusterView; readonly atMs: number } | null;
+  readonly redundant: () => boolean;
+  readonly dataVerified: () => boolean;
+  /** Why the data will never be found whole, when that is certain: no waiting changes it. */
+  readonly hopeless: () => Text | null;
+  /** One sentence on what is missing; for the message when waiting ends in vain. */
+  readonly missing: () => Text;
+}
+
+export interface WatchOptions {
+  readonly target: Target;
+  readonly journal: Journal;
+  readonly runId: string;
+  readonly expectedVoters: number;
+  /** Processes of the Kubernetes layer that were up before. */
+  readonly expectedComponents: readonly string[];
+  readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
+  /** Writes settled so far, since older data came back on purpose, if it did. */
+  readonly writes: () => readonly SentinelWrite[];
+  /** What came of the writes before that. */
+  readonly earlier?: () => SentinelCheck | null;
+  /** "changed" events: something was done to the cluster, or seen to change in it. Without it every look is a close one. */
+  readonly attention?: EventTarget;
+  readonly onReplaced?: (node: string) => void;
+}
+
+export function watchCluster(options: WatchOptions): Watch {
+  const ending = new AbortController();
+  const outages = machineOutages(options.journal);
+  const leaders = leaderSightings(options.journal);
+  let lastLook: ReturnType<Watch["lastLook"]> = null;
+  let armed = false;
+  /** Other after every fault: what was begun before one says nothing of what comes after it. */
+  let generation = 0;
+  const redundancy = watchRedundancy(options);
+  let verified = true;
+  let hopeless: Text | null = null;
+  let missing: Text = say`nothing`;
+  let stale = 0;
+  let nextCheckMs = 0;
+  let checking: Promise<void> | null = null;
+  let everyMs = LOOK_EVERY_MS;
+  let closeUntilMs = options.attention === undefined ? Number.POSITIVE_INFINITY : 0;
+  let resting = new AbortController();
+  const attend = (): void => {
+    closeUntilMs = Math.max(closeUntilMs, options.journal.nowMs() + CLOSE_FOR_MS);
+    if (everyMs === LOOK_CALMLY_MS) resting.abort();
+  };
+  options.attention?.addEventListener("changed", attend);
+  const rest = async (): Promise<void> => {
+    const settled = !armed || (redundancy.whole() && (verified || hopeless !== null));
+    everyMs = settled && options.journal.nowMs() >= closeUntilMs ? LOOK_CALMLY_MS : LOOK_EVERY_MS;
+    resting = new AbortController();
+    await sleep(everyMs, AbortSignal.any([ending.signal, resting.signal])).catch(() => undefined);
+  };
+  const look = async (): Promise<void> => {
+    const atMs = options.journal.nowMs();
+    const begun = generation;
+    const view = await options.target.look(ending.signal);
+    lastLook = { view, atMs };
+    for (const node of options.expectedComponents.flatMap((name) => replacedNodeOf(view, name) ?? [])) options.onReplaced?.(node);
+    outages.see(view, atMs);
+    leaders.see(view, atMs, everyMs);
+    if (!armed || begun !== generation) return;
+    missing = redundancy.see(view, atMs, everyMs) ?? missing;
+    // Beside the looking: a check takes seconds when there is much to compare, and who leads meanwhile is seen all the same.
+    if (!verified && hopeless === null && view.leader !== null && atMs >= nextCheckMs && checking === null) {
+      checking = check(view)
+        .catch((error: unknown) => {
+          missing = errorText(error);
+        })
+        .finally(() => {
+          checking = null;
+        });
+    }
+  };
+
+  const check = async (view: ClusterView): Promise<void> => {
+    const startedMs = options.journal.nowMs();
+    const begun = generation;
+    nextCheckMs = startedMs + CHECK_EVERY_MS;
+    const result = await checkData(options, view, ending.signal);
+    if (begun !== generation) return;
+    const problem = dataProblem(result);
+    if (problem !== null) {
+      missing = problem;
+      if (result.wentBackwards || result.mismatched > 0) hopeless = problem;
+      return;
+    }
+    const caches = await checkCaches(options, ending.signal);
+    if (begun !== generation) return;
+    if (caches !== null && !caches.ok) {
+      missing = caches.message ?? caches.observed;
+      const isServing = caches.unanswered !== true && view.kube?.components.every((each) => each.ready !== false) === true;
+      stale = isServing ? stale + 1 : 0;
+      if (stale >= STALE_FOR_GOOD) hopeless = missing;
+      return;
+    }
+    verified = true;
+    appendIfPossible(options.journal, { type: "data.checked", data: result });
+    // Known only at the end of the check, and it may have waited for a leader in between: the end counts.
+    const endedMs = options.journal.nowMs();
+    const seen: Message = say`${counted(result.acked, "acknowledged write")} checked, ${result.lost} lost; key spaces agree`;
+    const detail = recorded("detail", caches === null ? seen : inOne(seen, caches.message ?? caches.observed));
+    const data = { what: "dataVerified", ok: true, ...detail, atMs: endedMs, resolutionMs: endedMs - startedMs } as const;
+    appendIfPossible(options.journal, { type: "observed", data });
+  };
+
+  let injectedMs: number | null = null;
+  const loop = (async () => {
+    while (!ending.signal.aborted) {
+      try {
+        await look();
+      } catch (error) {
+        if (ending.signal.aborted) return;
+        missing = errorText(error);
+      }
+      await rest();
+    }
+  })();
+
+  return {
+    fault: () => {
+      armed = false;
+      generation += 1;
+    },
+    injected: () => {
+      injectedMs = options.journal.nowMs();
+      generation += 1;
+      if (options.expectedVoters > 0 || options.target.kube !== null) redundancy.expectLoss();
+      verified = !options.target.capabilities.has("etcd") || (options.sentinel === null && options.target.kube === null);
+      stale = 0;
+      nextCheckMs = 0;
+      armed = true;
+    },
+    injectedMs: () => injectedMs,
+    lastLook: () => lastLook,
+    redundant: redundancy.redundant,
+    dataVerified: () => verified,
+    hopeless: () => hopeless,
+    missing: () => missing,
+    [Symbol.asyncDispose]: async () => {
+      // Nobody looks after this: what the last look doubts is looked at once more.
+      const settled = (): boolean => !armed || !redundancy.doubted();
+      await holdsWithin(LAST_DOUBT_MS, settled, ending.signal);
+      ending.abort(new Error("the run is over"));
+      options.attention?.removeEventListener("changed", attend);
+      await loop;
+      await checking;
+      outages.end();
+      leaders.end();
+    },
+  };
+}
+
+/** The API servers' watch caches against what quorum says; null where there is no Kubernetes. Part of verifying data: controllers live on them. */
+async function checkCaches(
+  { target, runId }: WatchOptions,
+  signal: AbortSignal,
+): Promise<Awaited<ReturnType<typeof checkWatchCaches>> | null> {
+  if (target.kube === null) return null;
+  using budget = deadline(say`checking the watch caches`, CHECK_BUDGET_MS, signal);
+  // Lists are served from the watch cache themselves since 1.31: what is stored is asked of etcd, where it can be.
+  const etcd = target.capabilities.has("etcd") ? target.etcd : null;
+  // Awaited here: the time is up only while this function is not left.
+  return await checkWatchCaches(target.kube, { resources: CACHED, canary: true, runId, etcd }, budget.signal);
+}
+
+/** Checks every sentinel write so far against the cluster, and the members' key spaces against each other. */
+export async function checkData(
+  options: Pick<WatchOptions, "target" | "sentinel" | "writes" | "earlier">,
+  view: ClusterView,
+  signal: AbortSignal,
+): Promise<SentinelCheck> {
+  using budget = deadline(say`checking the data`, CHECK_BUDGET_MS, signal);
+  const since = await checkSentinel(
+    {
+      etcd: options.target.etcd,
+      members: view.members.filter((member) => member.answers && !member.learner).map((member) => member.name),
+      prefix: options.sentinel?.prefix ?? "",
+      writes: options.sentinel === null ? [] : options.writes(),
+      everyMs: options.sentinel?.everyMs ?? 0,
+    },
+    budget.signal,
+  );
+  const earlier = options.earlier?.() ?? null;
+  return earlier === null ? since : joinChecks(earlier, since);
+}
+
+/** Why data cannot be called verified; lost writes are counted, not a reason. */
+export function dataProblem(check: SentinelCheck): Text | null {
+  if (!check.complete) return check.problem ?? say`the data check did not finish`;
+  if (check.wentBackwards) return wentBackwards(check);
+  if (check.mismatched > 0) return say`${check.mismatched} writes are present with another value or revision`;
+  return check.hashesAgree ? null : say`the members' key spaces differ`;
+}

@@ -1,0 +1,143 @@
+// Fetching a file whose digest we know, and making a folder of programs of it. A mirror, a proxy or a broken cable cannot give us
+// another file: nothing is unpacked, let alone run, before the digest was compared.
+import { createHash } from "node:crypto";
+import { createWriteStream } from "node:fs";
+import { mkdir, rename, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { Readable, Transform } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import type { ReadableStream } from "node:stream/web";
+import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { say, type Text } from "../../text/say.ts";
+import { DeadlineError, deadline, every, monoMs } from "../../util/clock.ts";
+import { randomHex } from "../../util/random.ts";
+import { formatSize } from "../../util/size.ts";
+import { webRequest } from "../web-request.ts";
+
+/** One file of a release, and where it goes. */
+export interface PinnedFile {
+  /** What it is, for a progress line: "etcd". */
+  readonly what: string;
+  readonly version: string;
+  /** What stands before the path: the project's own server, or a mirror. */
+  readonly base: string;
+  readonly path: string;
+  readonly algorithm: "sha256" | "sha512";
+  readonly digest: string;
+  /** A server that sends more than this is not sending the file. */
+  readonly maxBytes: number;
+  readonly overallMs: number;
+  /** Longest time without a byte of the body. */
+  readonly stallMs: number;
+  /** The folder that is made; replaced when it is there. Work goes on beside it, so that putting it there is one rename. */
+  readonly folder: string;
+  readonly onProgress: (what: Text) => void;
+}
+
+/** Makes a folder of programs out of the checked file, somewhere below `work`, and gives its path. */
+export type Unpack = (file: string, work: string, signal: AbortSignal) => Promise<string>;
+
+/** Names of processors: Node's to Go's, which are those in the names of releases. Empty for one that has no release. */
+export function goArch(arch: string): string {
+  return GO_ARCH[arch] ?? "";
+}
+
+const GO_ARCH: Readonly<Record<string, string>> = { x64: "amd64", arm64: "arm64" };
+const CONNECT_MS = 5000;
+const MAX_HOPS = 5;
+const STALL_LOOK_MS = 1000;
+const SHOWN = { sha256: "SHA-256", sha512: "SHA-512" } as const;
+
+/**
+ * Fetches, checks and unpacks a file; gives the folder. Throws TOOL_FAILED when it cannot be had, DOWNLOAD_FAILED when it is another
+ * than the pinned one, or a DeadlineError. Leaves nothing behind unless it succeeds.
+ */
+export async function fetchPinned(pinned: PinnedFile, unpack: Unpack, signal: AbortSignal): Promise<string> {
+  const { what, version, folder, onProgress } = pinned;
+  const url = `${pinned.base.replace(/\/+$/, "")}/${pinned.path}`;
+  const cache = dirname(folder);
+  await mkdir(cache, { recursive: true });
+  const work = join(cache, `.part-${randomHex(6)}`);
+  await mkdir(work, { mode: 0o700 });
+  using overall = deadline(say`fetching ${url}`, pinned.overallMs, signal);
+  try {
+    onProgress(say`downloading ${`${what} ${version}`} from ${pinned.base}`);
+    const file = join(work, "release");
+    const got = await download(url, file, pinned, overall.signal);
+    if (got.digest !== pinned.digest) {
+      const name = SHOWN[pinned.algorithm];
+      throw errorOf(
+        "DOWNLOAD_FAILED",
+        say`"${url}" has ${name} "${got.digest}" and not the pinned "${pinned.digest}"`,
+        say`something between here and the release changed the file: check the mirror or proxy, or install ${what} yourself`,
+      );
+    }
+    onProgress(say`unpacking ${`${what} ${version}`} (${formatSize(got.sizeBytes)})`);
+    const made = await unpack(file, work, overall.signal);
+    // What is there by now was either put there by another run just now, or does not work: ours is known to be right.
+    await rm(folder, { recursive: true, force: true });
+    await rename(made, folder);
+    return folder;
+  } finally {
+    await rm(work, { recursive: true, force: true });
+  }
+}
+
+async function download(
+  url: string,
+  file: string,
+  pinned: PinnedFile,
+  signal: AbortSignal,
+): Promise<{ readonly digest: string; readonly sizeBytes: number }> {
+  const stalled = new AbortController();
+  const any = AbortSignal.any([signal, stalled.signal]);
+  try {
+    const body = await open(url, any);
+    const hash = createHash(pinned.algorithm);
+    let sizeBytes = 0;
+    let lastMs = monoMs();
+    const counted = new Transform({
+      transform(chunk: Buffer, _encoding, done) {
+        lastMs = monoMs();
+        sizeBytes += chunk.length;
+        hash.update(chunk);
+        done(sizeBytes > pinned.maxBytes ? new Error(`the answer is larger than ${formatSize(pinned.maxBytes)}`) : null, chunk);
+      },
+    });
+    using _look = every(Math.min(STALL_LOOK_MS, pinned.stallMs), () => {
+      if (monoMs() - lastMs >= pinned.stallMs) stalled.abort(new DeadlineError(say`waiting for more of ${url}`, pinned.stallMs));
+    });
+    await pipeline(Readable.fromWeb(body), counted, createWriteStream(file, { mode: 0o600 }), { signal: any });
+    return { digest: hash.digest("hex"), sizeBytes };
+  } catch (error) {
+    any.throwIfAborted();
+    if (error instanceof FiredrillError || error instanceof DeadlineError) throw error;
+    throw errorOf("TOOL_FAILED", say`"${url}" could not be fetched: ${errorText(error)}`, undefined, error);
+  }
+}
+
+/** Follows redirects by hand, so that each connection has its own short deadline and none leads from https to http. */
+async function open(first: string, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
+  let url = new URL(first);
+  for (let hop = 0; hop < MAX_HOPS; hop += 1) {
+    // The deadline is for the headers only; the body that follows them runs under the overall signal.
+    const answer = await headers(url, signal);
+    const location = answer.headers.get("location");
+    if (answer.status >= 300 && answer.status < 400 && location !== null) {
+      await answer.body?.cancel();
+      const next = new URL(location, url);
+      if (url.protocol === "https:" && next.protocol !== "https:") throw new Error(`it leads away from https, to "${next.origin}"`);
+      url = next;
+      continue;
+    }
+    if (answer.ok && answer.body !== null) return answer.body as ReadableStream<Uint8Array>;
+    await answer.body?.cancel();
+    throw new Error(`the server answered ${answer.status}`);
+  }
+  throw new Error(`more than ${MAX_HOPS} redirects`);
+}
+
+async function headers(url: URL, signal: AbortSignal): Promise<Response> {
+  using connect = deadline(say`connecting to ${url.host}`, CONNECT_MS);
+  return await webRequest(url, { signal: AbortSignal.any([signal, connect.signal]) });
+}

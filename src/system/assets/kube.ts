@@ -1,0 +1,180 @@
+// Finding the programs of a Kubernetes control plane, as etcd is found: what is on the machine first, then a fetched release whose
+// digest we know. Where they came from and what they cannot do is part of every report.
+import { arch, platform } from "node:os";
+import { delimiter, dirname, join, resolve } from "node:path";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { joinLimits, type Limits } from "../../core/limits.ts";
+import { joinWith } from "../../text/layout.ts";
+import { type Message, say } from "../../text/say.ts";
+import { DeadlineError } from "../../util/clock.ts";
+import type { FindOptions } from "./etcd.ts";
+import { fetchKubeRelease, KUBE_UPSTREAM, type KubeRelease, kubernetesReleaseFor, kwokReleaseFor } from "./kube-download.ts";
+import { probeControlPlane, probeKubectl, probeKwok, type Why } from "./kube-probe.ts";
+
+/** A control plane's programs, of one minor release, each of which has been run. */
+export interface KubeTools extends Limits {
+  readonly version: string;
+  readonly apiServer: string;
+  readonly controllerManager: string;
+  readonly scheduler: string;
+  /** Null when there is none near enough to that version; nothing needs it. */
+  readonly kubectl: string | null;
+  /** Null unless it was asked for. */
+  readonly kwok: string | null;
+  readonly kwokVersion: string | null;
+  /** Where they came from, e.g. "PATH: /usr/bin/kube-apiserver"; kwok is named when it comes from another folder. */
+  readonly source: string;
+}
+
+/**
+ * Finds Kubernetes on PATH, in FIREDRILL_ASSETS, in the cache, at the upstream release, in this order; then kwok, if needed, beside it
+ * and in the same places. FIREDRILL_OFFLINE=1 leaves upstream out, FIREDRILL_KUBERNETES_MIRROR and FIREDRILL_KWOK_MIRROR stand in for
+ * it. Throws TOOL_MISSING with everything that was tried, or DOWNLOAD_FAILED when a fetched file is not the one it should be.
+ */
+export async function findKubernetes(options: FindOptions, needs: { readonly kwok: boolean }, signal: AbortSignal): Promise<KubeTools> {
+  const kubernetes = await search(
+    {
+      missing: say`kube-apiserver, kube-controller-manager and kube-scheduler are not on this machine and could not be fetched`,
+      install: say`install the three of one Kubernetes release, 1.29 or newer`,
+      release: kubernetesReleaseFor(platform(), arch()),
+      mirror: "FIREDRILL_KUBERNETES_MIRROR",
+      probe: probeControlPlane,
+    },
+    options,
+    signal,
+  );
+  const home = dirname(kubernetes.found.apiServer);
+  const nearby = [home, ...pathOf(options), ...assetsOf(options)];
+  const [kubectl, kwok] = await Promise.all([
+    probeKubectl(nearby, kubernetes.found.version, signal),
+    needs.kwok ? findKwok(home, options, signal) : null,
+  ]);
+  const kwokElsewhere = kwok !== null && dirname(kwok.found.file) !== home;
+  return {
+    ...kubernetes.found,
+    kubectl: kubectl.file,
+    kwok: kwok?.found.file ?? null,
+    kwokVersion: kwok?.found.version ?? null,
+    source: `${kubernetes.from}: ${kubernetes.found.apiServer}${kwokElsewhere ? `; kwok from ${kwok.from}: ${kwok.found.file}` : ""}`,
+    ...joinLimits(kubernetes.found, kubectl),
+  };
+}
+
+async function findKwok(home: string, options: FindOptions, signal: AbortSignal): Promise<Search<{ file: string; version: string }>> {
+  return search(
+    {
+      missing: say`kwok, which keeps the nodes of the local target, is not on this machine and could not be fetched`,
+      install: say`install kwok 0.7 (https://kwok.sigs.k8s.io)`,
+      release: kwokReleaseFor(platform(), arch()),
+      mirror: "FIREDRILL_KWOK_MIRROR",
+      probe: probeKwok,
+      first: home,
+    },
+    options,
+    signal,
+  );
+}
+
+interface Wanted<T extends object> {
+  /** What is wrong when it is nowhere, as a sentence without its full stop. */
+  readonly missing: Message;
+  readonly install: Message;
+  readonly release: KubeRelease | null;
+  readonly mirror: string;
+  readonly probe: (searchDirs: readonly string[], signal: AbortSignal) => Promise<T | Why>;
+  /** A folder that comes before all places: that of the programs it goes with. */
+  readonly first?: string;
+}
+
+interface Search<T> {
+  readonly found: T;
+  /** "PATH", "cache", "fetched from …". */
+  readonly from: string;
+}
+
+interface Place<T> {
+  readonly name: string;
+  readonly from: string;
+  /** The user named it. */
+  readonly meant: boolean;
+  readonly look: (signal: AbortSignal) => Promise<T | Why>;
+}
+
+async function search<T extends object>(wanted: Wanted<T>, options: FindOptions, signal: AbortSignal): Promise<Search<T>> {
+  const tried: string[] = [];
+  for (const place of places(wanted, options)) {
+    const found = await lookAt(place, signal);
+    if (!("why" in found)) return { found, from: place.from };
+    tried.push(`${place.name} ${found.why}`);
+    // Somebody meant this place: going on with another version must not be silent.
+    if (place.meant) options.onProgress(say`${`${place.name} ${found.why}`}; looking elsewhere`);
+  }
+  throw errorOf(
+    "TOOL_MISSING",
+    wanted.missing,
+    joinWith([say`${wanted.install}, or point FIREDRILL_ASSETS at a folder that has it`, ...tried], "\n  - "),
+  );
+}
+
+/** A place that cannot be reached is one reason among others; a file that is not what it should be ends the search. */
+async function lookAt<T extends object>(place: Place<T>, signal: AbortSignal): Promise<T | Why> {
+  try {
+    signal.throwIfAborted();
+    return await place.look(signal);
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError && error.code === "DOWNLOAD_FAILED") throw error;
+    if (!(error instanceof FiredrillError) && !(error instanceof DeadlineError)) throw error;
+    return { why: `failed: ${errorLine(error)}` };
+  }
+}
+
+function places<T extends object>(wanted: Wanted<T>, options: FindOptions): readonly Place<T>[] {
+  const { first, release } = wanted;
+  const probe = (dirs: readonly string[]) => async (signal: AbortSignal) => wanted.probe(dirs, signal);
+  const assets = assetsOf(options);
+  const named = options.env["FIREDRILL_ASSETS"] ?? "";
+  const near: Place<T>[] = first === undefined ? [] : [{ name: `"${first}"`, from: "beside it", meant: false, look: probe([first]) }];
+  const local: Place<T>[] = [
+    ...near,
+    { name: "PATH", from: "PATH", meant: false, look: probe(pathOf(options)) },
+    {
+      name: named === "" ? "FIREDRILL_ASSETS" : `FIREDRILL_ASSETS "${named}"`,
+      from: "FIREDRILL_ASSETS",
+      meant: named !== "",
+      look: named === "" ? async () => ({ why: "is not set" }) : probe(assets),
+    },
+  ];
+  if (release !== null) {
+    const folder = join(options.cacheDir, release.folderName);
+    local.push({ name: `the cache "${folder}"`, from: "cache", meant: false, look: probe([folder]) });
+  }
+  const mirror = options.env[wanted.mirror] ?? "";
+  const base = mirror !== "" || release === null ? mirror : KUBE_UPSTREAM[release.what];
+  return [
+    ...local,
+    {
+      name: "the upstream release",
+      from: `fetched from ${base}`,
+      meant: false,
+      look: async (signal) => {
+        if ((options.env["FIREDRILL_OFFLINE"] ?? "") === "1") return { why: "was not asked for: FIREDRILL_OFFLINE is 1" };
+        if (release === null) return { why: `is not pinned for ${platform()} on ${arch()}` };
+        const { cacheDir, onProgress } = options;
+        return wanted.probe([await fetchKubeRelease({ release, base, cacheDir, onProgress }, signal)], signal);
+      },
+    },
+  ];
+}
+
+function pathOf(options: FindOptions): readonly string[] {
+  return (options.env["PATH"] ?? "")
+    .split(delimiter)
+    .filter((dir) => dir !== "")
+    .map((dir) => resolve(dir));
+}
+
+function assetsOf(options: FindOptions): readonly string[] {
+  const assets = options.env["FIREDRILL_ASSETS"] ?? "";
+  return assets === "" ? [] : [resolve(assets), resolve(assets, "bin")];
+}

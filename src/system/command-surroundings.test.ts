@@ -1,0 +1,95 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { Surroundings } from "../core/target/surroundings.ts";
+import type { Connection } from "../core/target/target.ts";
+import { type HatchOp, performHatchOp } from "../operations/custom-ops.ts";
+import { surroundedArgv } from "./command-surroundings.ts";
+import { runTool } from "./exec.ts";
+
+const signal = new AbortController().signal;
+const CONNECTION: Connection = {
+  members: [
+    { name: "m1", clientUrl: "https://127.0.0.1:1" },
+    { name: "m2", clientUrl: "https://127.0.0.1:2" },
+  ],
+  tls: { caFile: "/t/ca", certFile: "/t/cert", keyFile: "/t/key" },
+  kube: { kubeconfig: "/t/kubeconfig", context: null, servers: [], front: "https://127.0.0.1:3" },
+};
+let dir = "";
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), "firedrill-test-"));
+  vi.stubEnv("KUBECONFIG", "/shell/production");
+  vi.stubEnv("HELM_KUBECONTEXT", "production");
+  vi.stubEnv("ETCDCTL_ENDPOINTS", "https://production:2379");
+  vi.stubEnv("ETCDCTL_USER", "root:secret");
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(dir, { recursive: true, force: true });
+});
+
+const around = (more: Partial<Surroundings> = {}): Surroundings => ({
+  folder: dir,
+  kubeconfig: null,
+  path: "/first:/usr/bin",
+  variables: { FIREDRILL_RUN: "run-1" },
+  ...more,
+});
+
+/** What a command prints that has these surroundings. */
+async function printed(argv: readonly string[], surroundings?: Surroundings, connection = CONNECTION): Promise<string> {
+  const op: HatchOp = { op: "command.run", argv: [...argv], timeoutMs: 10_000, ...(surroundings === undefined ? {} : { surroundings }) };
+  const done = await performHatchOp(op, { prompt: null, connection: () => connection, dir }, signal);
+  return (done as { readonly stdout: string }).stdout;
+}
+const SHOW = "echo $KUBECONFIG,$HELM_KUBECONTEXT,$ETCDCTL_ENDPOINTS,$ETCDCTL_KEY,$ETCDCTL_USER,$FIREDRILL_RUN; pwd; echo $PATH";
+
+test("a command talks to the target of the run, whatever the shell is set to", async () => {
+  const [variables, folder, path] = (await printed(["sh", "-c", SHOW], around())).split("\n");
+  expect(variables).toBe("/t/kubeconfig,,https://127.0.0.1:1,https://127.0.0.1:2,/t/key,,run-1");
+  expect(folder).toBe(dir);
+  expect(path).toMatch(/^\/first:\/usr\/bin(:|$)/);
+});
+
+test("a command recorded by an older version gets the environment it was written for", async () => {
+  expect(await printed(["sh", "-c", SHOW])).toMatch(/^\/shell\/production,production,https:\/\/production:2379,,root:secret,\n/);
+});
+
+test("the kubeconfig of the shell is inherited by path, and its absence is an error in place of another cluster", async () => {
+  const kubeconfig = join(dir, "mine");
+  writeFileSync(kubeconfig, "");
+  expect(await printed(["sh", "-c", SHOW], around({ kubeconfig }))).toMatch(`${kubeconfig},production,https://127.0.0.1:1`);
+  rmSync(kubeconfig);
+  await expect(printed(["true"], around({ kubeconfig }))).rejects.toMatchObject({ code: "KUBECONFIG_INVALID" });
+});
+
+test("etcdctl refuses a flag beside its variable: flags of the command's own win, in a script as well", async () => {
+  const inline = `${SHOW}; true || etcdctl --endpoints=https://127.0.0.1:9 \\\n --key /mine get x`;
+  expect(await printed(["sh", "-c", inline], around())).toMatch(/^\/t\/kubeconfig,,,,,run-1\n/);
+  writeFileSync(join(dir, "break.sh"), `${SHOW}\ntrue || etcdctl --endpoints "$1" get x; true --key x\n`);
+  expect(await printed(["sh", "break.sh"], around())).toMatch(/^\/t\/kubeconfig,,,\/t\/key,,run-1\n/);
+});
+
+test("without Kubernetes or etcd on the target a command finds none", async () => {
+  const found = await printed(["sh", "-c", `${SHOW}; cat $KUBECONFIG`], around(), { members: [], tls: null, kube: null });
+  expect(found).toContain("unix:///this-target-has-no-etcd");
+  expect(found).toContain("current-context: this-target-has-no-kubernetes");
+});
+
+test("an undo whose folder is gone runs in an empty one, which goes afterwards", async () => {
+  const folder = (await printed(["sh", "-c", "ls -A; pwd"], around({ folder: join(dir, "gone") }))).trim();
+  expect(folder).toMatch(/firedrill-command-\w+$/);
+  expect(existsSync(folder)).toBe(false);
+});
+
+test("in one command line they are the same", async () => {
+  const access = { connection: () => CONNECTION, dir };
+  const [file = "", ...args] = surroundedArgv(
+    around({ path: "/usr/bin:/bin" }),
+    ["sh", "-c", "echo $KUBECONFIG$HELM_KUBECONTEXT $1; pwd", "sh", "a b;c"],
+    access,
+  );
+  expect((await runTool(file, args, { timeoutMs: 10_000 }, signal)).stdout).toBe(`/t/kubeconfig a b;c\n${dir}`);
+});

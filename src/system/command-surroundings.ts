@@ -1,0 +1,120 @@
+// What a command of the user's gets around it: its folder, and variables that aim kubectl, helm and etcdctl at the target of the run. Files are those of
+// the target as it is open now, so that an undo that comes later, or from elsewhere, has some that exist.
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join, resolve } from "node:path";
+import { errorOf } from "../core/errors.ts";
+import { etcdctlTls } from "../core/etcd/etcdctl.ts";
+import type { Surroundings } from "../core/target/surroundings.ts";
+import type { Connection } from "../core/target/target.ts";
+import { say } from "../text/say.ts";
+import { writeFileAtomic } from "../util/files/atomic-file.ts";
+import type { ToolOptions } from "./exec.ts";
+import { etcdToolEnv } from "./tool-env.ts";
+
+/** What the target has for commands. */
+export interface CommandAccess {
+  readonly connection: () => Connection;
+  /** Private folder of the target on this machine. */
+  readonly dir: string;
+}
+
+/** Where a command runs, and what it finds there. */
+export interface CommandPlace extends Disposable {
+  readonly options: Pick<ToolOptions, "cwd" | "env" | "pathFirst">;
+  /** What was set, for the journal: names of files, never what is in them. */
+  readonly shown: { readonly folder: string; readonly variables: Readonly<Record<string, string>> };
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+/**
+ * Variables that would win over KUBECONFIG, by who reads them: client-go, helm, terraform's providers, Ansible. Inside of a pod, client-go falls back to
+ * the cluster around it.
+ */
+const OTHER_CLUSTERS: readonly string[] = [
+  ...named("KUBERNETES", ["MASTER", "SERVICE_HOST", "SERVICE_PORT"]),
+  ...named("HELM", ["KUBEAPISERVER", "KUBEASGROUPS", "KUBEASUSER", "KUBECAFILE", "KUBECONTEXT", "KUBETOKEN"]),
+  ...named("KUBE", ["CONFIG_PATH", "CONFIG_PATHS", "CTX", "CTX_AUTH_INFO", "CTX_CLUSTER", "HOST", "TOKEN", "USER", "PASSWORD"]),
+  ...named("K8S_AUTH", ["API_KEY", "CONTEXT", "HOST", "KUBECONFIG", "PASSWORD", "USERNAME"]),
+];
+
+function named(prefix: string, names: readonly string[]): readonly string[] {
+  return names.map((name) => `${prefix}_${name}`);
+}
+
+/** Said by kubectl and helm in place of talking to whatever else they would find. */
+const NO_KUBERNETES = "apiVersion: v1\nkind: Config\ncurrent-context: this-target-has-no-kubernetes\n";
+const NO_ETCD = "unix:///this-target-has-no-etcd";
+
+/** The place for one command. Without surroundings, as recorded by older versions, it is that of whoever carries it out. */
+export function commandPlace(surroundings: Surroundings | undefined, argv: readonly string[], access: CommandAccess): CommandPlace | null {
+  if (surroundings === undefined) return null;
+  const variables: Variables = {
+    ...surroundings.variables,
+    ...kubeVariables(surroundings, access),
+    ...etcdVariables(argv, surroundings.folder, access.connection()),
+  };
+  const own = surroundings.kubeconfig === null;
+  const taken = Object.fromEntries((own ? OTHER_CLUSTERS : []).map((name) => [name, undefined]));
+  // An undo that names no file of the playbook's works without its folder, and one that does must not meet another file of that name.
+  const there = existsSync(surroundings.folder);
+  const folder = there ? surroundings.folder : mkdtempSync(join(tmpdir(), "firedrill-command-"));
+  return {
+    options: { cwd: folder, env: { ...etcdToolEnv(), ...taken, ...variables }, pathFirst: surroundings.path },
+    shown: { folder, variables },
+    [Symbol.dispose]: () => {
+      if (!there) rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+/** The same in one command line, for whoever knows no surroundings. Never a shell string: what varies are arguments. */
+export function surroundedArgv(surroundings: Surroundings, argv: readonly string[], access: CommandAccess): readonly string[] {
+  using place = commandPlace(surroundings, argv, access);
+  const changes = Object.entries(place?.options.env ?? {});
+  const taken = changes.flatMap(([name, value]) => (value === undefined ? ["-u", name] : []));
+  const set = changes.flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
+  const inFolder = ["sh", "-c", 'cd "$1" && shift && exec "$@"', "sh", surroundings.folder];
+  return ["env", ...taken, `PATH=${surroundings.path}`, ...set, ...inFolder, ...argv];
+}
+
+function kubeVariables({ kubeconfig }: Surroundings, { connection, dir }: CommandAccess): Variables {
+  if (kubeconfig === "") return {};
+  if (kubeconfig !== null) {
+    if (kubeconfig.split(delimiter).some((file) => existsSync(file))) return { KUBECONFIG: kubeconfig };
+    throw errorOf(
+      "KUBECONFIG_INVALID",
+      say`the kubeconfig "${kubeconfig}" of the shell that started this run is gone`,
+      say`put it back, or run firedrill recover on the machine where the run was started`,
+    );
+  }
+  const { kube } = connection();
+  if (kube !== null) return { KUBECONFIG: kube.kubeconfig };
+  const file = join(dir, "no-kubernetes.kubeconfig");
+  if (!existsSync(file)) writeFileAtomic(file, NO_KUBERNETES, 0o600);
+  return { KUBECONFIG: file };
+}
+
+function etcdVariables(argv: readonly string[], folder: string, { members, tls }: Connection): Variables {
+  const variables = {
+    ENDPOINTS: members.length === 0 ? NO_ETCD : members.map(({ clientUrl }) => clientUrl).join(","),
+    ...etcdctlTls(tls),
+  };
+  // etcdctl refuses to run when a flag and its variable are both there; a command that has flags of its own means them.
+  const text = [argv.join(" "), ...argv.map((word) => scriptText(resolve(folder, word)))].join("\n").replaceAll("\\\n", " ");
+  const hasFlag = (name: string): boolean => new RegExp(`etcdctl\\b[^\\n;|&]*\\s--${name.toLowerCase()}[=\\s]`).test(text);
+  return Object.fromEntries(Object.entries(variables).flatMap(([name, value]) => (hasFlag(name) ? [] : [[`ETCDCTL_${name}`, value]])));
+}
+
+const MAX_SCRIPT_BYTES = 256 * 1024;
+
+/** A script that the command line names; nothing for what is no small file. */
+function scriptText(file: string): string {
+  try {
+    const { size } = statSync(file);
+    return size > MAX_SCRIPT_BYTES ? "" : readFileSync(file, "utf8");
+  } catch {
+    return "";
+  }
+}

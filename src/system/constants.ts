@@ -1,0 +1,81 @@
+// What recovery times depend on: the effective settings of etcd and of the control plane from the arguments their processes run with, else the
+// documented default of that version. One name for each, whatever the target.
+import { formatDuration, parseDuration } from "../util/duration.ts";
+import { formatSize } from "../util/size.ts";
+import { flagOf } from "./flag-of.ts";
+
+/** Name to value with its unit. */
+export type Constants = Readonly<Record<string, string>>;
+
+/** etcd's defaults (server/embed/config.go: TickMs, ElectionMs; server/storage/backend: DefaultQuotaBytes). */
+const ETCD = { "heartbeat-interval": "100", "election-timeout": "1000", "quota-backend-bytes": "0" } as const;
+const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
+/** Leader election (k8s.io/component-base/config/v1alpha1/defaults.go, RecommendedDefaultLeaderElectionConfiguration). */
+const ELECTION = { "leader-elect-lease-duration": "15s", "leader-elect-renew-deadline": "10s", "leader-elect-retry-period": "2s" } as const;
+/** pkg/controller/nodelifecycle/config/v1alpha1/defaults.go; 40 s until 1.31 (CHANGELOG-1.32). */
+const MONITOR_PERIOD = "5s";
+/** plugin/pkg/admission/defaulttolerationseconds/admission.go. */
+const TOLERATION_S = "300";
+
+/** Of a member of that version, started with these arguments. */
+export function etcdConstants(args: readonly string[], version: string): Constants {
+  const heartbeatMs = Number(flagOf(args, "heartbeat-interval") ?? ETCD["heartbeat-interval"]);
+  const electionMs = Number(flagOf(args, "election-timeout") ?? ETCD["election-timeout"]);
+  const quotaBytes = Number(flagOf(args, "quota-backend-bytes") ?? ETCD["quota-backend-bytes"]);
+  return {
+    "etcd heartbeat interval": `${heartbeatMs} ms`,
+    "etcd election timeout": `${electionMs} ms (each member waits 1 to 2 times that)`,
+    // server/config: ReqTimeout is 5 s for queue, disk and network, and two elections.
+    "etcd request timeout": `${5000 + 2 * electionMs} ms`,
+    "etcd backend quota": quotaBytes > 0 ? formatSize(quotaBytes) : `${formatSize(DEFAULT_QUOTA_BYTES)} (default)`,
+    "etcd snapshot count": flagOf(args, "snapshot-count") ?? `${defaultSnapshotCount(version)} (default)`,
+  };
+}
+
+/** Of a control plane of that version, whose processes were started with these arguments. */
+export function controlPlaneConstants(plane: {
+  readonly version: string;
+  readonly apiServer: readonly string[];
+  readonly controllerManager: readonly string[];
+  readonly scheduler: readonly string[];
+  /** How many etcd members the API server with most of them is bound to. */
+  readonly mostEtcd: number;
+}): Constants {
+  const { version, apiServer, controllerManager } = plane;
+  return {
+    "API server binding": plane.mostEtcd > 1 ? "each to every etcd member" : "each to its own etcd member",
+    ...electionOf("controller manager", controllerManager),
+    ...electionOf("scheduler", plane.scheduler),
+    "node monitor period": duration(flagOf(controllerManager, "node-monitor-period"), MONITOR_PERIOD),
+    "node monitor grace period": duration(flagOf(controllerManager, "node-monitor-grace-period"), defaultGrace(version)),
+    "default not-ready toleration": `${flagOf(apiServer, "default-not-ready-toleration-seconds") ?? TOLERATION_S} s`,
+    "default unreachable toleration": `${flagOf(apiServer, "default-unreachable-toleration-seconds") ?? TOLERATION_S} s`,
+  };
+}
+
+/** A duration as Go writes it, or its default, in our words. Go writes 0 for a setting that is left to its default. */
+export function duration(value: string | undefined, fallback: string): string {
+  const text = value === undefined || /^0s?$/.test(value) ? fallback : value;
+  const ms = parseDuration(text);
+  return ms === undefined ? text : formatDuration(ms);
+}
+
+/** 100000 until 3.5, 10000 since 3.6 (CHANGELOG-3.6: DefaultSnapshotCount). */
+function defaultSnapshotCount(version: string): number {
+  const [major = 0, minor = 0] = version.split(".").map(Number);
+  return major > 3 || minor >= 6 ? 10_000 : 100_000;
+}
+
+function electionOf(what: string, args: readonly string[]): Constants {
+  return Object.fromEntries(
+    Object.entries(ELECTION).map(([flag, fallback]) => [
+      `${what} ${flag.replace("leader-elect-", "").replaceAll("-", " ")}`,
+      duration(flagOf(args, flag), fallback),
+    ]),
+  );
+}
+
+function defaultGrace(version: string): string {
+  const [major = 0, minor = 0] = version.split(".").map(Number);
+  return major > 1 || minor >= 32 ? "50s" : "40s";
+}

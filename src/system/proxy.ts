@@ -1,0 +1,80 @@
+// Which proxy a connection goes through: the kubeconfig's, else that of the environment, by the rules of Go (golang.org/x/net/http/httpproxy).
+
+import { Agent, type AgentOptions } from "node:https";
+import { BlockList, isIP, isIPv6 } from "node:net";
+import { errorOf } from "../core/errors.ts";
+import { type Message, say } from "../text/say.ts";
+import { proxyVariables } from "./tool-env.ts";
+
+const KINDS: ReadonlySet<string> = new Set(["http:", "https:", "socks5:", "socks5h:"]);
+
+/** `said`: what the kubeconfig has to say of it (see Kubeconfig.proxy). Null: the connection is direct. */
+export function proxyFor(url: URL, said: string | null, variables: ReturnType<typeof proxyVariables> = proxyVariables()): URL | null {
+  if (said === "none") return null;
+  if (said !== null) return parseProxy(said, say`correct proxy-url in the kubeconfig: its URL begins with http://, https:// or socks5://`);
+  const { https, except } = variables;
+  if (https === "" || isExcept(url, except)) return null;
+  return parseProxy(
+    https.includes("://") ? https : `http://${https}`,
+    say`correct HTTPS_PROXY: its URL begins with http://, https:// or socks5://`,
+  );
+}
+
+/** An agent that goes through a proxy, where there is one. `signal` hangs up on a proxy that never answers CONNECT. */
+export async function agentThrough(proxy: URL | null, options: AgentOptions, signal?: AbortSignal): Promise<Agent> {
+  if (proxy === null) return new Agent(options);
+  if (proxy.protocol.startsWith("socks")) {
+    const { SocksProxyAgent } = await import("socks-proxy-agent");
+    // Names are looked up behind the proxy, as kubectl has it.
+    return new SocksProxyAgent(proxy.href.replace(/^socks5:/, "socks5h:"), options);
+  }
+  const { HttpsProxyAgent } = await import("hpagent");
+  const proxyRequestOptions = { headers: {}, signal };
+  return new HttpsProxyAgent({ ...options, proxy, proxyRequestOptions });
+}
+
+/** For sentences: without user and password. */
+export function proxyName({ protocol, host }: URL): string {
+  return `${protocol}//${host}`;
+}
+
+function parseProxy(text: string, cure: Message): URL {
+  const url = URL.parse(text);
+  if (url !== null && KINDS.has(url.protocol) && url.hostname !== "") return url;
+  throw errorOf(
+    "KUBECONFIG_INVALID",
+    url === null
+      ? say`the API is to be reached through a proxy that Firedrill cannot use`
+      : say`the API is to be reached through a proxy of kind "${url.protocol.replace(":", "")}" that Firedrill cannot use`,
+    cure,
+  );
+}
+
+/** Names, addresses and networks, each with a port or without; this machine itself always. */
+function isExcept(url: URL, list: string): boolean {
+  const host = url.hostname.replace(/^\[|\]$/g, "").toLowerCase();
+  if (host === "localhost" || host.startsWith("127.") || host === "::1") return true;
+  const port = url.port === "" ? "443" : url.port;
+  return list
+    .split(",")
+    .map((each) => each.trim().toLowerCase())
+    .some((entry) => {
+      if (entry === "" || entry === "*") return entry === "*";
+      if (entry.includes("/")) return isWithin(host, entry);
+      const [, name = "", only] = /^\[?(.*?)\]?(?::(\d+))?$/.exec(isIPv6(entry) ? `[${entry}]` : entry) ?? [];
+      if (only !== undefined && only !== port) return false;
+      if (isIP(name) !== 0) return name === host;
+      const domain = name.replace(/^\*/, "");
+      return domain.startsWith(".") ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`);
+    });
+}
+
+function isWithin(host: string, network: string): boolean {
+  const [address = "", bits = ""] = network.split("/");
+  const [family, of] = [isIP(address), isIP(host)];
+  if (family === 0 || family !== of || !/^\d+$/.test(bits) || Number(bits) > (family === 4 ? 32 : 128)) return false;
+  const list = new BlockList();
+  const type = family === 4 ? "ipv4" : "ipv6";
+  list.addSubnet(address, Number(bits), type);
+  return list.check(host, type);
+}

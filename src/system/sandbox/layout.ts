@@ -1,0 +1,94 @@
+// What a sandboxed program sees. Bubblewrap and unshare both build it from this description.
+import { existsSync, lstatSync, readFileSync, readlinkSync, realpathSync } from "node:fs";
+import { basename, delimiter, dirname, join, resolve } from "node:path";
+import type { Owner } from "../exec.ts";
+
+export interface Mount {
+  readonly source: string;
+  readonly target: string;
+}
+
+export interface Layout {
+  readonly network: boolean;
+  readonly readOnly: readonly Mount[];
+  readonly links: readonly Mount[];
+  readonly writable: readonly Mount[];
+  /** Sockets among what is visible: a read-only mount doesn't stop a connection. */
+  readonly covered: readonly string[];
+  readonly cwd: string;
+}
+
+export interface View {
+  /** It fetches the backup: it has the network and reads whatever its user can. Otherwise it sees only the system and `reads`. */
+  readonly fetches?: boolean;
+  /** A fetching command that the backup names gets no local sockets. The user's own does: it may ask a local server for the backup. */
+  readonly fromBackup?: boolean;
+  /** More files, folders and sockets, read-only. */
+  readonly reads?: readonly string[];
+  /** Folders of the scratch folder that appear at other paths. */
+  readonly redirects?: readonly Mount[];
+  readonly cwd?: string;
+}
+
+const SYSTEM = ["/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/etc", "/nix/store", "/gnu/store"];
+const BESIDE_BIN = ["bin", "lib", "lib64", "libexec", "share"];
+/** Name lookups and key agents, which a fetching program needs and which hold no data. */
+const FETCH_SOCKETS = /\/(nscd|sss|systemd\/(resolve|userdb)|winbindd?|pcscd)\/|\/S\.(gpg-agent|keyboxd|dirmngr|scdaemon)[^/]*$/;
+
+export function layoutFor(dir: string, program: string, view: View): Layout {
+  const network = view.fetches === true;
+  const reads = (view.reads ?? []).map((path) => resolve(path));
+  const libraries = (process.env["LD_LIBRARY_PATH"] ?? "").split(delimiter).filter((path) => path.startsWith("/"));
+  const system = SYSTEM.filter((path) => existsSync(path));
+  const links = network ? [] : system.filter((path) => lstatSync(path).isSymbolicLink());
+  const wanted = network ? ["/"] : [...system, ...libraries, ...installation(program), ...reads].filter((path) => existsSync(path));
+  // A link among the system's files may lead to a place that isn't shown yet.
+  const paths = [...new Set([...wanted, ...wanted.map((path) => realpathSync(path))])].filter((path) => !isWithin(path, dir));
+  const visible = paths.filter((path) => !links.includes(path) && !paths.some((other) => other !== path && isWithin(path, other)));
+  const asked = new Set(
+    [...reads, process.env["SSH_AUTH_SOCK"] ?? ""].filter((path) => existsSync(path)).map((path) => realpathSync(path)),
+  );
+  const isCovered = (socket: string): boolean =>
+    visible.some((path) => isWithin(socket, path)) && !isWithin(socket, dir) && !asked.has(socket) && !FETCH_SOCKETS.test(socket);
+  return {
+    network,
+    readOnly: visible.map((target) => ({ source: realpathSync(target), target })),
+    links: links.map((target) => ({ source: readlinkSync(target), target })),
+    writable: [...[...new Set([realpathSync(dir), dir])].map((target) => ({ source: dir, target })), ...(view.redirects ?? [])],
+    covered: network && view.fromBackup !== true ? [] : boundSockets().filter(isCovered),
+    cwd: view.cwd ?? dir,
+  };
+}
+
+export function isWithin(path: string, folder: string): boolean {
+  return folder === "/" || path === folder || path.startsWith(`${folder}/`);
+}
+
+/** The program with its libraries, but not the rest of their prefix, which may be a home folder. */
+function installation(program: string): readonly string[] {
+  const folder = dirname(realpathSync(program));
+  return [program, ...(basename(folder) === "bin" ? BESIDE_BIN.map((name) => join(dirname(folder), name)) : [])];
+}
+
+/** The unix sockets with a path that processes of this machine have bound. */
+export function boundSockets(): readonly string[] {
+  const paths = readFileSync("/proc/net/unix", "utf8").matchAll(/^\S+: (?:\S+ +){6}(\/.*)$/gm);
+  return [...new Set(Array.from(paths, ([, path = ""]) => path))].flatMap((path) => {
+    try {
+      return lstatSync(path).isSocket() ? [realpathSync(path)] : [];
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** What root keeps in a sandbox: enough to read any file, unpack a tar and change its user, but not to mount, trace or make devices. */
+export const ROOT_CAPABILITIES = ["chown", "dac_override", "fowner", "setgid", "setuid"];
+
+export function becomeUser(owner: Owner | undefined): readonly string[] {
+  return owner === undefined ? [] : ["setpriv", `--reuid=${owner.uid}`, `--regid=${owner.gid}`, "--init-groups", "--inh-caps=-all", "--"];
+}
+
+export function isRoot(): boolean {
+  return process.getuid?.() === 0;
+}

@@ -1,0 +1,54 @@
+// Where no sandbox works: a user who can change no file but Firedrill's own.
+import { realpathSync } from "node:fs";
+import { tmpdir, userInfo } from "node:os";
+import { join } from "node:path";
+import { errorOf, type FiredrillError } from "../../core/errors.ts";
+import { type Message, say } from "../../text/say.ts";
+import { type Owner, runTool } from "../exec.ts";
+import { isRoot } from "./layout.ts";
+
+export interface SpareUser {
+  readonly name: string;
+  /** Undefined when it is our own user. */
+  readonly owner: Owner | undefined;
+}
+
+export const NOBODY: Owner = { uid: 65_534, gid: 65_534 };
+const SEARCH_MS = 300_000;
+
+export function refuseUnconfined(why: Message): FiredrillError {
+  return errorOf(
+    "GUARD_REFUSED",
+    say`no sandbox works on this machine, and ${why}`,
+    say`install bubblewrap and allow user namespaces, or rehearse in a container that holds nothing but the backup, mounted read-only`,
+  );
+}
+
+/** Root becomes nobody, and any other user stays. Throws GUARD_REFUSED when that user can write to anything outside of the `own` folders. */
+export async function findSpareUser(own: readonly string[], signal: AbortSignal): Promise<SpareUser> {
+  const [name, owner] = isRoot() ? ["nobody", NOBODY] : [userName(), undefined];
+  const skipped = ["/proc", "/sys", "/dev", "/run/lock", ...own].map((path) => path.replace(/[*?[\\]/g, "\\$&"));
+  const prune = [...skipped, join(realpathSync(tmpdir()), "firedrill-*")].flatMap((path) => ["-path", path, "-o"]);
+  // In a sticky folder, such as /tmp, a user can add files but not touch those of others.
+  const writable = ["(", "-type", "f", "-o", "-type", "d", "!", "-perm", "-1000", ")", "-writable"];
+  // Reaching the last starting point shows that the search went to its end.
+  const end = "/dev/./null";
+  const args = ["/", end, "(", ...prune, "-false", ")", "-prune", "-o", "(", "-path", end, "-o", ...writable, ")", "-print", "-quit"];
+  const found = await runTool("find", args, { cwd: "/", owner, timeoutMs: SEARCH_MS, allowFailure: true }, signal).then(
+    ({ stdout }) => stdout.trim(),
+    () => "",
+  );
+  signal.throwIfAborted();
+  if (found === end) return { name, owner };
+  throw refuseUnconfined(
+    found === "" ? say`Firedrill could not list what user ${name} can write to` : say`user ${name} can write to "${found}"`,
+  );
+}
+
+function userName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return String(process.getuid?.());
+  }
+}

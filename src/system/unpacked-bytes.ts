@@ -1,0 +1,15 @@
+import { open } from "node:fs/promises";
+import type { Packing } from "../core/operations/snapshots.ts";
+
+/** Databases of Kubernetes shrink to a fifth and less; where a file does not tell its content's size, that is what is reckoned with. */
+const USUAL_RATIO = 5;
+
+/** About how much a packed file holds. gzip says it in its last four bytes, modulo 4 GiB. */
+export async function unpackedBytes(file: string, packing: Packing): Promise<number> {
+  await using handle = await open(file, "r");
+  const { size } = await handle.stat();
+  if (packing !== "gzip" || size < 4) return size * USUAL_RATIO;
+  const { buffer } = await handle.read(Buffer.alloc(4), 0, 4, size - 4);
+  const told = buffer.readUInt32LE(0);
+  return told + Math.max(0, Math.ceil((size - told) / 2 ** 32)) * 2 ** 32;
+}

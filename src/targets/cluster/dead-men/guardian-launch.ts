@@ -1,8 +1,0 @@
-import type { TargetName } from "../../../core/target-type.ts";
-import { programFile } from "../../../util/package-files.ts";
-import type { GuardianLaunch } from "./guardian.ts";
-
-/** How a guardian of a target is started. */
-export function guardianLaunch(home: string, { type, name }: TargetName): GuardianLaunch {
-  return { entry: programFile("targets/guardian"), args: [home, `${type}:${name}`] };
-}

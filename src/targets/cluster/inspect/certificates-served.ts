@@ -1,0 +1,55 @@
+// What a server presents, whoever it is: the handshake is ended before anything is asked.
+import { X509Certificate } from "node:crypto";
+import { connect } from "node:tls";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+
+const HANDSHAKE_MS = 2000;
+
+export interface Served {
+  readonly serial: string;
+  readonly notAfter: string;
+}
+
+/** The certificate at a node's port: asked from here, and when the port cannot be reached from here, from the node itself. Null without an answer. */
+export async function servedBy(machine: NodeMachine, port: number, signal: AbortSignal): Promise<Served | null> {
+  const direct = await handshake(machine.address, port, signal);
+  if (direct !== "unreachable") return direct;
+  const argv = ["openssl", "s_client", "-connect", `${machine.address}:${port}`];
+  const asked = await machine.access.exec(argv, { input: "", timeoutMs: HANDSHAKE_MS * 2 }, signal).catch(() => null);
+  signal.throwIfAborted();
+  const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(asked?.stdout ?? "")?.[0];
+  return pem === undefined ? null : facts(new X509Certificate(pem));
+}
+
+/** Null: somebody is there and presents nothing, or nobody listens. "unreachable": no way from here. */
+async function handshake(host: string, port: number, signal: AbortSignal): Promise<Served | null | "unreachable"> {
+  signal.throwIfAborted();
+  return new Promise((resolve) => {
+    // Nothing is sent to it and nothing is believed from it: whose certificate it is, is the question.
+    const socket = connect({ host, port, rejectUnauthorized: false, timeout: HANDSHAKE_MS });
+    const end = (found: Served | null | "unreachable"): void => {
+      socket.destroy();
+      signal.removeEventListener("abort", aborted);
+      resolve(found);
+    };
+    const aborted = (): void => end(null);
+    signal.addEventListener("abort", aborted, { once: true });
+    const refused = new Set(["ECONNREFUSED", "ECONNRESET"]);
+    socket.once("secureConnect", () => {
+      const certificate = socket.getPeerX509Certificate();
+      end(certificate === undefined ? null : facts(certificate));
+    });
+    socket.once("timeout", () => end("unreachable"));
+    socket.once("close", () => end(null));
+    socket.once("error", (error: NodeJS.ErrnoException) => end(refused.has(error.code ?? "") ? null : "unreachable"));
+  });
+}
+
+function facts(certificate: X509Certificate): Served {
+  return { serial: certificate.serialNumber, notAfter: validUntil(certificate) };
+}
+
+/** End of a certificate's validity in RFC 3339. */
+export function validUntil(certificate: X509Certificate): string {
+  return new Date(certificate.validTo).toISOString();
+}

@@ -1,0 +1,93 @@
+// What certificates a node has, read without any key leaving it: the script prints certificates only.
+
+import { X509Certificate } from "node:crypto";
+import { errorOf } from "../../../core/errors.ts";
+import type { NodeCertificate } from "../../../core/target/target.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import type { Layout } from "../../../nodes/layouts/layout.ts";
+import { say } from "../../../text/say.ts";
+import type { ClusterMember, Places } from "../context.ts";
+import { apiPort, clientEnd, ETCD_CLIENT_PORT, ETCD_PEER_PORT, type PeerEnd, peerEnd } from "../places.ts";
+import { servedBy, validUntil } from "./certificates-served.ts";
+
+const KUBELET_PORT = 10_250;
+
+/** Which port presents which certificate. Controller manager and scheduler make one up at each start, which is none of kubeadm's. */
+function endpointOf(machine: NodeMachine, name: string, members: readonly ClusterMember[]): Pick<PeerEnd, "address" | "port"> | null {
+  const { address } = machine;
+  const member = members.find((each) => each.machine.name === machine.name);
+  if (name === "apiserver") return { address, port: apiPort(machine) };
+  if (name === "etcd-server") return member === undefined ? { address, port: ETCD_CLIENT_PORT } : clientEnd(member);
+  if (name === "etcd-peer") return member === undefined ? { address, port: ETCD_PEER_PORT } : peerEnd(member);
+  return name === "kubelet-server" ? { address, port: KUBELET_PORT } : null;
+}
+
+/** One certificate on a node's disk. */
+export type CertificateFile = Omit<NodeCertificate, "servedSerial" | "servedNotAfter">;
+
+/** Every certificate that the distribution or the kubelet keeps on a node, with what is presented at those that have a port. */
+export async function readCertificates(
+  machine: NodeMachine,
+  { layout, members }: Pick<Places, "layout" | "members">,
+  signal: AbortSignal,
+): Promise<readonly NodeCertificate[]> {
+  const files = await readCertificateFiles(machine, layout, signal);
+  return Promise.all(
+    files.map(async (file) => {
+      const served = await servedAt(machine, file.name, members, signal);
+      return { ...file, servedSerial: served?.serial ?? null, servedNotAfter: served?.notAfter ?? null };
+    }),
+  );
+}
+
+/** The same without asking any port. */
+export async function readCertificateFiles(machine: NodeMachine, layout: Layout, signal: AbortSignal): Promise<readonly CertificateFile[]> {
+  return parseCertificates(await layout.certificates.read(machine, signal));
+}
+
+/** What the port of a certificate presents now; null when it has none, or nobody answers there. */
+export async function servedAt(
+  machine: NodeMachine,
+  name: string,
+  members: Places["members"],
+  signal: AbortSignal,
+): Promise<{ readonly serial: string; readonly notAfter: string } | null> {
+  const at = endpointOf(machine, name, members ?? []);
+  return at === null ? null : servedBy({ ...machine, address: at.address }, at.port, signal);
+}
+
+/** What READ_CERTIFICATES printed. Of a file with several certificates the first counts: the others are its authorities. */
+export function parseCertificates(text: string): readonly CertificateFile[] {
+  return text
+    .split(/^== /m)
+    .slice(1)
+    .flatMap((part) => {
+      const [, name, file] = /^(\S+) (.+)$/m.exec(part) ?? [];
+      const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(part)?.[0];
+      if (name === undefined || file === undefined || pem === undefined) return [];
+      const certificate = parsed(pem, file);
+      return [{ name, file, notAfter: validUntil(certificate), serial: certificate.serialNumber, authority: certificate.ca }];
+    });
+}
+
+function parsed(pem: string, file: string): X509Certificate {
+  try {
+    return new X509Certificate(pem);
+  } catch (error) {
+    throw errorOf(
+      "TOOL_FAILED",
+      say`"${file}" on the node is not a valid certificate`,
+      say`look at it with: openssl x509 -noout -text -in FILE`,
+      error,
+    );
+  }
+}
+
+/** Whether the kubelet sees to its own certificates, in the words of the report's constants, from the text of its configuration. Both settings are off when it does not name them (kubelet.config.k8s.io/v1beta1). */
+export function rotationOf(config: string): Readonly<Record<string, string>> {
+  const on = (setting: string): boolean => new RegExp(`^${setting}:\\s*true\\s*$`, "m").test(config);
+  return {
+    "kubelet client certificate rotation": on("rotateCertificates") ? "on" : "off",
+    "kubelet serving certificate": on("serverTLSBootstrap") ? "from the cluster's authority, rotated" : "self-signed, not rotated",
+  };
+}

@@ -1,0 +1,108 @@
+// Which containers run on a node, with the process each began with. containerd keeps that in files, one folder a container, so that it is told
+// without its client and without waiting for it; any other runtime is asked through crictl.
+import type { NodeContainer } from "../../../core/target/target.ts";
+import type { NodeAccess } from "../../../nodes/access/node-access.ts";
+import { isObject, parseJson } from "../../../util/json.ts";
+
+const CRICTL_MS = 15_000;
+
+/**
+ * Prints `c ID PID START` for each container and sandbox whose first process lives and is still in its control group: a folder may outlive its
+ * container, and a pid be used again. Then, for all folders at once, `ID/config.json:"io.kubernetes.cri.KEY":"VALUE"`: it is asked several times a second
+ * while pods come back, on the node that has them to start, and a program run for each container was felt there. Exit code 2 where containerd keeps no
+ * such folder. $1 is its folder of tasks.
+ */
+export const CONTAINERS_SCRIPT: string = `
+cd "$1" 2>/dev/null || exit 2
+for id in *; do
+  pid=
+  { read -r pid < "$id/init.pid"; } 2>/dev/null
+  line=
+  [ -n "$pid" ] && { read -r line < "/proc/$pid/stat"; } 2>/dev/null
+  [ -n "$line" ] || continue
+  set -- \${line##*) }
+  [ "$1" != Z ] || continue
+  mine=
+  while read -r line; do
+    case $line in *"$id"*) mine=yes ;; esac
+  done 2>/dev/null < "/proc/$pid/cgroup"
+  [ -z "$mine" ] || echo "c $id $pid \${20}"
+done
+grep -o '"io\\.kubernetes\\.cri\\.\\(container-name\\|sandbox-name\\|sandbox-namespace\\)" *: *"[^"]*"' */config.json /dev/null
+true
+`;
+
+/** Pure: what the script printed. A sandbox has no container's name, and is left out. */
+export function parseContainers(text: string): readonly NodeContainer[] {
+  const lines = text.split("\n");
+  const labels = new Map<string, string>();
+  for (const line of lines) {
+    const [, id, key, value] = /^([^/]+)\/config\.json:"io\.kubernetes\.cri\.([a-z-]+)" *: *"([^"]*)"$/.exec(line) ?? [];
+    if (id !== undefined && key !== undefined && value !== undefined) labels.set(`${id} ${key}`, value);
+  }
+  return lines.flatMap((line): readonly NodeContainer[] => {
+    const [, id, pid, startTime] = /^c (\S+) (\d+) (\d+)$/.exec(line) ?? [];
+    if (id === undefined || startTime === undefined) return [];
+    const [namespace, pod, container] = ["sandbox-namespace", "sandbox-name", "container-name"].map((key) => labels.get(`${id} ${key}`));
+    if (namespace === undefined || pod === undefined || container === undefined) return [];
+    return [{ id, namespace, pod, container, pid: Number(pid), startTime }];
+  });
+}
+
+/** Null where there is no crictl. */
+export async function readWithCrictl(access: NodeAccess, signal: AbortSignal): Promise<readonly NodeContainer[] | null> {
+  if (!(await access.tools(signal)).crictl) return null;
+  const listed = await access.exec(["crictl", "ps", "--state", "Running", "-q"], { timeoutMs: CRICTL_MS }, signal);
+  if (listed.exitCode !== 0) return null;
+  const ids = listed.stdout.split("\n").filter((id) => /^[0-9a-f]+$/.test(id));
+  if (ids.length === 0) return [];
+  const { stdout } = await access.exec(["crictl", "inspect", "-o", "json", ...ids], { timeoutMs: CRICTL_MS }, signal);
+  const found = inspected(stdout);
+  const starts = await access.script(
+    STARTS,
+    found.map(({ pid }) => String(pid)),
+    { timeoutMs: CRICTL_MS },
+    signal,
+  );
+  const startOf = new Map(starts.stdout.split("\n").map((line) => [Number(line.split(" ")[0]), line.split(" ")[1] ?? ""]));
+  return found.flatMap((each) => {
+    const startTime = startOf.get(each.pid);
+    return startTime === undefined ? [] : [{ ...each, startTime }];
+  });
+}
+
+const STARTS = `
+for pid in "$@"; do
+  line=
+  { read -r line < "/proc/$pid/stat"; } 2>/dev/null
+  [ -n "$line" ] || continue
+  set -- \${line##*) }
+  echo "$pid \${20}"
+done
+true
+`;
+
+/** Pure: `crictl inspect` of several containers is one JSON array since 1.30, and one object after another before. */
+export function inspected(text: string): readonly Omit<NodeContainer, "startTime">[] {
+  const whole =
+    parseJson(text) ??
+    parseJson(
+      `[${text
+        .trim()
+        .replace(/^\}\s*\{$/gm, "},{")
+        .replace(/^\}\n\{/gm, "},\n{")}]`,
+    );
+  const list: readonly unknown[] = Array.isArray(whole) ? whole : [whole];
+  return list.flatMap((each): readonly Omit<NodeContainer, "startTime">[] => {
+    const status = isObject(each) && isObject(each["status"]) ? each["status"] : {};
+    const info = isObject(each) && isObject(each["info"]) ? each["info"] : {};
+    const labels = isObject(status["labels"]) ? status["labels"] : {};
+    const text = (name: string): string => {
+      const label = labels[`io.kubernetes.${name}`];
+      return typeof label === "string" ? label : "";
+    };
+    const [id, pid] = [status["id"], info["pid"]];
+    if (typeof id !== "string" || typeof pid !== "number" || pid <= 0) return [];
+    return [{ id, pid, namespace: text("pod.namespace"), pod: text("pod.name"), container: text("container.name") }];
+  });
+}

@@ -1,0 +1,163 @@
+// Versions and settings of a cluster, from its processes as they were really started and from the kubelet's configuration.
+
+import type { EtcdClients } from "../../../clients/etcd/client.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { joinLimits, limitsOf } from "../../../core/limits.ts";
+import type { TargetFacts } from "../../../core/target/target.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import type { Layout } from "../../../nodes/layouts/layout.ts";
+import type { ControlPlaneRole } from "../../../nodes/layouts/processes.ts";
+import { controlPlaneConstants, duration, etcdConstants } from "../../../system/constants.ts";
+import { flagOf } from "../../../system/flag-of.ts";
+import type { Text } from "../../../text/say.ts";
+import { isObject, parseJson } from "../../../util/json.ts";
+import type { ClusterMember } from "../context.ts";
+import { rotationOf } from "./certificates.ts";
+import { type NodeFacts, readNodeFacts, settingsOf } from "./facts-node.ts";
+import { setupOf } from "./scan.ts";
+
+const CALL_MS = 2000;
+
+export interface FactsOptions {
+  readonly layout: Layout;
+  readonly machines: readonly NodeMachine[];
+  readonly members: readonly ClusterMember[];
+  readonly clients: EtcdClients;
+  readonly kube: KubeClient | null;
+  /** What opening found that cannot be done. */
+  readonly limits: readonly Text[];
+  /** What only the kind of target knows, e.g. its node image; added last. */
+  readonly extra: Partial<TargetFacts>;
+}
+
+/** Asks every node once. What cannot be learnt now is left out: a cluster that is down has facts, too. */
+export async function clusterFacts(
+  { layout, machines, members, clients, kube, limits, extra }: FactsOptions,
+  signal: AbortSignal,
+): Promise<TargetFacts> {
+  const [nodes, etcd, kubernetes] = await Promise.all([
+    Promise.all(machines.map(async (machine) => readNodeFacts(machine, setupOf(machine, layout, members), signal))),
+    etcdVersions(clients),
+    serverVersion(kube, signal),
+  ]);
+  const found = nodes.filter((node) => node !== null);
+  const nodeNames = new Set(machines.filter(({ isNode }) => isNode).map(({ name }) => name));
+  const onNodes = found.filter(({ node }) => nodeNames.has(node));
+  const kubelet = versions(onNodes.map((node) => node.kubelet));
+  const version = kubernetes ?? versions(found.flatMap((node) => node.image("apiserver")?.split(":v").at(-1) ?? []));
+  const facts: TargetFacts = {
+    versions: known({
+      kubernetes: version,
+      etcd,
+      kubelet,
+      containerd: versions(onNodes.map((node) => node.containerd)),
+      "cri-o": versions(onNodes.map((node) => node.crio)),
+    }),
+    constants: constantsOf(found, { kubernetes: kube === null ? null : (version ?? kubelet ?? ""), etcd: etcd ?? "" }),
+    ...limitsOf(...limits),
+    sources: known({ kubernetes: sourceOf(found, layout, "apiserver"), etcd: sourceOf(found, layout, "etcd") }),
+  };
+  const pauseImage = pauseImageOf(found);
+  return {
+    ...(pauseImage === undefined ? {} : { pauseImage }),
+    versions: { ...facts.versions, ...extra.versions },
+    constants: { ...facts.constants, ...extra.constants },
+    ...joinLimits(facts, extra),
+    sources: { ...facts.sources, ...extra.sources },
+  };
+}
+
+/** The image that pods can have without pulling it; undefined when no node tells. */
+export async function pauseImageOn(machines: readonly NodeMachine[], layout: Layout, signal: AbortSignal): Promise<string | undefined> {
+  const nodes = await Promise.all(machines.map(async (machine) => readNodeFacts(machine, setupOf(machine, layout, []), signal)));
+  return pauseImageOf(nodes.filter((node) => node !== null));
+}
+
+/** That of most nodes: in the middle of an upgrade they differ. */
+function pauseImageOf(nodes: readonly Pick<NodeFacts, "pauseImage">[]): string | undefined {
+  const images = nodes.flatMap((node) => node.pauseImage ?? []);
+  const count = (image: string): number => images.filter((each) => each === image).length;
+  return [...new Set(images)].toSorted((a, b) => count(b) - count(a))[0];
+}
+
+/** Pure: constants of the nodes that answered. */
+export function constantsOf(
+  nodes: readonly NodeFacts[],
+  running: { readonly kubernetes: string | null; readonly etcd: string },
+): TargetFacts["constants"] {
+  // All control plane nodes of kubeadm's have the same settings; the first that has the role tells them.
+  const args = (role: ControlPlaneRole): readonly string[] => nodes.map((node) => node.args(role)).find((each) => each.length > 0) ?? [];
+  const etcdArgs = args("etcd");
+  const servers = (flagOf(args("apiserver"), "etcd-servers") ?? "").split(",").filter((url) => url !== "");
+  const kubelet = nodes.find(({ kubeletConfig }) => kubeletConfig !== "")?.kubeletConfig;
+  return {
+    ...(etcdArgs.length === 0 ? {} : etcdConstants(etcdArgs, running.etcd)),
+    ...(running.kubernetes === null
+      ? {}
+      : controlPlaneConstants({
+          version: running.kubernetes,
+          apiServer: args("apiserver"),
+          controllerManager: args("controller-manager"),
+          scheduler: args("scheduler"),
+          mostEtcd: servers.length,
+        })),
+    ...(servers.length === 1 && !/\b(localhost|127\.0\.0\.1)\b|\[::1\]/.test(servers[0] ?? "")
+      ? { "API server binding": servers[0] ?? "" }
+      : {}),
+    ...(kubelet === undefined ? {} : kubeletConstants(kubelet)),
+  };
+}
+
+/** Defaults from pkg/kubelet/apis/config/v1beta1/defaults.go. */
+function kubeletConstants(text: string): TargetFacts["constants"] {
+  const config = settingsOf(text);
+  return {
+    "node lease duration": `${config.get("nodeLeaseDurationSeconds") ?? 40} s`,
+    "kubelet status update frequency": duration(config.get("nodeStatusUpdateFrequency"), "10s"),
+    "kubelet file check frequency": duration(config.get("fileCheckFrequency"), "20s"),
+    "kubelet static pod path": config.get("staticPodPath") ?? "none",
+    ...rotationOf(text),
+  };
+}
+
+function sourceOf(nodes: readonly NodeFacts[], { paths }: Layout, role: ControlPlaneRole): string | undefined {
+  const image = nodes.map((node) => node.image(role)).find((each) => each !== undefined);
+  return image === undefined ? undefined : `${image} (${paths.manifests})`;
+}
+
+async function etcdVersions(clients: EtcdClients): Promise<string | undefined> {
+  const said = await Promise.all(
+    clients.names.map(async (name) =>
+      clients
+        .of(name)
+        .status(CALL_MS)
+        .catch(() => null),
+    ),
+  );
+  return versions(said.map((status) => status?.version));
+}
+
+async function serverVersion(kube: KubeClient | null, signal: AbortSignal): Promise<string | undefined> {
+  if (kube === null) return undefined;
+  const said = await Promise.all(
+    kube.servers.map(async (server) => {
+      const answer = await kube.raw("/version", { server, deadlineMs: CALL_MS }, signal).catch(() => null);
+      const body = answer === null ? null : parseJson(answer.body);
+      return isObject(body) && typeof body["gitVersion"] === "string" ? body["gitVersion"].replace(/^v/, "") : undefined;
+    }),
+  );
+  signal.throwIfAborted();
+  return versions(said);
+}
+
+/** All different ones: in the middle of an upgrade there is more than one. */
+function versions(found: readonly (string | undefined)[]): string | undefined {
+  const all = [...new Set(found.flatMap((each) => (each === undefined || each === "" ? [] : [each])))].toSorted((a, b) =>
+    a.localeCompare(b),
+  );
+  return all.length === 0 ? undefined : all.join(", ");
+}
+
+function known(record: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(record).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])));
+}

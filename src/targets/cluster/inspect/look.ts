@@ -1,0 +1,259 @@
+// What a cluster looks like just now, put together from a look into every machine, from what each etcd member says, and from the API
+// servers. Machines and servers are asked at the same time; only who was down or paused in the look before is first looked for on its machine, so
+// that a process that cannot answer makes one look long and not all of them.
+
+import type { EtcdClients } from "../../../clients/etcd/client.ts";
+import { askMember, askStrays, combine, type Said, type SeenProcess } from "../../../clients/etcd/view.ts";
+import { askStanding, type Standing, type StandingOptions } from "../../../clients/kube/control-plane-status.ts";
+import type { KubeClient, KubeComponentView, KubeRole, KubeView, LeaseView } from "../../../core/kube/client.ts";
+import type { ClusterView, LinkView } from "../../../core/target/view.ts";
+import { type NodeMachine, presenceOn, type Workers } from "../../../nodes/access/node-access.ts";
+import type { Layout } from "../../../nodes/layouts/layout.ts";
+import { componentName, type Role } from "../../../nodes/layouts/processes.ts";
+import { together } from "../../../util/together.ts";
+import { leadsTo } from "../connection/control-planes.ts";
+import type { LookedMember } from "../context.ts";
+import { apiUrl } from "../places.ts";
+import { type MachineWatch, type SeenMachine, watchMachine } from "./machines.ts";
+import { setupOf } from "./scan.ts";
+
+export interface LookOptions {
+  readonly layout: Layout;
+  readonly machines: readonly NodeMachine[];
+  readonly members: readonly LookedMember[];
+  readonly workers?: Workers | undefined;
+  readonly clients: EtcdClients;
+  /** Null: etcd alone. */
+  readonly kube: KubeClient | null;
+}
+
+/** Looks again and again; remembers what it saw last on each machine. */
+export interface ClusterLook extends Disposable {
+  /** Throws nothing but the signal's reason. */
+  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  /** Somebody just changed the power of this node. */
+  readonly forget: (node: string) => void;
+}
+
+const CONTROL_PLANE: readonly Exclude<KubeRole, "kubelet">[] = ["apiserver", "controller-manager", "scheduler"];
+
+/** Nothing is asked before the first look. */
+export function createClusterLook({ layout, machines, members, clients, kube, workers }: LookOptions): ClusterLook {
+  const watches = machines.map((machine) => ({ machine, watch: watchMachine(machine, setupOf(machine, layout, members)) }));
+  const planes = watches.filter(({ machine }) => machine.controlPlane);
+
+  const holders: StandingOptions["holders"] =
+    ({ role }) =>
+    (identity) =>
+      leaseHolder(role, identity, machines);
+
+  const look = async (signal: AbortSignal): Promise<ClusterView> => {
+    const seen = new Map(watches.map(({ machine, watch }) => [machine.name, { watch, now: watch.look(signal) }]));
+    /** Whether to ask a server: at once when it was up before, else when the look at its machine has found it up. */
+    const isUp = (node: string, role: Role): boolean | Promise<boolean> => {
+      const found = seen.get(node);
+      if (found === undefined) return false;
+      return (
+        wasUp(found.watch, role) ||
+        found.now.then(
+          (machine) => mayAnswer(processOn(machine, role)),
+          () => false,
+        )
+      );
+    };
+    /** Where no machine is known to run one, the front stands for them all, and whether it answers is all that can be seen. */
+    const serversOf = ({ servers }: KubeClient): StandingOptions["servers"] =>
+      planes.length === 0
+        ? servers.map((name) => ({ name, up: true }))
+        : planes.map(({ machine }) => ({ name: componentName("apiserver", machine.name), up: isUp(machine.name, "apiserver") }));
+    const answers = new Map<string, Said>();
+    const [standing, all] = await Promise.all([
+      kube === null ? null : askStanding({ kube, servers: serversOf(kube), holders }, signal),
+      Promise.all([...seen.values()].map(({ now }) => now)),
+      ...members.map(async ({ name, machine, service }) => {
+        const said =
+          machine === undefined || service === undefined || (await isUp(machine.name, "etcd")) ? await askMember(clients, name) : undefined;
+        if (said !== undefined) answers.set(name, said);
+      }),
+    ]);
+    signal.throwIfAborted();
+    if (workers !== undefined) {
+      const replaced = machines.filter((machine) => presenceOn(machine) === "replaced").map(({ name }) => name);
+      const left = all.filter(({ machine }) => !replaced.includes(machine.name));
+      return { ...(await withStrays(left, answers, standing)), hiddenApi: { port: workers.api.port }, replaced };
+    }
+    return withStrays(all, answers, standing);
+  };
+  const withStrays = async (
+    all: readonly SeenMachine[],
+    answers: ReadonlyMap<string, Said>,
+    standing: Standing | null,
+  ): Promise<ClusterView> => {
+    const view = viewOf(members, all, answers, standing);
+    const whole = view.strays === undefined ? view : viewOf(members, all, answers, standing, await askStrays(clients, view));
+    return layout.stopsTogether.length === 0 ? whole : { ...whole, stopsTogether: layout.stopsTogether };
+  };
+  return {
+    look,
+    forget: (node) => watches.find(({ machine }) => machine.name === node)?.watch.forget(),
+    [Symbol.dispose]: () => together(watches.map(({ watch }) => watch))[Symbol.dispose](),
+  };
+}
+
+/** Pure: the view from what was seen and heard. */
+export function viewOf(
+  members: readonly LookedMember[],
+  machines: readonly SeenMachine[],
+  answers: ReadonlyMap<string, Said>,
+  standing: Standing | null,
+  strayAnswers: readonly Said[] = [],
+): ClusterView {
+  const seenOf = (node: string): SeenMachine | undefined => machines.find(({ machine }) => machine.name === node);
+  const processes = members.map(({ name, machine, service }) =>
+    // Where no process can be looked for, an answer is all there is to go by.
+    machine === undefined || service === undefined
+      ? { ...NONE, name, running: answers.has(name) }
+      : named(name, processOn(seenOf(machine.name), "etcd"), answers.has(name)),
+  );
+  // It answered, and then its process was found gone or paused: what it said is of before.
+  const standingAnswers = [...answers].filter(([name]) => processes.some((each) => each.name === name && each.running && !each.paused));
+  const etcd = combine(members, processes, new Map(standingAnswers), strayAnswers);
+  const on = new Map(members.map(({ name, machine }) => [name, machine?.name]));
+  return {
+    ...etcd,
+    members: etcd.members.map((member) => ({ ...member, machine: on.get(member.name) ?? null })),
+    links: linksOf(members, seenOf),
+    kube: standing === null ? null : kubeView(machines, members, standing),
+    machines: machines.map(({ machine, power, scan, last, why }) => ({
+      name: machine.name,
+      controlPlane: machine.controlPlane,
+      ...(machine.isNode ? {} : { isNode: false }),
+      power,
+      boot: scan?.boot ?? null,
+      address: machine.address,
+      cuts: (scan ?? last)?.cuts ?? [],
+      ...(why === null ? {} : { why }),
+      ...(machine.access.onDemand?.closed == null ? {} : { closed: true as const }),
+    })),
+  };
+}
+
+function kubeView(machines: readonly SeenMachine[], members: readonly LookedMember[], { ready, leases }: Standing): KubeView {
+  const fronts = machines.some(({ machine }) => machine.controlPlane) ? [] : [...ready].map(([name, answers]) => frontView(name, answers));
+  const onNodes = machines.filter(({ machine }) => machine.isNode);
+  const components = onNodes.flatMap((seen) => {
+    const { name: node, controlPlane } = seen.machine;
+    const roles: readonly KubeRole[] = controlPlane ? [...CONTROL_PLANE, "kubelet"] : ["kubelet"];
+    return roles.map((role): KubeComponentView => {
+      const name = componentName(role, node);
+      const isServer = role === "apiserver";
+      const said = ready.get(name) === true;
+      const process = named(name, processOn(seen, role), isServer && said);
+      return {
+        ...process,
+        role,
+        // The kubelet counts them and tells the API, and a look does not ask that for pods.
+        restarts: null,
+        url: isServer ? apiUrl(seen.machine) : null,
+        ready: isServer ? said && process.running && !process.paused : null,
+        etcd: isServer ? boundTo(members, seen.machine) : [],
+        nodes: role === "kubelet" ? [node] : [],
+      };
+    });
+  });
+  const runs = (name: string | null): boolean => components.some((each) => each.name === name && each.running);
+  // An identity outlives its process in the lease.
+  const held = leases.map((lease): LeaseView => ({ ...lease, holder: runs(lease.holder) ? lease.holder : null }));
+  return {
+    components: [...fronts, ...components].toSorted((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role)),
+    leases: held,
+  };
+}
+
+/** API servers whose machines nobody gets to, as one: what is behind the address that clients use. */
+function frontView(name: string, ready: boolean): KubeComponentView {
+  // Whether it runs is nobody's to say: it answers or it does not.
+  const unseen = { running: true, paused: false, pid: null, startTime: null, restarts: null, url: null, etcd: [], nodes: [] };
+  return { ...unseen, name, role: "apiserver", ready };
+}
+
+/** The members that an API server's arguments name. Without arguments to go by, kubeadm's choice: the one on its node, else all. */
+function boundTo(members: readonly LookedMember[], node: NodeMachine): readonly string[] {
+  const named = (node.settings?.etcdServers ?? []).flatMap((url) => {
+    const behind = members.filter(({ clientUrl, machine }) => clientUrl === url || (machine !== undefined && leadsTo(url, node, machine)));
+    // An address that is no member's is a load balancer's, or a name for any of them.
+    return behind.length > 0 ? behind : members;
+  });
+  const own = members.filter((member) => (named.length > 0 ? named.includes(member) : member.machine?.name === node.name));
+  return (own.length > 0 ? own : members).map(({ name }) => name);
+}
+
+const ROLE_ORDER: readonly KubeRole[] = [...CONTROL_PLANE, "kubelet"];
+
+/** Every directed pair. Traffic is counted on a node only while it is slowed: `blocked` is what the rules dropped. */
+function linksOf(members: readonly LookedMember[], seenOf: (node: string) => SeenMachine | undefined): readonly LinkView[] {
+  return members.flatMap(({ name: to, machine }) => {
+    const seen = machine === undefined ? undefined : seenOf(machine.name);
+    const { linkCuts: cuts = [], linkDelays: delays = [] } = seen?.scan ?? seen?.last ?? {};
+    return members
+      .filter(({ name }) => name !== to)
+      .map(({ name: from }): LinkView => {
+        const cut = cuts.find((each) => each.from === from);
+        const unshaped = { delayMs: 0, jitterMs: 0, rateBytes: 0, carriedBytes: null, heldMs: null };
+        const delay = delays.find((each) => each.from === from);
+        return { to, cut: cut !== undefined, blocked: cut?.packets ?? 0, ...unshaped, ...delay, from };
+      });
+  });
+}
+
+type Found = Omit<SeenProcess, "name"> & { readonly known: boolean };
+const NONE = { running: false, paused: false, pid: null, startTime: null } as const;
+
+/** A role's process on a machine, as far as that can be told. `known` is false where the machine never answered. */
+function processOn(seen: SeenMachine | undefined, role: Role): Found {
+  if (seen === undefined || seen.power === "stopped" || seen.power === "gone") return { ...NONE, known: true };
+  const scan = seen.scan ?? seen.last;
+  // Nothing was done to a node that was never entered.
+  if (scan === null && seen.machine.access.onDemand !== undefined) return { ...NONE, running: true, known: false };
+  const frozen = seen.power === "paused";
+  if (scan === null) return { ...NONE, running: frozen, paused: frozen, known: frozen };
+  const process = scan.processes.findLast((each) => each.role === role);
+  if (process === undefined) return { ...NONE, known: true };
+  // Of a silent machine, what was there when it last answered; a frozen one's processes are all still there.
+  return { running: true, paused: frozen || process.stopped, pid: process.pid, startTime: process.startTime, known: true };
+}
+
+/** Worth asking: it runs, or nobody knows. */
+function mayAnswer({ running, paused, known }: Found): boolean {
+  return (running && !paused) || !known;
+}
+
+function named(name: string, { known, ...process }: Found, answers: boolean): SeenProcess {
+  // Where nobody could look, an answer is as good as a process.
+  return { name, ...process, running: process.running || (!known && answers) };
+}
+
+/** True where asking at once is worth it: its process was there in the look before, or its machine was too busy to say. */
+function wasUp(watch: MachineWatch, role: Role): boolean {
+  const before = watch.before();
+  if (before === "off") return false;
+  if (before === null) return true;
+  const process = before.processes.findLast((each) => each.role === role);
+  return process !== undefined && !process.stopped;
+}
+
+/**
+ * The component that holds a leader lease; null when it is no control plane node's. An identity is `<host name>_<uuid>`
+ * (cmd/kube-controller-manager/app/controllermanager.go), and these components live on their node's network, so the host name is the machine's.
+ */
+export function leaseHolder(role: LeaseView["role"], identity: string, machines: readonly NodeMachine[]): string | null {
+  const end = identity.lastIndexOf("_");
+  const host = (end < 0 ? identity : identity.slice(0, end)).toLowerCase();
+  const nodes = machines.filter(({ controlPlane }) => controlPlane);
+  // A node may be named by the short or by the full form of its host's name; an exact match goes first.
+  const node =
+    nodes.find(({ name, settings }) => (settings?.hostName ?? name) === host) ??
+    nodes.find(({ name }) => name === host) ??
+    nodes.find(({ name }) => host.startsWith(`${name}.`) || name.startsWith(`${host}.`));
+  return node === undefined || host === "" ? null : componentName(role, node.name);
+}

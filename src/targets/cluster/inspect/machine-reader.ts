@@ -1,0 +1,91 @@
+// What is read on nodes beyond what every look tells: the containers of its pods, and whom it reaches.
+
+import { errorOf } from "../../../core/errors.ts";
+import { HIDDEN_CONTROL_PLANE, isNodePod } from "../../../core/kube/node-pods.ts";
+import type { MachineReader, NodeContainer } from "../../../core/target/target.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { say } from "../../../text/say.ts";
+import type { Places } from "../context.ts";
+import { FIND_NETWORK_SERVICE } from "../operations/routes/scripts.ts";
+import { readCertificates } from "./certificates.ts";
+import { CONTAINERS_SCRIPT, parseContainers, readWithCrictl } from "./containers.ts";
+import { podsReachedFrom } from "./pod-reach.ts";
+import { trafficReader } from "./traffic.ts";
+
+const CONTAINERS_MS = 10_000;
+const SERVICE_MS = 10_000;
+/** What the attempt itself may take beyond the time the other side has. */
+const REACH_MARGIN_MS = 4000;
+const NO_CLIENT = 3;
+
+/**
+ * Dials $1 port $2 within $3 seconds, by whichever program the node has. Exit code 0: connected, 3: there is nothing to dial with. Each attempt has
+ * a time-out of its own besides, for programs that count in whole seconds or wait for something else.
+ */
+const REACH = `
+limit() { if command -v timeout >/dev/null; then timeout -s KILL "$@"; else shift; "$@"; fi; }
+whole=\${3%%.*}
+[ "$whole" = "$3" ] || whole=$((whole + 1))
+if command -v bash >/dev/null && command -v timeout >/dev/null; then
+  timeout -s KILL "$3" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" </dev/null
+elif command -v nc >/dev/null; then
+  limit "$3" nc -z -w "$whole" "$1" "$2" </dev/null
+elif command -v perl >/dev/null; then
+  limit "$3" perl -MIO::Socket::IP -e 'exit(IO::Socket::IP->new(PeerHost=>$ARGV[0],PeerPort=>$ARGV[1],Timeout=>$ARGV[2]) ? 0 : 1)' "$1" "$2" "$3"
+elif command -v curl >/dev/null; then
+  case $1 in *:*) host="[$1]" ;; *) host=$1 ;; esac
+  curl -s -o /dev/null --connect-timeout "$3" --max-time "$3" -w '%{time_connect}' "telnet://$host:$2" </dev/null | grep -q '[1-9]'
+else
+  exit ${NO_CLIENT}
+fi >/dev/null 2>&1
+[ $? = 0 ] || exit 1
+`;
+
+/** The service that looks after the network of a machine. */
+export async function readNetworkService(
+  { access }: NodeMachine,
+  signal: AbortSignal,
+): Promise<{ readonly name: string; readonly start: string } | null> {
+  const { stdout } = await access.script(FIND_NETWORK_SERVICE, [], { timeoutMs: SERVICE_MS }, signal);
+  const [name = "", start = ""] = stdout.trim().split(" ");
+  return name === "" ? null : { name, start };
+}
+
+/** Reads on the machines of a cluster. */
+export function clusterMachineReader({ layout, machineOf, workers, members = [] }: Omit<Places, "memberOf">): MachineReader {
+  const containers = async (node: string, signal: AbortSignal): Promise<readonly NodeContainer[]> => {
+    const { access } = machineOf(node);
+    const { exitCode, stdout } = await access.script(CONTAINERS_SCRIPT, [layout.paths.runtimeTasks], { timeoutMs: CONTAINERS_MS }, signal);
+    if (exitCode === 0) return parseContainers(stdout);
+    const found = await readWithCrictl(access, signal);
+    if (found !== null) return found;
+    throw errorOf(
+      "TARGET_UNREACHABLE",
+      say`the containers of node "${node}" cannot be listed`,
+      say`neither containerd's state folder nor crictl was found on it`,
+    );
+  };
+  return {
+    ...(workers !== undefined && { enter: workers.enter }),
+    containers: async (node, signal) => (await containers(node, signal)).filter(({ pod }) => !isNodePod(pod)),
+    traffic: trafficReader({ layout, machineOf }, containers),
+    networkService: (node, signal) => readNetworkService(machineOf(node), signal),
+    reachesPods: async (from, pods, withinMs, signal) => {
+      const container = (await containers(from.node, signal)).find((each) => each.namespace === from.namespace && each.pod === from.pod);
+      return container === undefined ? [] : podsReachedFrom(machineOf(from.node), container.pid, pods, withinMs, signal);
+    },
+    certificates: (node, signal) => readCertificates(machineOf(node), { layout, members }, signal),
+    reaches: async (from, to, port, withinMs, signal) => {
+      const address = (to === HIDDEN_CONTROL_PLANE ? workers?.api.addresses[0] : undefined) ?? machineOf(to).address;
+      const args = [address, String(port), (withinMs / 1000).toFixed(1)];
+      const { exitCode } = await machineOf(from).access.script(REACH, args, { timeoutMs: withinMs + REACH_MARGIN_MS }, signal);
+      if (exitCode === NO_CLIENT)
+        throw errorOf(
+          "TOOL_MISSING",
+          say`node "${from}" has no program to try a TCP port with`,
+          say`install one of bash, nc, perl or curl on it`,
+        );
+      return exitCode === 0;
+    },
+  };
+}

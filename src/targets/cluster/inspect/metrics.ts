@@ -1,0 +1,122 @@
+// Metrics pages of a cluster of machines: etcd and API servers directly, kubelets through the API, and controller managers and schedulers, which
+// listen on their own node only, on the node.
+
+import type { EtcdClients } from "../../../clients/etcd/client.ts";
+import { apiServerPages, getThroughApi, kubeletPages, METRICS_MS, pageOf } from "../../../clients/kube/metrics.ts";
+import { errorLine, FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { KubeObject } from "../../../core/kube/objects.ts";
+import type { MetricsPage, ReadMetrics } from "../../../core/target/metrics.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { runScript } from "../../../nodes/access/run-script.ts";
+import type { Layout } from "../../../nodes/layouts/layout.ts";
+import { componentName } from "../../../nodes/layouts/processes.ts";
+import { say } from "../../../text/say.ts";
+import type { ClusterMember } from "../context.ts";
+
+const PORTS = { "controller-manager": 10257, scheduler: 10259 } as const;
+type NodeRole = keyof typeof PORTS;
+
+const NO_CLIENT = 3;
+const NOT_RUNNING = 4;
+/**
+ * Reads the metrics of the program $1, usual port $2, within $3 seconds, with the client certificate $4 that API servers show to kubelets, or else the kubeconfig $5.
+ * The certificate at the port was made by the process for itself, and it is on this very machine, so that there is nothing to check it against.
+ */
+const READ = `
+found=
+short=$(printf %.15s "$1")
+for each in /proc/[0-9]*; do
+  read -r comm 2>/dev/null <"$each/comm" || continue
+  [ "$comm" = "$short" ] || continue
+  found=$(tr '\\0' '\\n' 2>/dev/null <"$each/cmdline") && [ -n "$found" ] && break
+done
+[ -n "$found" ] || exit ${NOT_RUNNING}
+port=$(printf '%s\\n' "$found" | sed -n -e 's/^--secure-port=//p' -e '/^--secure-port$/{n;p;}' | tail -n 1)
+host=$(printf '%s\\n' "$found" | sed -n -e 's/^--bind-address=//p' -e '/^--bind-address$/{n;p;}' | tail -n 1)
+case $host in ''|0.0.0.0|::) host=127.0.0.1 ;; *:*) host="[$host]" ;; esac
+url="https://$host:\${port:-$2}"
+if command -v curl >/dev/null; then
+  exec curl -sSfk --noproxy '*' --max-time "$3" --cert "$4.crt" --key "$4.key" "$url/metrics"
+elif command -v kubectl >/dev/null; then
+  exec kubectl --kubeconfig "$5" --insecure-skip-tls-verify --server "$url" --request-timeout "$3s" get --raw /metrics
+fi
+exit ${NO_CLIENT}
+`;
+
+/** Reads pages of members, API servers, kubelets and the other two. */
+export function clusterMetrics(options: {
+  readonly layout: Layout;
+  readonly machines: readonly NodeMachine[];
+  readonly members?: readonly ClusterMember[];
+  readonly clients: EtcdClients;
+  readonly kube: KubeClient | null;
+}): ReadMetrics {
+  const { layout, machines, clients, kube } = options;
+  const ofMember = (name: string, signal: AbortSignal): Promise<string> => {
+    const machine = options.members?.find((member) => member.name === name)?.machine;
+    const { metricsUrl } = layout.etcd;
+    if (metricsUrl === undefined || machine === undefined) return clients.of(name).metrics(METRICS_MS);
+    const how = { timeoutMs: METRICS_MS * 2, what: say`reading etcd's metrics` };
+    return runScript(machine, `curl -sSf --noproxy '*' --max-time "$1" "$2"`, [String(METRICS_MS / 1000), metricsUrl], how, signal);
+  };
+  const read: ReadMetrics = async (component, process, signal) => {
+    if (component === "etcd") {
+      const members = clients.names.filter((name) => process === null || name === process);
+      return Promise.all(members.map((name) => pageOf(name, () => ofMember(name, signal), signal)));
+    }
+    if (kube === null) return [];
+    if (component === "apiserver") return apiServerPages(kube, process, signal);
+    if (component === "kubelet") return kubeletPages(kube, process, (node) => componentName("kubelet", node), signal);
+    const planes = machines.filter(({ controlPlane }) => controlPlane);
+    if (planes.length === 0) return podPages(kube, component, process, signal);
+    const wanted = planes.filter(({ name }) => process === null || process === componentName(component, name));
+    return Promise.all(
+      wanted.map((machine) => pageOf(componentName(component, machine.name), () => onNode(machine, layout, component, signal), signal)),
+    );
+  };
+  return async (component, process, signal) => {
+    try {
+      return await read(component, process, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      // Without an API nobody tells which nodes and pods there are.
+      if (!(error instanceof FiredrillError)) throw error;
+      return [{ process: process ?? component, text: null, why: errorLine(error) }];
+    }
+  };
+}
+
+async function onNode(
+  { access, name }: NodeMachine,
+  { paths, serverProcess }: Layout,
+  role: NodeRole,
+  signal: AbortSignal,
+): Promise<string> {
+  const args = [
+    serverProcess ?? `kube-${role}`,
+    String(PORTS[role]),
+    String(METRICS_MS / 1000),
+    paths.keyPairs.kubeletClient,
+    paths.adminKubeconfigs[0],
+  ];
+  const { exitCode, stdout, stderr } = await access.exec(["sh", "-c", READ, "sh", ...args], { timeoutMs: METRICS_MS * 2 }, signal);
+  if (exitCode === 0) return stdout;
+  if (exitCode === NOT_RUNNING) throw new Error(`no kube-${role} runs on node "${name}"`);
+  if (exitCode === NO_CLIENT) throw new Error(`there is neither curl nor kubectl on node "${name}" to read them with`);
+  throw new Error(stderr.trim().split("\n").at(-1) ?? `exit code ${exitCode}`);
+}
+
+/** Where nobody gets to the nodes. The API passes no credentials on, so that only a process that lets everybody read its metrics shows them. */
+async function podPages(kube: KubeClient, role: NodeRole, process: string | null, signal: AbortSignal): Promise<readonly MetricsPage[]> {
+  const query = { namespace: "kube-system", labelSelector: `component=kube-${role}` };
+  const { items } = await kube.list<KubeObject>("pods", query, signal);
+  const pods = items.map(({ metadata }) => metadata.name).filter((name) => process === null || process === name);
+  const read = (pod: string): Promise<string> => {
+    const path = `/api/v1/namespaces/kube-system/pods/https:${encodeURIComponent(pod)}:${PORTS[role]}/proxy/metrics`;
+    return getThroughApi(kube, path, null, signal).catch(() => {
+      throw new Error("it shows its metrics only on its own node: give the cluster's profile a way to that node (ssh)");
+    });
+  };
+  return Promise.all(pods.map((pod) => pageOf(pod, () => read(pod), signal)));
+}

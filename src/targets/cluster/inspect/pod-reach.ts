@@ -1,0 +1,47 @@
+// Whether pods are reached from where other pods are: a node's own traffic takes other routes than that of its pods.
+
+import { errorOf } from "../../../core/errors.ts";
+import type { PodAddress } from "../../../core/target/target.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { say } from "../../../text/say.ts";
+
+const MARGIN_MS = 4_000;
+const NO_TOOLS = 3;
+
+/**
+ * From the network of process $1, dials pairs of address and port at the same time, each for $2 seconds, and prints the addresses that answered. A refusal
+ * is an answer: it comes from the pod.
+ */
+const REACH_PODS = `
+pid=$1 within=$2
+shift 2
+command -v nsenter >/dev/null && command -v bash >/dev/null && command -v timeout >/dev/null || exit ${NO_TOOLS}
+while [ $# -gt 1 ]; do
+  (
+    said=$(LC_ALL=C nsenter -t "$pid" -n timeout -s KILL "$within" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1 </dev/null) && said='Connection refused'
+    case $said in *'Connection refused'*) echo "$1" ;; esac
+  ) &
+  shift 2
+done
+wait
+`;
+
+/** Those of these addresses that answer the pod whose process `pid` is. */
+export async function podsReachedFrom(
+  machine: NodeMachine,
+  pid: number,
+  pods: readonly PodAddress[],
+  withinMs: number,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const args = [`${pid}`, (withinMs / 1000).toFixed(1), ...pods.flatMap(({ address, port }) => [address, `${port}`])];
+  const { exitCode, stdout } = await machine.access.script(REACH_PODS, args, { timeoutMs: withinMs + MARGIN_MS }, signal);
+  if (exitCode === NO_TOOLS) {
+    throw errorOf(
+      "TOOL_MISSING",
+      say`node "${machine.name}" lacks nsenter, bash or timeout, so no pod can be dialled from a pod there`,
+      say`install util-linux, bash and coreutils on it`,
+    );
+  }
+  return stdout.split("\n").filter((line) => line !== "");
+}

@@ -1,0 +1,100 @@
+// What a guardian's process does with its life.
+
+import { errorLine } from "../../../core/errors.ts";
+import { rewindsEtcd, subjectOf } from "../../../core/operations/index.ts";
+import type { Target } from "../../../core/target/target.ts";
+import { say } from "../../../text/say.ts";
+import { deadline, sleep, wallNow } from "../../../util/clock.ts";
+import { takeLock } from "../../../util/files/kernel-lock.ts";
+import { poll } from "../../../util/poll.ts";
+import { sleepWhileAlive } from "../../../util/process-end.ts";
+import { processStartTime } from "../../../util/process-identity.ts";
+import { type GuardianRecord, guardianLock, readGuardian, readRunner, writeGuardian } from "./guardian.ts";
+
+/** Longest time one operation may take, ms: a node that never comes back must not keep the others from being put back. */
+const OP_BUDGET_MS = 240_000;
+/** A roll back is many operations in one; as long as upgrade-rehearsal gives it on five nodes. */
+const ROLL_BACK_BUDGET_MS = 540_000;
+/** How long to go on trying to open the target, ms, and the pause between two tries. */
+const OPEN_BUDGET_MS = 180_000;
+const OPEN_AGAIN_MS = 2_000;
+
+/** Holds a dead-man's record until its time, then opens the target and does what it says. Returns at once when `stop` comes before that. */
+export async function runGuardian(file: string, open: (signal: AbortSignal) => Promise<Target>, stop: AbortSignal): Promise<void> {
+  const record = readGuardian(file);
+  if (record === null || record.state !== "armed") return;
+  const held = { ...record, holder: { pid: process.pid, startTime: processStartTime(process.pid) ?? "?" } };
+  using _alive = takeLock(guardianLock(file, held.holder));
+  writeGuardian(file, held);
+  try {
+    await sleepWhileAlive(record.afterMs, () => readRunner(file), stop);
+  } catch {
+    return;
+  }
+  // Its target was taken down, or a container that cannot signal this process has replaced it.
+  if (readGuardian(file)?.armedAt !== record.armedAt) return;
+  // From here on nobody ends it but its own budgets: half an undo is worse than a late one.
+  const firing: GuardianRecord = { ...held, firedAt: wallNow().toISOString() };
+  writeGuardian(file, firing);
+  const { failed, did } = await fire(record, open);
+  writeGuardian(file, { ...firing, state: failed ? "failed" : "fired", detail: `${firing.firedAt ?? ""}: ${did.join("; ")}` });
+}
+
+async function fire(
+  { id, ops }: GuardianRecord,
+  open: (signal: AbortSignal) => Promise<Target>,
+): Promise<{ failed: boolean; did: readonly string[] }> {
+  const did: string[] = [];
+  let failed = false;
+  let switched = false;
+  let target: Target | null = null;
+  try {
+    for (const op of ops) {
+      const what = [op.op, subjectOf(op)].join(" ").trim();
+      if (switched && op.op !== "node.power") {
+        // What was off when it was opened may hold what is needed from here on, such as the keys of etcd.
+        await target?.[Symbol.asyncDispose]();
+        [target, switched] = [null, false];
+      }
+      try {
+        target ??= await opened(open);
+        if (op === ops[0] && rewindsEtcd(ops)) await afterNodes(target, id);
+      } catch (error) {
+        return { failed: true, did: [...did, `the target could not be opened: ${errorLine(error)}`] };
+      }
+      using budget = deadline(what, op.op === "upgrade.rollBack" ? ROLL_BACK_BUDGET_MS : OP_BUDGET_MS);
+      try {
+        await target.perform(op, budget.signal);
+        did.push(`${what}: done`);
+      } catch (error) {
+        failed = true;
+        did.push(`${what}: ${errorLine(error)}`);
+      }
+      switched ||= op.op === "node.power";
+    }
+  } finally {
+    await target?.[Symbol.asyncDispose]();
+  }
+  return { failed, did };
+}
+
+/** Nodes that were out of reach when this guardian was armed still have their timers, and two must not move the same data at once. */
+async function afterNodes(target: Target, id: string): Promise<void> {
+  using budget = deadline(id, ROLL_BACK_BUDGET_MS);
+  const isOver = async (signal: AbortSignal): Promise<true | undefined> =>
+    (await target.deadMen(signal)).some((each) => each.id === id && (each.state === "armed" || each.state === "firing")) ? undefined : true;
+  await poll(isOver, { everyMs: OPEN_AGAIN_MS, signal: budget.signal }).catch(() => undefined);
+}
+
+async function opened(open: (signal: AbortSignal) => Promise<Target>): Promise<Target> {
+  using budget = deadline(say`opening the target`, OPEN_BUDGET_MS);
+  for (;;) {
+    try {
+      return await open(budget.signal);
+    } catch (error) {
+      if (budget.signal.aborted) throw error;
+      await sleep(OPEN_AGAIN_MS, budget.signal).catch(() => undefined);
+      if (budget.signal.aborted) throw error;
+    }
+  }
+}

@@ -1,0 +1,183 @@
+// A guardian: a process of its own on the runner's machine that does what no node can do by itself (power, commands, several
+// nodes in an order). It outlives the runner, knows only its record and how to open the target, and does nothing until its time, or until a runner that it is tied to ends.
+import { spawn } from "node:child_process";
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { execPath } from "node:process";
+import { z } from "zod";
+import { errorOf } from "../../../core/errors.ts";
+import { opsSchema } from "../../../core/operations/index.ts";
+import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
+import { deadline, wallNow } from "../../../util/clock.ts";
+import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
+import { livesAnywhere } from "../../../util/files/kernel-lock.ts";
+import { parseJson } from "../../../util/json.ts";
+import { poll } from "../../../util/poll.ts";
+import { ownProcess, type ProcessId } from "../../../util/process-end.ts";
+import { isAlive, signalExactly } from "../../../util/process-identity.ts";
+import { unitOf } from "./on-node.ts";
+
+/** How a guardian is started: a program of Node's, and what it is told before the path of its record. */
+export interface GuardianLaunch {
+  /** Absolute. */
+  readonly entry: string;
+  readonly args: readonly string[];
+}
+
+const processSchema = z.strictObject({ pid: z.number().int().positive(), startTime: z.string() });
+const recordSchema = z.strictObject({
+  id: z.string().min(1),
+  afterMs: z
+    .number()
+    .min(0)
+    .max(2 ** 31 - 1),
+  ops: opsSchema,
+  state: z.enum(["armed", "fired", "failed"]),
+  detail: z.string(),
+  /** Wall clock, ISO 8601, for people. */
+  armedAt: z.string(),
+  firedAt: z.string().nullable(),
+  /** The process that holds it; null until it says that it does. */
+  holder: processSchema.nullable(),
+});
+export type GuardianRecord = z.output<typeof recordSchema>;
+
+/** Loading a program from a cold disk on a busy machine. */
+const READY_BUDGET_MS = 30_000;
+/** One that fires just now is waited for: its operations have a budget each. */
+const END_BUDGET_MS = 600_000;
+
+/** A guardian's record on the disk; null when there is none or it is damaged. */
+export function readGuardian(file: string): GuardianRecord | null {
+  if (!existsSync(file)) return null;
+  const parsed = recordSchema.safeParse(parseJson(readFileSync(file, "utf8")));
+  return parsed.success ? parsed.data : null;
+}
+
+export function writeGuardian(file: string, record: GuardianRecord): void {
+  writeFileAtomic(file, `${JSON.stringify(record)}\n`);
+}
+
+/** Shows that a guardian lives to containers that do not see its pid. */
+export function guardianLock(file: string, { pid, startTime }: NonNullable<GuardianRecord["holder"]>): string {
+  return `${file}.${pid}-${startTime}.lock`;
+}
+
+function fileOf(dir: string, id: string): string {
+  return join(dir, "dead-men", `${unitOf(id)}.json`);
+}
+
+/** Starts a guardian in a session of its own; done when it holds its record. Replaces one of the same id. */
+export async function armGuardian(dir: string, launch: GuardianLaunch, deadMan: DeadMan, signal: AbortSignal): Promise<void> {
+  await disarmGuardian(dir, deadMan.id, signal);
+  const file = fileOf(dir, deadMan.id);
+  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+  const { id, afterMs, ops } = deadMan;
+  writeGuardian(file, {
+    id,
+    afterMs,
+    ops: [...ops],
+    state: "armed",
+    detail: "",
+    armedAt: wallNow().toISOString(),
+    firedAt: null,
+    holder: null,
+  });
+  const log = openSync(`${file}.log`, "a", 0o600);
+  let ended: Text | null = null;
+  try {
+    const child = spawn(execPath, [launch.entry, ...launch.args, file], { detached: true, stdio: ["ignore", log, log] });
+    child.once("error", (error) => {
+      ended = error.message;
+    });
+    child.once("exit", (code, by) => {
+      ended = by ?? say`exit code ${code ?? -1}`;
+    });
+    child.unref();
+  } finally {
+    closeSync(log);
+  }
+  using budget = deadline(say`the guardian's start`, READY_BUDGET_MS, signal);
+  await poll(
+    async () => {
+      if ((readGuardian(file)?.holder ?? null) !== null) return true;
+      if (ended === null) return undefined;
+      const said = readFileSync(`${file}.log`, "utf8").trim().split("\n").slice(-3).join(" | ");
+      const how: Message = say`the guardian of ${id} ended (${ended})`;
+      const what: Message = said === "" ? how : say`${how}: ${said}`;
+      throw errorOf(
+        "TARGET_FAILED_TO_START",
+        what,
+        say`nothing is broken without one; see that this machine has memory and disk space left`,
+      );
+    },
+    { everyMs: 20, signal: budget.signal },
+  );
+}
+
+/** Has the guardian of `id`, if there is one, fire as soon as this process ends. This process started it, so it sees the pid. */
+export function tieGuardian(dir: string, id: string): void {
+  const file = fileOf(dir, id);
+  if (existsSync(file)) writeFileAtomic(runnerFile(file), JSON.stringify(ownProcess()));
+}
+
+/** The process that a guardian is tied to; null while it has only its deadline. */
+export function readRunner(file: string): ProcessId | null {
+  try {
+    return processSchema.parse(parseJson(readFileSync(runnerFile(file), "utf8")));
+  } catch {
+    return null;
+  }
+}
+
+/** Kept beside the record, because earlier versions can't read a record with further fields. */
+function runnerFile(file: string): string {
+  return `${file}.runner`;
+}
+
+/** Ends a guardian and forgets it: null when there is none, false when it had fired. One that is firing is waited for. */
+export async function disarmGuardian(dir: string, id: string, signal: AbortSignal): Promise<boolean | null> {
+  const file = fileOf(dir, id);
+  const holder = readGuardian(file)?.holder ?? null;
+  rmSync(runnerFile(file), { force: true });
+  if (!existsSync(file)) return null;
+  if (holder !== null && signalExactly(holder.pid, holder.startTime, "SIGTERM")) {
+    using budget = deadline(say`the end of the guardian of ${id}`, END_BUDGET_MS, signal);
+    await poll(async () => (isAlive(holder.pid, holder.startTime) ? undefined : true), { everyMs: 20, signal: budget.signal });
+  }
+  const hadFired = (readGuardian(file)?.firedAt ?? null) !== null;
+  for (const path of [file, `${file}.log`]) rmSync(path, { force: true });
+  if (holder !== null) rmSync(guardianLock(file, holder), { force: true });
+  return !hadFired;
+}
+
+/** Ends all guardians of a target that is being taken down: what they hold is gone with it. */
+export function endGuardians(dir: string): void {
+  for (const file of recordsIn(dir)) {
+    const holder = readGuardian(file)?.holder ?? null;
+    if (holder !== null) signalExactly(holder.pid, holder.startTime, "SIGTERM");
+  }
+}
+
+function recordsIn(dir: string): readonly string[] {
+  const folder = join(dir, "dead-men");
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder)
+    .filter((name) => name.endsWith(".json"))
+    .map((name) => join(folder, name));
+}
+
+/** Every guardian's record; one whose process is gone without having fired is told as failed: nobody will do what it holds. */
+export function listGuardians(dir: string): readonly DeadManState[] {
+  return recordsIn(dir).flatMap((file): readonly DeadManState[] => {
+    const record = readGuardian(file);
+    // A guardian that asks wants to hear of the others.
+    if (record === null || (record.holder?.pid === process.pid && isAlive(process.pid, record.holder.startTime))) return [];
+    const { id, afterMs, ops, state, detail, holder, firedAt } = record;
+    const held = holder !== null && livesAnywhere(holder, guardianLock(file, holder));
+    if (state !== "armed") return [{ id, afterMs, ops, state, detail }];
+    if (held) return [{ id, afterMs, ops, state: firedAt === null ? "armed" : "firing", detail: "" }];
+    return [{ id, afterMs, ops, state: "failed", detail: "the process that held it has ended (a restart of this machine ends it, too)" }];
+  });
+}

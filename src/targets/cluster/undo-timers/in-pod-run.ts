@@ -1,0 +1,67 @@
+// What a guardian does in its pod.
+import { writeFileSync } from "node:fs";
+import { z } from "zod";
+import { refusedAccesses } from "../../../clients/kube/access-review.ts";
+import { openOwnApi } from "../../../clients/kube/in-pod.ts";
+import { errorLine } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { mergeAccesses, sayAccess } from "../../../core/kube/permission.ts";
+import { opPermissions, opsSchema, subjectOf } from "../../../core/operations/index.ts";
+import { type KubeOp, performKubeOp } from "../../../operations/kube/ops.ts";
+import { deadline, sleep, wallNow } from "../../../util/clock.ts";
+import { parseJson } from "../../../util/json.ts";
+
+/** The pod is ready once this is there. */
+export const ARMED_FILE = "/tmp/armed";
+export const heldSchema = z.object({ id: z.string(), afterMs: z.number(), ops: opsSchema });
+
+const OP_BUDGET_MS = 240_000;
+const AGAIN_MS = 5_000;
+
+/** The pod's whole life. Its last words are the container's termination message. */
+export async function guardInPod(env: NodeJS.ProcessEnv, stop: AbortSignal): Promise<number> {
+  using kube = await openOwnApi(env);
+  const { ok, said } = await hold(env["FIREDRILL_UNDO"] ?? "", kube, () => writeFileSync(ARMED_FILE, ""), stop);
+  writeFileSync("/dev/termination-log", said);
+  return ok ? 0 : 1;
+}
+
+/** Calls `armed` only when its account may do the undo. */
+export async function hold(
+  text: string,
+  kube: KubeClient,
+  armed: () => void,
+  stop: AbortSignal,
+): Promise<{ readonly ok: boolean; readonly said: string }> {
+  const held = heldSchema.safeParse(parseJson(text)).data;
+  if (held === undefined) return { ok: false, said: "this image is too old for the undo" };
+  try {
+    const refused = await refusedAccesses(
+      kube,
+      mergeAccesses(held.ops.flatMap(opPermissions)).map(({ access }) => access),
+      stop,
+    );
+    if (refused.length > 0) return { ok: false, said: `its account may not ${refused.map(sayAccess).join(", ")}` };
+    armed();
+    await sleep(held.afterMs, stop);
+  } catch (error) {
+    return { ok: false, said: stop.aborted ? "it was stopped before its time" : errorLine(error) };
+  }
+  const firedAt = wallNow().toISOString();
+  const did: string[] = [];
+  for (const op of held.ops) did.push(`${op.op} ${subjectOf(op)}: ${await stubbornly(op as KubeOp, kube)}`);
+  return { ok: did.every((each) => each.endsWith(": done")), said: `${firedAt}: ${did.join("; ")}` };
+}
+
+async function stubbornly(op: KubeOp, kube: KubeClient): Promise<string> {
+  using budget = deadline(op.op, OP_BUDGET_MS);
+  for (;;) {
+    try {
+      await performKubeOp(op, { kube }, budget.signal);
+      return "done";
+    } catch (error) {
+      await sleep(AGAIN_MS, budget.signal).catch(() => undefined);
+      if (budget.expired()) return errorLine(error);
+    }
+  }
+}

@@ -1,0 +1,167 @@
+// A guardian in a pod of the cluster itself. It holds an undo that goes through the API, where no control plane node can.
+import { errorOf, type FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
+import type { KubeObject, Pod } from "../../../core/kube/objects.ts";
+import type { Permission } from "../../../core/kube/permission.ts";
+import { kubeStatusOf } from "../../../core/kube/status.ts";
+import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import { say } from "../../../text/say.ts";
+import { deadline, sleep } from "../../../util/clock.ts";
+import { sha256 } from "../../../util/digest.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { parseJson } from "../../../util/json.ts";
+import { ARMED_FILE, heldSchema } from "./in-pod-run.ts";
+
+const LABEL = "firedrill.dev/auto-undo";
+const HELD = "firedrill.dev/undo";
+/** Includes pulling the image. */
+const START_MS = 120_000;
+
+export interface UndoPodSettings {
+  readonly namespace: string;
+  readonly serviceAccount: string;
+  readonly image: string;
+  readonly pullSecret?: string | undefined;
+}
+
+export interface UndoPods {
+  readonly namespace: string;
+  /** A dry run. Throws TARGET_LACKS_CAPABILITY with the cluster's refusal. */
+  readonly tryOut: (signal: AbortSignal) => Promise<void>;
+  /** Keeps one of the same id: under the fault a new pod may not start, and what the old one does is harmless beside the runner's undo. */
+  readonly arm: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
+  /** Null when there is none, false when it had fired. */
+  readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean | null>;
+  readonly list: (signal: AbortSignal) => Promise<readonly DeadManState[]>;
+}
+
+export function undoPodPermissions(namespace: string): readonly Permission[] {
+  return [{ verbs: ["get", "list", "create", "delete"], on: "pods", namespace, purpose: say`leave an auto-undo timer in a pod` }];
+}
+
+export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods {
+  const { namespace } = settings;
+  const place = { namespace, deadlineMs: 15_000 };
+  const find = (id: string, signal: AbortSignal): Promise<Pod | null> => kube.get<Pod>("pods", nameOf(id), place, signal);
+  const remove = (id: string, signal: AbortSignal): Promise<boolean> =>
+    kube.remove("pods", nameOf(id), { ...place, gracePeriodSeconds: 0 }, signal);
+  const create = async (deadMan: DeadMan, how: { readonly dryRun?: true }, signal: AbortSignal): Promise<void> => {
+    await kube.create("pods", podOf(deadMan, settings), { ...place, ...how }, signal).catch((error: unknown) => {
+      const status = kubeStatusOf(error);
+      throw status === undefined || status.code === 0 ? error : unusable(namespace, status.message);
+    });
+  };
+  const untilArmed = async (id: string, signal: AbortSignal): Promise<void> => {
+    using budget = deadline(id, START_MS, signal);
+    let why = "";
+    try {
+      for (; ; await sleep(500, budget.signal)) {
+        const pod = await find(id, budget.signal);
+        if (pod?.status?.containerStatuses?.[0]?.ready === true) return;
+        why = wordsOf(pod);
+        if (pod === null || pod.status?.phase === "Failed" || /^(ErrImage|ImagePull|InvalidImage|CreateContainer)/.test(why))
+          throw unusable(namespace, why);
+      }
+    } catch (error) {
+      throw budget.expired() ? unusable(namespace, why || `not ready after ${formatDuration(START_MS)}`) : error;
+    }
+  };
+  return {
+    namespace,
+    tryOut: (signal) => create({ id: "dry-run", afterMs: 0, ops: [] }, { dryRun: true }, signal),
+    arm: async (deadMan, signal) => {
+      if ((await find(deadMan.id, signal)) !== null) return;
+      await create(deadMan, {}, signal);
+      await untilArmed(deadMan.id, signal).catch(async (error: unknown) => {
+        using cleaning = deadline(deadMan.id, place.deadlineMs);
+        await remove(deadMan.id, cleaning.signal).catch(() => undefined);
+        throw error;
+      });
+    },
+    disarm: async (id, signal) => {
+      const pod = await find(id, signal);
+      if (pod === null) return null;
+      await remove(id, signal);
+      return stateOf(pod) === "armed";
+    },
+    list: async (signal) =>
+      (await kube.list<Pod>("pods", { ...place, labelSelector: LABEL }, signal)).items.flatMap((pod) => {
+        const held = heldSchema.safeParse(parseJson(pod.metadata.annotations?.[HELD] ?? "")).data;
+        const state = stateOf(pod);
+        return held === undefined ? [] : [{ ...held, state, detail: state === "armed" ? "" : `pod ${pod.metadata.name}: ${wordsOf(pod)}` }];
+      }),
+  };
+}
+
+/** Drains leave a pod of this name alone. */
+function nameOf(id: string): string {
+  return `${NODE_POD_PREFIX}undo-${sha256(id).slice(0, 10)}`;
+}
+
+function stateOf({ status }: Pod): DeadManState["state"] {
+  return status?.phase === "Succeeded" ? "fired" : status?.phase === "Failed" ? "failed" : "armed";
+}
+
+/** What the guardian said last, or what the cluster says of its pod. */
+function wordsOf(pod: Pod | null): string {
+  const { containerStatuses, conditions, message } = pod?.status ?? { message: "deleted" };
+  const { waiting, terminated } = containerStatuses?.[0]?.state ?? {};
+  const unscheduled = conditions?.find(({ type }) => type === "PodScheduled")?.message;
+  const waits = waiting === undefined ? undefined : [waiting.reason, waiting.message].filter(Boolean).join(": ");
+  return (message ?? terminated?.message ?? terminated?.reason ?? waits ?? unscheduled ?? "").trim().split("\n").slice(-2).join("; ");
+}
+
+function unusable(namespace: string, why: string): FiredrillError {
+  return errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`the auto-undo pod can't run in namespace "${namespace}": ${why}`,
+    say`check autoUndo in the profile, and its account's roles: docs/managed.md`,
+  );
+}
+
+/** It meets restricted Pod Security. */
+function podOf(
+  { id, afterMs, ops }: DeadMan,
+  { serviceAccount, image, pullSecret }: UndoPodSettings,
+): KubeObject & { readonly spec: object } {
+  const annotations = {
+    [HELD]: JSON.stringify({ id, afterMs, ops }),
+    "cluster-autoscaler.kubernetes.io/safe-to-evict": "false",
+    "karpenter.sh/do-not-disrupt": "true",
+    "sidecar.istio.io/inject": "false",
+    "linkerd.io/inject": "disabled",
+  };
+  // A cordoned node is often about to be cut off or switched off.
+  const elsewhere = ops.flatMap((op) =>
+    op.op === "kube.cordon"
+      ? [{ weight: 100, preference: { matchFields: [{ key: "metadata.name", operator: "NotIn", values: [op.node] }] } }]
+      : [],
+  );
+  return {
+    metadata: { name: nameOf(id), labels: { [LABEL]: "true" }, annotations },
+    spec: {
+      serviceAccountName: serviceAccount,
+      automountServiceAccountToken: true,
+      ...(pullSecret !== undefined && { imagePullSecrets: [{ name: pullSecret }] }),
+      restartPolicy: "Never",
+      nodeSelector: { "kubernetes.io/os": "linux" },
+      affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: elsewhere } },
+      securityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } },
+      containers: [
+        {
+          name: "guardian",
+          image,
+          command: ["node", "/opt/firedrill/dist/targets/guardian.js", "--in-pod"],
+          env: [{ name: "FIREDRILL_UNDO", valueFrom: { fieldRef: { fieldPath: `metadata.annotations['${HELD}']` } } }],
+          resources: { requests: { cpu: "10m", memory: "128Mi" }, limits: { memory: "256Mi" } },
+          securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ["ALL"] } },
+          startupProbe: { exec: { command: ["test", "-e", ARMED_FILE] }, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 120 },
+          terminationMessagePolicy: "FallbackToLogsOnError",
+          volumeMounts: [{ name: "tmp", mountPath: "/tmp" }],
+        },
+      ],
+      volumes: [{ name: "tmp", emptyDir: {} }],
+    },
+  };
+}

@@ -1,0 +1,176 @@
+// Dead-men on nodes: a systemd timer there, or a process that sleeps where there is no systemd. Its unit is a file, so that a reboot of the node does
+// not forget it: if the node was off at the deadline, it fires at the boot.
+
+import { z } from "zod";
+import { errorOf } from "../../../core/errors.ts";
+import { opsSchema } from "../../../core/operations/index.ts";
+import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { lastLine } from "../../../nodes/access/run-script.ts";
+import { DEAD_MEN } from "../../../nodes/layouts/own-paths.ts";
+import { say } from "../../../text/say.ts";
+import { wallNow } from "../../../util/clock.ts";
+import { sha256 } from "../../../util/digest.ts";
+import { parseJson } from "../../../util/json.ts";
+import { UNIT_FUNCTIONS, UNITS } from "./functions.ts";
+import { deadManScript, type NodeScript } from "./script.ts";
+
+const recordSchema = z.strictObject({ id: z.string().min(1), afterMs: z.number(), ops: opsSchema, armedAt: z.string() });
+/** One that fires just now is waited for: its own waits are bounded by 100 s for each process. */
+const DISARM_MS = 300_000;
+const ARM_MS = 30_000;
+
+/** Name of a dead-man's folder and units on a node: "firedrill-20260101-120000-ab12cd-1-stop-6f0a91c2". */
+export function unitOf(id: string): string {
+  return `firedrill-${id.replace(/[^A-Za-z0-9-]+/g, "-").slice(0, 80)}-${sha256(id).slice(0, 8)}`;
+}
+
+const ARM_SCRIPT = `${UNIT_FUNCTIONS}
+dir=$1 unit=$2 seconds=$3 systemd=$4
+: > "$dir/armed" || exit 1
+if [ "$systemd" = yes ]; then
+  # Every daemon-reload and boot starts OnActiveSec over, so the deadline is also set by the node's own clock.
+  if at=$(date -u -d "@$(($(date +%s) + seconds + 2))" '+%Y-%m-%d %H:%M:%S'); then
+    printf '[Timer]\\nOnCalendar=%s UTC\\nPersistent=true\\n' "$at" >> "${UNITS}/$unit.timer"
+  fi
+  set_unit "$unit"
+else
+  setsid sh -c 'sleep "$1"; exec sh "$2"' firedrill "$seconds" "$dir/run.sh" </dev/null >/dev/null 2>&1 &
+  echo $! > "$dir/waiter"
+fi
+`;
+
+/** Prints `yes` when it was taken back before it fired, `no` when it had fired, `none` when there is none. */
+const DISARM_SCRIPT = `${UNIT_FUNCTIONS}
+dir=$1 unit=$2
+if [ -d "$dir" ]; then
+  if mv "$dir/armed" "$dir/disarmed" 2>/dev/null || [ -e "$dir/disarmed" ]; then took=yes; else took=no; fi
+  while [ "$took" = no ] && [ -e "$dir/firing" ] && kill -0 "$(cat "$dir/firing")" 2>/dev/null; do sleep 0.2; done
+  [ -e "$dir/fired" ] || [ -e "$dir/failed" ] || [ -e "$dir/firing" ] || took=yes
+else took=none
+fi
+drop_unit "$unit"
+# The sleeping process leads a session of its own; it does nothing when it wakes without its folder, so this only tidies.
+if [ "$took" = yes ] && [ -e "$dir/waiter" ]; then
+  read -r waiter < "$dir/waiter"
+  grep -qF "$dir/run.sh" "/proc/$waiter/cmdline" 2>/dev/null && kill -s TERM -- "-$waiter" 2>/dev/null
+fi
+rm -rf "$dir"
+rmdir "\${dir%/*}" 2>/dev/null
+rmdir "\${dir%/*/*}" 2>/dev/null
+echo "$took"
+`;
+
+/** One line a fact: `u UNIT STATE`, `t FIRED-AT`, `l LOG-LINE`, `j OPS`. */
+const LIST_SCRIPT = `
+for dir in ${DEAD_MEN}/*/; do
+  dir=\${dir%/}
+  [ -e "$dir/ops.json" ] || continue
+  state=failed
+  for each in armed fired failed; do [ -e "$dir/$each" ] && state=$each; done
+  [ -e "$dir/disarmed" ] && state=disarmed
+  if [ -e "$dir/firing" ]; then
+    if read -r pid 2>/dev/null < "$dir/firing" && kill -0 "$pid" 2>/dev/null; then state=firing; else state=ended; fi
+  fi
+  echo "u \${dir##*/} $state"
+  [ -e "$dir/firedAt" ] && echo "t $(cat "$dir/firedAt")"
+  [ -e "$dir/log" ] && while IFS= read -r line; do echo "l $line"; done < "$dir/log"
+  echo "j $(cat "$dir/ops.json")"
+done
+true
+`;
+
+/** Arms it on one node that has none of the same id. On the node's disk when it returns. */
+export async function armOnNode(machine: NodeMachine, deadMan: DeadMan, script: NodeScript, signal: AbortSignal): Promise<void> {
+  const { access } = machine;
+  const unit = unitOf(deadMan.id);
+  const dir = `${DEAD_MEN}/${unit}`;
+  const { systemd } = await access.tools(signal);
+  await callOnNode(machine, 'umask 077; mkdir -p "$1"', [dir], ARM_MS, signal);
+  const { id, afterMs, ops } = deadMan;
+  await access.writeFile(`${dir}/run.sh`, deadManScript(dir, unit, script), 0o700, signal);
+  await access.writeFile(`${dir}/ops.json`, `${JSON.stringify({ id, afterMs, ops, armedAt: wallNow().toISOString() })}\n`, 0o600, signal);
+  if (systemd) {
+    await access.writeFile(`${UNITS}/${unit}.service`, serviceUnit(dir), 0o644, signal);
+    await access.writeFile(`${UNITS}/${unit}.timer`, timerUnit(afterMs), 0o644, signal);
+  }
+  await callOnNode(machine, ARM_SCRIPT, [dir, unit, `${Math.ceil(afterMs / 1000)}`, systemd ? "yes" : "no"], ARM_MS, signal);
+}
+
+/** Takes it back on one node; null when there is none, false when it had fired there. */
+export async function disarmOnNode(machine: NodeMachine, id: string, signal: AbortSignal): Promise<boolean | null> {
+  const unit = unitOf(id);
+  const took = await callOnNode(machine, DISARM_SCRIPT, [`${DEAD_MEN}/${unit}`, unit], DISARM_MS, signal);
+  return took === "none" ? null : took === "yes";
+}
+
+/** Every dead-man there is on one node. */
+export async function listOnNode(machine: NodeMachine, signal: AbortSignal): Promise<readonly DeadManState[]> {
+  return parseDeadMen(machine.name, await callOnNode(machine, LIST_SCRIPT, [], ARM_MS, signal));
+}
+
+/** Pure: what LIST_SCRIPT printed. One whose record cannot be read is told as failed, without operations. */
+export function parseDeadMen(node: string, text: string): readonly DeadManState[] {
+  const found: { unit: string; state: string; at: string; log: string[]; json: string }[] = [];
+  for (const line of text.split("\n")) {
+    const rest = line.slice(2);
+    const last = found.at(-1);
+    if (line.startsWith("u ")) {
+      const [unit = "", state = ""] = rest.split(" ");
+      found.push({ unit, state, at: "", log: [], json: "" });
+    } else if (last === undefined) continue;
+    else if (line.startsWith("t ")) last.at = rest;
+    else if (line.startsWith("l ")) last.log.push(rest);
+    else if (line.startsWith("j ")) last.json = rest;
+  }
+  return found.map(({ unit, state, at, log, json }) => {
+    const record = recordSchema.safeParse(parseJson(json));
+    const did = log.join("; ");
+    if (!record.success) return { id: unit, afterMs: 0, ops: [], state: "failed", detail: `${node}: its record cannot be read` };
+    const { id, afterMs, ops } = record.data;
+    if (state === "armed") return { id, afterMs, ops, state: "armed", detail: "" };
+    if (state === "disarmed") return { id, afterMs, ops, state: "armed", detail: `${node}: was being taken back` };
+    if (state === "firing") return { id, afterMs, ops, state, detail: node };
+    const ended = state === "ended" ? "; it ended before it was done" : "";
+    return { id, afterMs, ops, state: state === "fired" ? "fired" : "failed", detail: `${node} at ${at}: ${did}${ended}` };
+  });
+}
+
+function serviceUnit(dir: string): string {
+  return `[Unit]
+Description=Firedrill: put back what a drill changed on this node
+
+[Service]
+Type=oneshot
+ExecStart=/bin/sh ${dir}/run.sh
+`;
+}
+
+function timerUnit(afterMs: number): string {
+  return `[Unit]
+Description=Firedrill: when nobody undid a drill in time
+
+[Timer]
+OnActiveSec=${Math.ceil(afterMs)}ms
+AccuracySec=100ms
+
+[Install]
+WantedBy=timers.target
+`;
+}
+
+export async function callOnNode(
+  machine: NodeMachine,
+  text: string,
+  args: readonly string[],
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<string> {
+  const result = await machine.access.script(text, args, { timeoutMs }, signal);
+  if (result.exitCode === 0) return result.stdout.trim();
+  throw errorOf(
+    "TOOL_FAILED",
+    say`the auto-undo timer on node "${machine.name}" could not be set: ${lastLine(`${result.stdout}\n${result.stderr}`)}`,
+    say`see whether its disk is full, and what systemd says: ${`${machine.access.via} systemctl list-timers`}`,
+  );
+}

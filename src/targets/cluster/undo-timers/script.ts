@@ -1,0 +1,96 @@
+// A dead-man's operations as a shell script for each node they concern: it runs there without us.
+
+import { errorOf } from "../../../core/errors.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import { say } from "../../../text/say.ts";
+import type { NodeSetup } from "../inspect/scan.ts";
+import { movesOf } from "../operations/data/scripts.ts";
+import type { NodeCall, NodeWork } from "../operations/family.ts";
+import type { ClusterOperations } from "../operations/index.ts";
+import { throughEtcd } from "./etcd-calls.ts";
+import { deadManFunctions } from "./functions.ts";
+
+/**
+ * What each node would do. Null when a node cannot do it by itself: it needs power or another node, or depends on an order between nodes,
+ * which scripts that know nothing of one another do not keep. The orders that they do keep are in rewind-functions.ts and etcd-calls.ts.
+ */
+export function compileOps(
+  ops: readonly Op[],
+  operations: Pick<ClusterOperations, "deadMan">,
+): ReadonlyMap<string, readonly NodeCall[]> | null {
+  const works = ops.map(operations.deadMan);
+  if (!works.every((work) => work !== null)) return null;
+  const nodes = [...new Set(works.flatMap(({ calls }) => calls.map(({ node }) => node)))];
+  const calls = orderCalls(works, nodes);
+  if (nodes.length === 0 || calls === null) return null;
+  return new Map(nodes.map((node) => [node, calls.filter((call) => call.node === node)]));
+}
+
+function orderCalls(works: readonly NodeWork[], nodes: readonly string[]): readonly NodeCall[] | null {
+  if (works.some(({ etcdApi }) => etcdApi !== undefined))
+    return works.some(({ rewinds }) => rewinds !== undefined) ? null : throughEtcd(works, nodes);
+  if (nodes.length > 1 && works.some(({ ordered }) => ordered)) return rewindTogether(works, nodes);
+  return [...works.flatMap(({ calls }) => calls), ...works.flatMap(({ waits }) => waits ?? [])];
+}
+
+/** Null unless the order is: stop everything, bring data back, start. */
+function rewindTogether(works: readonly NodeWork[], nodes: readonly string[]): readonly NodeCall[] | null {
+  const first = works.findIndex(({ rewinds }) => rewinds !== undefined);
+  const [stops, rest] = [works.slice(0, first), works.slice(first)];
+  if (first === -1 || stops.some(({ ordered }) => !ordered) || rest.some(({ ordered, rewinds }) => ordered && rewinds === undefined))
+    return null;
+  const members = works.flatMap(({ rewinds }) => rewinds ?? []);
+  const watch = (node: string): NodeCall => {
+    const others = members.filter(({ machine }) => machine.name !== node);
+    // A firewall may open the peer port to members only, and the client port to API servers only.
+    const urls = others.map(({ peerUrl, clientUrl }) => (others.length < members.length ? peerUrl : clientUrl));
+    return { node, what: "watch etcd", argv: ["dm_watch_members", ...urls.map(withPort)] };
+  };
+  return [
+    ...nodes.map(watch),
+    ...stops.flatMap(({ calls }) => calls),
+    ...nodes.map((node) => ({ node, what: "wait for all of etcd to stop", argv: ["dm_await_members"] })),
+    ...rest.flatMap(({ calls, rewinds }) =>
+      rewinds === undefined ? calls : calls.map((call) => ({ ...call, argv: ["dm_rewind", ...call.argv] })),
+    ),
+    ...rest.flatMap(({ waits }) => waits ?? []),
+    ...nodes
+      .filter((node) => !members.some(({ machine }) => machine.name === node))
+      .map((node) => ({ node, what: "restart the control plane after a late member", argv: ["dm_restart_after_late"] })),
+  ];
+}
+
+function withPort(url: string): string {
+  const { hostname, port, protocol } = new URL(url);
+  return `${protocol}//${hostname}:${port || (protocol === "https:" ? 443 : 80)}`;
+}
+
+export interface NodeScript {
+  readonly calls: readonly NodeCall[];
+  /** Defines the functions of the families. */
+  readonly shell: string;
+  readonly setup: NodeSetup;
+}
+
+/** The script of one node. `dir` is the dead-man's folder there, `unit` the name of its systemd units. */
+export function deadManScript(dir: string, unit: string, { calls, shell, setup }: NodeScript): string {
+  const { layout, service, dataDir } = setup;
+  const lines = calls.map(({ what, argv }) => `dm_did ${[what, ...argv].map(quoted).join(" ")}`);
+  return `#!/bin/sh
+# Written by Firedrill. Puts back what a drill changed on this node when nobody else did in time; ops.json beside it says what that is.
+fd_dir=${quoted(dir)}
+fd_unit=${quoted(unit)}
+fd_service=${service === "" ? "" : quoted(service)}
+fd_data=${quoted(dataDir)}
+${movesOf(layout)}${deadManFunctions(layout, shell)}
+dm_begin
+${lines.join("\n")}
+dm_end
+`;
+}
+
+/** Everything that varies in the script is a name: of a node, a role, a tag, a file; or a URL or base64. Nothing else gets in. */
+function quoted(word: string): string {
+  if (/^[\w .:/+=[\]-]+$/.test(word)) return `'${word}'`;
+  throw errorOf("USAGE", say`"${word}" cannot be part of an auto-undo script`, say`names are letters, digits, dots, dashes and colons`);
+}

@@ -1,0 +1,178 @@
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { kubeadmPlaces, operationsOn } from "../../../../test/support/cluster-places.ts";
+import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { say } from "../../../text/say.ts";
+import { deadline } from "../../../util/clock.ts";
+import { poll } from "../../../util/poll.ts";
+import { isAlive, signalExactly } from "../../../util/process-identity.ts";
+import { type GuardianLaunch, readGuardian } from "./guardian.ts";
+import { parseDeadMen, unitOf } from "./on-node.ts";
+import { clusterDeadMen, merged, withGuardians } from "./undo-timers.ts";
+
+const never = new AbortController().signal;
+const START: readonly Op[] = [{ op: "component.start", component: "scheduler-cp-1" }];
+const POWER: readonly Op[] = [{ op: "node.power", node: "cp-1", how: "start" }, ...START];
+let dir: string;
+let node: FakeNode;
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), "firedrill-dead-men-"));
+  node = fakeNode("cp-1");
+  node.onScript = (text) => (text.includes("took=yes") ? "none" : "");
+});
+afterEach(() => {
+  // None may outlive its test, also when that failed.
+  for (const file of existsSync(join(dir, "dead-men")) ? readdirSync(join(dir, "dead-men")) : []) {
+    const holder = readGuardian(join(dir, "dead-men", file))?.holder ?? null;
+    if (holder !== null) signalExactly(holder.pid, holder.startTime, "SIGKILL");
+  }
+  rmSync(dir, { recursive: true });
+});
+
+/** A guardian whose target writes down what it is asked to perform. */
+function launch(): GuardianLaunch {
+  const run = fileURLToPath(new URL("./guardian-run.ts", import.meta.url));
+  const entry = join(dir, "entry.mts");
+  writeFileSync(
+    entry,
+    `import { appendFileSync } from "node:fs";
+import { runGuardian } from ${JSON.stringify(run)};
+const stop = new AbortController();
+process.on("SIGTERM", () => stop.abort());
+const perform = async (op) => { if (op.op === "node.power") throw new Error("no power"); appendFileSync(process.argv[2], op.op + "\\n"); };
+await runGuardian(process.argv[3], async () => ({ perform, [Symbol.asyncDispose]: async () => appendFileSync(process.argv[2], "closed\\n") }), stop.signal);
+`,
+  );
+  return { entry, args: [join(dir, "performed")] };
+}
+const deadMen = () => clusterDeadMen({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), launch());
+const fileOf = (id: string): string => join(dir, "dead-men", `${unitOf(id)}.json`);
+const holderOf = (id: string) => readGuardian(fileOf(id))?.holder ?? { pid: 0, startTime: "" };
+
+test("what a node can undo lies on the node, whole, before it is armed", async () => {
+  await deadMen().arm({ id: "run/1", afterMs: 1500, ops: START }, never);
+  const files = [...node.files.keys()];
+  expect(files.map((file) => file.split("/").at(-1))).toEqual([
+    "run.sh",
+    "ops.json",
+    `${unitOf("run/1")}.service`,
+    `${unitOf("run/1")}.timer`,
+  ]);
+  expect(node.files.get(files[3] ?? "")?.toString()).toContain("OnActiveSec=1500ms");
+  expect(JSON.parse(node.files.get(files[1] ?? "")?.toString() ?? "")).toMatchObject({ id: "run/1", ops: START });
+  expect(existsSync(join(dir, "dead-men"))).toBe(false);
+});
+
+test("a node that cannot be asked leaves it to the guardian; without one, arming fails and nothing may be broken", async () => {
+  node.power = "stopped";
+  const men = deadMen();
+  await men.arm({ id: "run/1", afterMs: 600_000, ops: START }, never);
+  expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "armed" }]);
+  expect(await men.disarm("run/1", never)).toBe(true);
+  const alone = clusterDeadMen({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), null);
+  await expect(alone.arm({ id: "run/2", afterMs: 1, ops: START }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
+  await expect(alone.arm({ id: "run/2", afterMs: 1, ops: POWER }, never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
+});
+
+test("for a node that is gone there is no guardian: nobody will bring it back", async () => {
+  node.power = "gone";
+  await expect(deadMen().arm({ id: "run/1", afterMs: 600_000, ops: START }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
+  expect(existsSync(join(dir, "dead-men"))).toBe(false);
+});
+
+test("a guardian that is taken back ends, and did nothing", async () => {
+  const men = deadMen();
+  await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
+  const { pid, startTime } = holderOf("run/1");
+  expect(isAlive(pid, startTime)).toBe(true);
+  expect(await men.disarm("run/1", never)).toBe(true);
+  expect(isAlive(pid, startTime)).toBe(false);
+  expect([existsSync(join(dir, "performed")), readdirSync(join(dir, "dead-men"))]).toEqual([false, []]);
+  expect(await men.disarm("run/1", never)).toBe(true);
+});
+
+test("a guardian that fires does all of it in order, also after a failure, and says so until it is taken back", async () => {
+  const men = deadMen();
+  await men.arm({ id: "run/1", afterMs: 1, ops: POWER }, never);
+  using limit = deadline(say`the guardian's end`, 20_000);
+  await poll(async () => (readGuardian(fileOf("run/1"))?.state === "failed" ? true : undefined), { everyMs: 20, signal: limit.signal });
+  expect((await men.list(never))[0]?.detail).toMatch(/node.power cp-1: no power; component.start scheduler-cp-1: done$/);
+  expect(await men.disarm("run/1", never)).toBe(false);
+  // Opened anew after the machines were switched on: they may hold what the rest needs.
+  expect(readFileSync(join(dir, "performed"), "utf8")).toBe("closed\ncomponent.start\nclosed\n");
+  expect(await men.list(never)).toEqual([]);
+});
+
+test("a guardian that was killed is told as failed: nobody will do what it holds", async () => {
+  const men = deadMen();
+  await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
+  const { pid, startTime } = holderOf("run/1");
+  signalExactly(pid, startTime, "SIGKILL");
+  using limit = deadline(say`its end`, 10_000);
+  await poll(async () => (isAlive(pid, startTime) ? undefined : true), { everyMs: 10, signal: limit.signal });
+  expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "failed", ops: POWER }]);
+});
+
+test("a guardian fires when the runner that it is tied to has ended", async () => {
+  const men = deadMen();
+  await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
+  expect(await men.watch.start("run/1", never)).toEqual([]);
+  const tie = `${fileOf("run/1")}.runner`;
+  expect(JSON.parse(readFileSync(tie, "utf8"))).toMatchObject({ pid: process.pid });
+  writeFileSync(tie, JSON.stringify({ pid: process.pid, startTime: "0" }));
+  await expect.poll(() => readGuardian(fileOf("run/1"))?.firedAt, { timeout: 20_000 }).not.toBeNull();
+  expect([await men.disarm("run/1", never), readdirSync(join(dir, "dead-men"))]).toEqual([false, []]);
+});
+
+test("timers by pod, in a pod or without systemd keep their deadline", async () => {
+  const covers = (machine: NodeMachine, podIn = {}) =>
+    clusterDeadMen({ ...kubeadmPlaces([machine]), dir }, operationsOn([node]), null).watch.covers(
+      { nodes: ["cp-1"], guardian: [], ...podIn },
+      never,
+    );
+  const byPod: NodeMachine = { ...node, access: { ...node.access, onDemand: { presence: () => "inside", closed: null } } };
+  const answers = [covers(node), covers(byPod), covers(node, { podIn: "undo" }), covers(fakeNode("cp-1", { tools: { systemd: false } }))];
+  expect(await Promise.all(answers)).toEqual([true, false, false, false]);
+});
+
+test("a guardian's failure counts only for what the nodes did not hold", () => {
+  const onNode = { id: "run/1", afterMs: 1, ops: START, state: "fired", detail: "cp-1: done" } as const;
+  const guardian = { ...onNode, state: "failed", detail: "no way in" } as const;
+  expect(withGuardians([onNode], [guardian])).toEqual([onNode]);
+  expect(withGuardians([onNode], [{ ...guardian, ops: POWER }])).toMatchObject([{ state: "failed", ops: POWER }]);
+});
+
+test("a control plane node that cannot be asked is not promised to undo anything", async () => {
+  const ops: readonly Op[] = [{ op: "kube.cordon", node: "w-1", unschedulable: false, tag: "fd-a-1" }];
+  expect(await deadMen().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
+  node.power = "stopped";
+  expect(await deadMen().who(ops, never)).toEqual({ nodes: [], guardian: ["kube.cordon"], lacks: expect.stringContaining("kubectl") });
+});
+
+test("a member that cannot call etcd leaves its undo to the guardian", async () => {
+  const ops: readonly Op[] = [{ op: "etcd.defrag", member: "cp-1" }];
+  expect(await deadMen().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
+  node.onScript = () => ({ exitCode: 1, stdout: "", stderr: "", tookMs: 1 });
+  expect(await deadMen().who(ops, never)).toEqual({ nodes: [], guardian: ["etcd.defrag"], lacks: expect.stringContaining("curl") });
+});
+
+test("what a node says of its dead-men; one that lies on several nodes is one", () => {
+  const record = (id: string): string => `j ${JSON.stringify({ id, afterMs: 5, ops: START, armedAt: "x" })}`;
+  const on = (state: string): string => `u firedrill-a ${state}\nt T\nl one\nl two\n${record("run/1")}\n`;
+  const [fired] = parseDeadMen("cp-1", on("fired"));
+  expect(fired).toMatchObject({ id: "run/1", ops: START, state: "fired", detail: "cp-1 at T: one; two" });
+  expect(parseDeadMen("cp-1", `${on("ended")}u firedrill-b armed\n${record("run/2")}`).map(({ id, state }) => [id, state])).toEqual([
+    ["run/1", "failed"],
+    ["run/2", "armed"],
+  ]);
+  expect(parseDeadMen("cp-1", "u firedrill-x fired\nj nonsense\n")).toMatchObject([{ state: "failed", ops: [] }]);
+  const both = merged([...parseDeadMen("cp-1", on("fired")), ...parseDeadMen("cp-2", on("failed"))]);
+  expect(both).toMatchObject([{ state: "failed", detail: "cp-1 at T: one; two; cp-2 at T: one; two" }]);
+  expect(parseDeadMen("cp-1", on("firing"))).toMatchObject([{ state: "firing" }]);
+  expect(merged([...parseDeadMen("cp-1", on("failed")), ...parseDeadMen("cp-2", on("firing"))])).toMatchObject([{ state: "firing" }]);
+});

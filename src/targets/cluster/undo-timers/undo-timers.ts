@@ -1,0 +1,175 @@
+// Auto-undo timers: on the nodes where possible; otherwise a guardian, here and in a pod.
+
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { kubeStatusOf } from "../../../core/kube/status.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import type { AutoUndo } from "../../../core/plan.ts";
+import type { RunnerWatch } from "../../../core/target/heartbeat.ts";
+import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import { entered, type NodeMachine } from "../../../nodes/access/node-access.ts";
+import { say } from "../../../text/say.ts";
+import type { ClusterContext, Places } from "../context.ts";
+import { setupOf } from "../inspect/scan.ts";
+import type { ClusterOperations } from "../operations/index.ts";
+import { etcdClientShell } from "./etcd-functions.ts";
+import { armGuardian, disarmGuardian, type GuardianLaunch, listGuardians, tieGuardian } from "./guardian.ts";
+import type { UndoPods } from "./in-pod.ts";
+import { beatOnNode } from "./node-heartbeat.ts";
+import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
+import { type Shares, shareUndo, whoUndoes } from "./shares.ts";
+
+export interface DeadMen {
+  readonly who: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
+  /** Set when it returns. Replaces one of the same id. */
+  readonly arm: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
+  readonly watch: RunnerWatch;
+  /** Takes it back; false when it had fired. One that is firing just now is waited for. */
+  readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean>;
+  readonly list: (signal: AbortSignal) => Promise<readonly DeadManState[]>;
+}
+
+/** The dead-men of a cluster. Without a `guardian` only what nodes can undo by themselves can be armed. */
+export function clusterDeadMen(
+  context: Pick<ClusterContext, "machines" | "members" | "dir" | keyof Places>,
+  operations: Pick<ClusterOperations, "deadMan" | "shell">,
+  guardian: GuardianLaunch | null,
+  pods?: UndoPods,
+): DeadMen {
+  const { layout, machines, members, dir, machineOf } = context;
+
+  const byPod = machines.some(({ access }) => access.onDemand !== undefined);
+  /** By timer: the nodes on which this process has armed it. */
+  const holders = new Map<string, readonly NodeMachine[]>();
+  const onNodes = async (deadMan: DeadMan, { scripts, anyNode }: Shares, signal: AbortSignal): Promise<boolean> => {
+    const nodes = [...scripts.keys()].map(machineOf);
+    const results = await Promise.allSettled(
+      nodes.map((machine) => {
+        const shell = `${operations.shell}\n${etcdClientShell(machine.name, members, layout)}`;
+        const script = { calls: scripts.get(machine.name) ?? [], shell, setup: setupOf(machine, layout, members) };
+        return armOnNode(machine, deadMan, script, signal);
+      }),
+    );
+    const failure = results.find((result) => result.status === "rejected");
+    const armed = nodes.filter((_machine, index) => results[index]?.status === "fulfilled");
+    if (failure === undefined || anyNode) holders.set(deadMan.id, armed);
+    if (failure === undefined) return true;
+    const failed = nodes.filter((_machine, index) => results[index]?.status === "rejected");
+    // Unless one is enough, all of them or none: half a dead-man would put back half a fault.
+    await Promise.allSettled((anyNode ? failed : nodes).map((machine) => disarmOnNode(machine, deadMan.id, signal)));
+    if (anyNode && failed.length < nodes.length) return true;
+    // A guardian waits for nodes that cannot be asked just now, not for what nobody will bring back.
+    if (guardian === null || byPod || !isUnreachable(failure.reason) || (await anyGone(nodes, signal))) throw failure.reason;
+    return false;
+  };
+  const listOnNodes = async (signal: AbortSignal): Promise<readonly DeadManState[]> =>
+    (await Promise.all(entered(machines).map((machine) => whereReached(machine, (each) => listOnNode(each, signal), [], signal)))).flat();
+  const disarm = (id: string, signal: AbortSignal): Promise<readonly (boolean | null)[]> =>
+    Promise.all([
+      disarmGuardian(dir, id, signal),
+      ...entered(machines).map((machine) => whereReached(machine, (each) => disarmOnNode(each, id, signal), null, signal)),
+    ]);
+  return {
+    who: async (ops, signal) => {
+      const shares = await shareUndo(ops, context, operations, { tryApi: true }, signal);
+      if (shares.inPod !== undefined) await pods?.tryOut(signal);
+      return whoUndoes(shares, pods?.namespace);
+    },
+    arm: async (deadMan, signal) => {
+      // Setting it again leaves a moment without one, in which the API may go away. On a worker it does no harm if it fires during the undo.
+      if (byPod && (await listOnNodes(signal)).some(({ id, state, detail }) => id === deadMan.id && state === "armed" && detail === ""))
+        return;
+      holders.delete(deadMan.id);
+      await disarm(deadMan.id, signal);
+      const shares = await shareUndo(deadMan.ops, context, operations, { tryApi: false }, signal);
+      const ops = (await onNodes({ ...deadMan, ops: shares.onNodes }, shares, signal)) ? shares.guardian : deadMan.ops;
+      if (ops.length === 0) return;
+      if (guardian === null) {
+        throw errorOf(
+          "TARGET_LACKS_CAPABILITY",
+          say`no node can undo "${deadMan.id}" by itself, and there is no guardian that could`,
+          say`this is a fault of the target's: nothing was broken`,
+        );
+      }
+      await armGuardian(dir, guardian, { ...deadMan, ops }, signal);
+      if (shares.inPod !== undefined) await pods?.arm({ ...deadMan, ops: shares.inPod }, signal);
+    },
+    watch: {
+      covers: async (who, signal) =>
+        typeof who !== "string" &&
+        who.podIn === undefined &&
+        (await Promise.all(who.nodes.map((node) => hearsHeartbeat(machineOf(node), signal)))).every(Boolean),
+      start: async (id) => {
+        tieGuardian(dir, id);
+        return (holders.get(id) ?? []).map((machine) => (signal) => beatOnNode(machine, id, signal));
+      },
+    },
+    disarm: async (id, signal) => ![...(await disarm(id, signal)), await pods?.disarm(id, signal).catch(unlessApiIsDown)].includes(false),
+    list: async (signal) => {
+      const inPods = (await pods?.list(signal).catch(unlessApiIsDown)) ?? [];
+      return withGuardians(merged([...(await listOnNodes(signal)), ...inPods]), listGuardians(dir));
+    },
+  };
+}
+
+/** By pod a heartbeat would pass through the API and the kubelet, which faults take away. Without systemd the undo could run twice at once. */
+async function hearsHeartbeat({ access }: NodeMachine, signal: AbortSignal): Promise<boolean> {
+  return access.onDemand === undefined && (await access.tools(signal).catch(() => null))?.systemd === true;
+}
+
+function unlessApiIsDown(error: unknown): null {
+  if (error instanceof FiredrillError && (error.code === "KUBE_UNREACHABLE" || (kubeStatusOf(error)?.code ?? 0) >= 500)) return null;
+  throw error;
+}
+
+/** Pure: a guardian that died or found no way in is no failure where the nodes hold all that it held. */
+export function withGuardians(onNodes: readonly DeadManState[], guardians: readonly DeadManState[]): readonly DeadManState[] {
+  const isCovered = ({ id, ops }: DeadManState): boolean => onNodes.some((each) => each.id === id && each.ops.length >= ops.length);
+  const named = guardians.map((each) => ({ ...each, detail: each.detail && `guardian on the runner's machine: ${each.detail}` }));
+  // The first of an id gives the operations, so it is the one that holds more.
+  return merged([
+    ...named.filter((each) => !isCovered(each)),
+    ...onNodes,
+    ...named.filter((each) => isCovered(each) && each.state !== "failed"),
+  ]);
+}
+
+/** Pure: one dead-man that lies on several nodes is one: it fires while one of them does, failed where one of them did, and is armed while one of them is. */
+export function merged(found: readonly DeadManState[]): readonly DeadManState[] {
+  const byId = new Map<string, DeadManState>();
+  for (const each of found) {
+    const other = byId.get(each.id);
+    if (other === undefined) byId.set(each.id, each);
+    else {
+      const states = new Set([other.state, each.state]);
+      const state = (["firing", "failed", "armed"] as const).find((one) => states.has(one)) ?? "fired";
+      byId.set(each.id, { ...other, state, detail: [other.detail, each.detail].filter((part) => part !== "").join("; ") });
+    }
+  }
+  return [...byId.values()];
+}
+
+/** A node that is off or gone says nothing, and is no reason not to ask the others. */
+async function whereReached<T>(
+  machine: NodeMachine,
+  ask: (machine: NodeMachine) => Promise<T>,
+  otherwise: T,
+  signal: AbortSignal,
+): Promise<T> {
+  try {
+    return await ask(machine);
+  } catch (error) {
+    signal.throwIfAborted();
+    if (isUnreachable(error)) return otherwise;
+    throw error;
+  }
+}
+
+/** Whether one of these machines is not there any more. */
+async function anyGone(machines: readonly NodeMachine[], signal: AbortSignal): Promise<boolean> {
+  const powers = await Promise.all(machines.map(({ access }) => access.power(signal).catch(() => null)));
+  return powers.includes("gone");
+}
+
+function isUnreachable(error: unknown): boolean {
+  return error instanceof FiredrillError && (error.code === "TARGET_UNREACHABLE" || error.code === "NODE_REPLACED");
+}

@@ -1,0 +1,40 @@
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { Op } from "../../core/operations/index.ts";
+import type { RunnerWatch } from "../../core/target/heartbeat.ts";
+import type { DeadMan } from "../../core/target/target.ts";
+import { type CommandAccess, surroundedArgv } from "../../system/command-surroundings.ts";
+import { say } from "../../text/say.ts";
+import type { Control } from "./supervision/control-client.ts";
+
+/** Arms a timer at the supervisor, also at one that was started by version 0.1 and takes commands without surroundings only. */
+export async function armDeadMan(
+  control: Pick<Control, "arm">,
+  deadMan: DeadMan,
+  access: CommandAccess,
+  signal: AbortSignal,
+): Promise<void> {
+  try {
+    await control.arm(deadMan, signal);
+  } catch (error) {
+    const ops = deadMan.ops.map((op) => plainCommand(op, access));
+    const isRefused = error instanceof FiredrillError && error.code === "USAGE";
+    if (!isRefused || ops.every((op, index) => op === deadMan.ops[index])) throw error;
+    await control.arm({ ...deadMan, ops }, signal);
+  }
+}
+
+/** The supervisor watches the runner's pid, so it needs no heartbeat. One that an earlier version started refuses. */
+export function supervisorWatch(control: Pick<Control, "watch">): RunnerWatch {
+  return {
+    covers: async () => true,
+    start: async (id, signal) => {
+      if (await control.watch(id, signal)) return [];
+      throw errorOf("TARGET_LACKS_CAPABILITY", say`the target's supervisor doesn't see this process`, say`run both in one container`);
+    },
+  };
+}
+
+function plainCommand(op: Op, access: CommandAccess): Op {
+  if (op.op !== "command.run" || op.surroundings === undefined) return op;
+  return { op: "command.run", argv: [...surroundedArgv(op.surroundings, op.argv, access)], timeoutMs: op.timeoutMs };
+}

@@ -1,0 +1,29 @@
+// Whether a local target that is not found was taken away, or is on another machine that shares this home.
+import { existsSync } from "node:fs";
+import { hostname } from "node:os";
+import type { Fate, TargetOfRun } from "../../core/target/target-type.ts";
+import { say, type Text } from "../../text/say.ts";
+import { bootId } from "../../util/process-identity.ts";
+import { processesOf } from "./destroy.ts";
+import { targetDir } from "./target-file.ts";
+
+/** Gone: its folder is, and so are its processes, which can only be told where they ran. */
+export function localFate(home: string, run: TargetOfRun): Fate {
+  const dir = targetDir(home, run.name);
+  if (existsSync(dir))
+    return { gone: false, why: say`its folder "${dir}" is there: take it down with ${`firedrill down local:${run.name}`}` };
+  const sameBoot = run.bootId === bootId();
+  if (!sameBoot && run.hostname !== hostname()) {
+    const machine: Text = run.hostname === null ? say`another machine` : say`the machine "${run.hostname}"`;
+    return { gone: false, why: say`it ran on ${machine}: run firedrill recover there` };
+  }
+  const left = processesOf(dir);
+  if (left.length > 0) {
+    const processes = left.map(({ name, pid }) => `${name} (pid ${pid})`).join(", ");
+    return { gone: false, why: say`its folder is gone and its processes are not: ${processes}; end them` };
+  }
+  return {
+    gone: true,
+    why: sameBoot ? say`its folder is gone, and none of its processes runs` : say`its folder is gone, and the machine was restarted since`,
+  };
+}

@@ -1,0 +1,111 @@
+// The processes of the Kubernetes layer. Unlike etcd members they are started again when they end by themselves, as kubelet does with
+// static pods: controller managers and schedulers end by design when their API server is gone for long.
+import { mkdirSync } from "node:fs";
+import type { KubeRole } from "../../../core/kube/client.ts";
+import { printArgv } from "../../../system/exec.ts";
+import type { Json } from "../../../util/json.ts";
+import { pkiAt } from "../pki.ts";
+import type { ComponentOp } from "../supervision/control-protocol.ts";
+import { createFleet, type Fleet } from "../supervision/processes.ts";
+import { type ProcessKind, type SupervisedProcess, superviseProcess } from "../supervision/supervised-process.ts";
+import type { TargetFile, TargetPaths } from "../target-file.ts";
+import { componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";
+import { componentArgs, type KubeFiles } from "./args.ts";
+import { kubePkiAt } from "./pki.ts";
+
+/**
+ * What kubelet gives a static pod between SIGTERM and SIGKILL (terminationGracePeriodSeconds, 30 s by default). An API server that has
+ * watches open needs it: by itself it takes a minute to end.
+ */
+const GRACE_MS = 30_000;
+const COMMON = {
+  niceness: 5,
+  keptUp: true,
+  lookEveryMs: 100,
+  listenBudgetMs: 30_000,
+  stopBudgetMs: GRACE_MS,
+} as const;
+const KINDS: Readonly<Record<KubeRole, ProcessKind>> = {
+  apiserver: { ...COMMON, program: "kube-apiserver", settleMs: 100 },
+  "controller-manager": { ...COMMON, program: "kube-controller-manager", settleMs: 300 },
+  scheduler: { ...COMMON, program: "kube-scheduler", settleMs: 300 },
+  kubelet: { ...COMMON, program: "kwok", settleMs: 300 },
+};
+
+/** All processes of the Kubernetes layer; none where there is no such layer. */
+export interface Components extends Pick<Fleet, "states" | "end"> {
+  readonly act: (op: ComponentOp) => Promise<Json>;
+}
+
+/** The program of a component. */
+export function programOf(role: KubeRole, { tools }: TargetKubernetes): string {
+  if (role === "apiserver") return tools.apiServer;
+  if (role === "controller-manager") return tools.controllerManager;
+  return role === "scheduler" ? tools.scheduler : (tools.kwok ?? "kwok");
+}
+
+export function createComponents(options: {
+  readonly target: TargetFile;
+  readonly paths: TargetPaths;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly log: (line: string) => void;
+  readonly onChange: () => void;
+}): Components {
+  const { target, paths, log, onChange } = options;
+  const { kubernetes } = target;
+  const processes = new Map<string, SupervisedProcess>();
+  const argsOf = new Map<string, () => readonly string[]>();
+  if (kubernetes !== null) {
+    const files = filesOf(target, kubernetes, paths);
+    for (const spec of componentSpecs(kubernetes)) {
+      const { name, role } = spec;
+      const home = paths.kube.runDir(name);
+      mkdirSync(home, { recursive: true, mode: 0o700 });
+      // KWOK reads ~/.kwok: the user's own settings must not become settings of our nodes.
+      const env = { ...options.env, HOME: home };
+      const program = programOf(role, kubernetes);
+      // Only of an API server is it waited for: the others listen when they have reached one, and none may be there yet.
+      const port = role === "apiserver" ? spec.port : null;
+      processes.set(name, superviseProcess({ name, kind: KINDS[role], program, port, logFile: paths.logFile(name), env, log, onChange }));
+      argsOf.set(name, () => componentArgs(spec, files));
+    }
+  }
+  const fleet = createFleet("component", processes, log);
+  return {
+    states: fleet.states,
+    end: fleet.end,
+    act: async (op) => {
+      switch (op.op) {
+        case "component.start":
+          return fleet.start(op.component, argsOf.get(op.component) ?? (() => []));
+        case "component.stop":
+          return fleet.stop(op.component, op.how);
+        case "component.pause":
+        case "component.resume":
+          return fleet.freeze(op.component, op.op === "component.pause");
+      }
+    },
+  };
+}
+
+/** The exact command line or signal behind an operation on a component. */
+export function describeComponentOp(op: ComponentOp, target: TargetFile, paths: TargetPaths): string {
+  switch (op.op) {
+    case "component.start": {
+      const { kubernetes } = target;
+      const spec = kubernetes === null ? undefined : componentSpecs(kubernetes).find(({ name }) => name === op.component);
+      if (kubernetes === null || spec === undefined) return `start ${op.component}`;
+      return printArgv([programOf(spec.role, kubernetes), ...componentArgs(spec, filesOf(target, kubernetes, paths))]);
+    }
+    case "component.stop":
+      return `kill -${op.how === "term" ? "TERM" : "KILL"} (${op.component})`;
+    case "component.pause":
+      return `kill -STOP (${op.component})`;
+    case "component.resume":
+      return `kill -CONT (${op.component})`;
+  }
+}
+
+function filesOf(target: TargetFile, kubernetes: TargetKubernetes, paths: TargetPaths): KubeFiles {
+  return { target, kubernetes, paths, pki: pkiAt(paths.pkiDir), kubePki: kubePkiAt(paths.pkiDir) };
+}

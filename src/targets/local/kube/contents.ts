@@ -1,0 +1,79 @@
+// What is put into a new cluster, and waiting until it is there.
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { createObject, type OnStage, untilAvailable, untilNodesReady } from "../../../operations/kube/fill.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
+import { isObject, parseJson } from "../../../util/json.ts";
+import { componentSpecs, nodeNames, REST_KUBELET, type TargetKubernetes } from "../target-kubernetes.ts";
+import { nodeManifest, SAMPLE_WORKLOADS } from "./sample-workloads.ts";
+
+const CALL_MS = 10_000;
+const AT_ONCE = 50;
+const LOOK_EVERY_MS = 100;
+/** Lists of many nodes are work for the server that is to make them ready. */
+const LOOK_EVERY_MANY_MS = 500;
+const MANY_NODES = 50;
+/** What an API server binds its built-in roles to, written by itself when it starts (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). */
+const BUILT_IN_BINDINGS =
+  "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings?labelSelector=kubernetes.io%2Fbootstrapping%3Drbac-defaults";
+
+/** A new cluster that is to be filled. */
+export interface Filling {
+  readonly kubernetes: TargetKubernetes;
+  readonly kube: KubeClient;
+  readonly onProgress: (what: Text) => void;
+}
+
+/**
+ * The service accounts of the controllers. A controller manager makes those that are missing, one after the other within its own limit of
+ * 20 requests a second: on a cluster without any that is three seconds that no later start takes.
+ */
+export async function createServiceAccounts({ kube }: Filling, signal: AbortSignal): Promise<void> {
+  const { body } = await kube.raw(BUILT_IN_BINDINGS, { deadlineMs: CALL_MS }, signal);
+  const found = parseJson(body);
+  const bindings = isObject(found) && Array.isArray(found["items"]) ? found["items"] : [];
+  const names = new Set(bindings.flatMap(serviceAccountsOf));
+  await eachAtOnce([...names], async (name) => {
+    const object = { apiVersion: "v1", kind: "ServiceAccount", metadata: { name, namespace: "kube-system" } };
+    await createObject(kube, { resource: "serviceaccounts", object }, signal);
+  });
+}
+
+function serviceAccountsOf(binding: unknown): readonly string[] {
+  const subjects = isObject(binding) && Array.isArray(binding["subjects"]) ? (binding["subjects"] as readonly unknown[]) : [];
+  return subjects.flatMap((subject) =>
+    isObject(subject) &&
+    subject["kind"] === "ServiceAccount" &&
+    subject["namespace"] === "kube-system" &&
+    typeof subject["name"] === "string"
+      ? [subject["name"]]
+      : [],
+  );
+}
+
+/** The nodes, and the sample workloads when they are asked for. */
+export async function createContents({ kubernetes, kube, onProgress }: Filling, signal: AbortSignal): Promise<void> {
+  const rest = new Set(componentSpecs(kubernetes).find(({ name }) => name === REST_KUBELET)?.nodes);
+  const nodes = nodeNames(kubernetes.nodes).map((name) => nodeManifest(name, rest.has(name)));
+  await eachAtOnce(nodes, (node) => createObject(kube, node, signal));
+  if (nodes.length > 0) onProgress(say`${counted(nodes.length, "node")} created`);
+  if (kubernetes.sample) for (const manifest of SAMPLE_WORKLOADS) await createObject(kube, manifest, signal);
+}
+
+/** Until the kubelets say of every node that it is ready. */
+export async function untilOwnNodesReady({ kube, kubernetes }: Filling, signal: AbortSignal, onStage: OnStage): Promise<void> {
+  if (kubernetes.nodes === 0) return;
+  await untilNodesReady(kube, kubernetes.nodes, kubernetes.nodes > MANY_NODES ? LOOK_EVERY_MANY_MS : LOOK_EVERY_MS, signal, onStage);
+}
+
+/** Until all pods of the sample workloads are available. */
+export async function untilSampleAvailable({ kube }: Filling, signal: AbortSignal, onStage: OnStage): Promise<void> {
+  await untilAvailable(kube, SAMPLE_WORKLOADS, signal, onStage);
+}
+
+async function eachAtOnce<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+  const left = items.values();
+  const worker = async (): Promise<void> => {
+    for (const item of left) await work(item);
+  };
+  await Promise.all(Array.from({ length: Math.min(AT_ONCE, items.length) }, worker));
+}

@@ -1,0 +1,190 @@
+// Bringing up the Kubernetes layer of a new target: API servers with etcd, the rest as soon as there is a server to talk to.
+
+import { openKube } from "../../../clients/kube/client.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import type { OnStage } from "../../../operations/kube/fill.ts";
+import { counted, type Message, say } from "../../../text/say.ts";
+import { deadline } from "../../../util/clock.ts";
+import { isObject } from "../../../util/json.ts";
+import { poll } from "../../../util/poll.ts";
+import { connectionOf } from "../operations/perform.ts";
+import type { Control } from "../supervision/control-client.ts";
+import { logTail } from "../supervision/log-tail.ts";
+import type { TargetFile, TargetPaths } from "../target-file.ts";
+import { type ComponentSpec, componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";
+import { createContents, createServiceAccounts, type Filling, untilOwnNodesReady, untilSampleAvailable } from "./contents.ts";
+import { createKubeLook } from "./view.ts";
+
+/** From processes running to everything there, on a busy machine. */
+const UP_BUDGET_MS = 180_000;
+/** A DaemonSet's pod a node, at a controller manager's 20 requests a second, is 50 ms by itself. */
+const UP_BUDGET_MS_A_NODE = 200;
+const LOOK_EVERY_MS = 100;
+/** Once or twice is a race with the API server's own start. */
+const TOO_MANY_RESTARTS = 3;
+const LOOPING_LOOK_MS = 250;
+
+interface Bringing extends Filling {
+  readonly target: TargetFile;
+  readonly paths: TargetPaths;
+  readonly control: Control;
+}
+
+/**
+ * Starts and fills the Kubernetes layer of a target whose etcd has a leader: an API server that finds none waits a second between two
+ * tries on each of its hundred connections. Done when every API server says it is ready, both leases are held, all
+ * nodes are ready and the sample workloads are available.
+ */
+export async function bringUpKubernetes(
+  options: Omit<Bringing, "kube" | "kubernetes">,
+  kubernetes: TargetKubernetes,
+  signal: AbortSignal,
+): Promise<void> {
+  const connection = connectionOf(options.target, options.paths).kube;
+  if (connection === null) return;
+  using kube = openKube(connection);
+  const budgetMs = UP_BUDGET_MS + kubernetes.nodes * UP_BUDGET_MS_A_NODE;
+  using budget = deadline(say`bringing up Kubernetes`, budgetMs, signal);
+  const bringing: Bringing = { ...options, kubernetes, kube };
+  const ending = new AbortController();
+  const signalForAll = AbortSignal.any([budget.signal, ending.signal]);
+  let waitingFor = "the API servers";
+  const stages = inStages(bringing, signalForAll, (what) => {
+    waitingFor = what;
+  });
+  const looping = untilLooping(bringing, signalForAll);
+  try {
+    await Promise.race([stages, looping]);
+  } catch (error) {
+    if (!budget.expired()) throw error;
+    throw errorOf(
+      "TARGET_FAILED_TO_START",
+      say`${waitingFor} took longer than ${budgetMs / 1000} s; ${tails(bringing)}`,
+      say`the last lines of the logs say what they wait for; an overloaded machine shows as time-outs there`,
+      error,
+    );
+  } finally {
+    // Neither goes on behind our back.
+    ending.abort(new Error("the start is over"));
+    await Promise.allSettled([stages, looping]);
+  }
+}
+
+async function inStages(bringing: Bringing, outer: AbortSignal, onStage: OnStage): Promise<void> {
+  const { kubernetes, onProgress } = bringing;
+  const failing = new AbortController();
+  const signal = AbortSignal.any([outer, failing.signal]);
+  const servers = kubernetes.apiServers.map(async ({ name }) => {
+    await start(bringing, name, signal);
+    await untilReady(bringing, name, signal);
+    onProgress(say`${name} is ready`);
+    return name;
+  });
+  const rest = startTheRest(bringing, servers, signal);
+  try {
+    await Promise.all([...servers, rest]);
+  } catch (error) {
+    // The first to fail says why.
+    failing.abort(error);
+    await Promise.allSettled([...servers, rest]);
+    throw error;
+  }
+  const count = componentSpecs(kubernetes).length;
+  onProgress(
+    say`Kubernetes ${kubernetes.tools.version} runs with ${counted(count, "process", "processes")}; waiting for leaders, nodes and workloads`,
+  );
+  await Promise.all([untilLed(bringing, outer, onStage), untilOwnNodesReady(bringing, outer, onStage)]);
+  if (kubernetes.sample) await untilSampleAvailable(bringing, outer, onStage);
+}
+
+/** Everything but the API servers, from the first of them that is ready: what the rest waits for first, what stands by last. */
+async function startTheRest(bringing: Bringing, servers: readonly Promise<string>[], signal: AbortSignal): Promise<void> {
+  const specs = componentSpecs(bringing.kubernetes);
+  const startAll = (chosen: readonly ComponentSpec[]): Promise<unknown> =>
+    Promise.all(chosen.map(({ name }) => start(bringing, name, signal)));
+  let first: string;
+  try {
+    first = await Promise.any(servers);
+  } catch {
+    // None came up: each says so itself.
+    return;
+  }
+  const clients = specs.filter(({ apiServer }) => apiServer !== null);
+  await Promise.all([startAll(clients.filter(({ apiServer }) => apiServer === first)), createServiceAccounts(bringing, signal)]);
+  await Promise.all([createContents(bringing, signal), startAll(specs.filter(({ role }) => role === "kubelet"))]);
+  await Promise.all(
+    servers.map(async (server) => {
+      const name = await server;
+      if (name !== first) await startAll(clients.filter(({ apiServer }) => apiServer === name));
+    }),
+  );
+}
+
+async function start({ control }: Bringing, component: string, signal: AbortSignal): Promise<void> {
+  const result = await control.act({ op: "component.start", component }, null, signal);
+  // An API server has all it needs; what the others need may come a moment later.
+  const ended = isObject(result) && typeof result["ended"] === "string" ? result["ended"] : null;
+  if (ended !== null && component.startsWith("apiserver")) throw failedToStart(say`${ended}`);
+}
+
+function failedToStart(message: Message): FiredrillError {
+  return errorOf(
+    "TARGET_FAILED_TO_START",
+    message,
+    say`read the last line of its log: it names the setting or file that it does not accept`,
+  );
+}
+
+/** Never comes to an end by itself; throws when one of the processes ends again and again. */
+async function untilLooping({ control, paths }: Bringing, signal: AbortSignal): Promise<never> {
+  return poll<never>(
+    async () => {
+      const { components } = await control.status(signal);
+      const loops = components.find(({ restarts, running, exit }) => restarts >= TOO_MANY_RESTARTS && !running && exit !== null);
+      if (loops === undefined) return undefined;
+      const tail = logTail(paths.logFile(loops.name), 0, 3).join(" | ");
+      throw failedToStart(say`${loops.name} ended by itself ${loops.restarts + 1} times; its log ends: ${tail}`);
+    },
+    { everyMs: LOOPING_LOOK_MS, signal },
+  );
+}
+
+async function untilReady({ kube }: Bringing, server: string, signal: AbortSignal): Promise<void> {
+  const ready = async (): Promise<true | undefined> => {
+    try {
+      return (await kube.raw("/readyz", { server, deadlineMs: 2_000 }, signal)).status === 200 ? true : undefined;
+    } catch (error) {
+      signal.throwIfAborted();
+      // A certificate or kubeconfig that is wrong does not get better by waiting.
+      if (error instanceof FiredrillError && error.code !== "KUBE_UNREACHABLE") throw error;
+      return undefined;
+    }
+  };
+  await poll(ready, { everyMs: LOOK_EVERY_MS, signal });
+}
+
+async function untilLed(bringing: Bringing, signal: AbortSignal, onStage: OnStage): Promise<void> {
+  const { control } = bringing;
+  const look = createKubeLook(bringing);
+  await poll(
+    async () => {
+      const { leases } = await look(await control.status(signal), signal);
+      const held = leases.filter(({ holder }) => holder !== null).map(({ name }) => name);
+      if (held.length === 2) return true;
+      onStage(`electing ${held.includes("kube-scheduler") ? "a controller manager" : "a scheduler"}`);
+      return undefined;
+    },
+    { everyMs: LOOK_EVERY_MS, signal },
+  );
+}
+
+/** What the logs say last, of one process of each kind. */
+function tails({ kubernetes, paths }: Bringing): string {
+  const firsts = new Map(
+    componentSpecs(kubernetes)
+      .toReversed()
+      .map((spec) => [spec.role, spec.name]),
+  );
+  const lines = [...firsts.values()].toReversed().map((name) => `${name}: ${logTail(paths.logFile(name), 0, 1)[0] ?? "no log"}`);
+  return `the logs end: ${lines.join(" | ")}`;
+}

@@ -1,0 +1,51 @@
+// What recovery times depend on in the Kubernetes layer, as the running processes were really started; else the documented default.
+import type { KubeRole } from "../../../core/kube/client.ts";
+import { joinLimits } from "../../../core/limits.ts";
+import type { TargetFacts } from "../../../core/target/target.ts";
+import { controlPlaneConstants } from "../../../system/constants.ts";
+import { flagOf } from "../../../system/flag-of.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { processArguments } from "../../../util/process-identity.ts";
+import type { ProcessState } from "../supervision/supervised-process.ts";
+import { componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";
+import { NODE_LEASE_S } from "./args.ts";
+import { FRONT_CHECK } from "./front.ts";
+
+/** Versions, sources, limits and constants of the Kubernetes layer. */
+export function kubeFacts(kubernetes: TargetKubernetes, components: readonly ProcessState[]): TargetFacts {
+  const { tools } = kubernetes;
+  const args = (role: KubeRole): readonly string[] => argsOf(role, kubernetes, components);
+  const { everyMs, timeoutMs, fall, rise } = FRONT_CHECK;
+  return {
+    versions: { kubernetes: tools.version, ...(tools.kwokVersion === null ? {} : { kwok: tools.kwokVersion }) },
+    constants: {
+      ...controlPlaneConstants({
+        version: tools.version,
+        apiServer: args("apiserver"),
+        controllerManager: args("controller-manager"),
+        scheduler: args("scheduler"),
+        mostEtcd: Math.max(...kubernetes.apiServers.map(({ etcd }) => etcd.length)),
+      }),
+      ...(kubernetes.nodes === 0
+        ? {}
+        : { "node lease duration": `${flagOf(args("kubelet"), "node-lease-duration-seconds") ?? NODE_LEASE_S} s` }),
+      "front health check interval": formatDuration(everyMs),
+      "front health check timeout": formatDuration(timeoutMs),
+      "front health check failures until down": String(fall),
+      "front health check successes until up": String(rise),
+    },
+    ...joinLimits(tools),
+    sources: { kubernetes: tools.source },
+  };
+}
+
+/** Arguments of the first process of a role that runs; of none, what the target's description adds to our own. */
+function argsOf(role: KubeRole, kubernetes: TargetKubernetes, components: readonly ProcessState[]): readonly string[] {
+  const names = new Set(componentSpecs(kubernetes).flatMap((spec) => (spec.role === role ? [spec.name] : [])));
+  const pid = components.find((each) => each.running && names.has(each.name))?.pid ?? null;
+  const live = pid === null ? [] : processArguments(pid);
+  if (live.length > 0) return live;
+  if (role === "apiserver") return kubernetes.apiServerArgs;
+  if (role === "controller-manager") return kubernetes.controllerManagerArgs;
+  return role === "scheduler" ? kubernetes.schedulerArgs : [];
+}

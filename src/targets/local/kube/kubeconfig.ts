@@ -1,0 +1,19 @@
+import { readFileSync } from "node:fs";
+import { kubeconfigText } from "../../../clients/kube/kubeconfig-text.ts";
+import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
+
+export interface KubeconfigOptions {
+  /** Name of its cluster, its user and its context. */
+  readonly name: string;
+  readonly server: string;
+  readonly caFile: string;
+  readonly certFile: string;
+  readonly keyFile: string;
+}
+
+/** Writes a kubeconfig that holds all it needs, so that it can be copied elsewhere; for its owner's eyes only. */
+export function writeKubeconfig(file: string, { name, server, caFile, certFile, keyFile }: KubeconfigOptions): void {
+  const data = (path: string): string => readFileSync(path).toString("base64");
+  const text = kubeconfigText({ name, server, ca: data(caFile), cert: data(certFile), key: data(keyFile) });
+  writeFileAtomic(file, text, 0o600);
+}

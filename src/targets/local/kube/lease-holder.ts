@@ -1,0 +1,79 @@
+// Which of our processes holds a leader-election lease. The lease names its holder `<host>_<uuid>`, and which process drew that uuid
+// only the processes' own logs tell: client-go says so when it acquires a lease (tools/leaderelection/leaderelection.go).
+import { closeSync, openSync, readSync } from "node:fs";
+import { logSize } from "../supervision/log-tail.ts";
+
+const READ_BYTES = 256 * 1024;
+
+export interface Candidate {
+  readonly name: string;
+  readonly pid: number;
+  readonly startTime: string;
+  readonly logFile: string;
+  /** Where in its log this very process begins. */
+  readonly logFrom: number;
+}
+
+export interface LeaseHolders {
+  /**
+   * Reads the candidates' logs, and gives what then tells the holder from the identity in the lease: its name, or null when none of them can be told to.
+   * To be called before the lease is read: a process seen in its log to have acquired is in a lease that is read later. The other way round, the lease
+   * may still name the one before, and the new holder would be taken for it.
+   */
+  readonly watching: (lease: string, candidates: readonly Candidate[]) => (identity: string) => string | null;
+}
+
+interface Reading {
+  offset: number;
+  /** The beginning of a line whose end is not written yet. */
+  rest: string;
+  /** klog's time of day of the line that says so; null as long as there is none. */
+  acquiredAt: string | null;
+}
+
+/** Reads only what was written since the last look. A process acquires a lease at most once: it ends when it loses it. */
+export function createLeaseHolders(): LeaseHolders {
+  const readings = new Map<string, Reading>();
+  /** Process to the identity it holds a lease under: an identity is drawn once a process. */
+  const bound = new Map<string, string>();
+  return {
+    watching: (lease, candidates) => {
+      const acquired = candidates.flatMap((candidate) => {
+        const key = `${candidate.pid}@${candidate.startTime}`;
+        const reading = readings.get(key) ?? { offset: candidate.logFrom, rest: "", acquiredAt: null };
+        readings.set(key, reading);
+        if (reading.acquiredAt === null) readOn(reading, candidate.logFile, `successfully acquired lease ${lease}`);
+        return reading.acquiredAt === null ? [] : [{ name: candidate.name, key, at: reading.acquiredAt }];
+      });
+      return (identity) => {
+        const known = acquired.find(({ key }) => bound.get(key) === identity);
+        if (known !== undefined) return known.name;
+        const newest = acquired.filter(({ key }) => !bound.has(key)).toSorted((a, b) => b.at.localeCompare(a.at))[0];
+        if (newest === undefined) return null;
+        bound.set(newest.key, identity);
+        return newest.name;
+      };
+    },
+  };
+}
+
+function readOn(reading: Reading, file: string, words: string): void {
+  const size = logSize(file);
+  if (size <= reading.offset) return;
+  const handle = openSync(file, "r");
+  try {
+    const bytes = Buffer.alloc(Math.min(READ_BYTES, size - reading.offset));
+    while (reading.offset < size && reading.acquiredAt === null) {
+      const got = readSync(handle, bytes, 0, bytes.length, reading.offset);
+      if (got === 0) return;
+      reading.offset += got;
+      const lines = (reading.rest + bytes.toString("latin1", 0, got)).split("\n");
+      reading.rest = lines.pop() ?? "";
+      const line = lines.find((each) => each.includes(words));
+      // klog's header: level, month and day, time with microseconds, e.g. I0102 15:04:05.678901
+      if (line !== undefined) reading.acquiredAt = /^[IWEF](\d{4} [\d:.]+)/.exec(line)?.[1] ?? "";
+    }
+  } finally {
+    closeSync(handle);
+  }
+}

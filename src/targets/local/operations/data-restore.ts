@@ -1,0 +1,80 @@
+// Restoring a snapshot into a member's data folder with etcd's own tool.
+import { rename, rm, rmdir, stat } from "node:fs/promises";
+import { dirname } from "node:path";
+import { errorOf } from "../../../core/errors.ts";
+import { describeRaise, raisedFirst, raiseSnapshot } from "../../../operations/etcd/snapshot/raise.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import { printArgv, runTool } from "../../../system/exec.ts";
+import { requireSpace } from "../../../system/free-space.ts";
+import { etcdToolEnv } from "../../../system/tool-env.ts";
+import { say } from "../../../text/say.ts";
+import { fsyncFolder } from "../../../util/files/atomic-file.ts";
+import type { Json } from "../../../util/json.ts";
+import { timeForSize } from "../../../util/size.ts";
+import type { DataContext, DataOp } from "./data-ops.ts";
+
+type RestoreOp = Extract<DataOp, { op: "data.restore" }>;
+
+/** The restored folder holds one segment of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
+const LOG_SEGMENT_BYTES = 64 * 1024 * 1024;
+
+/** What a restore into a folder that is renamed to `data` afterwards runs, for a plan. */
+export function describeRestore(op: RestoreOp, data: string, context: DataContext, tool: string): string {
+  const { raise, restore } = raisedFirst(op, raisedPart(data), context.tools.can.bumpRevision);
+  return [...(raise === null ? [] : [describeRaise(raise)]), printArgv(restoreArgv(restore, data, context, tool))].join("; ");
+}
+
+function restoreArgv(op: RestoreOp, data: string, context: DataContext, tool: string): readonly string[] {
+  return [
+    tool,
+    "snapshot",
+    "restore",
+    op.snapshot,
+    `--name=${op.member}`,
+    `--initial-cluster=${op.members.map((member) => `${member}=${context.peerUrl(member)}`).join(",")}`,
+    // As two arguments: the journal takes everything that reads "token=…" for a secret, and this one is none.
+    "--initial-cluster-token",
+    op.token,
+    `--initial-advertise-peer-urls=${context.peerUrl(op.member)}`,
+    `--data-dir=${restorePart(data)}`,
+    // etcd refuses either of the two without the other.
+    ...(op.bumpRevision > 0 ? [`--bump-revision=${op.bumpRevision}`, "--mark-compacted"] : []),
+  ];
+}
+
+/** What a restored folder takes. */
+export function restoreBytes(snapshotBytes: number): number {
+  return snapshotBytes + LOG_SEGMENT_BYTES;
+}
+
+/** Restores; `data` must be absent or empty. */
+export async function restoreData(op: RestoreOp, data: string, context: DataContext, signal: AbortSignal): Promise<Json> {
+  const { tools } = context;
+  const { raise, restore } = raisedFirst(op, raisedPart(data), tools.can.bumpRevision);
+  const snapshot = await stat(op.snapshot).catch(() => null);
+  if (snapshot === null) throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot "${op.snapshot}"`, say`save one first`);
+  await requireSpace(dirname(data), restoreBytes(snapshot.size));
+  const part = restorePart(data);
+  await rm(part, { recursive: true, force: true });
+  const [file = "", ...args] = restoreArgv(restore, data, context, snapshotTool(tools));
+  try {
+    if (raise !== null) await raiseSnapshot(raise, dirname(data), async () => tools, signal);
+    const result = await runTool(file, args, { timeoutMs: timeForSize(snapshot.size), env: etcdToolEnv(), ownGroup: true }, signal);
+    await rmdir(data).catch(() => undefined);
+    await rename(part, data);
+    fsyncFolder(dirname(data));
+    return { argv: result.argv, tookMs: result.tookMs, path: data, revisionBumpedBy: op.bumpRevision };
+  } finally {
+    for (const left of [part, raisedPart(data)]) await rm(left, { recursive: true, force: true });
+  }
+}
+
+/** Where the raised copy of a snapshot is while it is restored. */
+function raisedPart(data: string): string {
+  return `${restorePart(data)}.db`;
+}
+
+/** Where a restore works until it is whole. */
+export function restorePart(data: string): string {
+  return `${data}.restore-part`;
+}

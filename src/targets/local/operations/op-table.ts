@@ -1,0 +1,139 @@
+// Which part of the local target carries out which operation. The runner and the supervisor's dead-men go through here, so that both do the same thing.
+
+import type { EtcdClients } from "../../../clients/etcd/client.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { backupOperations } from "../../../core/operations/backups.ts";
+import { dataOperations } from "../../../core/operations/data.ts";
+import { OPERATIONS, type Op, type OpOf } from "../../../core/operations/index.ts";
+import { snapshotOperations } from "../../../core/operations/snapshots.ts";
+import { hatchOps } from "../../../operations/custom-ops.ts";
+import type { EtcdOpContext } from "../../../operations/etcd/context.ts";
+import { etcdOps } from "../../../operations/etcd/ops.ts";
+import { snapshotNeeds } from "../../../operations/etcd/snapshot/needs.ts";
+import {
+  describeSnapshotOp,
+  performSnapshotOp,
+  type SnapshotContext,
+  type SnapshotOp,
+} from "../../../operations/etcd/snapshot/snapshot.ts";
+import { kubeOps } from "../../../operations/kube/ops.ts";
+import { needsNothing, type OpEntry, type OpTable, wholeFamily } from "../../../operations/op-table.ts";
+import { printArgv } from "../../../system/exec.ts";
+import { say } from "../../../text/say.ts";
+import { etcdArgs } from "../etcd-args.ts";
+import { describeComponentOp } from "../kube/components.ts";
+import { pkiAt } from "../pki.ts";
+import type { RehearsalContext } from "../rehearsal/backup.ts";
+import { backupEntry } from "../rehearsal/rehearse.ts";
+import type { ComponentOp, MemberOp, Supervision } from "../supervision/control-protocol.ts";
+import type { TargetFile, TargetPaths } from "../target-file.ts";
+import { type DataContext, type DataOp, describeDataOp, performDataOp } from "./data-ops.ts";
+import { componentNeeds, dataNeeds, type LocalNeeds, memberNeeds } from "./op-needs.ts";
+
+type Links = OpOf<"links.set">;
+
+export interface LocalContext {
+  readonly target: TargetFile;
+  readonly paths: TargetPaths;
+  readonly supervision: Supervision;
+  readonly clients: EtcdClients;
+  /** Null where there is no Kubernetes. */
+  readonly kube: KubeClient | null;
+  /** Asks a person and gives the answer; null where there is nobody to ask. */
+  readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
+  /** What rehearsing a backup takes besides; null for who only puts back. */
+  readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env"> | null;
+}
+
+/** What the parts need besides the target itself. */
+export interface LocalParts {
+  readonly data: DataContext;
+  readonly snapshots: SnapshotContext;
+  readonly etcd: EtcdOpContext;
+  /** `--initial-cluster` for a member that joins. */
+  readonly clusterOf: (member: string, signal: AbortSignal) => Promise<string>;
+}
+
+/** The table of one local target. */
+export function localOps(context: LocalContext, parts: LocalParts): OpTable {
+  const { target, paths, supervision, kube } = context;
+  const act = (op: Exclude<MemberOp, OpOf<"member.start">> | ComponentOp | Links, signal: AbortSignal) => supervision.act(op, null, signal);
+  const has: LocalNeeds = { target, paths, look: parts.etcd.look };
+  const component: OpEntry<ComponentOp> = {
+    perform: act,
+    describe: (op) => describeComponentOp(op, target, paths),
+    needs: (op) => (op.op === "component.start" ? componentNeeds(op, has) : []),
+  };
+  const data: OpEntry<DataOp> = {
+    perform: (op, signal) => performDataOp(op, parts.data, signal),
+    describe: (op) => describeDataOp(op, parts.data),
+    needs: (op, before) => dataNeeds(op, before, has),
+  };
+  const snapshot: OpEntry<SnapshotOp> = {
+    perform: (op, signal) => performSnapshotOp(op, parts.snapshots, signal),
+    describe: (op) => describeSnapshotOp(op, parts.snapshots),
+    needs: (op, before) =>
+      snapshotNeeds(op, before, { tools: async () => target.tools, look: parts.etcd.look, scratchDir: paths.scratchDir }),
+  };
+  const backup = backupEntry({ tools: async () => target.tools, scratchDir: paths.scratchDir, rehearsal: context.rehearsal });
+  return {
+    ...wholeFamily(OPERATIONS, refusal),
+    "member.start": {
+      perform: async (op, signal) => supervision.act(op, op.joining === true ? await parts.clusterOf(op.member, signal) : null, signal),
+      describe: (op) => {
+        const clusterState = op.joining === true ? "existing" : "new";
+        const start = { clusterState, initialCluster: null, extraArgs: op.extraArgs ?? [] } as const;
+        return printArgv([target.tools.etcd, ...etcdArgs(target, op.member, parts.data.dataDir(op.member), pkiAt(paths.pkiDir), start)]);
+      },
+      needs: () => memberNeeds(has),
+    },
+    "member.stop": { perform: act, describe: (op) => `kill -${op.how === "term" ? "TERM" : "KILL"} (${op.member})`, needs: needsNothing },
+    "member.pause": { perform: act, describe: (op) => `kill -STOP (${op.member})`, needs: needsNothing },
+    "member.resume": { perform: act, describe: (op) => `kill -CONT (${op.member})`, needs: needsNothing },
+    "component.stop": component,
+    "component.start": component,
+    "component.pause": component,
+    "component.resume": component,
+    "links.set": { perform: act, describe: (op) => `relay: ${op.links.map(describeLink).join(", ")}`, needs: needsNothing },
+    ...wholeFamily(dataOperations, data),
+    ...wholeFamily(snapshotOperations, snapshot),
+    ...wholeFamily(backupOperations, backup),
+    ...etcdOps(() => parts.etcd),
+    ...kubeOps(() => {
+      if (kube === null) throw noKubernetes(target);
+      return { kube, connection: parts.snapshots.connection.kube };
+    }),
+    ...hatchOps({ prompt: context.prompt, connection: () => parts.snapshots.connection, dir: paths.dir }),
+  };
+}
+
+/** Whatever a local target does not offer needs a node's machine, and its nodes have none. */
+const refusal: OpEntry<Op> = {
+  perform: async (op) => {
+    throw errorOf(
+      "TARGET_LACKS_CAPABILITY",
+      say`a local target has no machines to carry out ${op.op}`,
+      say`use a kind target: --target kind:NAME`,
+    );
+  },
+  describe: (op) => op.op,
+  needs: needsNothing,
+};
+
+function describeLink(link: Links["links"][number]): string {
+  const how = [
+    ...(link.cut ? ["drop"] : []),
+    ...(link.delayMs > 0 || link.jitterMs > 0 ? [`delay ${link.delayMs} ± ${link.jitterMs} ms`] : []),
+    ...(link.rateBytes > 0 ? [`rate ${link.rateBytes} B/s`] : []),
+  ];
+  return `${link.from}→${link.to} ${how.length === 0 ? "pass" : how.join(" ")}`;
+}
+
+function noKubernetes(target: TargetFile): FiredrillError {
+  return errorOf(
+    "TARGET_LACKS_CAPABILITY",
+    say`the target "${target.name}" has no Kubernetes`,
+    say`make one that has: firedrill up --with kubernetes`,
+  );
+}

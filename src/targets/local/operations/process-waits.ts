@@ -1,0 +1,42 @@
+// Waiting for a process to end, and the sentence about one that never was up.
+
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { deadline } from "../../../util/clock.ts";
+import type { ProcessExit } from "../supervision/supervised-process.ts";
+
+/** `work`, but no longer than its budget. Throws TIMED_OUT when it took longer, the signal's reason when aborted. */
+export async function within<T>(what: Message, budgetMs: number, signal: AbortSignal, work: Promise<T>): Promise<T> {
+  using budget = deadline(what, budgetMs, signal);
+  const late = new Promise<never>((_resolve, reject) => {
+    const onAbort = (): void =>
+      reject(budget.signal.reason instanceof Error ? budget.signal.reason : new Error(String(budget.signal.reason)));
+    budget.signal.addEventListener("abort", onAbort, { once: true });
+    if (budget.signal.aborted) onAbort();
+  });
+  try {
+    return await Promise.race([work, late]);
+  } catch (error) {
+    if (!budget.expired()) throw error;
+    throw errorOf(
+      "TIMED_OUT",
+      say`${what} took longer than ${`${budgetMs / 1000} s`}; it still runs`,
+      say`look at its log; kill it if it has to be gone now`,
+      error,
+    );
+  }
+}
+
+/** The error for a process that ended before it was up, with what it said last. */
+export function neverStarted(name: string, program: string, exit: ProcessExit, tail: readonly string[]): FiredrillError {
+  const said: Message = tail.length === 0 ? say`its log says nothing` : say`its log ends: ${tail.join(" | ")}`;
+  const ended: Message =
+    exit.signal === null
+      ? say`${name} ended with exit code ${`${exit.code ?? "?"}`} right after it was started; ${said}`
+      : say`${name} ended by ${exit.signal} right after it was started; ${said}`;
+  return errorOf(
+    "TARGET_FAILED_TO_START",
+    ended,
+    say`read the last line of its log: it names the setting or file that ${program} does not accept`,
+  );
+}

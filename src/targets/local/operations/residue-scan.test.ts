@@ -1,0 +1,91 @@
+import { expect, test } from "vitest";
+import { fakeKube } from "../../../../test/support/fake-kube.ts";
+import { errorOf } from "../../../core/errors.ts";
+import { STEP_LABEL } from "../../../core/kube/client.ts";
+import type { ClusterView } from "../../../core/target/view.ts";
+import { say } from "../../../text/say.ts";
+import type { SupervisorStatus } from "../supervision/control-protocol.ts";
+import type { TargetFile } from "../target-file.ts";
+import { findResidue } from "./residue-scan.ts";
+
+const never = new AbortController().signal;
+const SERVERS = ["apiserver-1", "apiserver-2"];
+
+function scan(kube: ReturnType<typeof fakeKube>, ready: readonly boolean[]) {
+  const common = {
+    role: "apiserver",
+    running: true,
+    paused: false,
+    pid: 1,
+    startTime: "1",
+    restarts: 0,
+    url: null,
+    etcd: [],
+    nodes: [],
+  } as const;
+  const components = SERVERS.map((name, index) => ({ ...common, name, ready: ready[index] ?? false }));
+  const view: ClusterView = { clusterId: null, leader: null, members: [], links: [], kube: { components, leases: [] } };
+  const processes: SupervisorStatus = { pid: 1, startTime: "1", members: [], components: [], links: [], deadMen: [] };
+  const dataContext = {} as never;
+  const performer = { look: async () => view, dataContext };
+  const where = {
+    target: { members: [] } as unknown as TargetFile,
+    control: { status: async () => processes },
+    performer,
+    clients: {} as never,
+    snapshotDir: "/nowhere",
+  };
+  return findResidue({ ...where, kube }, [], never);
+}
+const withCordoned = () => {
+  const kube = fakeKube(SERVERS);
+  kube.put("nodes", { metadata: { name: "node-1", labels: { [STEP_LABEL]: "fd-run1-break" } }, spec: { unschedulable: true } } as never);
+  return kube;
+};
+
+test("what is left in the API is found, whichever server answers", async () => {
+  expect(await scan(withCordoned(), [true, true])).toMatchObject([{ kind: "node-cordoned" }]);
+  const kube = withCordoned();
+  // It was ready a moment ago.
+  kube.down.add("apiserver-1");
+  expect(await scan(kube, [true, true])).toMatchObject([{ kind: "node-cordoned" }]);
+});
+
+test("the front is not asked: it may be changing over to another server just then", async () => {
+  const kube = withCordoned();
+  const asked: (string | undefined)[] = [];
+  const list: typeof kube.list = (resource, query, signal) => {
+    asked.push(query.server);
+    return kube.list(resource, query, signal);
+  };
+  await scan({ ...kube, list }, [false, true]);
+  expect(new Set(asked)).toEqual(new Set(["apiserver-2"]));
+});
+
+test("nobody answers: nothing is found, and nothing throws", async () => {
+  const kube = withCordoned();
+  for (const server of SERVERS) kube.down.add(server);
+  expect(await scan(kube, [true, true])).toEqual([]);
+  expect(await scan(withCordoned(), [false, false])).toEqual([]);
+});
+
+const refusing = (code: "KUBE_UNAUTHORIZED" | "KUBE_FORBIDDEN", by: readonly string[] = SERVERS) => {
+  const kube = withCordoned();
+  const list: typeof kube.list = async (resource, query, signal) => {
+    const { server = "front" } = query;
+    if (!by.includes(server)) return kube.list(resource, query, signal);
+    throw errorOf(code, say`API server "${server}" says no`, say`renew it`);
+  };
+  return { ...kube, list };
+};
+
+test("who is not let in cannot say that nothing is left: that is a leftover nobody mends, whether a server says that it is ready or not", async () => {
+  const what = 'the Kubernetes API could not be searched: API server "apiserver-1" says no (KUBE_UNAUTHORIZED) (renew it)';
+  expect(await scan(refusing("KUBE_UNAUTHORIZED"), [false, false])).toMatchObject([{ kind: "api-refused", what, fix: [] }]);
+  expect(await scan(refusing("KUBE_UNAUTHORIZED"), [true, true])).toMatchObject([{ kind: "api-refused", what, fix: [] }]);
+  expect(await scan(refusing("KUBE_FORBIDDEN"), [true, true])).toMatchObject([{ kind: "api-refused" }]);
+});
+
+test("one server that refuses is not asked when another is ready", async () => {
+  expect(await scan(refusing("KUBE_UNAUTHORIZED", ["apiserver-1"]), [false, true])).toMatchObject([{ kind: "node-cordoned" }]);
+});

@@ -1,0 +1,42 @@
+// Looking for what drills have left on a local target, wherever it may be. What it means is residue.ts's business.
+import { readdir } from "node:fs/promises";
+import type { EtcdClients } from "../../../clients/etcd/client.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import { namespacesResidue } from "../../../operations/etcd/residue.ts";
+import { findRunKeys } from "../../../operations/etcd/run-keys.ts";
+import { throughReadyServer } from "../../../operations/kube/residue/server.ts";
+import type { Supervision } from "../supervision/control-protocol.ts";
+import type { TargetFile } from "../target-file.ts";
+import { findAsides } from "./data-ops.ts";
+import type { LocalPerformer } from "./perform.ts";
+import { residueOf } from "./residue.ts";
+
+/** Everything of ours that is found by looking. What cannot be reached is not searched: that it is down is residue enough then. */
+export async function findResidue(
+  where: {
+    readonly target: TargetFile;
+    readonly control: Pick<Supervision, "status">;
+    readonly performer: Pick<LocalPerformer, "look" | "dataContext">;
+    readonly clients: EtcdClients;
+    readonly kube: KubeClient | null;
+    readonly snapshotDir: string;
+  },
+  ignoreTags: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly Residue[]> {
+  const { target, control, performer, clients } = where;
+  const members = target.members.map(({ name }) => name);
+  const [processes, view, asides, kept] = await Promise.all([
+    control.status(signal),
+    performer.look(signal),
+    findAsides(performer.dataContext, members),
+    readdir(where.snapshotDir).catch((): readonly string[] => []),
+  ]);
+  const answering = view.members.filter(({ answers, believesLeader }) => answers && believesLeader !== null).map(({ name }) => name);
+  const [keys, kube] = await Promise.all([
+    findRunKeys(clients, answering, signal),
+    throughReadyServer(where.kube, view, ignoreTags, signal),
+  ]);
+  return [...residueOf({ view, processes, asides, keys, kube, ignoreTags }), ...namespacesResidue(where.snapshotDir, kept, ignoreTags)];
+}

@@ -1,0 +1,53 @@
+// What drills have left behind, found by looking: no journal is needed, so that any machine that reaches the target can clean it.
+
+import { inOne, recorded } from "../../../core/records/recorded.ts";
+import type { Residue } from "../../../core/target/target.ts";
+import type { ClusterView } from "../../../core/target/view.ts";
+import {
+  type AsideFound,
+  asidesResidue,
+  deadMenResidue,
+  keysResidue,
+  linkResidue,
+  memberResidue,
+  mendProcess,
+} from "../../../operations/etcd/residue.ts";
+import type { RunKeys } from "../../../operations/etcd/run-keys.ts";
+import { say } from "../../../text/say.ts";
+import type { SupervisorStatus } from "../supervision/control-protocol.ts";
+import type { ProcessState } from "../supervision/supervised-process.ts";
+
+/** Pure: what was seen that is not as it should be, each with the operations that would mend it. */
+export function residueOf(seen: {
+  readonly view: ClusterView;
+  readonly processes: SupervisorStatus;
+  readonly asides: readonly AsideFound[];
+  readonly keys: readonly RunKeys[];
+  /** What was found through the Kubernetes API. */
+  readonly kube?: readonly Residue[];
+  readonly ignoreTags: readonly string[];
+}): readonly Residue[] {
+  const { view, processes, asides, keys, ignoreTags } = seen;
+  return [
+    ...deadMenResidue(processes.deadMen, ignoreTags),
+    ...asidesResidue(asides, (name) => view.members.some((each) => each.name === name && each.running), ignoreTags),
+    ...processResidue("member", processes.members),
+    ...processResidue("component", processes.components),
+    ...linkResidue(view.links),
+    ...memberResidue(view),
+    ...keysResidue(keys, ignoreTags),
+    ...(seen.kube ?? []),
+  ];
+}
+
+function processResidue(what: "member" | "component", processes: readonly ProcessState[]): readonly Residue[] {
+  return processes.flatMap(({ name, running, paused, exit, desired }): readonly Residue[] => {
+    if (paused)
+      return [{ kind: `${what}-paused`, ...recorded("what", say`${name} is paused{@leftover}`), fix: mendProcess(what, name, "resume") }];
+    if (running) return [];
+    const down = say`${name} is down`;
+    const how = exit?.signal ?? say`exit code ${String(exit?.code ?? "?")}`;
+    const crashed = desired === "up" && exit !== null ? [say`it ended by itself (${how}) at ${exit.at}`] : [];
+    return [{ kind: `${what}-down`, ...recorded("what", inOne(down, ...crashed)), fix: mendProcess(what, name, "start") }];
+  });
+}

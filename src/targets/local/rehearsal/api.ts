@@ -1,0 +1,167 @@
+// An API server on a restored backup. It runs in a sandbox and is given no way out: what the backup says of webhooks, aggregated APIs and kubelets
+// are real addresses of the cluster that it came from.
+
+import type { ChildProcess } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { openKube } from "../../../clients/kube/client.ts";
+import type { Isolation } from "../../../core/backup/inspection.ts";
+import { errorOf, errorWhat, FiredrillError } from "../../../core/errors.ts";
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { relayedArgs, relayIn, relayOut } from "../../../system/sandbox/relay.ts";
+import { openSandbox, requireSetUp, type Sandbox } from "../../../system/sandbox/sandbox.ts";
+import { freePort, hasEnded, startTied, stopTied } from "../../../system/tied-process.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { DeadlineError, deadline, monoMs } from "../../../util/clock.ts";
+import { poll } from "../../../util/poll.ts";
+import { servingArgs } from "../kube/args.ts";
+import { writeKubeconfig } from "../kube/kubeconfig.ts";
+import { kubeCertificates, kubePkiAt, writeServiceAccountKeys } from "../kube/pki.ts";
+import { createPki } from "../pki.ts";
+import { logTail } from "../supervision/log-tail.ts";
+import { kubePaths, localUrl } from "../target-kubernetes.ts";
+
+export interface ScratchApiOptions {
+  /** kube-apiserver. */
+  readonly program: string;
+  readonly etcdUrl: string;
+  /** What it writes goes there. */
+  readonly folder: string;
+  /** Where in etcd Kubernetes keeps its objects. */
+  readonly etcdPrefix: string;
+  /** The range that the backup's services have their addresses from. */
+  readonly serviceRange: string;
+  /** What Secrets were encrypted with; null: nothing was given. */
+  readonly encryptionConfig: string | null;
+}
+
+export interface ScratchApi extends AsyncDisposable {
+  readonly kube: KubeClient;
+  readonly isolation: Isolation;
+  /** When it said that it is ready, on the monotonic clock. */
+  readonly readyAtMs: number;
+}
+
+/** An API server reads what it caches first: every object of the busiest kinds. */
+const READY_MS = 300_000;
+const LOOK_EVERY_MS = 200;
+const NAME = "apiserver";
+
+/** `why` when it does not serve the backup. */
+export async function startScratchApi(options: ScratchApiOptions, signal: AbortSignal): Promise<ScratchApi | { readonly why: Message }> {
+  const { folder } = options;
+  const log = join(folder, "apiserver.log");
+  const paths = kubePaths(folder);
+  mkdirSync(paths.runDir(NAME), { recursive: true, mode: 0o700 });
+  const pkiDir = join(folder, "pki");
+  const pki = await createPki(pkiDir, [], kubeCertificates(pkiDir));
+  const kubePki = kubePkiAt(pkiDir);
+  writeServiceAccountKeys(paths);
+  const encryptionConfig = options.encryptionConfig === null ? null : resolve(options.encryptionConfig);
+  const sandbox = await openSandbox(folder, signal);
+  const relays = await openRelays(sandbox, options, signal);
+  const { port } = relays;
+  const kubeconfig = paths.kubeconfig("admin");
+  const [certFile, keyFile] = [kubePki.clientCertFile("admin"), kubePki.clientKeyFile("admin")];
+  writeKubeconfig(kubeconfig, { name: "backup", server: localUrl(port), caFile: pki.caFile, certFile, keyFile });
+  const args = [
+    `--etcd-servers=${options.etcdUrl}`,
+    `--etcd-prefix=${options.etcdPrefix}`,
+    ...servingArgs({ port, pki, kubePki, paths, certDir: paths.runDir(NAME), serviceRange: options.serviceRange }),
+    `--egress-selector-config-file=${writeNoWayOut(folder)}`,
+    // Gigabytes stay on the disk: what is listed is read from etcd, a page at a time.
+    "--watch-cache=false",
+    // A webhook that cannot be asked must not keep the server from writing what it needs to start.
+    "--disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook",
+    ...(encryptionConfig === null ? [] : [`--encryption-provider-config=${encryptionConfig}`]),
+  ];
+  const child = await relays.start(args, keyFiles(encryptionConfig), log).catch((error: unknown) => {
+    relays.close();
+    throw error;
+  });
+  const kube = openKube({ kubeconfig, context: null, servers: [{ name: NAME, url: localUrl(port) }], front: localUrl(port) });
+  const stop = async (): Promise<void> => {
+    kube[Symbol.dispose]();
+    relays.close();
+    await stopTied(child);
+  };
+  try {
+    using limit = deadline(say`starting an API server on the backup`, READY_MS, signal);
+    await poll(
+      async (inner) => {
+        if (hasEnded(child)) throw errorOf("TARGET_FAILED_TO_START", say`it ended by itself`);
+        return (await isReady(kube, inner)) ? true : undefined;
+      },
+      { everyMs: LOOK_EVERY_MS, signal: limit.signal },
+    );
+    return { kube, isolation: sandbox.isolation(), readyAtMs: monoMs(), [Symbol.asyncDispose]: stop };
+  } catch (error) {
+    await stop();
+    signal.throwIfAborted();
+    if (!(error instanceof FiredrillError) && !(error instanceof DeadlineError)) throw error;
+    requireSetUp(logTail(log, 0, 2).join("\n"));
+    return { why: say`${errorWhat(error)}; its log ends: ${reasonIn(logTail(log, 0, 40))}` };
+  }
+}
+
+interface Relays {
+  /** The same inside the sandbox and outside. */
+  readonly port: number;
+  readonly start: (args: readonly string[], reads: readonly string[], log: string) => Promise<ChildProcess>;
+  readonly close: () => void;
+}
+
+/** An API server speaks only TCP. In a sandbox, its own port and etcd's are all that cross the wall. */
+async function openRelays(sandbox: Sandbox, { program, folder, etcdUrl }: ScratchApiOptions, signal: AbortSignal): Promise<Relays> {
+  if (sandbox.method === null) {
+    const start: Relays["start"] = async (args, _reads, log) =>
+      startTied(await sandbox.command(program, args, { trusted: true }, signal), folder, log);
+    return { port: await freePort(), start, close: () => undefined };
+  }
+  const etcd = { socket: "etcd.sock", port: Number(new URL(etcdUrl).port) };
+  const [api, out] = [await relayIn(folder, "api.sock"), await relayOut(folder, etcd)];
+  return {
+    port: api.port,
+    start: async (args, reads, log) => {
+      const relayed = relayedArgs({ socket: "api.sock", port: api.port }, etcd, [program, ...args]);
+      return startTied(await sandbox.command(process.execPath, relayed, { reads: [program, ...reads] }, signal), folder, log);
+    },
+    close: () => {
+      for (const relay of [api, out]) relay[Symbol.dispose]();
+    },
+  };
+}
+
+/** The encryption configuration, and the sockets of the KMS plugins that it names. */
+function keyFiles(config: string | null): readonly string[] {
+  if (config === null || !existsSync(config)) return [];
+  return [config, ...Array.from(readFileSync(config, "utf8").matchAll(/unix:\/\/(\/[^\s"',}]+)/g), ([, path = ""]) => path)];
+}
+
+/** Without the informers: one of them waits for Secrets, which nobody can read without their key. */
+async function isReady(kube: KubeClient, signal: AbortSignal): Promise<boolean> {
+  try {
+    return (await kube.raw("/readyz?exclude=informer-sync", { deadlineMs: 5_000 }, signal)).status === 200;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return false;
+    throw error;
+  }
+}
+
+/** Everything but etcd goes through a proxy that is not there. */
+function writeNoWayOut(folder: string): string {
+  const file = join(folder, "no-way-out.json");
+  const connection = { proxyProtocol: "HTTPConnect", transport: { uds: { udsName: join(folder, "nowhere.sock") } } };
+  const egressSelections = ["cluster", "controlplane"].map((name) => ({ name, connection }));
+  writeFileSync(file, JSON.stringify({ apiVersion: "apiserver.k8s.io/v1beta1", kind: "EgressSelectorConfiguration", egressSelections }), {
+    mode: 0o600,
+  });
+  return file;
+}
+
+/** What ended it: the last error, which goes before a trace. */
+function reasonIn(lines: readonly string[]): string {
+  const error = lines.findLast((line) => /^E\d{4} |^Error: |"command failed"|^F\d{4} /.test(line)) ?? lines.at(-1) ?? "nothing was written";
+  return error.replace(/^[EF]\d{4} [\d:.]+ +\d+ /, "").slice(0, 400);
+}

@@ -1,0 +1,166 @@
+// Boots a backup alone on this machine: one etcd with a new cluster token and no peers, in a folder that goes when it was read.
+
+import { mkdir, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { explainClosed, type ObtainedBackup, obtainBackup } from "../../../backups/obtain.ts";
+import type { Env } from "../../../clients/s3/aws-settings.ts";
+import type { BackupEvidence } from "../../../core/backup/evidence.ts";
+import { type BackupFinding, type BackupInspection, finding } from "../../../core/backup/inspection.ts";
+import { volumeAccess } from "../../../core/data/volume-access.ts";
+import type { Op, OpOf } from "../../../core/operations/index.ts";
+import { NAME_ANOTHER, readBackup } from "../../../operations/etcd/backup.ts";
+import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
+import { readSnapshotTime } from "../../../operations/etcd/snapshot/time.ts";
+import { type SnapshotReport, verifySnapshot } from "../../../operations/etcd/snapshot/verify.ts";
+import { writtenBy } from "../../../operations/etcd/snapshot/written-by.ts";
+import type { EtcdTools } from "../../../system/assets/etcd.ts";
+import { minorOf } from "../../../system/assets/etcd-probe.ts";
+import type { KubeTools } from "../../../system/assets/kube.ts";
+import { weakestIsolation } from "../../../system/sandbox/isolation.ts";
+import { counted, messageText, say } from "../../../text/say.ts";
+import { monoMs, wallNow } from "../../../util/clock.ts";
+import { type ReadContents, readContents } from "./contents.ts";
+import { countAmounts, judgeServed } from "./findings.ts";
+import { judgeKit } from "./kit.ts";
+import { readStoredCluster, type StoredCluster } from "./stored.ts";
+
+export type BackupOp = Extract<Op, { op: `backup.${string}` }>;
+export type RehearseOp = OpOf<"backup.rehearse">;
+
+export interface RehearsalContext {
+  readonly tools: EtcdTools;
+  /** Looks for them on this machine, or gets them. */
+  readonly kubeTools: (signal: AbortSignal) => Promise<KubeTools>;
+  readonly scratchDir: string;
+  /** Where the settings of buckets are. */
+  readonly env: Env;
+}
+
+type Rehearsal = BackupEvidence & { readonly inspection: BackupInspection };
+
+/** What a snapshot showed while a member served it. */
+interface Inside {
+  readonly stored: StoredCluster;
+  readonly ofKit: readonly BackupFinding[];
+  readonly contents: ReadContents | null;
+}
+
+/** What is wrong with a backup is a finding. Throws when the backup is not to blame: no room, no program, a place that can't be listed, aborted. */
+export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, signal: AbortSignal): Promise<Rehearsal> {
+  const { scratchDir: folder, env } = context;
+  const [startedAt, startedMs] = [wallNow().toISOString(), monoMs()];
+  await rm(folder, { recursive: true, force: true });
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  try {
+    const volume = { access: op.volume ?? volumeAccess.parse({}), run: op.tag, note: readerNote(folder) };
+    const obtained = await obtainBackup({ from: op.from, kind: "etcd", env, folder, fetch: op.fetch, volume }, signal);
+    const unread = describeUnread(obtained, startedAt);
+    if (obtained.opened === null) return withFindings(unread, []);
+    const file = obtained.opened.path;
+    try {
+      await readBackup(file, signal, { name: unread.source });
+    } catch (error) {
+      signal.throwIfAborted();
+      return withFindings(unread, [await explainClosed(error, obtained.found)]);
+    }
+    return await restoreSnapshot(file, unread, { op, context, startedMs }, signal);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** Beside the folder of a rehearsal: which pod reads its backup, as long as there is one. */
+export function readerNote(folder: string): string {
+  return `${folder}.pod.json`;
+}
+
+function describeUnread({ facts, found, skipped, isolation }: ObtainedBackup, startedAt: string): Rehearsal {
+  return {
+    source: facts.source,
+    takenAt: found?.takenAt.toISOString() ?? null,
+    sizeBytes: found?.sizeBytes ?? 0,
+    skipped: [...skipped],
+    sha256: null,
+    revision: null,
+    keys: null,
+    steps: [],
+    servedInMs: null,
+    kubernetes: null,
+    problem: null,
+    inspection: { ...facts, kind: "etcd", startedAt, schedule: null, isolation, amounts: null },
+  };
+}
+
+/** `problem` repeats the first finding that kept etcd from serving any key. */
+function withFindings(rehearsal: Rehearsal, more: readonly BackupFinding[]): Rehearsal {
+  const findings = [...rehearsal.inspection.findings, ...more];
+  const first = rehearsal.keys === null ? findings.findLast(({ answer }) => answer === "no" || answer === "unknown") : undefined;
+  const problem =
+    first === undefined ? null : { what: first.note, message: first.message, cure: first.cure, cureMessage: first.cureMessage };
+  return { ...rehearsal, problem, inspection: { ...rehearsal.inspection, findings } };
+}
+
+interface Run {
+  readonly op: RehearseOp;
+  readonly context: RehearsalContext;
+  /** When the rehearsal began, on the monotonic clock. */
+  readonly startedMs: number;
+}
+
+async function restoreSnapshot(file: string, unread: Rehearsal, run: Run, signal: AbortSignal): Promise<Rehearsal> {
+  const { tools, scratchDir } = run.context;
+  const seen: Inside[] = [];
+  const whileServed = async (member: ScratchMember): Promise<void> => void seen.push(await readInside(file, member, run, signal));
+  const report = await verifySnapshot(file, { tools, scratchDir, sentinelPrefix: null, whileServed }, signal);
+  const [inside] = seen;
+  const dataAt = await readSnapshotTime(file);
+  const kubernetes = inside?.contents?.kubernetes ?? null;
+  const served = inside && { keys: report.keys ?? 0, stored: inside.stored, kubernetes, survey: inside.contents?.survey ?? null };
+  const rehearsal: Rehearsal = {
+    ...unread,
+    sizeBytes: report.sizeBytes,
+    sha256: report.sha256,
+    revision: report.revision,
+    keys: served?.keys ?? null,
+    steps: report.steps
+      .filter(({ name }) => name !== "sentinel")
+      .map(({ name, ok, detail }) => ({ name, ok, detail: messageText(detail), message: detail })),
+    servedInMs: report.servedAtMs === null ? null : Math.round(report.servedAtMs - run.startedMs),
+    kubernetes,
+    inspection: {
+      ...unread.inspection,
+      ...(dataAt !== null && { dataAt: dataAt.toISOString(), datedBy: "content" }),
+      kind: (inside?.stored.bootstrapKeys.length ?? 0) > 0 ? "k3s" : "etcd",
+      isolation: weakestIsolation([unread.inspection.isolation, report.isolation]),
+      amounts: served === undefined ? null : countAmounts(served, run.op),
+    },
+  };
+  const ofLadder = await judgeLadder(report, file, tools);
+  return withFindings(rehearsal, [ofLadder, ...(served === undefined ? [] : judgeServed(served, run.op)), ...(inside?.ofKit ?? [])]);
+}
+
+async function readInside(file: string, member: ScratchMember, { op, context, startedMs }: Run, signal: AbortSignal): Promise<Inside> {
+  const stored = await readStoredCluster(member, signal);
+  const ofKit = op.kit === undefined ? [] : await judgeKit(op.kit, { file, member, stored }, signal);
+  if (!op.apiServer || stored.prefix === null) return { stored, ofKit, contents: null };
+  const { apiServer: program, version } = await context.kubeTools(signal);
+  const folder = join(context.scratchDir, "api");
+  const options = { apiServer: { program, version }, encryptionConfig: op.encryptionConfig, folder, etcdPrefix: stored.prefix, startedMs };
+  return { stored, ofKit, contents: await readContents(member, options, signal) };
+}
+
+async function judgeLadder({ steps, keys, revision }: SnapshotReport, snapshot: string, tools: EtcdTools): Promise<BackupFinding> {
+  const failed = steps.find(({ ok }) => !ok);
+  if (failed === undefined)
+    return finding("whole", "yes", say`its checksum matches, and etcd served ${counted(keys ?? 0, "key")} at revision ${revision ?? 0}`);
+  const wrote = await writtenBy(snapshot);
+  if (wrote !== null && wrote.localeCompare(minorOf(tools.version), "en", { numeric: true }) > 0) {
+    return finding(
+      "whole",
+      "unknown",
+      say`etcd ${wrote} wrote it, and this machine has etcd ${tools.version}`,
+      say`put etcd ${wrote} on PATH, or point FIREDRILL_ASSETS at its folder`,
+    );
+  }
+  return finding("whole", "no", say`its check "${failed.name}" fails: ${failed.detail}`, NAME_ANOTHER);
+}

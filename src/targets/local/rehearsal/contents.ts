@@ -1,0 +1,109 @@
+// What is in a restored backup of Kubernetes: looked at in etcd first, then as an API server reads it.
+
+import { readCertificates, readLeases } from "../../../clients/kube/dates.ts";
+import { clusterUid } from "../../../clients/kube/inventory.ts";
+import type { BackupContents } from "../../../core/backup/evidence.ts";
+import { FiredrillError } from "../../../core/errors.ts";
+import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
+import { messageText } from "../../../text/say.ts";
+import { wallNow } from "../../../util/clock.ts";
+import { startScratchApi } from "./api.ts";
+import { type ObjectSurvey, surveyObjects } from "./objects.ts";
+import { readKeys } from "./stored.ts";
+
+/** kubeadm's, for a backup that does not say. */
+const USUAL_RANGE = "10.96.0.0/12";
+
+export interface ContentsOptions {
+  readonly apiServer: { readonly program: string; readonly version: string };
+  readonly encryptionConfig: string | null;
+  readonly folder: string;
+  readonly etcdPrefix: string;
+  /** When the rehearsal began, on the monotonic clock. */
+  readonly startedMs: number;
+}
+
+export interface ReadContents {
+  readonly kubernetes: BackupContents;
+  /** Null when no API server serves the backup. */
+  readonly survey: ObjectSurvey | null;
+}
+
+export async function readContents(
+  member: ScratchMember,
+  { apiServer, encryptionConfig, folder, etcdPrefix, startedMs }: ContentsOptions,
+  signal: AbortSignal,
+): Promise<ReadContents> {
+  const encryptedWith = await encryptionOf(member, `${etcdPrefix}/secrets/`, signal);
+  const serviceRange = await serviceRangeIn(member, etcdPrefix, signal);
+  const nowMs = wallNow().getTime();
+  const started = await startScratchApi(
+    { program: apiServer.program, etcdUrl: member.url, folder, etcdPrefix, serviceRange, encryptionConfig },
+    signal,
+  );
+  const base = { apiServer: apiServer.version, encryptedWith };
+  if ("why" in started) {
+    const kubernetes = {
+      ...base,
+      servedInMs: null,
+      cluster: null,
+      objects: {},
+      unreadable: [],
+      certificates: null,
+      leases: null,
+      notServed: messageText(started.why),
+      notServedMessage: started.why,
+    };
+    return { kubernetes, survey: null };
+  }
+  await using api = started;
+  const { kube } = api;
+  const survey = await surveyObjects(kube, signal);
+  const certificates = await orWhy(() => readCertificates(kube, nowMs, signal), signal);
+  const isSaid = typeof certificates !== "string" || survey.unreadable.length > 0;
+  const kubernetes = {
+    ...base,
+    servedInMs: Math.round(api.readyAtMs - startedMs),
+    cluster: await clusterUid(kube, signal),
+    objects: survey.objects,
+    unreadable: [...survey.unreadable, ...(isSaid ? [] : [{ what: "secrets", why: certificates }])],
+    certificates: typeof certificates === "string" ? null : certificates,
+    leases: await readLeases(kube, nowMs, signal),
+    notServed: null,
+    notServedMessage: null,
+  };
+  return { kubernetes, survey };
+}
+
+/** The provider that a Secret says it was encrypted with, such as "aescbc"; null for plain ones. Its content goes nowhere. */
+async function encryptionOf(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string | null> {
+  // The one written last: encryption that was switched on later leaves older ones as they are.
+  const value = await readFirst(member, prefix, ["--sort-by=MODIFY", "--order=DESCEND"], signal);
+  return /^k8s:enc:([a-z0-9]+):/.exec(value)?.[1] ?? null;
+}
+
+/** An API server looks after the addresses of services, and takes those of another range for mistakes. */
+async function serviceRangeIn(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string> {
+  for (const key of [`${prefix}/servicecidrs/kubernetes`, `${prefix}/ranges/serviceips`]) {
+    const value = await readFirst(member, key, [], signal);
+    const ranges = value.match(/\d+\.\d+\.\d+\.\d+\/\d{1,2}|[0-9a-f:]+::\/\d{1,3}/g);
+    if (ranges !== null) return [...new Set(ranges)].slice(0, 2).join(",");
+  }
+  return USUAL_RANGE;
+}
+
+async function readFirst(member: ScratchMember, prefix: string, order: readonly string[], signal: AbortSignal): Promise<string> {
+  const [first] = await readKeys(member, [prefix, "--prefix", "--limit=1", ...order], signal);
+  return first?.value.toString("latin1") ?? "";
+}
+
+/** The result, or why a server refused it. */
+async function orWhy<T extends object>(look: () => Promise<T>, signal: AbortSignal): Promise<T | string> {
+  try {
+    return await look();
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError) return error.message;
+    throw error;
+  }
+}

@@ -1,0 +1,146 @@
+// What a restored snapshot's contents show about it, as findings and amounts for the verdict. Pure.
+import type { BackupContents, Comparison } from "../../../core/backup/evidence.ts";
+import { type Amount, type BackupFinding, finding } from "../../../core/backup/inspection.ts";
+import { some } from "../../../text/lists.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
+import { compareReleases, type ObjectSurvey, releaseOf } from "./objects.ts";
+import type { StoredCluster } from "./stored.ts";
+
+export interface Served {
+  readonly keys: number;
+  readonly stored: StoredCluster;
+  /** Null: no API server was started. */
+  readonly kubernetes: BackupContents | null;
+  /** Null: none served it. */
+  readonly survey: ObjectSurvey | null;
+}
+
+export interface Given {
+  readonly encryptionConfig: string | null;
+  readonly compareWith: Comparison | null;
+}
+
+const PART = "etcd";
+/** Controllers create and delete these all day, so another count says nothing about a backup. */
+const DERIVED =
+  /^(pods|endpoints|(replicasets|controllerrevisions)\.apps|jobs\.batch|endpointslices\.discovery\.k8s\.io|certificatesigningrequests\.certificates\.k8s\.io|volumeattachments\.storage\.k8s\.io)$/;
+
+/** Null when an API server should have counted, and didn't. */
+export function countAmounts({ keys, kubernetes, survey }: Served, { compareWith }: Given): Amount[] | null {
+  if (kubernetes === null) return [{ part: PART, name: "", unit: "keys", count: keys, live: null }];
+  if (survey === null) return null;
+  const live = compareWith?.mustMatch === true ? compareWith.objects : null;
+  const unread = new Set(survey.unreadable.map(({ what }) => what));
+  const amounts = [...new Set([...Object.keys(survey.objects), ...Object.keys(live ?? {})])].flatMap((name): readonly Amount[] => {
+    const own = (count = 0): number => Math.max(0, count - (survey.builtIn[name] ?? 0));
+    // Aggregated APIs, such as metrics.k8s.io, keep nothing in etcd.
+    if (unread.has(name) || DERIVED.test(name) || name.endsWith(".metrics.k8s.io")) return [];
+    const amount = {
+      part: PART,
+      name,
+      unit: "objects",
+      count: own(survey.objects[name]),
+      live: live === null ? null : own(live[name]),
+    } as const;
+    return amount.count > 0 || (amount.live ?? 0) > 0 ? [amount] : [];
+  });
+  const hasNone = amounts.every(({ count }) => count === 0);
+  // What can't be read may be all that it holds.
+  if (hasNone && unread.size > 0) return null;
+  return amounts.length > 0 ? amounts : [{ part: PART, name: "", unit: "objects", count: 0, live: null }];
+}
+
+export function judgeServed(served: Served, given: Given): readonly BackupFinding[] {
+  const { kubernetes, survey } = served;
+  return [
+    ...compareCluster(served, given),
+    ...(kubernetes === null ? [] : judgeReading(kubernetes, given)),
+    ...(survey === null ? [] : judgeSurvey(survey)),
+    ...warnOfOlderServer(served),
+  ];
+}
+
+function warnOfOlderServer({ kubernetes, survey }: Served): readonly BackupFinding[] {
+  const [own, theirs] = [releaseOf(kubernetes?.apiServer ?? ""), survey?.release];
+  if (own === undefined || theirs === undefined || compareReleases(own, theirs) >= 0) return [];
+  const note = say`its nodes run Kubernetes ${theirs}, but API server ${own} read it and skips the kinds and fields that it doesn't know`;
+  return [finding("whole", "warning", note, say`put kube-apiserver ${theirs} on PATH`)];
+}
+
+const CHECK_JOB = say`see which cluster the backup job reads`;
+
+function compareCluster({ stored, kubernetes, survey }: Served, { compareWith }: Given): readonly BackupFinding[] {
+  if (compareWith?.cluster == null) return [];
+  const { what, cluster, mustMatch } = compareWith;
+  // An API server creates the namespace where the snapshot has none, so etcd's copy comes first.
+  const uid = stored.uid ?? kubernetes?.cluster ?? null;
+  if (uid === cluster) return mustMatch ? [finding("right", "yes", say`it is a backup of ${what}`)] : [];
+  if (uid === null && stored.prefix !== null)
+    return mustMatch ? [finding("right", "unknown", say`it can't be compared with ${what}: its namespace kube-system was not read`)] : [];
+  const other = finding("right", mustMatch ? "no" : "warning", say`it is a backup of another cluster than ${what}`, CHECK_JOB);
+  const isBare = stored.prefix === null || survey?.hasUserObjects === false;
+  return mustMatch && isBare ? [other, finding("enough", "no", say`it holds none of the workloads of ${what}`, CHECK_JOB)] : [other];
+}
+
+/** A webhook that converts objects ran in the cluster, and does not in a rehearsal. */
+const WEBHOOK = /conversion webhook/;
+const ENCRYPTION = /encrypt|decrypt|transform|no matching (prefix|key)/i;
+const KEY_SERVICE = /kms/i;
+const OTHER_VERSION = /no kind .* is registered for version/;
+/** What stops an API server on any backup. */
+const THIS_MACHINE =
+  /took longer|timed out|deadline|address already in use|no space left|too many open files|cannot allocate memory|unknown flag/i;
+
+function judgeReading(contents: BackupContents, { encryptionConfig }: Given): readonly BackupFinding[] {
+  const { notServed, notServedMessage, unreadable, encryptedWith, objects, apiServer } = contents;
+  const nameKey = say`name their key with --encryption-config FILE`;
+  const isLocked = encryptedWith !== null && encryptionConfig === null;
+  const locked = isLocked
+    ? [finding("whole", "unknown", say`Secrets in the backup are encrypted (${encryptedWith}) and were not read`, nameKey)]
+    : [];
+  if (notServed !== null) {
+    const isUndecided = isLocked || [ENCRYPTION, KEY_SERVICE, OTHER_VERSION, THIS_MACHINE].some((cause) => cause.test(notServed));
+    return [
+      ...locked,
+      finding(
+        "whole",
+        isUndecided ? "unknown" : "no",
+        say`etcd serves the backup, but no API server does: ${notServedMessage ?? notServed}`,
+      ),
+    ];
+  }
+  const unread = unreadable.flatMap(({ what, why }): readonly BackupFinding[] => {
+    const note: Text = say`${what} in the backup cannot be read: ${why}`;
+    if (WEBHOOK.test(why)) return [finding("whole", "warning", say`${what} were not read: that takes the cluster's conversion webhook`)];
+    if (OTHER_VERSION.test(why))
+      return [finding("whole", "unknown", note, say`put the cluster's own version of kube-apiserver on PATH; this one is ${apiServer}`)];
+    if (THIS_MACHINE.test(why)) return [finding("whole", "unknown", note)];
+    if (isLocked && what === "secrets") return [];
+    if (!ENCRYPTION.test(why)) return [finding("whole", "no", note)];
+    if (encryptionConfig === null) return [finding("whole", "unknown", note, nameKey)];
+    if (encryptedWith === "kms") return [finding("whole", "unknown", note, say`run the rehearsal where the cluster's KMS plugin answers`)];
+    return [finding("whole", "no", note, say`name the encryption configuration that the cluster had when the backup was taken`)];
+  });
+  const total = Object.values(objects).reduce((sum, count) => sum + count, 0);
+  const problems = [...locked, ...unread];
+  return problems.every(({ answer }) => answer === "warning")
+    ? [finding("whole", "yes", say`an API server read all ${counted(total, "object")}`), ...problems]
+    : problems;
+}
+
+function judgeSurvey({ dangling, referenceCount, hasUserObjects }: ObjectSurvey): readonly BackupFinding[] {
+  return [
+    !hasUserObjects && finding("enough", "warning", say`it holds nothing outside the system namespaces, like a new cluster`, CHECK_JOB),
+    // A snapshot is one moment of the whole cluster, so what it lacks was missing there too.
+    dangling.length > 0 &&
+      finding(
+        "enough",
+        "warning",
+        say`workloads refer to objects that the cluster didn't have: ${some(dangling)}`,
+        say`create them, or those pods won't start after a restore`,
+      ),
+    dangling.length === 0 &&
+      referenceCount > 0 &&
+      finding("enough", "yes", say`it has every Secret, ConfigMap, account and claim that its workloads refer to (${referenceCount})`),
+  ].filter((one) => one !== false);
+}

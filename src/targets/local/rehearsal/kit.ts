@@ -1,0 +1,52 @@
+// Reads from a restored snapshot what its cluster's keys can be checked against.
+
+import { checkKit } from "../../../backups/kit.ts";
+import { openDatabase } from "../../../clients/etcd/database.ts";
+import { type BackupFinding, finding } from "../../../core/backup/inspection.ts";
+import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
+import { say } from "../../../text/say.ts";
+import { readSystemSetting, type StoredCluster } from "./stored.ts";
+
+export interface RestoredSnapshot {
+  readonly file: string;
+  readonly member: ScratchMember;
+  readonly stored: StoredCluster;
+}
+
+const AUTHENTICATION = "extension-apiserver-authentication";
+const TOKEN_TYPE = "kubernetes.io/service-account-token";
+const MAX_TOKENS = 20;
+
+/** Call it before an API server starts on the member: that adds its own authorities. */
+export async function judgeKit(
+  kit: string,
+  { file, member, stored }: RestoredSnapshot,
+  signal: AbortSignal,
+): Promise<readonly BackupFinding[]> {
+  const { prefix, bootstrapKeys } = stored;
+  if (bootstrapKeys.length > 0) return checkKit(kit, { kind: "k3s", bootstrapKeys });
+  if (prefix === null)
+    return [finding("opens", "unknown", say`it is not a backup of Kubernetes, so no kit can be checked against it`, say`leave --kit out`)];
+  const setting = (name: string, entry: string): Promise<string> => readSystemSetting(member, prefix, name, entry, signal);
+  return checkKit(kit, {
+    kind: "kubeadm",
+    clusterCa: (await setting("kube-root-ca.crt", "ca.crt")) || (await setting(AUTHENTICATION, "client-ca-file")),
+    frontProxyCa: await setting(AUTHENTICATION, "requestheader-client-ca-file"),
+    tokens: await readTokens(file, `${prefix}/secrets/`, signal),
+    hasExternalEtcd: /^etcd:\s+external:/m.test(await setting("kubeadm-config", "ClusterConfiguration")),
+  });
+}
+
+/** The newest tokens in Secrets of service accounts. It reads the file, since etcd can't filter by value and Secrets may be gigabytes. */
+async function readTokens(file: string, secrets: string, signal: AbortSignal): Promise<readonly string[]> {
+  await using pages = await openDatabase(file);
+  const bucket = await pages.bucket("key");
+  const tokens: string[] = [];
+  for await (const { value } of bucket === null ? [] : pages.records(bucket, "descending")) {
+    signal.throwIfAborted();
+    const isToken = value.includes(`\x1a${String.fromCharCode(TOKEN_TYPE.length)}${TOKEN_TYPE}`) && value.subarray(0, 64).includes(secrets);
+    const token = isToken ? /eyJ[\w-]+\.eyJ[\w-]+\.[\w-]+/.exec(value.toString("latin1"))?.[0] : undefined;
+    if (token !== undefined && tokens.push(token) === MAX_TOKENS) break;
+  }
+  return tokens;
+}

@@ -1,0 +1,123 @@
+// The operations on backups, for the local target's table.
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { restoreDatabase } from "../../../backups/database/restore.ts";
+import { removeScratchPostgres } from "../../../backups/database/scratch-postgres.ts";
+import { bucketPlace, findBackup } from "../../../backups/find.ts";
+import { findClaim } from "../../../backups/volume.ts";
+import { removeReader } from "../../../backups/volume-pod.ts";
+import type { Env } from "../../../clients/s3/aws-settings.ts";
+import { volumeAccess, volumePlace } from "../../../core/data/volume-access.ts";
+import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { THIS_MACHINE } from "../../../core/target/need.ts";
+import { packingAt } from "../../../operations/etcd/backup.ts";
+import { RESTORE_TOOL, SCRATCH_LOG_BYTES } from "../../../operations/etcd/snapshot/needs.ts";
+import type { Found, NeedCheck } from "../../../operations/need-checks.ts";
+import type { OpEntry } from "../../../operations/op-table.ts";
+import { findFile, needsSpace } from "../../../operations/runner-needs.ts";
+import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { printArgv } from "../../../system/exec.ts";
+import { unpackedBytes } from "../../../system/unpacked-bytes.ts";
+import { say } from "../../../text/say.ts";
+import type { Json } from "../../../util/json.ts";
+import { type BackupOp, type RehearsalContext, type RehearseOp, readerNote, rehearseBackup } from "./backup.ts";
+
+export interface BackupOptions extends Pick<RehearsalContext, "scratchDir"> {
+  /** Asked for only when a snapshot is rehearsed. */
+  readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
+  /** Null for who only puts back. */
+  readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env"> | null;
+}
+
+type Context = Omit<RehearsalContext, "tools"> & Pick<BackupOptions, "tools">;
+
+export function backupEntry({ rehearsal, ...options }: BackupOptions): OpEntry<BackupOp> {
+  const context: Context = { ...options, ...(rehearsal ?? { env: {}, kubeTools: noPrograms }) };
+  const folderOf = ({ tag }: BackupOp): string => join(context.scratchDir, tag);
+  return {
+    perform: async (op, signal): Promise<Json> => {
+      const folder = folderOf(op);
+      if (op.op === "backup.rehearse")
+        return rehearseBackup(op, { ...context, tools: await context.tools(signal), scratchDir: folder }, signal);
+      const serverNote = `${folder}.postgres`;
+      if (op.op === "backup.restoreDatabase") return restoreDatabase(op, { note: serverNote, env: context.env }, signal);
+      const wasThere = (await removeReader(readerNote(folder))) || (await removeScratchPostgres(serverNote)) || existsSync(folder);
+      await rm(folder, { recursive: true, force: true });
+      return { did: wasThere ? "removed" : "nothing: it was not there" };
+    },
+    describe: (op) =>
+      op.op === "backup.rehearse"
+        ? `${readingOf(op)}restore ${printArgv([op.from])} into a temporary etcd on 127.0.0.1${op.apiServer ? ", start an API server on it" : ""}, and read it`
+        : op.op === "backup.restoreDatabase"
+          ? `restore ${printArgv([op.from])} into a temporary PostgreSQL that listens on no port, and query it`
+          : printArgv(["rm", "-rf", folderOf(op)]),
+    needs: (op) => (op.op === "backup.rehearse" ? rehearsalNeeds(op, context) : []),
+  };
+}
+
+/** What a rehearsal does besides restoring. */
+function readingOf({ from, fetch, kit }: RehearseOp): string {
+  const place = volumePlace(from);
+  return [
+    place === null ? "" : `read the claim ${place.claim} through a temporary pod in namespace ${place.namespace}, `,
+    fetch === undefined ? "" : `fetch the backup with ${printArgv([fetch])}, `,
+    kit === undefined ? "" : `read the keys in ${printArgv([kit])}, `,
+  ].join("");
+}
+
+/** Whether the claim can be mounted; nothing is asked for a backup that is elsewhere. */
+function claimNeeds({ from, volume = volumeAccess.parse({}) }: RehearseOp, env: Env): readonly NeedCheck[] {
+  const place = volumePlace(from);
+  if (place === null) return [];
+  const find = async (signal: AbortSignal): Promise<Found> => ({ ok: true, found: await findClaim(place, volume, env, signal) });
+  return [{ on: THIS_MACHINE, what: `pvc://${place.namespace}/${place.claim}`, purpose: say`read the backup`, find }];
+}
+
+async function noPrograms(): Promise<never> {
+  throw errorOf("TOOL_MISSING", say`kube-apiserver was not looked up`, say`run: firedrill rehearse-backup`);
+}
+
+function rehearsalNeeds(op: RehearseOp, { scratchDir, tools, kubeTools, env }: Context): readonly NeedCheck[] {
+  const { apiServer } = op;
+  const purpose = say`restore the backup`;
+  return [
+    ...claimNeeds(op, env),
+    {
+      on: THIS_MACHINE,
+      what: RESTORE_TOOL,
+      purpose,
+      find: (signal) => tools(signal).then((etcd) => findFile(snapshotTool(etcd), etcd.version)),
+    },
+    ...(apiServer
+      ? [
+          {
+            on: THIS_MACHINE,
+            what: "kube-apiserver",
+            purpose: say`read a backup of Kubernetes`,
+            find: async (signal: AbortSignal) => {
+              const { apiServer: program, version } = await kubeTools(signal);
+              return findFile(program, version);
+            },
+          },
+        ]
+      : []),
+    needsSpace(scratchDir, purpose, (signal) => neededBytes(op, env, signal)),
+  ];
+}
+
+/** The restored copy with its log, and the snapshot where it is fetched or unpacked. What is wrong with a backup is for the rehearsal to tell. */
+async function neededBytes({ from, fetch }: RehearseOp, env: Env, signal: AbortSignal): Promise<number> {
+  // Its size shows only when the claim is mounted, or the command has run.
+  if (volumePlace(from) !== null || fetch !== undefined) return SCRATCH_LOG_BYTES;
+  try {
+    const { file, sizeBytes, content } = await findBackup(from, env, signal);
+    if (bucketPlace(from) !== null) return SCRATCH_LOG_BYTES + 2 * sizeBytes;
+    const packing = await packingAt(file);
+    if (packing === null && content.archive !== undefined) return SCRATCH_LOG_BYTES + 2 * sizeBytes;
+    return SCRATCH_LOG_BYTES + (packing === null ? sizeBytes : 2 * (await unpackedBytes(file, packing)));
+  } catch (error) {
+    if (error instanceof FiredrillError && error.code === "SNAPSHOT_INVALID") return SCRATCH_LOG_BYTES;
+    throw error;
+  }
+}

@@ -1,0 +1,75 @@
+// What a restored snapshot says about its cluster, read from etcd before an API server rewrites any of it.
+// Source: generated.proto of k8s.io/api core/v1 and apimachinery meta/v1; k3s pkg/cluster/storage.go.
+
+import { KUBE_PREFIXES } from "../../../operations/etcd/namespace-objects.ts";
+import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
+import { bytesAt, fieldsOf } from "../../../operations/etcd/stored-object.ts";
+import { isObject, parseJson } from "../../../util/json.ts";
+
+export interface StoredCluster {
+  /** Where in etcd Kubernetes keeps its objects; null for an etcd without Kubernetes. */
+  readonly prefix: string | null;
+  /** The uid of the namespace kube-system; null when that is absent or encrypted. */
+  readonly uid: string | null;
+  /** The keys under which k3s and RKE2 keep their certificate authorities. */
+  readonly bootstrapKeys: readonly string[];
+}
+
+const READ_MS = 60_000;
+/** Behind the mark "k8s\0": the envelope's object, its metadata, its uid. */
+const UID = [2, 1, 5];
+const CONFIG_MAP_DATA = 2;
+
+export async function readStoredCluster(member: ScratchMember, signal: AbortSignal): Promise<StoredCluster> {
+  const keysBelow = (prefix: string) => readKeys(member, [`${prefix}/`, "--prefix", "--limit=10", "--keys-only"], signal);
+  const bootstrapKeys = (await keysBelow("/bootstrap")).map(({ key }) => key).filter((key) => /^\/bootstrap\/[0-9a-f]{12}$/.test(key));
+  for (const prefix of KUBE_PREFIXES) {
+    if ((await keysBelow(prefix)).length === 0) continue;
+    const namespace = await readObject(member, `${prefix}/namespaces/kube-system`, signal);
+    const uid = Buffer.isBuffer(namespace) ? bytesAt(namespace, UID).toString("utf8") : textAt(namespace, "metadata", "uid");
+    return { prefix, uid: uid || null, bootstrapKeys };
+  }
+  return { prefix: null, uid: null, bootstrapKeys: [] };
+}
+
+/** One entry of a ConfigMap in kube-system; empty when it is absent or encrypted. */
+export async function readSystemSetting(
+  member: ScratchMember,
+  prefix: string,
+  name: string,
+  entry: string,
+  signal: AbortSignal,
+): Promise<string> {
+  const stored = await readObject(member, `${prefix}/configmaps/kube-system/${name}`, signal);
+  if (!Buffer.isBuffer(stored)) return textAt(stored, "data", entry);
+  const entries = [...fieldsOf(bytesAt(stored, [2]))].filter(({ number }) => number === CONFIG_MAP_DATA);
+  const found = entries.find(({ bytes }) => bytesAt(bytes, [1]).toString("utf8") === entry);
+  return found === undefined ? "" : bytesAt(found.bytes, [2]).toString("utf8");
+}
+
+/** Protobuf without its mark, or parsed JSON: API servers store either. */
+async function readObject(member: ScratchMember, key: string, signal: AbortSignal): Promise<unknown> {
+  const [found] = await readKeys(member, [key], signal);
+  if (found === undefined) return undefined;
+  return found.value.toString("latin1", 0, 4) === "k8s\0" ? found.value.subarray(4) : parseJson(found.value.toString("utf8"));
+}
+
+function textAt(object: unknown, ...path: readonly string[]): string {
+  const value = path.reduce((outer, name) => (isObject(outer) ? outer[name] : undefined), object);
+  return typeof value === "string" ? value : "";
+}
+
+/** What `etcdctl get` gives for these arguments. */
+export async function readKeys(
+  member: ScratchMember,
+  args: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly { readonly key: string; readonly value: Buffer }[]> {
+  const { stdout } = await member.ctl(["--command-timeout=50s", "get", ...args, "--write-out=json"], READ_MS, signal);
+  const answer = parseJson(stdout);
+  const kvs: unknown = isObject(answer) ? answer["kvs"] : undefined;
+  const decode = (text: unknown): Buffer => Buffer.from(typeof text === "string" ? text : "", "base64");
+  return (Array.isArray(kvs) ? kvs : [])
+    .filter(isObject)
+    .map((kv) => ({ key: decode(kv["key"]).toString("utf8"), value: decode(kv["value"]) }));
+}

@@ -1,0 +1,170 @@
+// The owner of a local target's processes and peer network. It lives in a process of its own, so that what a drill broke can be put back
+// after the drill's process is gone. Who is started again after a crash and who is not: members.ts and components.ts.
+
+import { rmSync } from "node:fs";
+import { errorLine, errorOf } from "../../../core/errors.ts";
+import type { Op } from "../../../core/operations/index.ts";
+import { say } from "../../../text/say.ts";
+import { every, monoMs } from "../../../util/clock.ts";
+import { deferred } from "../../../util/deferred.ts";
+import type { Json } from "../../../util/json.ts";
+import { bootId, isAlive } from "../../../util/process-identity.ts";
+import { freshSeed } from "../../../util/random.ts";
+import { createComponents } from "../kube/components.ts";
+import { openFront } from "../kube/front.ts";
+import { createMembers } from "../members.ts";
+import { createLinks } from "../network/links.ts";
+import { findDialler } from "../network/proc-net.ts";
+import { openRelay, type RelayOptions } from "../network/relay.ts";
+import { pkiAt } from "../pki.ts";
+import { type OwnedProcess, writeState } from "../state-file.ts";
+import { readTargetFile, type TargetFile, targetPaths } from "../target-file.ts";
+import { isComponentOp, isProcessOp, type ProcessOp, type Request, type Supervision, type SupervisorStatus } from "./control-protocol.ts";
+import { serveControl } from "./control-server.ts";
+import { watchFolder } from "./folder-watch.ts";
+import { removeSocket } from "./socket-path.ts";
+import type { ProcessState } from "./supervised-process.ts";
+import { openDeadMen } from "./undo-timers.ts";
+
+/** How often a throw-away target looks whether its owner still lives, ms. */
+const OWNER_LOOK_MS = 1_000;
+
+export interface SuperviseOptions {
+  readonly dir: string;
+  readonly identity: { readonly pid: number; readonly startTime: string };
+  /** What the processes inherit. */
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly log: (line: string) => void;
+  /** Carries out an operation of a dead-man, process operations through `supervision`. */
+  readonly perform: (op: Op, target: TargetFile, supervision: Supervision, signal: AbortSignal) => Promise<Json>;
+}
+
+/** Serves one target until it is taken down, by request, by its owner's end, by the loss of its folder, or by `stop`. Members are started by request only. */
+export async function supervise(options: SuperviseOptions, stop: AbortSignal): Promise<void> {
+  const { dir, identity, log } = options;
+  const paths = targetPaths(dir);
+  const target = readTargetFile(paths.targetFile);
+  using folder = watchFolder(paths);
+  const names = target.members.map(({ name }) => name);
+  const links = createLinks(names, freshSeed());
+  const ended = deferred<void>();
+  let goingDown: Promise<readonly string[]> | null = null;
+
+  const persist = (): void => {
+    if (goingDown !== null || folder.state() !== "kept") return;
+    const owned = { members: members.states().map(ownedOf), components: components.states().map(ownedOf) };
+    writeState(paths.stateFile, { bootId: bootId(), supervisor: identity, ...owned });
+  };
+  const common = { target, paths, env: options.env, log, onChange: persist };
+  const members = createMembers(common);
+  const components = createComponents(common);
+  persist();
+
+  const identify: RelayOptions["identify"] = async (sourcePort, relayPort) => {
+    const running = members.states().flatMap(({ name, pid }) => (pid === null ? [] : [{ name, pid }]));
+    const pids = running.map(({ pid }) => pid);
+    const found = await findDialler(sourcePort, relayPort, pids);
+    if (found.kind !== "pid") return found;
+    const dialler = running.find(({ pid }) => pid === found.pid);
+    return dialler === undefined ? { kind: "other" } : { member: dialler.name };
+  };
+  const relays = await Promise.all(
+    target.members.map((member) =>
+      openRelay({ member: member.name, port: member.relayPort, memberPort: member.peerPort, links, identify, log }),
+    ),
+  );
+
+  const { kubernetes } = target;
+  const { caFile } = pkiAt(paths.pkiDir);
+  const front = kubernetes === null ? null : await openFront({ port: kubernetes.frontPort, servers: kubernetes.apiServers, caFile, log });
+
+  const act = async (op: ProcessOp, initialCluster: string | null): Promise<Json> => {
+    if (isComponentOp(op)) return components.act(op);
+    if (op.op !== "links.set") return members.act(op, initialCluster);
+    links.set(op.links);
+    for (const { from, to, cut, delayMs, jitterMs, rateBytes } of op.links) {
+      log(
+        `link ${from}→${to}: ${cut ? "cut" : `open, delay ${delayMs} ± ${jitterMs} ms, rate ${rateBytes === 0 ? "unlimited" : `${rateBytes} B/s`}`}`,
+      );
+    }
+    return { links: op.links.length };
+  };
+  const status = (): SupervisorStatus => ({
+    ...identity,
+    members: members.states(),
+    components: components.states(),
+    links: links.views(),
+    deadMen: deadMen.list(),
+  });
+  const supervision: Supervision = { status: async () => status(), act };
+  const deadMen = openDeadMen({
+    file: paths.deadMenFile,
+    perform: (op, signal) => options.perform(op, target, supervision, signal),
+    log,
+  });
+
+  const goDown = async (remove: boolean): Promise<readonly string[]> => {
+    log(`going down${remove ? "; the folder is removed" : ""}`);
+    // Processes first: a dead-man that fires just now must not start what is being ended.
+    const stopped = (await Promise.all([members.end(), components.end()])).flat();
+    await deadMen[Symbol.asyncDispose]();
+    await front?.[Symbol.asyncDispose]();
+    await Promise.all(relays.map((relay) => relay[Symbol.asyncDispose]()));
+    if (remove) rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
+    if (folder.state() !== "replaced") removeSocket(target.socket);
+    return stopped;
+  };
+  const down = async (remove: boolean): Promise<readonly string[]> => {
+    goingDown ??= goDown(remove);
+    try {
+      return await goingDown;
+    } finally {
+      ended.resolve();
+    }
+  };
+  const downQuietly = (remove: boolean): void => void down(remove).catch((error: unknown) => log(errorLine(error)));
+
+  const handle = async (request: Request): Promise<Json> => {
+    switch (request.method) {
+      case "status":
+        return status() as unknown as Json;
+      case "act":
+        if (!isProcessOp(request.op)) throw errorOf("USAGE", say`the supervisor does not carry out "${request.op.op}" by request`);
+        return act(request.op, request.initialCluster);
+      case "deadman.arm":
+        await deadMen.arm(request.deadMan);
+        return null;
+      case "deadman.watch":
+        return deadMen.watch(request.id, request);
+      case "deadman.disarm":
+        return deadMen.disarm(request.id);
+      case "down":
+        return [...(await down(request.remove))];
+    }
+  };
+  const control = await serveControl(target.socket, handle, log);
+  log(`ready, pid ${identity.pid}`);
+  stop.addEventListener("abort", () => downQuietly(false), { once: true });
+
+  let aloneSinceMs: number | null = null;
+  using _owner = every(OWNER_LOOK_MS, () => {
+    if (goingDown !== null) return;
+    if (folder.state() !== "kept") {
+      log("its folder was deleted");
+      return downQuietly(false);
+    }
+    if (!target.throwAway) return;
+    const alone = !isAlive(target.owner.pid, target.owner.startTime) && !deadMen.pending();
+    aloneSinceMs = alone ? (aloneSinceMs ?? monoMs()) : null;
+    if (aloneSinceMs === null || monoMs() - aloneSinceMs < target.graceMs) return;
+    log(`its owner, pid ${target.owner.pid}, is gone`);
+    downQuietly(true);
+  });
+  await ended.promise;
+  // Closing unlinks the socket's path.
+  if (folder.state() !== "replaced") control.close();
+}
+
+function ownedOf({ name, desired, pid, startTime }: ProcessState): OwnedProcess {
+  return { name, desired, process: pid === null || startTime === null ? null : { pid, startTime } };
+}

@@ -1,0 +1,293 @@
+// One process of a target, whatever it is: started, stopped and paused when told, each confirmed by looking. It is started on its own
+// account only when it is one that is kept up, ended by itself, and was not told to be down.
+import { type ChildProcess, spawn } from "node:child_process";
+import { closeSync, mkdirSync, openSync } from "node:fs";
+import { setPriority } from "node:os";
+import { dirname } from "node:path";
+import { errorLine, errorOf } from "../../../core/errors.ts";
+import { say } from "../../../text/say.ts";
+import { deadline, monoMs, sleep, wallNow } from "../../../util/clock.ts";
+import { poll } from "../../../util/poll.ts";
+import { processStartTime, processState } from "../../../util/process-identity.ts";
+import { serial } from "../../../util/serial.ts";
+import { isListening } from "../network/proc-net.ts";
+import { neverStarted, within } from "../operations/process-waits.ts";
+import { logSize, logTail } from "./log-tail.ts";
+import { endsBefore, restartDelayMs } from "./restart-policy.ts";
+
+const KILL_BUDGET_MS = 10_000;
+const SIGNAL_BUDGET_MS = 5_000;
+const SIGNAL_LOOK_MS = 10;
+
+export interface ProcessExit {
+  readonly code: number | null;
+  readonly signal: string | null;
+  /** Wall clock, ISO 8601. */
+  readonly at: string;
+}
+
+export interface ProcessState {
+  readonly name: string;
+  /** What it was last told to be. */
+  readonly desired: "up" | "down";
+  readonly running: boolean;
+  readonly paused: boolean;
+  readonly pid: number | null;
+  readonly startTime: string | null;
+  /** How its last process ended; null before any did. */
+  readonly exit: ProcessExit | null;
+  /** Times it ended by itself and was started again. */
+  readonly restarts: number;
+  /** Where in its log the running process begins, bytes. */
+  readonly logFrom: number;
+}
+
+export interface Started {
+  /** False when it ran already. */
+  readonly started: boolean;
+  /** What became of one that is kept up and ended at once: it is being started again. Null when it is up. */
+  readonly ended: string | null;
+}
+
+export interface SupervisedProcess {
+  readonly state: () => ProcessState;
+  /** Done when the process is up as far as `ProcessKind` says. */
+  readonly start: (args: () => readonly string[], signal: AbortSignal) => Promise<Started>;
+  /** Done when the process is gone. False when there was none. */
+  readonly stop: (how: "term" | "kill", signal: AbortSignal) => Promise<boolean>;
+  readonly pause: (signal: AbortSignal) => Promise<boolean>;
+  readonly resume: (signal: AbortSignal) => Promise<boolean>;
+}
+
+/** What differs between the programs. */
+export interface ProcessKind {
+  /** Ended by itself, it is started again while it should be up; and what does not end in time on SIGTERM is killed, as kubelet does it. */
+  readonly keptUp: boolean;
+  /** Longest time from start to listening on its port, ms. */
+  readonly listenBudgetMs: number;
+  /** Pause between two looks at its port, ms. */
+  readonly lookEveryMs: number;
+  /** It listens before it has checked all of its settings, or on no port at all: it must outlive this, too, ms. */
+  readonly settleMs: number;
+  /** Longest time from SIGTERM to its end, ms. */
+  readonly stopBudgetMs: number;
+  /** How much it yields to others, 0 to 19: on one machine what is measured must not starve what measures it. */
+  readonly niceness: number;
+  /** What the settings and files are for, in a sentence about one that never started. */
+  readonly program: string;
+}
+
+export interface ProcessOptions {
+  readonly name: string;
+  readonly kind: ProcessKind;
+  readonly program: string;
+  /** Where it listens once it is up; null: nowhere. */
+  readonly port: number | null;
+  readonly logFile: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly log: (line: string) => void;
+  /** After every change of what it is or should be. */
+  readonly onChange: () => void;
+}
+
+interface Running {
+  readonly child: ChildProcess;
+  readonly pid: number;
+  readonly startTime: string;
+  readonly logFrom: number;
+  readonly sinceMs: number;
+  readonly exited: Promise<ProcessExit>;
+}
+
+/** A process that is not running yet. What is asked of it is done one after the other. */
+export function superviseProcess(options: ProcessOptions): SupervisedProcess {
+  const { name, kind, log } = options;
+  const inTurn = serial();
+  let current: Running | null = null;
+  let desired: "up" | "down" = "down";
+  let exit: ProcessExit | null = null;
+  let args: readonly string[] = [];
+  let ends = 0;
+  let restarts = 0;
+  let waiting: AbortController | null = null;
+  const isPaused = (): boolean => current !== null && processState(current.pid) === "T";
+
+  const run = async (): Promise<Running> => {
+    const running = await launch(options, args);
+    current = running;
+    void afterEnd(running);
+    options.onChange();
+    return running;
+  };
+  const afterEnd = async (running: Running): Promise<void> => {
+    exit = await running.exited;
+    if (current === running) current = null;
+    options.onChange();
+    if (kind.keptUp && desired === "up") void startAgain(monoMs() - running.sinceMs, exit.signal ?? `exit code ${exit.code ?? "?"}`);
+  };
+  const startAgain = async (upMs: number, why: string): Promise<void> => {
+    ends = endsBefore(ends, upMs);
+    const delayMs = restartDelayMs(ends);
+    ends += 1;
+    log(`${name} ended by itself (${why}); it is started again ${delayMs === 0 ? "at once" : `in ${delayMs / 1000} s`}`);
+    const mine = new AbortController();
+    waiting = mine;
+    try {
+      await sleep(delayMs, mine.signal);
+    } catch {
+      return;
+    }
+    await inTurn(async () => {
+      if (mine.signal.aborted || desired !== "up" || current !== null) return;
+      waiting = null;
+      try {
+        const { pid } = await run();
+        restarts += 1;
+        log(`${name} started again, pid ${pid}`);
+      } catch (error) {
+        void startAgain(0, errorLine(error));
+      }
+    });
+  };
+  const waitNoLonger = (): void => {
+    waiting?.abort();
+    waiting = null;
+  };
+
+  const start = async (signal: AbortSignal): Promise<Started> => {
+    desired = "up";
+    if (current !== null) {
+      options.onChange();
+      return { started: false, ended: null };
+    }
+    waitNoLonger();
+    ends = 0;
+    const running = await run();
+    const { port } = options;
+    using budget = deadline(say`starting ${name}{@wait}`, kind.listenBudgetMs, signal);
+    const ended = (): boolean => current !== running;
+    if (port !== null) {
+      const isUp = async (): Promise<true | undefined> => (ended() || (await isListening(port)) ? true : undefined);
+      await poll(isUp, { everyMs: kind.lookEveryMs, signal: budget.signal });
+    }
+    await Promise.race([sleep(kind.settleMs, signal), running.exited]);
+    if (!ended()) return { started: true, ended: null };
+    const failed = neverStarted(name, kind.program, await running.exited, logTail(options.logFile, running.logFrom, 5));
+    // What it misses may come: a controller manager ends at once as long as no API server answers.
+    if (!kind.keptUp) throw failed;
+    return { started: true, ended: failed.message };
+  };
+  const stop = async (how: "term" | "kill", signal: AbortSignal): Promise<boolean> => {
+    desired = "down";
+    waitNoLonger();
+    options.onChange();
+    const running = current;
+    if (running === null) return false;
+    if (how === "term" && isPaused()) {
+      throw errorOf("TIMED_OUT", say`${name} is paused and cannot act on SIGTERM`, say`resume ${name} first, or kill it`);
+    }
+    const kill = async (): Promise<void> => {
+      running.child.kill("SIGKILL");
+      await within(say`stopping ${name} (pid ${`${running.pid}`})`, KILL_BUDGET_MS, signal, running.exited);
+    };
+    if (how === "kill") {
+      await kill();
+      return true;
+    }
+    running.child.kill("SIGTERM");
+    try {
+      await within(say`stopping ${name} (pid ${`${running.pid}`})`, kind.stopBudgetMs, signal, running.exited);
+    } catch (error) {
+      if (!kind.keptUp || signal.aborted) throw error;
+      await kill();
+    }
+    return true;
+  };
+  const signalled = async (what: "SIGSTOP" | "SIGCONT", running: Running, signal: AbortSignal): Promise<void> => {
+    running.child.kill(what);
+    using budget = deadline(say`${what} of ${name}{@signal}`, SIGNAL_BUDGET_MS, signal);
+    const wanted = what === "SIGSTOP";
+    await poll(async () => (current !== running || isPaused() === wanted ? true : undefined), {
+      everyMs: SIGNAL_LOOK_MS,
+      signal: budget.signal,
+    });
+  };
+  return {
+    state: () => ({
+      name,
+      desired,
+      running: current !== null,
+      paused: isPaused(),
+      pid: current?.pid ?? null,
+      startTime: current?.startTime ?? null,
+      exit,
+      restarts,
+      logFrom: current?.logFrom ?? 0,
+    }),
+    start: (argsNow, signal) =>
+      inTurn(async () => {
+        signal.throwIfAborted();
+        args = argsNow();
+        return start(signal);
+      }),
+    stop: (how, signal) => inTurn(() => stop(how, signal)),
+    pause: (signal) =>
+      inTurn(async () => {
+        if (current === null) {
+          throw errorOf("TARGET_UNREACHABLE", say`${name} is not running and cannot be paused`, say`start ${name} first`);
+        }
+        if (isPaused()) return false;
+        await signalled("SIGSTOP", current, signal);
+        return true;
+      }),
+    resume: (signal) =>
+      inTurn(async () => {
+        if (current === null || !isPaused()) return false;
+        await signalled("SIGCONT", current, signal);
+        return true;
+      }),
+  };
+}
+
+async function launch(options: ProcessOptions, args: readonly string[]): Promise<Running> {
+  mkdirSync(dirname(options.logFile), { recursive: true, mode: 0o700 });
+  const logFrom = logSize(options.logFile);
+  const log = openSync(options.logFile, "a", 0o600);
+  try {
+    // Linux shares out the processor by session (autogroup): in one of its own, as on a machine of its own, a member that is busy leaves the others their part.
+    // What is to yield stays in ours, since niceness counts only within a session.
+    const detached = options.kind.niceness === 0;
+    const child = spawn(options.program, [...args], { stdio: ["ignore", log, log], env: options.env, detached });
+    const exited = new Promise<ProcessExit>((resolve) => {
+      child.once("exit", (code, signal) => resolve({ code, signal, at: wallNow().toISOString() }));
+    });
+    await new Promise<void>((resolve, reject) => {
+      child.once("spawn", () => resolve());
+      child.once("error", (cause) => {
+        const { program, kind } = options;
+        const what = say`"${program}" cannot be run: ${cause.message}`;
+        reject(
+          errorOf(
+            "TARGET_FAILED_TO_START",
+            what,
+            say`see that the ${kind.program} program is still where it was when the target was made`,
+            cause,
+          ),
+        );
+      });
+    });
+    const pid = child.pid ?? 0;
+    if (options.kind.niceness > 0) yieldMore(pid, options.kind.niceness);
+    return { child, pid, startTime: processStartTime(pid) ?? "?", logFrom, sinceMs: monoMs(), exited };
+  } finally {
+    closeSync(log);
+  }
+}
+
+function yieldMore(pid: number, niceness: number): void {
+  try {
+    setPriority(pid, niceness);
+  } catch {
+    // It has ended already, or this system does not let us: the times may then be sampled less densely, and the report says so.
+  }
+}

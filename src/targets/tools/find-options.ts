@@ -1,9 +1,0 @@
-import type { TargetHost } from "../../core/target-type.ts";
-import type { Text } from "../../text/say.ts";
-import { cacheFolder } from "../../util/user-folders.ts";
-import type { FindOptions } from "./assets.ts";
-
-/** How the process that asks finds programs, or gets them. */
-export function findOptions({ env, mayInstall }: TargetHost, onProgress: (what: Text) => void): FindOptions {
-  return { env, cacheDir: cacheFolder(env), isRoot: mayInstall, onProgress };
-}
