@@ -64,8 +64,8 @@ export const growthGroup: Group = {
     return [
       await grown("check, by nodes", 100, 5, (nodes) => check(clusterOf(nodes, 3000))),
       await grown("check, by pods", 3000, 5, (pods) => check(clusterOf(100, pods))),
-      await grown("report, by samples", 100_000, 5, (shots) => {
-        const events = crashRun({ rows: [{ row: row(), behave: held(10_000, 11_000) }], untilMs: shots * row().everyMs });
+      await grown("report, by samples", 100_000, 5, (samples) => {
+        const events = crashRun({ rows: [{ row: row(), behave: held(10_000, 11_000) }], untilMs: samples * row().everyMs });
         return () => renderHtml(printRecord(foldRun(events, { head: "", problem: null })), {});
       }),
       await grown("run, by steps", 5, 1, (steps) => async () => {

@@ -9,7 +9,7 @@ import { crashRun, held, row } from "../test/support/synthetic-run.ts";
 import { compare, type Group, timed } from "./compare.ts";
 
 const ROUNDS = { warmUp: 1, kept: 9 };
-const SHOTS = 1_000_000;
+const SAMPLES = 1_000_000;
 const bin = fileURLToPath(new URL("../bin/firedrill.js", import.meta.url));
 const root = fileURLToPath(new URL("..", import.meta.url));
 
@@ -54,7 +54,7 @@ export const processGroup: Group = {
     const rows = [0, 1, 2].map((index) => row({ row: index, endpoint: `m${index + 1}` }));
     const events = crashRun({
       rows: rows.map((each) => ({ row: each, behave: held(10_000, 11_000) })),
-      untilMs: (SHOTS / rows.length) * (rows[0]?.everyMs ?? 0),
+      untilMs: (SAMPLES / rows.length) * (rows[0]?.everyMs ?? 0),
     });
     const lines = events.map((event) => JSON.stringify(event));
     const fold = await compare(

@@ -6,7 +6,7 @@ import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, row } from "../
 import { compare, type Group, timed } from "./compare.ts";
 
 const ROUNDS = { warmUp: 1, kept: 7 };
-const SHOTS = 1_000_000;
+const SAMPLES = 1_000_000;
 /** Four probes at ten endpoints: what a control plane of three with its pods and front doors does not reach. */
 const PROBES = ["etcd-write", "etcd-read", "api-write", "api-read"] as const;
 const ENDPOINTS = 10;
@@ -33,7 +33,7 @@ export const reportGroup: Group = {
     );
     const events = crashRun({
       rows: rows.map((each, index) => ({ row: each, behave: restless(index) })),
-      untilMs: (SHOTS / rows.length) * (rows[0]?.everyMs ?? 0),
+      untilMs: (SAMPLES / rows.length) * (rows[0]?.everyMs ?? 0),
     });
     const lines = events.map((event) => JSON.stringify(event));
     const pageBytes = (): number => Buffer.byteLength(renderHtml(printRecord(foldRun(events, { head: "", problem: null })), {}));

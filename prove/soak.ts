@@ -10,7 +10,7 @@ const DRILLS = [
   "etcd-snapshot",
 ];
 /** Node collects garbage when it likes. */
-const MOST_GROWTH = 1.3;
+const MAX_GROWTH = 1.3;
 
 await prove("soak", 200, async ({ count, on }) => {
   await using lab = await startLab(on);
@@ -40,7 +40,7 @@ await prove("soak", 200, async ({ count, on }) => {
     failures: [
       ...(passed === count ? [] : [`${count - passed} drills did not pass`]),
       ...(samples.length >= count / 2 ? [] : [`only ${samples.length} of ${count} drills were sampled`]),
-      ...grown.filter(({ early, late }) => !(late <= early * MOST_GROWTH)).map(text),
+      ...grown.filter(({ early, late }) => !(late <= early * MAX_GROWTH)).map(text),
       ...(await lab.differs(120_000)),
     ],
   };

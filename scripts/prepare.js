@@ -96,7 +96,7 @@ async function build() {
  * `npm install -g GIT-URL` has its clone installed "globally" as well: no tools to build with, and a link to the clone stands where the package is to go, which
  * would be unpacked into the clone and removed with it (npm/cli#9406).
  */
-function mendGlobalClone() {
+function repairGlobalClone() {
   const { npm_config_global: global, npm_config_global_prefix: prefix, npm_execpath: npm, ...env } = process.env;
   if (global !== "true" || prefix === undefined || npm === undefined || !/[/\\]_cacache[/\\]tmp[/\\]/.test(root)) return;
   if (!existsSync(at("node_modules/rolldown")))
@@ -113,7 +113,7 @@ function run(file, args, env) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-mendGlobalClone();
+repairGlobalClone();
 if (!existsSync(at("node_modules/rolldown"))) {
   process.stderr.write("firedrill: the build tools are not installed\n  next: run `npm ci`, with development dependencies\n");
   process.exit(1);

@@ -8,7 +8,7 @@ import { findKubeResidue } from "../src/operations/kube/residue/residue.ts";
 import { undoProblems } from "../src/runner/undo/undo.ts";
 import { say } from "../src/text/say.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
-import { lookAt, memoryTarget } from "./support/memory-target.ts";
+import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();
 const VIEW = { clusterId: null, leader: null, members: [], links: [], kube: null };
@@ -22,7 +22,7 @@ function flooded(name = floodName(TAG)): FakeKube {
 }
 
 test.each(["production", "staging"] as const)("a %s cluster is refused", async (environment) => {
-  const look = lookAt(memoryTarget({ environment, kubernetes: "own" }));
+  const look = contextFor(memoryTarget({ environment, kubernetes: "own" }));
   await expect(apiOverload.bind({}).prepare(look)).rejects.toMatchObject({
     code: "GUARD_REFUSED",
     cure: say`run it on a cluster that you can lose: --target local or --target kind`,
@@ -31,7 +31,7 @@ test.each(["production", "staging"] as const)("a %s cluster is refused", async (
 
 test("nobody is exempt where the API has no flow schemas", async () => {
   const kube = fakeKube();
-  const look = lookAt({ ...memoryTarget(), kube });
+  const look = contextFor({ ...memoryTarget(), kube });
   const drill = apiOverload.bind({ exempt: true });
   await expect(drill.prepare(look)).rejects.toMatchObject({
     said: say`the API has no FlowSchema "exempt" (flowcontrol.apiserver.k8s.io/v1)`,

@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 import type { AutoUndo, Plan, PlannedStep } from "../src/core/plan.ts";
 import { renderPlan } from "../src/report/plan-text.ts";
 import { planDigest } from "../src/runner/plan/plan.ts";
-import { clusterDeadMen } from "../src/targets/cluster/undo-timers/undo-timers.ts";
+import { clusterUndoTimers } from "../src/targets/cluster/undo-timers/undo-timers.ts";
 import { ABANDONED_RUNS } from "./support/abandoned-runs.ts";
 import { kubeadmPlaces, operationsOn } from "./support/cluster-places.ts";
 import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";
 import { fakeNode } from "./support/fake-node.ts";
-import { lookAt, memoryTarget } from "./support/memory-target.ts";
+import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const never = new AbortController().signal;
 
@@ -17,9 +17,12 @@ async function whoUndoes({ drill, params }: ContractCase): Promise<string> {
   const data = [...target.cluster.members.values()][0]?.data;
   if (data != null) target.cluster.files.set("/fake/given.db", data);
   const bound = drill.bind(params);
-  const { undo } = bound.plan(await bound.prepare(lookAt(target)));
-  const machines = ((await target.look(never)).machines ?? []).map(({ name, controlPlane }) => fakeNode(name, { controlPlane }));
-  const { nodes, guardian } = await clusterDeadMen({ ...kubeadmPlaces(machines), dir: "" }, operationsOn(machines), null).who(undo, never);
+  const { undo } = bound.plan(await bound.prepare(contextFor(target)));
+  const machines = ((await target.readState(never)).machines ?? []).map(({ name, controlPlane }) => fakeNode(name, { controlPlane }));
+  const { nodes, guardian } = await clusterUndoTimers({ ...kubeadmPlaces(machines), dir: "" }, operationsOn(machines), null).who(
+    undo,
+    never,
+  );
   if (guardian.length === 0) return nodes.length === 0 ? "nothing to undo on the cluster" : "nodes";
   return nodes.length === 0 ? "not the nodes" : "nodes in part";
 }

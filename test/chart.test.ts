@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { objectsAt } from "../src/core/kube/api-signs.ts";
 import { fleetMetrics } from "../src/report/fleet/metrics.ts";
-import { clusterStanding } from "../src/report/fleet/standing.ts";
+import { clusterStatus } from "../src/report/fleet/standing.ts";
 import { isObject } from "../src/util/json.ts";
 import { version } from "../src/util/version.ts";
 import { attempt } from "./support/attempts.ts";
@@ -32,7 +32,7 @@ test("the chart has Firedrill's version", () => {
 
 test("its rules use metrics that overdue gives", () => {
   const limits = { withinMs: 1, backupWithinMs: 1 };
-  const cluster = clusterStanding("shop", [attempt("2026-12-21", "passed", { restoredBackup: true })], null, limits, 0);
+  const cluster = clusterStatus("shop", [attempt("2026-12-21", "passed", { restoredBackup: true })], null, limits, 0);
   const names = (text: string): readonly string[] => [...new Set(text.match(/\bfiredrill_\w+/g))].toSorted();
   expect(names(readFileSync(`${chart}/templates/rules.yaml`, "utf8"))).toEqual(
     names(fleetMetrics({ url: "", nowMs: 0, clusters: [cluster] })),

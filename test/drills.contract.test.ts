@@ -3,18 +3,18 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
-import type { BoundDrill, LookContext, StepPlan } from "../src/core/drill.ts";
+import type { BoundDrill, ReadContext, StepPlan } from "../src/core/drill.ts";
 import { type Op, opsSchema } from "../src/core/operations/index.ts";
 import { drills } from "../src/drills/index.ts";
 import { isObject, type Json } from "../src/util/json.ts";
 import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";
 import { essence } from "./support/fake-cluster.ts";
 import { planeEssence } from "./support/fake-components.ts";
-import { lookAt, type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
+import { contextFor, type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
 
 interface Ready {
   readonly target: MemoryTarget;
-  readonly look: LookContext;
+  readonly readState: ReadContext;
   readonly bound: BoundDrill;
   readonly state: Json;
   readonly plan: StepPlan;
@@ -22,10 +22,10 @@ interface Ready {
 
 async function ready({ drill, params, ...how }: ContractCase): Promise<Ready> {
   const target = await targetOf(how);
-  const look = lookAt(target);
+  const look = contextFor(target);
   const bound = drill.bind(params);
   const state = await bound.prepare(look);
-  return { target, look, bound, state, plan: bound.plan(state) };
+  return { target, readState: look, bound, state, plan: bound.plan(state) };
 }
 
 async function targetOf({ kubernetes, before }: Pick<ContractCase, "kubernetes" | "before">): Promise<MemoryTarget> {
@@ -75,7 +75,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   test("looking performs nothing and changes nothing", async () => {
     const target = await targetOf(its);
     const before = seen(target);
-    const look = lookAt(target, { earlier: { file: "/fake/given.db" } });
+    const look = contextFor(target, { earlier: { file: "/fake/given.db" } });
     await drill.bind(its.params).prepare(look);
     expect(target.performed).toEqual(its.before);
     expect(seen(target)).toEqual(before);
@@ -89,7 +89,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   });
 
   test("breaking is proved, and not proved when nothing was done", async () => {
-    const { target, look, bound, state, plan } = await ready(its);
+    const { target, readState: look, bound, state, plan } = await ready(its);
     const before = await bound.fingerprint(look, state);
     expect(bound.prove(before, await bound.fingerprint(look, state), state, [])).toMatchObject({ proved: false });
     const evidence = [...(await performAll(target, plan.breaks))];

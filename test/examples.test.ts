@@ -7,7 +7,7 @@ import { parseDocument } from "yaml";
 import { parseOptions } from "../src/cli/command.ts";
 import { findCommand, splitCommand } from "../src/cli/commands/index.ts";
 import { loadRegistry } from "../src/cli/registry.ts";
-import { specFor, targetWishes } from "../src/cli/target-spec.ts";
+import { specFor, targetOverrides } from "../src/cli/target-spec.ts";
 import { parseTarget } from "../src/cli/use-target.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
 import { readPlaybooks } from "../src/playbook/read.ts";
@@ -92,7 +92,7 @@ test.each(["weekly", "quarterly"])("suites/%s runs on one kind cluster in CI", a
   const specs = files.map(({ file, text }) => {
     const parsed = parsePlaybook(text, file, registry, { set: {} });
     if ("problems" in parsed) throw new Error(JSON.stringify(parsed.problems));
-    return JSON.stringify(specFor(parsed.playbook, registry, targetWishes(options), "kind"));
+    return JSON.stringify(specFor(parsed.playbook, registry, targetOverrides(options), "kind"));
   });
   expect(new Set(specs).size, "clusters that this run would make").toBe(1);
 });

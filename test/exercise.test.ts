@@ -232,8 +232,8 @@ test.each([
 ])("a member is down after a drill: %s", async (_title, name, code, status, words) => {
   await plan();
   differences = {
-    look: async (signal) => {
-      const view = await memory.look(signal);
+    readState: async (signal) => {
+      const view = await memory.readState(signal);
       if (!read("exercise.jsonl").includes("drill.ended")) return view;
       return { ...view, members: view.members.map((member) => ({ ...member, answers: member.name !== name })) };
     },

@@ -81,9 +81,9 @@ test.each([
   const target = memoryTarget({ lacks: ["etcd", "kube"] });
   const ended = deferred<void>();
   let looks = 0;
-  const look: typeof target.look = (within) => {
+  const look: typeof target.readState = (within) => {
     looks += 1;
-    return target.look(within);
+    return target.readState(within);
   };
   const restart = async (): Promise<void> => {
     const seen = looks + 4;
@@ -117,6 +117,6 @@ spec:
     if (type === "effect.checked" && restarts) void restart();
     if (type === "fault.ended") ended.resolve();
   };
-  const result = await runPlaybook({ ...options, playbook: parsed.playbook, target: { ...target, look }, onEvent }, signal);
+  const result = await runPlaybook({ ...options, playbook: parsed.playbook, target: { ...target, readState: look }, onEvent }, signal);
   expect([result.outcome, result.reasons[0]]).toEqual([outcome, expect.stringMatching(reason)]);
 });

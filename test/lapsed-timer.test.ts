@@ -33,7 +33,8 @@ function targetWith(firedBy: string): Target {
   return {
     ...target,
     runnerWatch: { covers: async () => true, start: async () => [async () => firedBy !== "heartbeat"] },
-    deadMen: async (within) => (await target.deadMen(within)).map((timer) => (firedBy === "list" ? { ...timer, state: "fired" } : timer)),
+    undoTimers: async (within) =>
+      (await target.undoTimers(within)).map((timer) => (firedBy === "list" ? { ...timer, state: "fired" } : timer)),
   };
 }
 

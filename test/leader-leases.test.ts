@@ -3,10 +3,10 @@ import { leaseHeld } from "../src/assertions/lease-held.ts";
 import { askStanding } from "../src/clients/kube/control-plane-status.ts";
 import type { CheckContext } from "../src/core/assertion.ts";
 import type { Lease } from "../src/core/kube/objects.ts";
-import { SHOT } from "../src/core/probe.ts";
-import { kubeRedundancyShots } from "../src/probes/probers/kube-redundancy.ts";
+import { SAMPLE } from "../src/core/probe.ts";
+import { kubeRedundancyProber } from "../src/probes/probers/kube-redundancy.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
-import { shotContext } from "./support/kube-shots.ts";
+import { sampleContext } from "./support/kube-shots.ts";
 
 const { signal } = new AbortController();
 
@@ -22,15 +22,15 @@ function cluster(gitVersion: string, group: string, holders: Record<string, stri
   return {
     kube,
     check: (lease: string) => leaseHeld.bind({ lease })({ target: { kube }, signal } as unknown as CheckContext),
-    shoot: async () => {
-      using shots = kubeRedundancyShots(shotContext({ endpoint: "-" }), () => kube);
-      return await shots.fire(0);
+    takeSample: async () => {
+      using samples = kubeRedundancyProber(sampleContext({ endpoint: "-" }), () => kube);
+      return await samples.fire(0);
     },
   };
 }
 
 test("OpenShift's scheduler is looked for in its own namespace", async () => {
-  const { kube, check, shoot } = cluster("v1.34.4", "config.openshift.io", {
+  const { kube, check, takeSample } = cluster("v1.34.4", "config.openshift.io", {
     "kube-system/kube-controller-manager": "a",
     "kube-system/kube-scheduler": "",
     "openshift-kube-scheduler/kube-scheduler": "b",
@@ -38,10 +38,10 @@ test("OpenShift's scheduler is looked for in its own namespace", async () => {
   const servers = kube.servers.map((name) => ({ name, up: true }));
   const { leases } = await askStanding({ kube, servers, holders: () => (identity) => identity }, signal);
   expect(leases.map(({ holder }) => holder)).toEqual(["a", "b"]);
-  expect(await shoot()).toBe(SHOT.ok);
+  expect(await takeSample()).toBe(SAMPLE.ok);
   kube.drop("leases", "openshift-kube-scheduler", "kube-scheduler");
   expect((await check("kube-scheduler")).observed).toBe("there is no lease openshift-kube-scheduler/kube-scheduler");
-  expect(await shoot()).toBe(SHOT.other);
+  expect(await takeSample()).toBe(SAMPLE.other);
 });
 
 test.each([
@@ -49,6 +49,6 @@ test.each([
   ["v1.34.4+k3s1", { "kube-system/kube-scheduler": "" }, false],
   ["v1.34.4", {}, false],
 ])("%s with leases %j is healthy: %s", async (gitVersion, holders, isHealthy) => {
-  const { check, shoot } = cluster(gitVersion, "apps", holders);
-  expect([(await check("both")).ok, (await shoot()) === SHOT.ok]).toEqual([isHealthy, isHealthy]);
+  const { check, takeSample } = cluster(gitVersion, "apps", holders);
+  expect([(await check("both")).ok, (await takeSample()) === SAMPLE.ok]).toEqual([isHealthy, isHealthy]);
 });

@@ -9,16 +9,16 @@ import { type KubeClient } from "../src/core/kube/client.ts";
 import { type Node, type Pod, type Workload } from "../src/core/kube/objects.ts";
 import { checkWatchCaches } from "../src/core/kube/watch-fresh.ts";
 import { type Playbook } from "../src/core/playbook.ts";
-import { SHOT } from "../src/core/probe.ts";
+import { SAMPLE } from "../src/core/probe.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
-import { workloadReadyShots } from "../src/probes/probers/workload-ready.ts";
+import { workloadReadyProber } from "../src/probes/probers/workload-ready.ts";
 import { checkMeasurable } from "../src/runner/guards/measurable.ts";
 import { lookUp } from "../src/runner/plan/look-up.ts";
 import { gentlePace } from "../src/runner/plan/pace.ts";
-import { drillOf, lookContext } from "../src/runner/plan/plan.ts";
+import { drillOf, readContext } from "../src/runner/plan/plan.ts";
 import { messageText } from "../src/text/say.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
-import { opens, shotContext } from "./support/kube-shots.ts";
+import { opens, sampleContext } from "./support/kube-shots.ts";
 import { memoryTarget } from "./support/memory-target.ts";
 import { healthyDeployment } from "./support/workloads.ts";
 
@@ -138,18 +138,18 @@ test("a status that is older than a pod's death satisfies neither probe nor chec
   const kube = withPod();
   const params = { namespace: "billing" };
   const told: string[] = [];
-  using probe = workloadReadyShots(shotContext({ params, onFailure: (why) => void told.push(messageText(why)) }), opens(kube));
+  using probe = workloadReadyProber(sampleContext({ params, onFailure: (why) => void told.push(messageText(why)) }), opens(kube));
   const context = { target: { ...memoryTarget(), kube }, signal, runId: "r", baseline: {}, output: () => undefined };
   const look = async () => [(await workloadsAvailable.bind(params)(context)).ok, await probe.fire(0)];
-  expect(await look()).toEqual([true, SHOT.ok]);
+  expect(await look()).toEqual([true, SAMPLE.ok]);
   kube.drop("pods", "billing", "p");
-  expect(await look()).toEqual([false, SHOT.other]);
+  expect(await look()).toEqual([false, SAMPLE.other]);
   expect(told).toEqual(["not ready: billing/only"]);
 });
 
 async function notesOf(drill: string, params: Record<string, unknown>, kube: KubeClient) {
   const bound = drillOf(registry, drill).bind(params);
-  return bound.plan(await bound.prepare(lookContext({ ...memoryTarget(), kube }, "r", 0, 1, new Map(), signal))).notes;
+  return bound.plan(await bound.prepare(readContext({ ...memoryTarget(), kube }, "r", 0, 1, new Map(), signal))).notes;
 }
 
 test("pod-kill deletes a pod without a controller only by force", async () => {

@@ -11,7 +11,7 @@ import { etcdMemberPause } from "../src/drills/etcd-member-pause/index.ts";
 import { etcdSnapshotRestore } from "../src/drills/etcd-snapshot-restore/index.ts";
 import { serverLost } from "../src/drills/server-lost/index.ts";
 import { deadlineOf } from "../src/runner/plan/plan.ts";
-import { lookAt, memoryTarget } from "./support/memory-target.ts";
+import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 type Together = NonNullable<ClusterView["stopsTogether"]>;
 const K3S: Together = ["etcd", "apiserver", "controller-manager", "scheduler", "kubelet"];
@@ -21,9 +21,13 @@ const signal = new AbortController().signal;
 async function planned(stopsTogether: Together, drill: Drill, params: Record<string, unknown>) {
   const memory = memoryTarget({ kubernetes: "kubeadm", restoreRaises: false });
   await memory.perform({ op: "snapshot.save", member: "cp-1", file: "/given.db" }, signal);
-  const target: Target = { ...memory, restoresByReset: true, look: async (within) => ({ ...(await memory.look(within)), stopsTogether }) };
+  const target: Target = {
+    ...memory,
+    restoresByReset: true,
+    readState: async (within) => ({ ...(await memory.readState(within)), stopsTogether }),
+  };
   const bound = drill.bind(params);
-  const state = await bound.prepare(lookAt(target));
+  const state = await bound.prepare(contextFor(target));
   return { ...bound.plan(state), prove: (before: never, after: never) => bound.prove(before, after, state, []) };
 }
 const listed = (ops: readonly Op[]): readonly string[] => ops.map((op) => `${op.op} ${subjectOf(op)}`.trim());

@@ -26,7 +26,7 @@ test.each(readdirSync(`${root}playbooks/outages`))("%s", async (name) => {
   // Deleting a namespace with an operator's database in it is rightly refused, and the sample workloads have none.
   target.plane?.kube.drop("clusters.postgresql.cnpg.io", "demo", "db");
   target.plane?.kube.drop("backups.postgresql.cnpg.io", "demo", "monday");
-  const view = await target.look(signal);
+  const view = await target.readState(signal);
   const plan = await makePlan(parsed.playbook, registry, target, 1, signal);
   const findings = [
     checkCapabilities(parsed.playbook, registry, target),

@@ -244,8 +244,8 @@ describe("redacted", () => {
     const reports = join(cwd, "reports");
     cpSync(join(root, "reports"), reports, { recursive: true });
     rmSync(join(reports, "ledger.jsonl"));
-    const wishes = ["--redact", "--redact-field", "operator", "--redact-word", "leader"];
-    expect((await cli("report", "pack", "--reports", reports, "--quarter", "2026Q4", "--out", "red", ...wishes)).err).toBe("");
+    const overrides = ["--redact", "--redact-field", "operator", "--redact-word", "leader"];
+    expect((await cli("report", "pack", "--reports", reports, "--quarter", "2026Q4", "--out", "red", ...overrides)).err).toBe("");
     const dir = join(cwd, "red");
     const text = [...contents(dir)].flatMap(([name, all]) => (name.endsWith("events.jsonl") ? [all] : [])).join("");
     expect([text.includes("sre-on-call"), text.includes("/tmp/firedrill-home"), text.includes("Kill the leader")]).toEqual([

@@ -10,17 +10,17 @@ import { kubeadm } from "../src/nodes/layouts/kubeadm/index.ts";
 import { type KubeOp, performKubeOp } from "../src/operations/kube/ops.ts";
 import { probes } from "../src/probes/index.ts";
 import { prepareKube } from "../src/probes/prepare-kube.ts";
-import { apiReadShots } from "../src/probes/probers/api-read.ts";
-import { apiWriteShots } from "../src/probes/probers/api-write.ts";
-import { controllerReconcileShots } from "../src/probes/probers/controller-reconcile.ts";
-import { kubeRedundancyShots } from "../src/probes/probers/kube-redundancy.ts";
+import { apiReadProber } from "../src/probes/probers/api-read.ts";
+import { apiWriteProber } from "../src/probes/probers/api-write.ts";
+import { controllerReconcileProber } from "../src/probes/probers/controller-reconcile.ts";
+import { kubeRedundancyProber } from "../src/probes/probers/kube-redundancy.ts";
 import type { OpenKube } from "../src/probes/probers/kube-sample.ts";
-import { podNetworkShots } from "../src/probes/probers/pod-network.ts";
-import { podSchedulableShots } from "../src/probes/probers/pod-schedulable.ts";
-import type { Shooter, ShotContext } from "../src/probes/probers/prober.ts";
-import { volumeLedgerShots } from "../src/probes/probers/volume-ledger.ts";
-import { watchDeliveryShots } from "../src/probes/probers/watch-delivery.ts";
-import { workloadReadyShots } from "../src/probes/probers/workload-ready.ts";
+import { podNetworkProber } from "../src/probes/probers/pod-network.ts";
+import { podSchedulableProber } from "../src/probes/probers/pod-schedulable.ts";
+import type { Prober, SampleContext } from "../src/probes/probers/prober.ts";
+import { volumeLedgerProber } from "../src/probes/probers/volume-ledger.ts";
+import { watchDeliveryProber } from "../src/probes/probers/watch-delivery.ts";
+import { workloadReadyProber } from "../src/probes/probers/workload-ready.ts";
 import type { PlannedRow } from "../src/probes/rows.ts";
 import { clusterMetrics } from "../src/targets/cluster/inspect/metrics.ts";
 import { waitNodesReady } from "../src/targets/cluster/operations/power/wait-ready.ts";
@@ -28,8 +28,8 @@ import { say } from "../src/text/say.ts";
 import { CONTRACT_CASES } from "./support/contract-cases.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { fakeNode } from "./support/fake-node.ts";
-import { opens, RUN_NAMESPACE, shotContext } from "./support/kube-shots.ts";
-import { lookAt, memoryTarget } from "./support/memory-target.ts";
+import { opens, RUN_NAMESPACE, sampleContext } from "./support/kube-shots.ts";
+import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();
 /** Asked by every run, and open to every user. */
@@ -127,7 +127,7 @@ test("every drill's looks and operations ask for what it says, with any paramete
     const first = [...target.cluster.members.values()][0]?.data;
     if (first != null) target.cluster.files.set("/fake/given.db", structuredClone(first));
     const bound = drill.bind(params);
-    const look = lookAt(target);
+    const look = contextFor(target);
     const state = await bound.prepare(look);
     await bound.fingerprint(look, state);
     const { breaks, recovers, undo, cleanup } = bound.plan(state);
@@ -192,7 +192,7 @@ describe("assertions", () => {
       };
       const metrics = clusterMetrics({ layout: kubeadm, machines: [], clients: { names: [] } as never, kube });
       const target = { ...memoryTarget({ lacks: ["etcd"] }), kube, metrics };
-      const context = { target, signal, runId: shotContext().runId, baseline: null, output: () => undefined };
+      const context = { target, signal, runId: sampleContext().runId, baseline: null, output: () => undefined };
       await assertion.remember?.(params)(context);
       const following = await assertion.follow?.(params)(context);
       await assertion.bind(params)(context);
@@ -205,16 +205,16 @@ describe("assertions", () => {
 });
 
 describe("probes", () => {
-  const SHOOTERS: Readonly<Record<string, (context: ShotContext, open: OpenKube) => Shooter>> = {
-    "api-read": apiReadShots,
-    "api-write": apiWriteShots,
-    "controller-reconcile": controllerReconcileShots,
-    "kube-redundancy": kubeRedundancyShots,
-    "pod-network": podNetworkShots,
-    "pod-schedulable": podSchedulableShots,
-    "volume-ledger": volumeLedgerShots,
-    "watch-delivery": watchDeliveryShots,
-    "workload-ready": workloadReadyShots,
+  const SHOOTERS: Readonly<Record<string, (context: SampleContext, open: OpenKube) => Prober>> = {
+    "api-read": apiReadProber,
+    "api-write": apiWriteProber,
+    "controller-reconcile": controllerReconcileProber,
+    "kube-redundancy": kubeRedundancyProber,
+    "pod-network": podNetworkProber,
+    "pod-schedulable": podSchedulableProber,
+    "volume-ledger": volumeLedgerProber,
+    "watch-delivery": watchDeliveryProber,
+    "workload-ready": workloadReadyProber,
   };
   test("all that need the API are tried", () => {
     // `service` needs a real pod, so test/pod/customers.test.ts runs it with the printed roles.
@@ -228,13 +228,13 @@ describe("probes", () => {
       "pod-network": { service: "kube-system/kube-dns:metrics", path: "/metrics" },
       "workload-ready": { namespace: "demo", kind: "deployments" },
     };
-    const context = shotContext({ deadlineMs: 100, params: params[id] ?? {} });
+    const context = sampleContext({ deadlineMs: 100, params: params[id] ?? {} });
     const row = { type: id, params: context.params } as PlannedRow;
     // Canaries are tried out before the first shot.
     await prepareKube([row], { connection: context.connection, runId: context.runId, open: opens(kube) }, signal);
-    const shooter = open(context, opens(kube));
-    await shooter.fire(1);
-    shooter[Symbol.dispose]();
+    const prober = open(context, opens(kube));
+    await prober.fire(1);
+    prober[Symbol.dispose]();
     const declared = probes.find((each) => each.id === id)?.permissions?.(context.params) ?? [];
     expect(compare(placed(declared), withoutNamespaces(kube.accesses))).toEqual(EXACT);
   });

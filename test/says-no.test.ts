@@ -7,12 +7,12 @@ import { afterAll, expect, test } from "vitest";
 import { assertions } from "../src/assertions/index.ts";
 import { rememberAll } from "../src/core/assertion.ts";
 import { FiredrillError } from "../src/core/errors.ts";
-import { SHOT } from "../src/core/probe.ts";
+import { SAMPLE } from "../src/core/probe.ts";
 import type { Connection } from "../src/core/target/target.ts";
 import { probes } from "../src/probes/index.ts";
-import { feeds, shooters } from "../src/probes/probers/index.ts";
+import { feeds, probers } from "../src/probes/probers/index.ts";
 import { fakeKube } from "./support/fake-kube.ts";
-import { shotContext } from "./support/kube-shots.ts";
+import { sampleContext } from "./support/kube-shots.ts";
 import { memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();
@@ -82,15 +82,15 @@ test("no probe succeeds where nothing listens", { timeout: 60_000 }, async () =>
   const succeeding = await sayingYes(ids, async (id) => {
     const params = firing[ids.indexOf(id)]?.params.parse(PARAMS[id] ?? {}) ?? {};
     const shell = { env: {}, surroundings: { folder: dir, kubeconfig: null, path: process.env["PATH"] ?? "", variables: {} } };
-    using shooter = shooters[id]?.open(shotContext({ connection, endpoint: id.startsWith("etcd-") ? "m1" : "front", params, shell }));
+    using prober = probers[id]?.open(sampleContext({ connection, endpoint: id.startsWith("etcd-") ? "m1" : "front", params, shell }));
     try {
-      await shooter?.begin?.(signal);
+      await prober?.begin?.(signal);
     } catch (error) {
       // That refuses the run.
       if (error instanceof FiredrillError) return false;
       throw error;
     }
-    return ((await shooter?.fire(0).catch(() => SHOT.other)) ?? SHOT.ok) === SHOT.ok;
+    return ((await prober?.fire(0).catch(() => SAMPLE.other)) ?? SAMPLE.ok) === SAMPLE.ok;
   });
   expect(succeeding).toEqual([]);
 });

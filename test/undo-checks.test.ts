@@ -16,7 +16,7 @@ const resource = "validatingwebhookconfigurations";
 const label = { op: "kube.labelNode", node: "n", key: "zone", tag } as const;
 
 async function problems(op: Op, residue: readonly Residue[]): Promise<readonly string[]> {
-  return undoProblems([op], await memoryTarget().look(signal), residue).map((problem) => messageText(problemMessage(problem)));
+  return undoProblems([op], await memoryTarget().readState(signal), residue).map((problem) => messageText(problemMessage(problem)));
 }
 
 test.each([

@@ -11,7 +11,7 @@ import { type KubeOp, performKubeOp } from "../src/operations/kube/ops.ts";
 import { findKubeResidue } from "../src/operations/kube/residue/residue.ts";
 import { undoProblems } from "../src/runner/undo/undo.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
-import { lookAt, memoryTarget } from "./support/memory-target.ts";
+import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();
 const RESOURCE = "validatingwebhookconfigurations";
@@ -73,7 +73,7 @@ const essence = (): unknown => [
 const same = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll(/"(labels|annotations)":\{\},?/g, ""));
 
 const drill = webhookOutage.bind({ engine: "policy/engine" });
-const look = () => lookAt({ ...memoryTarget({ environment: "production" }), kube });
+const look = () => contextFor({ ...memoryTarget({ environment: "production" }), kube });
 async function planned(): Promise<StepPlan> {
   return drill.plan(await drill.prepare(look()));
 }
@@ -157,17 +157,17 @@ test("webhooks stay open until somebody answers for them, or they would refuse t
 
 test("a webhook of Firedrill's own is named, found without a journal, and gone after its undo or its repair", async () => {
   const own = webhookOutage.bind({});
-  const disposable = () => lookAt({ ...memoryTarget(), kube });
+  const disposable = () => contextFor({ ...memoryTarget(), kube });
   const state = await own.prepare(disposable());
   const before = await own.fingerprint(disposable(), state);
   const { breaks, undo } = own.plan(state);
   const essential = same(essence());
-  for (const mend of [async () => undo, async () => (await findKubeResidue(kube, [], signal)).flatMap(({ fix }) => fix)]) {
+  for (const repair of [async () => undo, async () => (await findKubeResidue(kube, [], signal)).flatMap(({ fix }) => fix)]) {
     await perform([...breaks, ...breaks]);
     expect(own.prove(before, await own.fingerprint(disposable(), state), state, []).because).toContain(DEAD_WEBHOOK);
     expect(undoProblems(undo, VIEW, await findKubeResidue(kube, [], signal))).toHaveLength(1);
     expect(await findKubeResidue(kube, ["fd-ab12"], signal)).toEqual([]);
-    await perform(await mend());
+    await perform(await repair());
     await perform(undo);
     expect(same(essence())).toEqual(essential);
   }

@@ -135,22 +135,22 @@ test("refuses what is no webhook, and an address that is taken", async () => {
 
 test("a look that began before the message does not take it back, and a resolved alarm does", () => {
   const sightings = alarmSightings(["A"], () => undefined);
-  sightings.look("A", { stage: "quiet" }, 0, 1);
+  sightings.record("A", { stage: "quiet" }, 0, 1);
   sightings.received("A", 5);
-  sightings.look("A", { stage: "quiet" }, 4, 6);
+  sightings.record("A", { stage: "quiet" }, 4, 6);
   expect(sightings.now("A")).toBe("received");
-  sightings.look("A", { stage: "firing" }, 8, 9);
-  sightings.look("A", { stage: "quiet" }, 10, 11);
+  sightings.record("A", { stage: "firing" }, 8, 9);
+  sightings.record("A", { stage: "quiet" }, 10, 11);
   expect(sightings.now("A")).toBe("quiet");
 });
 
 test("a message about an alarm that is over does not stand for the next one", () => {
   const seen: (readonly [stage: string, atMs: number])[] = [];
   const sightings = alarmSightings(["A"], ({ stage, atMs }) => void seen.push([stage, atMs]));
-  sightings.look("A", { stage: "quiet" }, 0, 1);
+  sightings.record("A", { stage: "quiet" }, 0, 1);
   sightings.received("A", 5);
-  sightings.look("A", { stage: "quiet" }, 8, 9);
-  sightings.look("A", { stage: "firing" }, 18, 19);
+  sightings.record("A", { stage: "quiet" }, 8, 9);
+  sightings.record("A", { stage: "firing" }, 18, 19);
   sightings.received("A", 25);
   expect(seen).toEqual([
     ["quiet", 1],

@@ -62,7 +62,7 @@ export async function followAlarms(options: FollowOptions, signal: AbortSignal):
     labelling ??= await readLabelling(alerting, within);
     for (const [alert, selector] of selectors) {
       const found: Look = typeof rules === "string" ? { stage: "unread", why: rules } : stageIn(rules, selector, labelling);
-      sightings.look(alert, found, fromMs, nowMs());
+      sightings.record(alert, found, fromMs, nowMs());
       const stage = sightings.now(alert);
       const by = stage === "firing" || stage === "received" || stage === "unread" ? await silencedBy(alerting, selector, within) : null;
       if (by !== null) sightings.silenced(alert, by, nowMs(), nowMs() - beforeMs);

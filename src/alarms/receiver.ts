@@ -10,7 +10,7 @@ import { type Language, messageText, say } from "../text/say.ts";
 import { textOf as bodyOf } from "../util/http-page.ts";
 import { firingIn } from "./alertmanager.ts";
 
-const MOST_BYTES = 4 * 1024 ** 2;
+const MAX_BYTES = 4 * 1024 ** 2;
 const LONGEST_NAME = 100;
 
 export interface Arrived {
@@ -73,9 +73,9 @@ async function answer(request: IncomingMessage, handlers: ReceiverHandlers): Pro
     return { status: 200, body: page(handlers.arrived(), language), headers };
   }
   if (request.method !== "POST") return { status: 405, body: "", headers: { Allow: "GET, POST" } };
-  if (Number(request.headers["content-length"] ?? 0) > MOST_BYTES)
+  if (Number(request.headers["content-length"] ?? 0) > MAX_BYTES)
     return { status: 413, body: messageText(say`That is larger than any webhook.`, language) };
-  const body = await bodyOf(request, MOST_BYTES);
+  const body = await bodyOf(request, MAX_BYTES);
   if (request.url === "/acknowledge") {
     const form = new URLSearchParams(body);
     const by = (form.get("by") ?? "").trim().slice(0, LONGEST_NAME);

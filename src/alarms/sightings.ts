@@ -8,7 +8,7 @@ export interface Look {
 
 export interface Sightings {
   /** Prometheus was asked from `fromMs` to `toMs`. */
-  readonly look: (alert: string, look: Look, fromMs: number, toMs: number) => void;
+  readonly record: (alert: string, look: Look, fromMs: number, toMs: number) => void;
   /** False: it had not been raised, so nobody can have heard of it. */
   readonly acknowledged: (alert: string, by: string, atMs: number) => boolean;
   /** Alertmanager has the alarm, whatever Prometheus shows. */
@@ -42,7 +42,7 @@ export function alarmSightings(alerts: readonly string[], tell: (seen: AlarmSeen
   };
   return {
     now,
-    look: (alert, look, fromMs, toMs) => {
+    record: (alert, look, fromMs, toMs) => {
       const alarm = of(alert);
       const isNews = alarm.rule?.stage !== look.stage;
       const resolutionMs = alarm.readMs === null ? 0 : toMs - alarm.readMs;

@@ -76,12 +76,12 @@ test("etcd-members counts healthy, voting and learning members", async () => {
 test("etcd-leader-stable sees a change of leader", async () => {
   const target = memoryTarget();
   expect(await look(target, "etcd-leader-stable", { for: "300ms" })).toMatchObject({ ok: true });
-  const views = [await target.look(new AbortController().signal)];
+  const views = [await target.readState(new AbortController().signal)];
   const moving: MemoryTarget = {
     ...target,
-    look: async (signal) => {
+    readState: async (signal) => {
       const view = views.pop();
-      return view ?? { ...(await target.look(signal)), leader: "m2" };
+      return view ?? { ...(await target.readState(signal)), leader: "m2" };
     },
   };
   expect(await look(moving, "etcd-leader-stable", { for: "300ms" })).toMatchObject({
@@ -95,8 +95,8 @@ test("etcd-leader-stable: a look that nobody answered in time says nothing of th
   let looks = 0;
   const busy: MemoryTarget = {
     ...target,
-    look: async (signal) => {
-      const view = await target.look(signal);
+    readState: async (signal) => {
+      const view = await target.readState(signal);
       looks += 1;
       return looks === 2 ? { ...view, leader: null, members: view.members.map((member) => ({ ...member, term: null })) } : view;
     },

@@ -31,7 +31,7 @@ export const certificatesValid = defineAssertion({
     const { machines } = context.target;
     if (machines === null)
       return { ok: false, ...recorded("observed", say`target "${context.target.name}" has no machines to look for certificates on`) };
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const nodes = (view.machines ?? []).filter(({ controlPlane }) => controlPlane).map(({ name }) => name);
     const now = wallNow().getTime();
     const held: Held[] = [];

@@ -14,7 +14,7 @@ const RUN = "20261121t060000-ab12";
 
 function targetWith(kube: KubeClient | null, view: KubeView | null = null): Target {
   const target = memoryTarget();
-  return { ...target, kube, look: async (given) => ({ ...(await target.look(given)), kube: view }) };
+  return { ...target, kube, readState: async (given) => ({ ...(await target.readState(given)), kube: view }) };
 }
 
 function context(kube: KubeClient | null, view: KubeView | null = null): CheckContext {
@@ -82,8 +82,8 @@ test("api-ready asks every server and names the checks that fail", async () => {
 test("api-latency judges quantiles, and a failed GET took for ever", { timeout: 20_000 }, async () => {
   const kube = fakeKube();
   kube.put("namespaces", { metadata: { name: "default" } });
-  const shots = { shots: 10 };
-  expect(await look(kube, "api-latency", shots)).toMatchObject({
+  const samples = { shots: 10 };
+  expect(await look(kube, "api-latency", samples)).toMatchObject({
     ok: true,
     observed: expect.stringMatching(/^the front: p50 .*, p99 .*, max .* of 10 GETs$/) as string,
   });
@@ -96,21 +96,21 @@ test("api-latency judges quantiles, and a failed GET took for ever", { timeout: 
       return kube.get(...args) as never;
     },
   };
-  expect(await look(slow, "api-latency", { ...shots, p50: "100ms" })).toMatchObject({ ok: true });
+  expect(await look(slow, "api-latency", { ...samples, p50: "100ms" })).toMatchObject({ ok: true });
   calls = 0;
-  expect(await look(slow, "api-latency", { ...shots, p50: "100ms", max: "100ms" })).toMatchObject({
+  expect(await look(slow, "api-latency", { ...samples, p50: "100ms", max: "100ms" })).toMatchObject({
     ok: false,
     observed: expect.stringMatching(/max 1\d\d ms of 10 GETs, max at most 100 ms allowed$/) as string,
   });
   kube.down.add("apiserver-3");
-  const each = await look(kube, "api-latency", { ...shots, through: "servers" });
+  const each = await look(kube, "api-latency", { ...samples, through: "servers" });
   expect(each).toMatchObject({
     ok: false,
     observed: expect.stringContaining(
       "apiserver-3: p50 never, p99 never, max never of 10 GETs, 10 failed, p99 at most 1 s allowed",
     ) as string,
   });
-  expect(await look(kube, "api-latency", { ...shots, through: "apiserver-9" })).toMatchObject({
+  expect(await look(kube, "api-latency", { ...samples, through: "apiserver-9" })).toMatchObject({
     ok: false,
     observed: 'there is no API server "apiserver-9"; there are apiserver-1, apiserver-2, apiserver-3',
   });

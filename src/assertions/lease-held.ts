@@ -13,7 +13,7 @@ import { isObject, type Json } from "../util/json.ts";
 import { withKube } from "./kube-read.ts";
 
 const ID = "lease-held";
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 /** Longest to wait for a renewal, ms: the leaders' leases are renewed every 2 s, a node's every 10 s. */
 const LONGEST_MS = 12_000;
 const DEFAULT_DURATION_S = 15;
@@ -61,7 +61,7 @@ export const leaseHeld = defineAssertion({
           // One that another has now stays lost, however well it is renewed.
           const was = isObject(before) ? before[id] : null;
           const lost = typeof was === "string" && was !== (await identityOf(kube, id, context.signal));
-          return lost ? lostBy(was, placeOf(id).name) : lookAt(kube, id, context);
+          return lost ? lostBy(was, placeOf(id).name) : contextFor(kube, id, context);
         }),
       );
       const told = joinTexts(
@@ -98,7 +98,7 @@ function placeOf(id: string): { readonly namespace: string; readonly name: strin
   return { namespace: slash < 0 ? "kube-system" : id.slice(0, slash), name: id.slice(slash + 1) };
 }
 
-async function lookAt(kube: KubeClient, id: string, { target, signal }: CheckContext): Promise<Finding> {
+async function contextFor(kube: KubeClient, id: string, { target, signal }: CheckContext): Promise<Finding> {
   const { namespace, name } = placeOf(id);
   const startedMs = monoMs();
   const first = await kube.get<Lease>("leases", name, { namespace }, signal);
@@ -106,7 +106,7 @@ async function lookAt(kube: KubeClient, id: string, { target, signal }: CheckCon
   if (isFree(first)) return { ok: false, ...recorded("observed", say`the lease ${name} has no holder`) };
   const waitMs = Math.min((first.spec?.leaseDurationSeconds ?? DEFAULT_DURATION_S) * 1000, LONGEST_MS);
   for (;;) {
-    await sleep(LOOK_EVERY_MS, signal);
+    await sleep(POLL_EVERY_MS, signal);
     const now = await kube.get<Lease>("leases", name, { namespace }, signal);
     if (now === null || isFree(now)) return { ok: false, ...recorded("observed", say`the lease ${name} was given up while we looked`) };
     const afterMs = monoMs() - startedMs;
@@ -128,7 +128,7 @@ function isFree(lease: Lease): boolean {
 /** The component where the target knows it; the lease itself says a host name and a random part. */
 async function holderOf(name: string, lease: Lease, target: CheckContext["target"], signal: AbortSignal): Promise<string> {
   const identity = lease.spec?.holderIdentity ?? "";
-  const { kube } = await target.look(signal);
+  const { kube } = await target.readState(signal);
   const known = kube?.leases.find((view) => view.name === name && view.holderIdentity === identity)?.holder ?? null;
   return known ?? `"${identity}"`;
 }

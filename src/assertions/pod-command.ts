@@ -10,7 +10,7 @@ import { placeText } from "../core/target/obstacles.ts";
 import { say } from "../text/say.ts";
 import { withKube } from "./kube-read.ts";
 
-const MOST_SHOWN = 80;
+const MAX_SHOWN = 80;
 
 export const podCommand = defineAssertion({
   id: "pod-command",
@@ -38,7 +38,7 @@ export const podCommand = defineAssertion({
       try {
         const printed = await outputIn(kube, pod, { argv, container, withinMs: timeout }, context.signal);
         if (prints === undefined) return { ok: true, ...recorded("observed", say`${ran} succeeded`) };
-        const seen = say`${ran} printed "${printed.slice(0, MOST_SHOWN)}"`;
+        const seen = say`${ran} printed "${printed.slice(0, MAX_SHOWN)}"`;
         return { ok: printed === prints, ...recorded("observed", printed === prints ? seen : say`${seen}, ${`"${prints}"`} expected`) };
       } catch (error) {
         context.signal.throwIfAborted();

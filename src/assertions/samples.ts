@@ -5,16 +5,16 @@ import { monoMs, sleep } from "../util/clock.ts";
  * Fires `count` shots `everyMs` apart, each when it is due, whether or not the one before has come back. Times in ms are from when a shot
  * was due, so that waiting in a queue counts; null is a shot that failed.
  */
-export async function fireShots(
+export async function sendSamples(
   count: number,
   everyMs: number,
-  shot: () => Promise<unknown>,
+  sample: () => Promise<unknown>,
   signal: AbortSignal,
 ): Promise<readonly (number | null)[]> {
   const startMs = monoMs();
   const one = async (dueMs: number): Promise<number | null> => {
     try {
-      await shot();
+      await sample();
       return monoMs() - dueMs;
     } catch (error) {
       signal.throwIfAborted();
@@ -35,7 +35,7 @@ export async function fireShots(
 }
 
 /** Nearest-rank quantile, q above 0 up to 1; a failed shot took for ever. NaN of nothing. */
-export function quantile(shots: readonly (number | null)[], q: number): number {
-  const sorted = shots.map((ms) => ms ?? Number.POSITIVE_INFINITY).toSorted((a, b) => a - b);
+export function quantile(samples: readonly (number | null)[], q: number): number {
+  const sorted = samples.map((ms) => ms ?? Number.POSITIVE_INFINITY).toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(q * sorted.length) - 1)] ?? Number.NaN;
 }

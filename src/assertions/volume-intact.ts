@@ -7,7 +7,7 @@ import { recorded } from "../core/records/recorded.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { withKube } from "./kube-read.ts";
-import { ledgerFate, type Synced } from "./volume-lines.ts";
+import { ledgerOutcome, type Synced } from "./volume-lines.ts";
 
 /** A run of an hour writes a megabyte. */
 const READ_MS = 15_000;
@@ -43,7 +43,7 @@ export const volumeIntact = defineAssertion({
         const why = error instanceof Error ? error.message : String(error);
         return { ok: false, ...recorded("observed", say`no pod can read the volume: ${why}`) };
       }
-      const { nodes, lost, together, disordered } = ledgerFate(lines, synced);
+      const { nodes, lost, together, disordered } = ledgerOutcome(lines, synced);
       const ok = lost + together + disordered === 0;
       const evidence = { lines: lines.length, nodes: [...nodes], lost, together, disordered };
       if (ok)

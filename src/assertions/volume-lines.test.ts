@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { LedgerLine } from "../core/data/volume-ledger.ts";
-import { ledgerFate } from "./volume-lines.ts";
+import { ledgerOutcome } from "./volume-lines.ts";
 
 const by = (writer: string, ...numbers: readonly number[]): readonly LedgerLine[] =>
   numbers.map((number) => ({ number, writer, node: `on-${writer}` }));
@@ -8,21 +8,21 @@ const WHOLE = { lost: 0, together: 0, disordered: 0 };
 
 test("a pod that goes on where the last one ended has lost nothing", () => {
   const lines = [...by("a", 1, 2, 3), ...by("b", 4, 5)];
-  expect(ledgerFate(lines, { a: { from: 1, to: 3 }, b: { from: 4, to: 5 } })).toEqual({ ...WHOLE, nodes: ["on-a", "on-b"] });
+  expect(ledgerOutcome(lines, { a: { from: 1, to: 3 }, b: { from: 4, to: 5 } })).toEqual({ ...WHOLE, nodes: ["on-a", "on-b"] });
 });
 
 test("lines that were heard of and are gone are lost: at the end, in between, or all of them", () => {
   const again = [...by("a", 1, 2), ...by("b", 3, 4)];
-  expect(ledgerFate(again, { a: { from: 1, to: 5 } })).toMatchObject({ ...WHOLE, lost: 3 });
-  expect(ledgerFate(by("a", 1, 4), {})).toMatchObject({ ...WHOLE, lost: 2 });
-  expect(ledgerFate(by("b", 1, 2), { a: { from: 11, to: 20 } })).toMatchObject({ ...WHOLE, lost: 10 });
-  expect(ledgerFate([], { a: { from: 1, to: 2 } })).toMatchObject({ ...WHOLE, lost: 2 });
+  expect(ledgerOutcome(again, { a: { from: 1, to: 5 } })).toMatchObject({ ...WHOLE, lost: 3 });
+  expect(ledgerOutcome(by("a", 1, 4), {})).toMatchObject({ ...WHOLE, lost: 2 });
+  expect(ledgerOutcome(by("b", 1, 2), { a: { from: 11, to: 20 } })).toMatchObject({ ...WHOLE, lost: 10 });
+  expect(ledgerOutcome([], { a: { from: 1, to: 2 } })).toMatchObject({ ...WHOLE, lost: 2 });
 });
 
 test("a pod that writes on beside the next one is told, and so is one that goes back", () => {
   const lines = [...by("a", 1, 2), ...by("b", 3), ...by("a", 3), ...by("b", 4), ...by("a", 4)];
-  expect(ledgerFate(lines, {})).toMatchObject({ ...WHOLE, together: 2 });
-  expect(ledgerFate(by("a", 1, 3, 2), {})).toMatchObject({ ...WHOLE, disordered: 1 });
+  expect(ledgerOutcome(lines, {})).toMatchObject({ ...WHOLE, together: 2 });
+  expect(ledgerOutcome(by("a", 1, 3, 2), {})).toMatchObject({ ...WHOLE, disordered: 1 });
   // Tried again after a failed sync.
-  expect(ledgerFate(by("a", 1, 2, 2, 3), {})).toMatchObject(WHOLE);
+  expect(ledgerOutcome(by("a", 1, 2, 2, 3), {})).toMatchObject(WHOLE);
 });

@@ -4,7 +4,7 @@ import type { LedgerLine } from "../core/data/volume-ledger.ts";
 /** Numbers that each pod was heard to have synced, by its uid. */
 export type Synced = { readonly [writer: string]: { readonly from: number; readonly to: number } };
 
-interface LedgerFate {
+interface LedgerOutcome {
   /** Nodes in the order in which their pods began to write. */
   readonly nodes: readonly string[];
   /** Lines that were synced and are not there any more. */
@@ -15,7 +15,7 @@ interface LedgerFate {
   readonly disordered: number;
 }
 
-export function ledgerFate(lines: readonly LedgerLine[], synced: Synced): LedgerFate {
+export function ledgerOutcome(lines: readonly LedgerLine[], synced: Synced): LedgerOutcome {
   const highest = new Map<string, number>();
   const nodes: string[] = [];
   let [together, disordered, current] = [0, 0, ""];

@@ -12,7 +12,7 @@ import {
   standingOf,
   WORKLOAD_KINDS,
   type WorkloadQuery,
-  type WorkloadStanding,
+  type WorkloadStatus,
 } from "../core/kube/workload-status.ts";
 import { isProbingPod } from "../core/records/customers.ts";
 import { inOne, recorded } from "../core/records/recorded.ts";
@@ -22,7 +22,7 @@ import { counted, type Message, say } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import { withKube } from "./kube-read.ts";
 
-interface Named extends WorkloadStanding {
+interface Named extends WorkloadStatus {
   readonly name: string;
   readonly namespace: string | undefined;
 }

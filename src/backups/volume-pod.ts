@@ -22,7 +22,7 @@ export const NOBODY = 65_535;
 const LIVES_S = 3600;
 /** A disk that has to be attached first takes a minute or two, and so may an image. */
 const STARTS_WITHIN_MS = 180_000;
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 const REMOVE_MS = 15_000;
 const RESOURCES = { requests: { cpu: "10m", memory: "16Mi" }, limits: { memory: "128Mi" } };
 
@@ -137,7 +137,7 @@ async function untilRunning(kube: KubeClient, name: string, options: ReaderOptio
     return undefined;
   };
   try {
-    await poll(look, { everyMs: LOOK_EVERY_MS, signal: limit.signal });
+    await poll(look, { everyMs: POLL_EVERY_MS, signal: limit.signal });
   } catch (error) {
     signal.throwIfAborted();
     if (!limit.expired()) throw error;

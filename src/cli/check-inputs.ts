@@ -12,7 +12,7 @@ import { isFolder } from "../util/files/is-folder.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import type { Io } from "./io.ts";
 
-const MOST_BYTES = 1024 * 1024;
+const MAX_BYTES = 1024 * 1024;
 
 /** Reads a baseline. Throws USAGE with all problems of one that has any. */
 export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<readonly Acceptance[]> {
@@ -21,7 +21,7 @@ export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<r
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat === undefined) throw unusable("is not there", `write one: firedrill check --write-baseline ${file}`);
   if (!stat.isFile()) throw unusable("is not a file", "name a baseline file");
-  if (stat.size > MOST_BYTES) throw unusable("is larger than 1 MiB", "check that it is a baseline");
+  if (stat.size > MAX_BYTES) throw unusable("is larger than 1 MiB", "check that it is a baseline");
   const [{ decodeText }, { parseBaseline }, { renderProblems }] = await Promise.all([
     import("../util/files/decode-text.ts"),
     import("../readiness/baseline.ts"),

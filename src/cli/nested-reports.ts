@@ -10,7 +10,7 @@ import { systemCode } from "../util/files/write-error.ts";
 import type { Io } from "./io.ts";
 
 /** As deep as PIPELINE/JOB/ARTIFACT/reports. */
-const MOST_LEVELS = 4;
+const MAX_LEVELS = 4;
 
 /** Warns of runs that lie further down. Throws RUN_UNKNOWN where there is nothing else to read. */
 export function checkNestedReports(io: Io, reportsDir: string, language?: Language, ledger = join(reportsDir, "ledger.jsonl")): void {
@@ -29,7 +29,7 @@ export function checkNestedReports(io: Io, reportsDir: string, language?: Langua
 }
 
 /** The folder itself, or those below it, that hold a ledger or runs. */
-export function reportsFolders(dir: string, levels = MOST_LEVELS): readonly string[] {
+export function reportsFolders(dir: string, levels = MAX_LEVELS): readonly string[] {
   const below = levels === 0 ? [] : subfolders(dir).filter((folder) => !isRun(folder));
   const isOne = holdsRuns(dir) || ledgerFilesIn(dir).length > 0;
   return [...(isOne ? [dir] : []), ...below.flatMap((folder) => reportsFolders(folder, levels - 1))];

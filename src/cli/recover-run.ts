@@ -46,8 +46,8 @@ async function recoverOne(
   language: Language,
 ): Promise<Recovered> {
   const { pendingOf, recoverRun } = await import("../runner/undo/recover.ts");
-  const mended: string[] = [];
-  const target = await openTargetOf(io, active, (what) => void mended.push(what));
+  const repaired: string[] = [];
+  const target = await openTargetOf(io, active, (what) => void repaired.push(what));
   const where = targetText(active.target);
   if ("gone" in target && target.gone) {
     const { undoCommands } = await import("./undo-commands.ts");
@@ -82,7 +82,7 @@ async function recoverOne(
     await destroyTarget(io, { ...active.target, force: false }, io.interrupted);
     if (opened.capabilities.has("etcd")) print(say`disposable cluster ${active.target.name} deleted`);
   }
-  return { ...recovered, restored: [...mended, ...recovered.restored] };
+  return { ...recovered, restored: [...repaired, ...recovered.restored] };
 }
 
 /** Closes a run that nobody undoes any more, and says so in its report and the ledger. */

@@ -12,7 +12,7 @@ function playbook(name: string, target: string): Playbook {
 }
 const on = (config: string): string => `  target: { type: kind, config: ${config} }\n`;
 const groups = (type: "local" | "kind", name: string | null, ...playbooks: readonly Playbook[]) =>
-  groupsOf({ playbooks, target: { type, name }, registry: smallRegistry, wishes: { members: undefined, withKubernetes: false } }).map(
+  groupsOf({ playbooks, target: { type, name }, registry: smallRegistry, overrides: { members: undefined, withKubernetes: false } }).map(
     (group) => [group.spec?.type === "kind" ? group.spec.config : "local", ...group.playbooks.map((each) => each.name)],
   );
 

@@ -8,7 +8,7 @@ import type { Playbook, Registry, TargetSpec } from "../core/playbook.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { subjectField } from "../core/records/subject.ts";
 import type { Target } from "../core/target/target.ts";
-import type { TargetWishes } from "../core/target/target-type.ts";
+import type { TargetOverrides } from "../core/target/target-type.ts";
 import type { CountersignedPlan } from "../evidence/approval/two-people.ts";
 import type { Signer } from "../evidence/keys.ts";
 import type { LedgerInput } from "../journal/ledger.ts";
@@ -35,7 +35,7 @@ export interface RunManyOptions {
   readonly playbooks: readonly LoadedPlaybook[];
   readonly registry: Registry;
   readonly target: TargetRequest;
-  readonly wishes: TargetWishes;
+  readonly overrides: TargetOverrides;
   readonly seed: number | undefined;
   readonly repeat: number;
   /** An inconclusive run is repeated, once. */
@@ -100,9 +100,9 @@ interface Group {
 }
 
 /** Playbooks that share a target, in the order they were named. What several share has everything that one of them asks for. */
-export function groupsOf(options: Pick<RunManyOptions, "playbooks" | "target" | "registry" | "wishes">): readonly Group[] {
-  const { playbooks, target, registry, wishes } = options;
-  const wanted = playbooks.map((playbook) => ({ playbook, spec: specFor(playbook, registry, wishes, target.type) }));
+export function groupsOf(options: Pick<RunManyOptions, "playbooks" | "target" | "registry" | "overrides">): readonly Group[] {
+  const { playbooks, target, registry, overrides } = options;
+  const wanted = playbooks.map((playbook) => ({ playbook, spec: specFor(playbook, registry, overrides, target.type) }));
   const specs = wanted.flatMap(({ spec }) => spec ?? []);
   const shared = wanted.map(({ playbook, spec }) => {
     const whole = spec === null ? null : (typeOf({ type: spec.type, name: "" }).maker?.shared?.(spec, specs) ?? null);
@@ -245,7 +245,7 @@ async function runOnce(
     io.interrupted,
   );
   const { record, shown } = await writeRunReports(io, result, options, progress);
-  const { members } = options.wishes;
+  const { members } = options.overrides;
   if (result.outcome === "refused" && members !== undefined && members < (playbook.requires.members?.count ?? 0))
     progress.line({ kind: "bad", text: say`--members ${members} is too few for this playbook: leave out --members` });
   const error = result.outcome === "error" ? result.why : undefined;

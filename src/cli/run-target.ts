@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { errorText, errorWhat, FiredrillError } from "../core/errors.ts";
 import type { Target } from "../core/target/target.ts";
-import type { Fate } from "../core/target/target-type.ts";
+import type { TargetExistence } from "../core/target/target-type.ts";
 import { readJournal } from "../journal/journal.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import { targetText, typeOf } from "../targets/index.ts";
@@ -11,7 +11,7 @@ import type { Io } from "./io.ts";
 import { hostOf, isOutOfReach, openTarget } from "./open-target.ts";
 
 /** Opens it, or says what became of it. Throws TARGET_UNKNOWN for a type that this version does not know, and MACHINES_UNREACHABLE. */
-export async function openTargetOf(io: Io, run: ActiveRun, repair: (mended: string) => void): Promise<Target | Fate> {
+export async function openTargetOf(io: Io, run: ActiveRun, repair: (repaired: string) => void): Promise<Target | TargetExistence> {
   const { type, name, fingerprint } = run.target;
   typeOf(run.target);
   const { needsMachines } = await import("../runner/undo/recover.ts");
@@ -37,7 +37,7 @@ export async function openTargetOf(io: Io, run: ActiveRun, repair: (mended: stri
 }
 
 /** What became of the target of a run, where it can be told. */
-export async function fateOf(io: Io, run: ActiveRun): Promise<Fate> {
+export async function fateOf(io: Io, run: ActiveRun): Promise<TargetExistence> {
   const { name, fingerprint } = run.target;
   const first = existsSync(run.journal) ? readJournal(run.journal).events[0] : undefined;
   const hostname = first?.type === "run.started" ? first.data.host.name : null;

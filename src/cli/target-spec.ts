@@ -4,7 +4,7 @@ import { errorOf } from "../core/errors.ts";
 import type { Playbook, Registry, TargetSpec } from "../core/playbook.ts";
 import { needsOf, onlyRestoresCopies } from "../core/target/playbook-needs.ts";
 import type { Capability } from "../core/target/target.ts";
-import type { TargetMaker, TargetWishes } from "../core/target/target-type.ts";
+import type { TargetMaker, TargetOverrides } from "../core/target/target-type.ts";
 import { targetTypes, typeOf } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
@@ -45,7 +45,7 @@ export const WHERE_OPTIONS: readonly OptionHelp[] = [
 ];
 
 /** The options of `run` and `plan` that say so. */
-export const WISH_OPTIONS: readonly OptionHelp[] = [
+export const OVERRIDE_OPTIONS: readonly OptionHelp[] = [
   {
     flag: "members",
     value: "N",
@@ -61,9 +61,9 @@ export const WISH_OPTIONS: readonly OptionHelp[] = [
   ...KIND_OPTIONS,
 ];
 
-export function targetWishes(options: ParsedOptions): TargetWishes {
-  const wishes = { members: membersFlag(options), withKubernetes: withKubernetesFlag(options) };
-  return { ...wishes, config: options.text("config"), image: options.text("image") };
+export function targetOverrides(options: ParsedOptions): TargetOverrides {
+  const overrides = { members: membersFlag(options), withKubernetes: withKubernetesFlag(options) };
+  return { ...overrides, config: options.text("config"), image: options.text("image") };
 }
 
 /** `--with kubernetes`; the only thing there is to add. */
@@ -74,16 +74,16 @@ export function withKubernetesFlag(options: ParsedOptions): boolean {
 }
 
 /** What is made for a playbook when no target is named; null where the type makes none. `type`: as the command line says, null when it says nothing. */
-export function specFor(playbook: Playbook, registry: Registry, wishes: TargetWishes, type: string | null): TargetSpec | null {
-  const chosen = type ?? playbook.target?.type ?? (needsNoCluster(playbook, registry, wishes) ? "standalone" : targetTypes[0].type);
+export function specFor(playbook: Playbook, registry: Registry, overrides: TargetOverrides, type: string | null): TargetSpec | null {
+  const chosen = type ?? playbook.target?.type ?? (needsNoCluster(playbook, registry, overrides) ? "standalone" : targetTypes[0].type);
   const { maker } = typeOf({ type: chosen, name: "" });
-  refuseStray(wishes, chosen, maker);
-  return maker?.specFor(playbook.target, wishes, needsKubernetes(playbook, registry)) ?? null;
+  refuseStray(overrides, chosen, maker);
+  return maker?.specFor(playbook.target, overrides, needsKubernetes(playbook, registry)) ?? null;
 }
 
 /** Throws USAGE for a wish that only targets of another type can fulfil. */
-function refuseStray(wishes: TargetWishes, chosen: string, maker: TargetMaker | null): void {
-  const { members, withKubernetes, config, image } = wishes;
+function refuseStray(overrides: TargetOverrides, chosen: string, maker: TargetMaker | null): void {
+  const { members, withKubernetes, config, image } = overrides;
   const given = { members: members !== undefined, with: withKubernetes, config: config !== undefined, image: image !== undefined };
   for (const [flag, isGiven] of Object.entries(given)) {
     if (!isGiven || maker?.flags.includes(flag) === true) continue;
@@ -95,7 +95,7 @@ function refuseStray(wishes: TargetWishes, chosen: string, maker: TargetMaker | 
 const WITHOUT_CLUSTER: ReadonlySet<Capability> = new Set(["backup", "command", "operator"]);
 
 /** A playbook of nothing but commands keeps its disposable cluster, which they may be meant for. */
-function needsNoCluster(playbook: Playbook, registry: Registry, { members, withKubernetes }: TargetWishes): boolean {
+function needsNoCluster(playbook: Playbook, registry: Registry, { members, withKubernetes }: TargetOverrides): boolean {
   const parts = needsOf(playbook, registry);
   const { requires, probes, objectives } = playbook;
   if (members !== undefined || withKubernetes || Object.values(requires).some((rule) => rule !== null)) return false;

@@ -6,7 +6,7 @@ import { isStandaloneCommand } from "../core/operations/custom.ts";
 import { opsSchema } from "../core/operations/index.ts";
 import { openIntents } from "../core/records/open-intents.ts";
 import { readJournal } from "../journal/journal.ts";
-import { describeHatchOp, performHatchOp } from "../operations/custom-ops.ts";
+import { describeCustomOp, performCustomOp } from "../operations/custom-ops.ts";
 import type { ActiveRun } from "../runner/state.ts";
 import { exactIntent, undoByHand } from "../runner/undo/exact-undo.ts";
 import { type Message, say } from "../text/say.ts";
@@ -30,8 +30,8 @@ export async function undoCommands(
     for (const op of opsSchema.safeParse(exact?.undo).data ?? []) {
       if (!isStandaloneCommand(op)) continue;
       try {
-        await performHatchOp(op, { prompt: null, connection: () => GONE, dir: io.home }, io.interrupted);
-        restored.push(say`"${name}" undone: ${redact(describeHatchOp(op))}`);
+        await performCustomOp(op, { prompt: null, connection: () => GONE, dir: io.home }, io.interrupted);
+        restored.push(say`"${name}" undone: ${redact(describeCustomOp(op))}`);
       } catch (error) {
         io.interrupted.throwIfAborted();
         left.push(say`"${name}": the target is gone and the undo failed; check whether anything is left of it: ${errorText(error)}`);

@@ -6,7 +6,7 @@ import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
 import type { ProbeSpec } from "./probe.ts";
 import type { FromMessage } from "./records/recorded.ts";
-import type { StandsThere } from "./target/at-risk.ts";
+import type { AtRisk } from "./target/at-risk.ts";
 import type { Capability, Target } from "./target/target.ts";
 
 /** The kind of event that a drill rehearses, as `report clauses` groups them. */
@@ -15,7 +15,7 @@ export type Scenario = "component" | "machine" | "power" | "network" | "data" | 
 /** How much of the cluster is without service while the fault is in; what guards reason about. */
 export type BlastRadius = "none" | "member" | "minority" | "majority" | "cluster";
 
-export interface LookContext {
+export interface ReadContext {
   readonly target: Target;
   readonly signal: AbortSignal;
   /** Seeded; decides between equals. */
@@ -65,7 +65,7 @@ export interface StepPlan {
   /** What the plan foretells of the state now, one sentence each: a budget that allows nothing. */
   readonly notes?: readonly string[];
   /** What the cluster has there and, as far as the drill knows, nowhere else. */
-  readonly stands?: readonly StandsThere[];
+  readonly stands?: readonly AtRisk[];
   /** What later steps may refer to. */
   readonly output?: Json;
 }
@@ -119,13 +119,13 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   /** What puts it back, for the docs. */
   readonly undoes: string;
   /** Looks, picks victims, touches nothing. */
-  readonly prepare: (context: LookContext, params: z.output<P>) => Promise<S>;
+  readonly prepare: (context: ReadContext, params: z.output<P>) => Promise<S>;
   /** Pure: the same state and parameters give the same operations. */
   readonly plan: (state: S, params: z.output<P>) => StepPlan;
   /** What its looks and its operations ask of the Kubernetes API, as far as its parameters tell. Absent: nothing. */
   readonly permissions?: (params: z.output<P>) => readonly Permission[];
   /** What is compared before and after to prove the effect. */
-  readonly fingerprint: (context: LookContext, state: S, params: z.output<P>) => Promise<Json>;
+  readonly fingerprint: (context: ReadContext, state: S, params: z.output<P>) => Promise<Json>;
   /** `before` and `after` are two fingerprints; `evidence` what the operations returned, in order. */
   readonly prove: (before: Json, after: Json, state: S, evidence: readonly Json[], params: z.output<P>, history: BackupHistory) => Proof;
   /** "break": the effect shows when the breaking operations are done; "recover": only after the recovery procedure. */
@@ -160,9 +160,9 @@ export interface Drill {
 export interface BoundDrill {
   readonly permissions: readonly Permission[];
   readonly backupSubject: string | null;
-  readonly prepare: (context: LookContext) => Promise<Json>;
+  readonly prepare: (context: ReadContext) => Promise<Json>;
   readonly plan: (state: Json) => StepPlan;
-  readonly fingerprint: (context: LookContext, state: Json) => Promise<Json>;
+  readonly fingerprint: (context: ReadContext, state: Json) => Promise<Json>;
   readonly prove: (before: Json, after: Json, state: Json, evidence: readonly Json[], history?: BackupHistory) => Proof;
 }
 

@@ -1,7 +1,7 @@
 // What a run will do, resolved against the live target: printed, approved, and recorded before anything happens.
 import type { Json } from "../util/json.ts";
 import type { Pair } from "./etcd/partition.ts";
-import type { StandsThere } from "./target/at-risk.ts";
+import type { AtRisk } from "./target/at-risk.ts";
 import type { Need } from "./target/need.ts";
 
 /** Who undoes a step at its deadline when the runner is gone. */
@@ -48,7 +48,7 @@ export interface PlannedStep {
   /** What its drill foretells of the state now. No part of the plan's digest: numbers change while the plan stays the same. */
   readonly notes?: readonly string[];
   /** What the cluster has on these nodes and nowhere else. No part of the digest either. */
-  readonly stands?: readonly StandsThere[];
+  readonly stands?: readonly AtRisk[];
 }
 
 export interface Plan {

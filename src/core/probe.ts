@@ -57,7 +57,7 @@ export function isLifeline(type: string): boolean {
  * How one shot ended, as the journal writes it. Codes are part of the journal's format.
  * `notSampled`: our own process stalled; says nothing about the target.
  */
-export const SHOT = {
+export const SAMPLE = {
   ok: 0,
   refused: 1,
   deadline: 2,
@@ -76,18 +76,18 @@ export const SHOT = {
   status503: 53,
   status504: 54,
 } as const;
-export type ShotCode = (typeof SHOT)[keyof typeof SHOT];
+export type SampleCode = (typeof SAMPLE)[keyof typeof SAMPLE];
 
-const STATUS_CODES: Readonly<Record<number, ShotCode>> = {
-  429: SHOT.status429,
-  502: SHOT.status502,
-  503: SHOT.status503,
-  504: SHOT.status504,
+const STATUS_CODES: Readonly<Record<number, SampleCode>> = {
+  429: SAMPLE.status429,
+  502: SAMPLE.status502,
+  503: SAMPLE.status503,
+  504: SAMPLE.status504,
 };
 
 /** The code for an HTTP status that was not the expected one. */
-export function statusCode(status: number): ShotCode {
-  return STATUS_CODES[status] ?? (status >= 500 ? SHOT.status5xx : status >= 400 ? SHOT.status4xx : SHOT.otherStatus);
+export function statusCode(status: number): SampleCode {
+  return STATUS_CODES[status] ?? (status >= 500 ? SAMPLE.status5xx : status >= 400 ? SAMPLE.status4xx : SAMPLE.otherStatus);
 }
 
 /** How a sentinel write ended. Indeterminate: it may have landed. */

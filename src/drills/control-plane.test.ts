@@ -185,8 +185,8 @@ describe.each(["controller-manager", "scheduler"] as const)("failover of the %s"
     await perform(target, ["apiserver-1", "apiserver-2", "apiserver-3"].map(start));
     const elsewhere: MemoryTarget = {
       ...target,
-      look: async (signal) => {
-        const view = await target.look(signal);
+      readState: async (signal) => {
+        const view = await target.readState(signal);
         const leases = (view.kube?.leases ?? []).map((lease) => ({ ...lease, holder: `${lease.role}-9` }));
         return { ...view, kube: { components: view.kube?.components ?? [], leases } };
       },

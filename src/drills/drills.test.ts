@@ -1,6 +1,6 @@
 // What is special about single drills; what all of them owe is in test/drills.contract.test.ts.
 import { expect, test } from "vitest";
-import { lookAt, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
+import { contextFor, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { StepPlan } from "../core/drill.ts";
 import { errorOf } from "../core/errors.ts";
 import type { Op } from "../core/operations/index.ts";
@@ -21,7 +21,7 @@ async function planOf(
   outputs: Readonly<Record<string, Json>> = {},
 ): Promise<StepPlan> {
   const drill = bound(id, params);
-  return drill.plan(await drill.prepare(lookAt(target, outputs)));
+  return drill.plan(await drill.prepare(contextFor(target, outputs)));
 }
 
 async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<void> {
@@ -81,7 +81,7 @@ test("a partition keeps what the links had before, and hits the side without quo
 test("a partition is not proved while the isolated member still follows, or does not answer at all", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-partition", { isolate: "leader" });
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
   const before = await drill.fingerprint(look, state);
   await perform(target, drill.plan(state).breaks);
@@ -115,7 +115,7 @@ test("a cut between two members: who has lost the leader is without service, and
 test("a single link shows for itself, and one direction leaves the other open", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-partition", { isolate: "m2", from: "leader", direction: "outgoing" });
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
   const before = await drill.fingerprint(look, state);
   await perform(target, drill.plan(state).breaks);
@@ -128,7 +128,7 @@ test("a single link shows for itself, and one direction leaves the other open", 
 
   // Who hears the leader follows it, and is of no use all the same.
   const mute = bound("etcd-partition", { isolate: "m2", from: "leader", direction: "incoming" });
-  const muteState = await mute.prepare(lookAt(memoryTarget()));
+  const muteState = await mute.prepare(contextFor(memoryTarget()));
   const heard = { ...after, cut: ["m1>m2"], heldBack: { "m1>m2": 5 }, losing: { m2: { answers: true, believesLeader: "m1" } } };
   expect(mute.prove({ ...(before as object), heldBack: { "m1>m2": 0 } }, heard, muteState, []).proved).toBe(true);
 });
@@ -136,7 +136,7 @@ test("a single link shows for itself, and one direction leaves the other open", 
 test("a restarted victim is not down", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-member-crash", { member: "leader" });
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
   const before = await drill.fingerprint(look, state);
   await perform(target, [...drill.plan(state).breaks, { op: "member.start", member: "m1" }]);
@@ -171,7 +171,7 @@ test("with a quota of its own filling is allowed: every member is restarted for 
 test("a member that checks itself and refuses to start is a proof as well; one that merely does not answer yet is none", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-corrupt-member", { member: "m2" });
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
   const before = await drill.fingerprint(look, state);
   const seen = before as { readonly hashes: Readonly<Record<string, string>> } & Record<string, Json>;
@@ -230,7 +230,7 @@ test("a backup that cannot be restored ends the step before it has a plan; while
   const readBackup = async (): Promise<never> => {
     throw errorOf("SNAPSHOT_INVALID", say`it is empty`);
   };
-  const look = lookAt({ ...memoryTarget(), readBackup });
+  const look = contextFor({ ...memoryTarget(), readBackup });
   const drill = bound("etcd-snapshot-restore", { from: "/a.db" });
   await expect(drill.prepare(look)).rejects.toThrow("it is empty");
   await expect(drill.prepare({ ...look, ahead: true })).resolves.toMatchObject({ source: { file: "/a.db", packing: null } });
@@ -267,12 +267,12 @@ test("a restore that clients of the old cluster are not told of is not proved", 
   const drill = bound("etcd-snapshot-restore", { from: "/a.db" });
   const target = memoryTarget();
   await perform(target, [{ op: "snapshot.save", member: "m1", file: "/a.db" }]);
-  const state = await drill.prepare(lookAt(target));
-  const before = await drill.fingerprint(lookAt(target), state);
+  const state = await drill.prepare(contextFor(target));
+  const before = await drill.fingerprint(contextFor(target), state);
   const { breaks, recovers } = drill.plan(state);
   const silent = (op: Op): Op => (op.op === "data.restore" ? { ...op, bumpRevision: 0, markCompacted: false } : op);
   await perform(target, [...breaks, ...recovers.map(silent)]);
-  const after = await drill.fingerprint(lookAt(target), state);
+  const after = await drill.fingerprint(contextFor(target), state);
   expect(drill.prove(before, after, state, [])).toMatchObject({
     proved: false,
     because: expect.stringContaining("is not told that its history is gone") as string,
@@ -294,7 +294,7 @@ test("--force-new-cluster is used for one start only, and the others join one af
 
 test("the survivor is the leader, outlives the others, and is asked to end: nothing acknowledged is lost by our own hand", async () => {
   const target = memoryTarget();
-  const { leader } = await target.look(new AbortController().signal);
+  const { leader } = await target.readState(new AbortController().signal);
   const plan = await planOf(target, "etcd-force-new-cluster");
   const stops = plan.breaks.flatMap((op) => (op.op === "member.stop" ? [op] : []));
   expect(stops.map(({ how }) => how)).toEqual(["kill", "kill", "term"]);
@@ -311,7 +311,7 @@ test("the survivor's data is copied while it stands still, before it is rewritte
 test("quorum is not lost while a leader is seen or a read works", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-quorum-loss");
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
   const before = await drill.fingerprint(look, state);
   await perform(target, drill.plan(state).breaks);
@@ -341,13 +341,13 @@ test("a snapshot is proved by every rung, a revision and a digest", () => {
 test("a command without an effect check says so; one whose check held before proves nothing", async () => {
   const plain = bound("command", { argv: ["set", "x"] });
   const target = memoryTarget();
-  expect(plain.prove(await plain.fingerprint(lookAt(target), {}), null, {}, [{}])).toMatchObject({
+  expect(plain.prove(await plain.fingerprint(contextFor(target), {}), null, {}, [{}])).toMatchObject({
     proved: false,
     because: "the playbook declares no effect check for this command",
   });
   const checked = bound("command", { argv: ["set", "x"], effect: { argv: ["has", "x"] } });
   const seen = (exitCode: number | null): Json => ({ exitCode });
-  expect(await checked.fingerprint(lookAt(target), {})).toEqual(seen(1));
+  expect(await checked.fingerprint(contextFor(target), {})).toEqual(seen(1));
   expect(checked.prove(seen(0), seen(0), {}, [])).toMatchObject({ proved: false });
   expect(checked.prove(seen(1), seen(0), {}, [])).toMatchObject({ proved: true });
 });

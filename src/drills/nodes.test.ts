@@ -88,7 +88,7 @@ describe("draining a node", () => {
     plane(target).kube.put("poddisruptionbudgets", other);
     expect((await planOf(target, "node-drain", { node: "node-1" })).output).toMatchObject({ budgets: [{ budget: "demo/web" }] });
     allowing(target, 0);
-    await target.look(new AbortController().signal);
+    await target.readState(new AbortController().signal);
     const { output } = await planOf(target, "node-drain", { node: "node-1" });
     expect(JSON.stringify(output)).toContain("allows no disruption now: 6 pods are healthy, 6 must be");
     expect((await planOf(target, "node-drain", { node: "node-1" })).notes).toEqual([

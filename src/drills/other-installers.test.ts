@@ -8,7 +8,7 @@ const STRAY = { name: "f4", id: "f4", peerUrl: "", clientUrl: null, learner: fal
 
 function seenAs(change: (view: ClusterView) => Partial<ClusterView>): MemoryTarget {
   const target = kubernetes("kubeadm");
-  return { ...target, look: (signal) => target.look(signal).then((view) => ({ ...view, ...change(view) })) };
+  return { ...target, readState: (signal) => target.readState(signal).then((view) => ({ ...view, ...change(view) })) };
 }
 
 const renamed = (): MemoryTarget =>

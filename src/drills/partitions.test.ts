@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
-import { lookAt, type MemoryTarget } from "../../test/support/memory-target.ts";
+import { contextFor, type MemoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { MachineReader } from "../core/target/target.ts";
@@ -105,14 +105,14 @@ describe("a partition between nodes", () => {
     const target = machines();
     for (const node of ["w-1", "w-2"]) plane(target).kube.put("pods", pod("shop", `cart-${node}`, {}, null, "", node));
     const drill = bound("network-partition", { isolate: "w-1", from: "all" });
-    const state = await drill.prepare(lookAt(target));
-    const before = await drill.fingerprint(lookAt(target), state);
+    const state = await drill.prepare(contextFor(target));
+    const before = await drill.fingerprint(contextFor(target), state);
     const evidence = await perform(target, drill.plan(state).breaks);
-    const after = await drill.fingerprint(lookAt(target), state);
+    const after = await drill.fingerprint(contextFor(target), state);
     expect(drill.prove(before, after, state, evidence).proved).toBe(true);
     expect(why(drill.prove(before, after, state, [{ nodes: [{ node: "w-1", podsUncut: "tooMany" }] }]))).toContain("too many pods");
     const reachesPods: MachineReader["reachesPods"] = async (_from, pods) => pods.map(({ address }) => address);
-    const bypassed = lookAt({ ...target, machines: target.machines && { ...target.machines, reachesPods } });
+    const bypassed = contextFor({ ...target, machines: target.machines && { ...target.machines, reachesPods } });
     expect(why(drill.prove(before, await drill.fingerprint(bypassed, state), state, evidence))).toContain("eBPF");
   });
 

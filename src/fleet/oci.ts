@@ -22,7 +22,7 @@ export interface Artifact {
 }
 
 const MANIFESTS = "application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json";
-const MOST_BYTES = 64 * 1024 ** 2;
+const MAX_BYTES = 64 * 1024 ** 2;
 const PULL_MS = 300_000;
 
 /** Throws DOWNLOAD_FAILED. */
@@ -34,8 +34,7 @@ export async function pullArtifact(artifact: Artifact, into: string, signal: Abo
   try {
     const layers = objectsAt(parseJson((await get("manifests", version)).toString("utf8")), "layers");
     if (layers.length === 0) throw refusal(say`it has no files`);
-    if (layers.reduce((sum, { size }) => sum + Number(size), 0) > MOST_BYTES)
-      throw refusal(say`it is larger than ${formatSize(MOST_BYTES)}`);
+    if (layers.reduce((sum, { size }) => sum + Number(size), 0) > MAX_BYTES) throw refusal(say`it is larger than ${formatSize(MAX_BYTES)}`);
     for (const layer of layers) await unpack(layer, await get("blobs", textAt(layer, "digest")), into);
   } catch (error) {
     signal.throwIfAborted();
@@ -104,6 +103,6 @@ async function unpack(layer: Readonly<Record<string, unknown>>, body: Buffer, in
   const title = textAt(layer, "annotations", "org.opencontainers.image.title");
   const isZipped = body[0] === 0x1f && body[1] === 0x8b;
   if (!isZipped && title !== "") return write(title, body, "w");
-  for await (const { name, bytes, isFirst } of tarPieces([isZipped ? gunzipSync(body, { maxOutputLength: MOST_BYTES }) : body]))
+  for await (const { name, bytes, isFirst } of tarPieces([isZipped ? gunzipSync(body, { maxOutputLength: MAX_BYTES }) : body]))
     write(name, bytes, isFirst ? "w" : "a");
 }

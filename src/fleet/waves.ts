@@ -14,14 +14,14 @@ export const CLUSTERS_ANNOTATION = "firedrill.dev/clusters";
 export const ROUND_ANNOTATION = "firedrill.dev/round";
 const INDEX_ANNOTATION = "batch.kubernetes.io/job-completion-index";
 /** A Job's annotations hold 256 KiB. */
-const MOST_IN_JOB = 1000;
-const LOOK_EVERY_MS = 3_000;
+const MAX_IN_JOB = 1000;
+const POLL_EVERY_MS = 3_000;
 
 /** Each cluster goes with the first wave that names it, and the rest come last. A named wave may be empty. */
 export function inWaves(clusters: readonly FleetCluster[], waves: readonly (readonly string[])[]): readonly (readonly FleetCluster[])[] {
   const patterns = waves.map((names) => new RegExp(`^(${names.map((name) => name.replace(/\*+/g, ".*")).join("|")})$`));
   const groups = groupBy(clusters, ({ name }) => patterns.findIndex((pattern) => pattern.test(name)));
-  const rest = groupBy(groups.get(-1) ?? [], (_cluster, index) => Math.floor(index / MOST_IN_JOB));
+  const rest = groupBy(groups.get(-1) ?? [], (_cluster, index) => Math.floor(index / MAX_IN_JOB));
   return [...waves.map((_names, index) => groups.get(index) ?? []), ...rest.values()];
 }
 
@@ -68,7 +68,7 @@ export async function runWave(kube: KubeClient, wanted: KubeObject, signal: Abor
     if (kubeStatusOf(error)?.code !== 409) throw error;
   });
   const stuck = new Map<string, string>();
-  for (let clusters = clustersOf(wanted); ; await sleep(LOOK_EVERY_MS, signal)) {
+  for (let clusters = clustersOf(wanted); ; await sleep(POLL_EVERY_MS, signal)) {
     const job = await throughOutage(() => kube.get<KubeObject>("jobs", name, where, signal), signal);
     if (job === null) return { state: "stopped", why: say`somebody deleted the Job ${name}`, clusters, stuck };
     clusters = clustersOf(job);

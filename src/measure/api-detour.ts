@@ -1,5 +1,5 @@
 // Probes whose way leads through the API: what fails while the API is out says nothing about the application behind it.
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import { layerOf } from "./layers.ts";
 import type { FaultWindow } from "./recovery.ts";
 import { type Series, SPARED } from "./series.ts";
@@ -22,13 +22,13 @@ export function discardApiFailures(series: Series, apiOutages: readonly Span[]):
   const { type, t0Ms, everyMs, deadlineMs } = series;
   let lostToApi = 0;
   const codes = series.codes.map((code, n) => {
-    if (code === SHOT.ok || code === SHOT.notSampled || code === SPARED) return code;
+    if (code === SAMPLE.ok || code === SAMPLE.notSampled || code === SPARED) return code;
     // The proxy answers 503 for a pod that refuses, so a refused connection is the API server's own.
-    const isOwn = type === "pod-network" && (code === SHOT.refused || code === SHOT.noLeader);
+    const isOwn = type === "pod-network" && (code === SAMPLE.refused || code === SAMPLE.noLeader);
     const dueMs = t0Ms + n * everyMs;
     if (!isOwn && overlapMs(apiOutages, dueMs, dueMs + deadlineMs) === 0) return code;
     lostToApi += 1;
-    return SHOT.notSampled;
+    return SAMPLE.notSampled;
   });
   return lostToApi === 0 ? series : { ...series, codes, lostToApi };
 }

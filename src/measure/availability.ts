@@ -1,4 +1,4 @@
-import { requestsAt, type Series, shotsBetween } from "./series.ts";
+import { requestsAt, type Series, samplesBetween } from "./series.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface AvailabilityFinding {
@@ -29,7 +29,7 @@ interface Tally {
 export function tallyRequests(series: Series, fromMs: number, untilMs: number, withinMs = Number.POSITIVE_INFINITY): Tally {
   const { answeredInMs = series.latenciesMs } = series;
   const sum = { ok: 0, failed: 0, untimed: 0, notSampled: 0, lostMs: 0 };
-  const [first, end] = shotsBetween(series, fromMs, untilMs);
+  const [first, end] = samplesBetween(series, fromMs, untilMs);
   for (let n = first; n < end; n++) {
     const [ok, failed, notSampled] = requestsAt(series, n);
     const isSlow = (answeredInMs[n] ?? 0) > withinMs;
@@ -84,7 +84,7 @@ export function requestsNeeded(atLeast: number): number {
 export function latencyAt(series: Series, fromMs: number, untilMs: number, share: number): number | null {
   const { answeredInMs = series.latenciesMs } = series;
   const { ok, failed } = tallyRequests(series, fromMs, untilMs);
-  const [first, end] = shotsBetween(series, fromMs, untilMs);
+  const [first, end] = samplesBetween(series, fromMs, untilMs);
   const fastestFirst = Uint32Array.from({ length: end - first }, (_, index) => first + index).sort(
     (a, b) => (answeredInMs[a] ?? 0) - (answeredInMs[b] ?? 0),
   );

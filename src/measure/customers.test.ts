@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { type Behaviour, type CrashOptions, crashRun, down, NOT_SAMPLED, RTO_5S, row } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
-import type { Shot } from "../core/records/event.ts";
+import type { Sample } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { coverageOf } from "../report/controls/coverage.ts";
 import { summaryOf } from "../report/history/summary.ts";
@@ -140,16 +140,16 @@ test("the clock's error widens the bounds", () => {
 });
 
 test("samples that stand for several requests weigh as many", () => {
-  const shots = Array.from({ length: 400 }, (_, n): Shot => (n === 150 ? [n, 53, 5, [40, 60, 0]] : [n, 0, 5, [10, 0, 0]]));
-  const more: Events = [[40_001, { type: "samples", data: { row: 0, shots } }]];
+  const samples = Array.from({ length: 400 }, (_, n): Sample => (n === 150 ? [n, 53, 5, [40, 60, 0]] : [n, 0, 5, [10, 0, 0]]));
+  const more: Events = [[40_001, { type: "samples", data: { row: 0, shots: samples } }]];
   const record = run([["k6", "command", healthy]], [goal({ kind: "failed-requests", limit: 20 })], more);
   expect(record).toMatchObject({ outcome: "failed", probes: [{ ok: 4030, failuresBy: { status503: 60 } }] });
   expect(record.verdict).toContain('60 % of requests to "k6" failed');
 });
 
 test("a latency that only the slowest request of each interval misses is open, and the report gives the cure", () => {
-  const shots = Array.from({ length: 400 }, (_, n): Shot => [n, 0, n < 100 ? 5 : 450, [10, 0, 0]]);
-  const more: Events = [[40_001, { type: "samples", data: { row: 0, shots } }]];
+  const samples = Array.from({ length: 400 }, (_, n): Sample => [n, 0, n < 100 ? 5 : 450, [10, 0, 0]]);
+  const more: Events = [[40_001, { type: "samples", data: { row: 0, shots: samples } }]];
   const [result] = run([["k6", "command", healthy]], [goal({ kind: "latency", limitMs: 300, percentile: 50 })], more).objectives;
   expect(result?.verdict).toBe("inconclusive");
   expect(result?.because).toMatch(/^The p50 latency of "k6" was 450 ms .*upper bound.*shorten `every`/);

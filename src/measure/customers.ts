@@ -1,6 +1,6 @@
 // What customers saw: for each probe that asks the application, the share of requests that failed, when, and why.
 
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import type { ProbePlaced } from "../core/records/customers.ts";
 import type { CustomerOutage, CustomerView, RequestBucket } from "../core/records/record.ts";
 import { sentence } from "../text/layout.ts";
@@ -13,7 +13,7 @@ import { shareText } from "./fold/words.ts";
 import { applicationTimelines, timelinesOf } from "./layers.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "./recovery.ts";
-import { codesBetween, type Series, shotsBetween } from "./series.ts";
+import { codesBetween, type Series, samplesBetween } from "./series.ts";
 import type { Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 import { type Timeline, tidy } from "./timeline.ts";
@@ -155,15 +155,15 @@ function findNotice(stretch: Span, window: FaultWindow, evidence: Evidence): num
   const watched = timelinesOf(evidence, "replicas").map(({ series }) => series);
   const untilMs = Math.min(window.untilMs, stretch.toMs + Math.max(evidence.recoveredForMs, stretch.toMs - stretch.fromMs));
   const firsts = watched.flatMap((series) => {
-    const at = codesBetween(series, window.faultAtMs, untilMs).indexOf(SHOT.other);
-    return at < 0 ? [] : series.t0Ms + (shotsBetween(series, window.faultAtMs, untilMs)[0] + at) * series.everyMs;
+    const at = codesBetween(series, window.faultAtMs, untilMs).indexOf(SAMPLE.other);
+    return at < 0 ? [] : series.t0Ms + (samplesBetween(series, window.faultAtMs, untilMs)[0] + at) * series.everyMs;
   });
   if (firsts.length > 0) {
     const afterMs = tidy(Math.min(...firsts) - stretch.fromMs);
     return afterMs > Math.max(...watched.map(({ everyMs }) => outageThresholdMs(everyMs))) ? afterMs : undefined;
   }
   const during = watched.map((series) => codesBetween(series, stretch.fromMs, stretch.toMs));
-  return during.length > 0 && during.every((codes) => codes.length > 1 && codes.every((code) => code === SHOT.ok)) ? null : undefined;
+  return during.length > 0 && during.every((codes) => codes.length > 1 && codes.every((code) => code === SAMPLE.ok)) ? null : undefined;
 }
 
 function describeCalm(evidence: Evidence): readonly Text[] {

@@ -1,6 +1,6 @@
 // Samples that a pod or a program took: which of them count, and what to say of those that never came.
 
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import { SERVICE_PROBE, samplesElsewhere } from "../core/records/customers.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -29,7 +29,7 @@ function beginBy(series: Series, atMs: number): Series {
   const missing = Math.ceil((series.t0Ms - atMs) / series.everyMs);
   if (missing <= 0) return series;
   const count = series.count + missing;
-  const codes = new Uint8Array(count).fill(SHOT.notSampled);
+  const codes = new Uint8Array(count).fill(SAMPLE.notSampled);
   codes.set(series.codes, missing);
   const latenciesMs = new Float64Array(count);
   latenciesMs.set(series.latenciesMs, missing);
@@ -41,7 +41,7 @@ function beginBy(series: Series, atMs: number): Series {
 function discardFrom(series: Series, atMs: number): Series {
   const isLate = (n: number): boolean => series.t0Ms + n * series.everyMs + (series.latenciesMs[n] ?? 0) >= atMs;
   const requests = series.requests && new Map([...series.requests].filter(([n]) => !isLate(n)));
-  return { ...series, codes: series.codes.map((code, n) => (isLate(n) ? SHOT.notSampled : code)), ...(requests && { requests }) };
+  return { ...series, codes: series.codes.map((code, n) => (isLate(n) ? SAMPLE.notSampled : code)), ...(requests && { requests }) };
 }
 
 /** Rows whose gaps are the runner's fault. */

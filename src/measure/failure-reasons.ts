@@ -1,17 +1,17 @@
 // Why requests failed, by the names of the journal's codes.
 
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import { REPLICAS_PROBE } from "../core/records/customers.ts";
 import type { ProbeSummary } from "../core/records/record.ts";
 import { formatCount } from "../text/count.ts";
 import { wordOf } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
-import { requestsAt, type Series, shotsBetween } from "./series.ts";
+import { requestsAt, type Series, samplesBetween } from "./series.ts";
 
-const CODE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(SHOT).map(([name, code]) => [code, name]));
+const CODE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(SAMPLE).map(([name, code]) => [code, name]));
 
-const REASON_TEXT: Readonly<Record<Exclude<keyof typeof SHOT, "ok" | "notSampled">, Text>> = {
+const REASON_TEXT: Readonly<Record<Exclude<keyof typeof SAMPLE, "ok" | "notSampled">, Text>> = {
   refused: say`refused{@connection}`,
   deadline: say`timed out`,
   noLeader: say`no leader`,
@@ -34,11 +34,11 @@ export type FailuresBy = Readonly<Record<string, number>>;
 /** Failed requests that were due in [fromMs, toMs), in the order of their codes. */
 export function countFailures(series: Series, fromMs: number, toMs: number): FailuresBy {
   const byCode = new Map<number, number>();
-  const [first, end] = shotsBetween(series, fromMs, toMs);
+  const [first, end] = samplesBetween(series, fromMs, toMs);
   for (let n = first; n < end; n++) {
     const [, failed] = requestsAt(series, n);
-    const own = series.codes[n] ?? SHOT.other;
-    const code = own === SHOT.ok || own === SHOT.notSampled ? SHOT.other : own;
+    const own = series.codes[n] ?? SAMPLE.other;
+    const code = own === SAMPLE.ok || own === SAMPLE.notSampled ? SAMPLE.other : own;
     if (failed > 0) byCode.set(code, (byCode.get(code) ?? 0) + failed);
   }
   return Object.fromEntries([...byCode].toSorted(([a], [b]) => a - b).map(([code, count]) => [CODE_NAMES.get(code) ?? "other", count]));

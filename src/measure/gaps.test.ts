@@ -1,7 +1,7 @@
 import { array, assert, constantFrom, property } from "fast-check";
 import { expect, test } from "vitest";
-import { all, type Behaviour, down, held, NOT_SAMPLED, row, shotsOf } from "../../test/support/synthetic-run.ts";
-import { SHOT } from "../core/probe.ts";
+import { all, type Behaviour, down, held, NOT_SAMPLED, row, samplesOf } from "../../test/support/synthetic-run.ts";
+import { SAMPLE } from "../core/probe.ts";
 import type { ProbeSummary } from "../core/records/record.ts";
 import { summarizeProbe } from "./gaps.ts";
 import { anySeries, collectSeries } from "./series.ts";
@@ -11,7 +11,7 @@ import { makeTimeline } from "./timeline.ts";
 function summary(behave: Behaviour, untilMs = 10_000, stalls: readonly Span[] = [], everyMs = 20): ProbeSummary {
   const own = row({ everyMs });
   const collector = collectSeries([own]);
-  collector.add(0, shotsOf(own, untilMs, behave));
+  collector.add(0, samplesOf(own, untilMs, behave));
   const series = collector.build()[0];
   if (series === undefined) throw new Error("no series");
   return summarizeProbe(makeTimeline(series, stalls));
@@ -117,10 +117,10 @@ test("percentiles are latencies some request had", () => {
 test("the paused endpoint fails while any of the endpoints serves", () => {
   const rows = [row({ endpoint: "m1" }), row({ row: 1, endpoint: "m2" })];
   const collector = collectSeries(rows);
-  collector.add(0, shotsOf(row(), 10_000, down(5000, 8000)));
+  collector.add(0, samplesOf(row(), 10_000, down(5000, 8000)));
   collector.add(
     1,
-    shotsOf(row(), 10_000, () => 4),
+    samplesOf(row(), 10_000, () => 4),
   );
   const any = anySeries(collector.build());
   if (any === null) throw new Error("no rows");
@@ -134,7 +134,10 @@ test("at most 100 gaps are listed, longest first, and all of them are counted", 
 });
 
 test("the strip keeps every failure within 2000 segments", () => {
-  const marks = array(constantFrom(SHOT.ok, SHOT.ok, SHOT.ok, SHOT.deadline, SHOT.notSampled), { minLength: 4000, maxLength: 9000 });
+  const marks = array(constantFrom(SAMPLE.ok, SAMPLE.ok, SAMPLE.ok, SAMPLE.deadline, SAMPLE.notSampled), {
+    minLength: 4000,
+    maxLength: 9000,
+  });
   assert(
     property(marks, (codes) => {
       const collector = collectSeries([row()]);
@@ -153,8 +156,8 @@ test("the strip keeps every failure within 2000 segments", () => {
       let at = 0;
       for (let n = 0; n < series.count; n++) {
         while ((strip[at]?.toMs ?? Number.POSITIVE_INFINITY) <= series.t0Ms + n * 20) at++;
-        if (series.codes[n] === SHOT.deadline) expect(strip[at]?.state).toBe("failed");
-        if (series.codes[n] === SHOT.notSampled) expect(strip[at]?.state).not.toBe("ok");
+        if (series.codes[n] === SAMPLE.deadline) expect(strip[at]?.state).toBe("failed");
+        if (series.codes[n] === SAMPLE.notSampled) expect(strip[at]?.state).not.toBe("ok");
       }
     }),
     { numRuns: 8 },

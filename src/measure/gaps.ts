@@ -1,4 +1,4 @@
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import type { Measured, ProbeSummary } from "../core/records/record.ts";
 import { tallyRequests } from "./availability.ts";
 import { countFailures } from "./failure-reasons.ts";
@@ -61,7 +61,7 @@ function firstSuccessAfterFailures({ series, failedDueMs }: Timeline): number | 
   for (let n = series.count - 1; n >= 0; n--) {
     const dueMs = series.t0Ms + n * series.everyMs;
     if (dueMs <= lastFailedMs) break;
-    if (series.codes[n] === SHOT.ok) first = Math.min(first, dueMs + (series.latenciesMs[n] ?? 0));
+    if (series.codes[n] === SAMPLE.ok) first = Math.min(first, dueMs + (series.latenciesMs[n] ?? 0));
   }
   return Number.isFinite(first) ? tidy(first) : null;
 }
@@ -71,7 +71,7 @@ function latency({ series, acksMs }: Timeline): ProbeSummary["latencyMs"] {
   const { answeredInMs = series.latenciesMs } = series;
   const sorted = new Float64Array(acksMs.length);
   let filled = 0;
-  for (let n = 0; n < series.count; n++) if (series.codes[n] === SHOT.ok) sorted[filled++] = answeredInMs[n] ?? 0;
+  for (let n = 0; n < series.count; n++) if (series.codes[n] === SAMPLE.ok) sorted[filled++] = answeredInMs[n] ?? 0;
   sorted.sort();
   // Nearest rank: a latency that some request really had.
   const rank = (share: number): number => tidy(sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? 0);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { inEnglish } from "../../test/support/printed-run.ts";
-import { all, type Behaviour, down, FAILED, held, NOT_SAMPLED, row, shotsOf } from "../../test/support/synthetic-run.ts";
+import { all, type Behaviour, down, FAILED, held, NOT_SAMPLED, row, samplesOf } from "../../test/support/synthetic-run.ts";
 import type { ProbeRow } from "../core/records/event.ts";
 import { type HoldAnswer, judgeHold } from "./hold.ts";
 import { collectSeries } from "./series.ts";
@@ -17,7 +17,7 @@ interface Given {
 function timeline({ behave, row: over, stalls = [], untilMs = 40_000 }: Given): Timeline {
   const own = row(over);
   const collector = collectSeries([own]);
-  collector.add(0, shotsOf(own, untilMs, behave));
+  collector.add(0, samplesOf(own, untilMs, behave));
   const series = collector.build()[0];
   if (series === undefined) throw new Error("no series");
   return makeTimeline(series, stalls);

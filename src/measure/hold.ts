@@ -1,6 +1,6 @@
 // When was service back? "Back" means: from then on no failed request and no pause above noise for a whole hold window.
 // A hiccup inside the window starts it again. Everything is judged on acknowledgements; see timeline.ts.
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import type { Measured } from "../core/records/record.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
@@ -13,7 +13,7 @@ import { outageThresholdMs } from "./threshold.ts";
 import { lostTime, type Timeline, tidy } from "./timeline.ts";
 
 /** Interruptions that are told one by one. */
-const MOST_LISTED = 4;
+const MAX_LISTED = 4;
 
 export type HoldQuestion = Omit<EpisodeQuestion, "endMs">;
 
@@ -182,9 +182,9 @@ function whyRestored({ question: { faultAtMs, endMs, holdMs }, names }: Found, e
     returnedMs + holdMs <= endMs ? say`${names} held for ${formatDuration(holdMs)} from then on` : say`${names} held until sampling ended`;
   if (episodes.length === 1 && episodes[0]?.lostAtMs === faultAtMs) return why;
   const listed = episodes.map((one) => say`${formatDuration(tidy(timeAway(one, endMs)))} from ${after(one.lostAtMs, faultAtMs)}`);
-  const shown = listNames(listed.slice(0, MOST_LISTED));
+  const shown = listNames(listed.slice(0, MAX_LISTED));
   if (episodes.length === 1) return say`${why}; interrupted for ${shown}`;
-  const outages = listed.length > MOST_LISTED ? say`${shown} and ${listed.length - MOST_LISTED} more{@times}` : shown;
+  const outages = listed.length > MAX_LISTED ? say`${shown} and ${listed.length - MAX_LISTED} more{@times}` : shown;
   return say`${why}; interrupted ${episodes.length} times: ${outages}`;
 }
 
@@ -227,7 +227,7 @@ function whyNotMeasured({ timelines, faultAtMs, untilMs }: HoldQuestion): { read
     const { probe } = timeline.series;
     const endMs = Math.min(untilMs, timeline.untilMs);
     if (endMs <= faultAtMs) return { lostMs: 0, why: say`probe "${probe}" has no samples after the fault` };
-    if (codesBetween(timeline.series, faultAtMs, endMs).every((code) => code === SHOT.notSampled))
+    if (codesBetween(timeline.series, faultAtMs, endMs).every((code) => code === SAMPLE.notSampled))
       return { lostMs: tidy(endMs - faultAtMs), why: say`probe "${probe}" was not sampled after the fault` };
     if (timeline.acksMs.length === 0) return { lostMs: 0, why: say`probe "${probe}" never succeeded, not even before the fault` };
   }

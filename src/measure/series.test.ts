@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
-import { down, NOT_SAMPLED, row, shotsOf } from "../../test/support/synthetic-run.ts";
-import { SHOT } from "../core/probe.ts";
-import type { ProbeRow, Shot } from "../core/records/event.ts";
+import { down, NOT_SAMPLED, row, samplesOf } from "../../test/support/synthetic-run.ts";
+import { SAMPLE } from "../core/probe.ts";
+import type { ProbeRow, Sample } from "../core/records/event.ts";
 import { anySeries, collectSeries, type Series } from "./series.ts";
 
 const CODE_OF = new Map<string, number>([
-  [".", SHOT.ok],
-  ["x", SHOT.deadline],
-  ["r", SHOT.refused],
+  [".", SAMPLE.ok],
+  ["x", SAMPLE.deadline],
+  ["r", SAMPLE.refused],
 ]);
 
 /** One row from a picture: "." ok, "x" deadline, "r" refused, "?" not sampled, " " never reported. */
 function drawn(picture: string, over: Partial<ProbeRow> = {}, latencyMs = 2): Series {
   const collector = collectSeries([row(over)]);
-  const shots: Shot[] = picture
+  const samples: Sample[] = picture
     .split("")
-    .flatMap((mark, n) => (mark === " " ? [] : [[n, CODE_OF.get(mark) ?? SHOT.notSampled, latencyMs] as const]));
-  collector.add(over.row ?? 0, shots);
+    .flatMap((mark, n) => (mark === " " ? [] : [[n, CODE_OF.get(mark) ?? SAMPLE.notSampled, latencyMs] as const]));
+  collector.add(over.row ?? 0, samples);
   const series = collector.build()[0];
   if (series === undefined) throw new Error("no series");
   return series;
@@ -29,11 +29,11 @@ function picture(series: Series | null): string {
 test("shots arrive in any order and in batches; one that nobody reported was not sampled", () => {
   const collector = collectSeries([row()]);
   collector.add(0, [
-    [3, SHOT.ok, 1],
-    [0, SHOT.ok, 1],
+    [3, SAMPLE.ok, 1],
+    [0, SAMPLE.ok, 1],
   ]);
-  collector.add(0, [[1, SHOT.refused, 5]]);
-  collector.add(7, [[0, SHOT.ok, 1]]);
+  collector.add(0, [[1, SAMPLE.refused, 5]]);
+  collector.add(7, [[0, SAMPLE.ok, 1]]);
   expect(picture(collector.build()[0] ?? null)).toBe(".r?.");
 });
 
@@ -46,11 +46,11 @@ test("a row that stopped reporting long before the others was not sampled since"
   const collector = collectSeries([row(), row({ row: 1, endpoint: "m2" })]);
   collector.add(
     0,
-    shotsOf(row(), 200, () => 2),
+    samplesOf(row(), 200, () => 2),
   );
   collector.add(
     1,
-    shotsOf(row(), 100, () => 2),
+    samplesOf(row(), 100, () => 2),
   );
   expect(collector.build().map(picture)).toEqual([".".repeat(10), `${".".repeat(5)}${"?".repeat(5)}`]);
 });
@@ -64,7 +64,7 @@ test("damaged shot numbers and latencies are ignored, unknown codes count as fai
     [1, 0, Number.NaN],
     [0, 77, 1],
   ]);
-  expect([...(collector.build()[0]?.codes ?? [])]).toEqual([SHOT.other]);
+  expect([...(collector.build()[0]?.codes ?? [])]).toEqual([SAMPLE.other]);
 });
 
 test.each([
@@ -92,14 +92,14 @@ test("any: rows that started later are lined up by when shots were due", () => {
 
 test("any: a failure is known when the last endpoint's is", () => {
   const any = anySeries([drawn("x", {}, 1000), drawn("r", { row: 1 }, 3)]);
-  expect([any?.codes[0], any?.latenciesMs[0]]).toEqual([SHOT.deadline, 1000]);
+  expect([any?.codes[0], any?.latenciesMs[0]]).toEqual([SAMPLE.deadline, 1000]);
 });
 
 test("a shot of a stalled process is not sampled, whatever it says of latency", () => {
   const collector = collectSeries([row()]);
   collector.add(
     0,
-    shotsOf(row(), 100, (dueMs) => (dueMs === 40 ? NOT_SAMPLED : down(60, 80)(dueMs))),
+    samplesOf(row(), 100, (dueMs) => (dueMs === 40 ? NOT_SAMPLED : down(60, 80)(dueMs))),
   );
   expect(picture(collector.build()[0] ?? null)).toBe("..?x.");
 });

@@ -1,12 +1,12 @@
 // Samples as they arrive, in any order, into one dense array a row. A shot that nobody reported was not sampled.
 
-import { SHOT, type ShotCode } from "../core/probe.ts";
-import type { ProbeRow, RequestCounts, Shot } from "../core/records/event.ts";
+import { SAMPLE, type SampleCode } from "../core/probe.ts";
+import type { ProbeRow, RequestCounts, Sample } from "../core/records/event.ts";
 
 /** A million shots take 9 MB; this many take 300 MB. Numbers beyond it can only come from a damaged journal. 7.7 days at 50 a second. */
-const MAX_SHOTS = 2 ** 25;
+const MAX_SAMPLES = 2 ** 25;
 /** Rows of one run stop within a shot or two of each other; only more than that is missing. */
-const TAIL_SLACK_SHOTS = 2;
+const TAIL_SLACK_SAMPLES = 2;
 /** Beside the journal's codes: not fired on purpose, because all was well and another shot was to show it. */
 export const SPARED = 254;
 
@@ -20,7 +20,7 @@ export interface Series {
   readonly deadlineMs: number;
   readonly t0Ms: number;
   readonly count: number;
-  /** ShotCode of each shot. */
+  /** SampleCode of each shot. */
   readonly codes: Uint8Array;
   /** From the intended start; of a failure: until it was known. 0 when not sampled. */
   readonly latenciesMs: Float64Array;
@@ -40,7 +40,7 @@ export interface Series {
 
 export interface SeriesCollector {
   /** Takes one `samples` event; shots of unknown rows and impossible numbers are ignored. */
-  readonly add: (row: number, shots: readonly Shot[]) => void;
+  readonly add: (row: number, samples: readonly Sample[]) => void;
   /** The rows so far, in the order of their index. May be called while more are coming. */
   readonly build: () => readonly Series[];
 }
@@ -55,7 +55,7 @@ interface Buffer {
   count: number;
 }
 
-const KNOWN_CODES: ReadonlySet<number> = new Set<number>(Object.values(SHOT));
+const KNOWN_CODES: ReadonlySet<number> = new Set<number>(Object.values(SAMPLE));
 
 /** Collects the samples of a run's rows. */
 export function collectSeries(rows: readonly ProbeRow[]): SeriesCollector {
@@ -63,13 +63,13 @@ export function collectSeries(rows: readonly ProbeRow[]): SeriesCollector {
   for (const row of rows)
     buffers.set(row.row, { row, codes: new Uint8Array(), latenciesMs: new Float64Array(), requests: new Map(), first: 0, count: 0 });
   return {
-    add: (row, shots) => {
+    add: (row, samples) => {
       const buffer = buffers.get(row);
       if (buffer === undefined) return;
-      for (const [n, code, latencyMs, counts] of shots) {
-        if (!Number.isInteger(n) || n < 0 || n >= MAX_SHOTS || !(latencyMs >= 0)) continue;
+      for (const [n, code, latencyMs, counts] of samples) {
+        if (!Number.isInteger(n) || n < 0 || n >= MAX_SAMPLES || !(latencyMs >= 0)) continue;
         if (n >= buffer.codes.length) grow(buffer, n + 1);
-        buffer.codes[n] = KNOWN_CODES.has(code) ? code : SHOT.other;
+        buffer.codes[n] = KNOWN_CODES.has(code) ? code : SAMPLE.other;
         buffer.latenciesMs[n] = latencyMs;
         if (counts?.length === 3 && counts.every((each) => Number.isInteger(each) && each >= 0)) buffer.requests.set(n, counts);
         else buffer.requests.delete(n);
@@ -82,7 +82,7 @@ export function collectSeries(rows: readonly ProbeRow[]): SeriesCollector {
       const lastDueMs = Math.max(...ordered.filter(({ count }) => count > 0).map(({ row, count }) => row.t0Ms + (count - 1) * row.everyMs));
       return ordered.map((buffer) => {
         const due = Number.isFinite(lastDueMs) ? Math.floor((lastDueMs - buffer.row.t0Ms) / buffer.row.everyMs) + 1 : 0;
-        const end = due - buffer.count > TAIL_SLACK_SHOTS && due <= MAX_SHOTS ? due : buffer.count;
+        const end = due - buffer.count > TAIL_SLACK_SAMPLES && due <= MAX_SAMPLES ? due : buffer.count;
         if (end > buffer.codes.length) grow(buffer, end);
         const { probe, type, endpoint, everyMs, deadlineMs } = buffer.row;
         const t0Ms = buffer.row.t0Ms + buffer.first * everyMs;
@@ -98,8 +98,8 @@ export function collectSeries(rows: readonly ProbeRow[]): SeriesCollector {
 }
 
 function grow(buffer: Buffer, atLeast: number): void {
-  const size = Math.min(MAX_SHOTS, Math.max(atLeast, 2 * buffer.codes.length, 1024));
-  const codes = new Uint8Array(size).fill(buffer.row.oneIn === undefined ? SHOT.notSampled : SPARED);
+  const size = Math.min(MAX_SAMPLES, Math.max(atLeast, 2 * buffer.codes.length, 1024));
+  const codes = new Uint8Array(size).fill(buffer.row.oneIn === undefined ? SAMPLE.notSampled : SPARED);
   codes.set(buffer.codes);
   const latenciesMs = new Float64Array(size);
   latenciesMs.set(buffer.latenciesMs);
@@ -114,7 +114,7 @@ function withSpared(codes: Uint8Array, oneIn: number | undefined): Uint8Array {
   let start = 0;
   for (let n = 0; n <= marked.length; n++) {
     if (marked[n] === SPARED) continue;
-    if (n - start >= oneIn) marked.fill(SHOT.notSampled, start, n);
+    if (n - start >= oneIn) marked.fill(SAMPLE.notSampled, start, n);
     start = n + 1;
   }
   return marked;
@@ -137,8 +137,8 @@ export function anySeries(endpoints: readonly Series[]): Series | null {
   const first = endpoints[0];
   if (first === undefined) return null;
   const { everyMs } = first;
-  const firstShot = Math.min(...endpoints.map((series) => series.firstShot ?? Number.POSITIVE_INFINITY));
-  const earlierMs = ({ firstShot: own }: Series): number => (own === undefined ? 0 : (own - firstShot) * everyMs);
+  const firstSample = Math.min(...endpoints.map((series) => series.firstShot ?? Number.POSITIVE_INFINITY));
+  const earlierMs = ({ firstShot: own }: Series): number => (own === undefined ? 0 : (own - firstSample) * everyMs);
   const t0Ms = Math.min(...endpoints.map((series) => series.t0Ms - earlierMs(series)));
   // Rows may start staggered, or one may start late: line them up by when their shots were due, or by their numbers.
   const lined = endpoints.map((series) => {
@@ -148,19 +148,19 @@ export function anySeries(endpoints: readonly Series[]): Series | null {
       series,
       shift: Math.round((turns ? earlierMs(series) : offsetMs) / everyMs),
       offsetMs,
-      missing: turns ? SPARED : SHOT.notSampled,
+      missing: turns ? SPARED : SAMPLE.notSampled,
     };
   });
   const count = Math.max(...lined.map(({ series, shift }) => (series.count === 0 ? 0 : series.count + shift)));
-  const codes = new Uint8Array(count).fill(SHOT.notSampled);
+  const codes = new Uint8Array(count).fill(SAMPLE.notSampled);
   const latenciesMs = new Float64Array(count);
   const answeredInMs = new Float64Array(count);
   const resting = new Uint8Array(count);
-  const next = endpoints.map((): number => SHOT.ok);
+  const next = endpoints.map((): number => SAMPLE.ok);
   for (let n = count - 1; n >= 0; n--) {
     let okMs = Number.POSITIVE_INFINITY;
     let failedMs = -1;
-    let failedCode: number = SHOT.notSampled;
+    let failedCode: number = SAMPLE.notSampled;
     let unknown = false;
     let spared = false;
     for (const [which, { series, shift, offsetMs, missing }] of lined.entries()) {
@@ -168,18 +168,18 @@ export function anySeries(endpoints: readonly Series[]): Series | null {
       const code = index < 0 ? missing : (series.codes[index] ?? missing);
       if (code === SPARED) {
         resting[n] = 1;
-        if (next[which] === SHOT.ok) spared = true;
-        else if (next[which] === SHOT.notSampled) unknown = true;
+        if (next[which] === SAMPLE.ok) spared = true;
+        else if (next[which] === SAMPLE.notSampled) unknown = true;
         continue;
       }
       next[which] = code;
-      if (code === SHOT.notSampled) {
+      if (code === SAMPLE.notSampled) {
         unknown = true;
         continue;
       }
       const tookMs = series.latenciesMs[index] ?? 0;
       const sinceDueMs = offsetMs - shift * everyMs + tookMs;
-      if (code === SHOT.ok) {
+      if (code === SAMPLE.ok) {
         if (sinceDueMs < okMs) answeredInMs[n] = tookMs;
         okMs = Math.min(okMs, sinceDueMs);
       } else if (sinceDueMs > failedMs) {
@@ -188,7 +188,7 @@ export function anySeries(endpoints: readonly Series[]): Series | null {
       }
     }
     if (okMs < Number.POSITIVE_INFINITY) {
-      codes[n] = SHOT.ok;
+      codes[n] = SAMPLE.ok;
       latenciesMs[n] = okMs;
     } else if (!unknown) {
       codes[n] = spared || failedMs < 0 ? SPARED : failedCode;
@@ -200,14 +200,14 @@ export function anySeries(endpoints: readonly Series[]): Series | null {
 }
 
 /** Indexes [first, end) of the shots that were due in [fromMs, toMs). */
-export function shotsBetween({ t0Ms, everyMs, count }: Series, fromMs: number, toMs: number): readonly [first: number, end: number] {
+export function samplesBetween({ t0Ms, everyMs, count }: Series, fromMs: number, toMs: number): readonly [first: number, end: number] {
   const first = Math.min(count, Math.max(0, Math.ceil((fromMs - t0Ms) / everyMs)));
   return [first, Math.min(count, Math.max(first, Math.ceil((toMs - t0Ms) / everyMs)))];
 }
 
 /** Codes of the shots that were due in [fromMs, toMs). */
 export function codesBetween(series: Series, fromMs: number, toMs: number): Uint8Array {
-  return series.codes.subarray(...shotsBetween(series, fromMs, toMs));
+  return series.codes.subarray(...samplesBetween(series, fromMs, toMs));
 }
 
 const ONE: Readonly<Record<"ok" | "failed" | "notSampled", RequestCounts>> = { ok: [1, 0, 0], failed: [0, 1, 0], notSampled: [0, 0, 1] };
@@ -218,8 +218,8 @@ export function requestsAt({ codes, requests }: Series, n: number): RequestCount
   const code = codes[n];
   const counts = requests?.get(n);
   if (counts !== undefined) return counts;
-  if (code === SHOT.notSampled) return requests === undefined ? ONE.notSampled : [0, 0, usualRequests(requests)];
-  return code === SHOT.ok ? ONE.ok : code === SPARED ? NONE : ONE.failed;
+  if (code === SAMPLE.notSampled) return requests === undefined ? ONE.notSampled : [0, 0, usualRequests(requests)];
+  return code === SAMPLE.ok ? ONE.ok : code === SPARED ? NONE : ONE.failed;
 }
 
 const USUAL_REQUESTS = new WeakMap<object, number>();
@@ -234,6 +234,6 @@ function usualRequests(requests: ReadonlyMap<number, RequestCounts>): number {
 }
 
 /** How many shots that were due in [fromMs, toMs) ended like this. */
-export function countShots(series: Series, code: ShotCode, fromMs: number, toMs: number): number {
+export function countSamples(series: Series, code: SampleCode, fromMs: number, toMs: number): number {
   return codesBetween(series, fromMs, toMs).reduce((sum, each) => sum + (each === code ? 1 : 0), 0);
 }

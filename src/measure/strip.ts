@@ -1,4 +1,4 @@
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import type { StripSegment, StripState } from "../core/records/record.ts";
 import { SPARED } from "./series.ts";
 import { firstIndex } from "./spans.ts";
@@ -57,7 +57,7 @@ function wasHeld({ series, outages }: Timeline, n: number): boolean {
 
 function stateOf(timeline: Timeline, n: number): StripState {
   const code = timeline.series.codes[n];
-  if (code === SHOT.ok && wasHeld(timeline, n)) return "late";
-  if (code === SHOT.ok || code === SPARED) return "ok";
-  return code === SHOT.notSampled || code === undefined ? "notSampled" : "failed";
+  if (code === SAMPLE.ok && wasHeld(timeline, n)) return "late";
+  if (code === SAMPLE.ok || code === SPARED) return "ok";
+  return code === SAMPLE.notSampled || code === undefined ? "notSampled" : "failed";
 }

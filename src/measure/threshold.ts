@@ -5,9 +5,9 @@
  */
 const FLOOR_MS = 500;
 /** Shots that must go unanswered in a row before a pause counts. More than a member rests between two shots while members take turns. */
-const SHOTS = 5;
+const SAMPLES = 5;
 
 /** A pause between acknowledgements longer than this is an interruption; a shorter one cannot be told from a slow disk at this rate. ms. */
 export function outageThresholdMs(everyMs: number): number {
-  return Math.max(SHOTS * everyMs, FLOOR_MS);
+  return Math.max(SAMPLES * everyMs, FLOOR_MS);
 }

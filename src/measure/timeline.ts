@@ -1,10 +1,10 @@
 // When requests were *answered*, in order. A server may hold requests through an election and answer them all late: by intended start
 // nothing failed, yet nobody was served meanwhile. So outages are looked for between acknowledgements.
 
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import { samplesElsewhere } from "../core/records/customers.ts";
 import type { Gap } from "../core/records/record.ts";
-import { countShots, type Series, SPARED } from "./series.ts";
+import { countSamples, type Series, SPARED } from "./series.ts";
 import { mergeSpans, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 
@@ -29,7 +29,7 @@ export interface Timeline {
 /** Orders one row by acknowledgement and finds its gaps. `stalls` are times when our own process stood still. */
 export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline {
   const { acksMs, failedDueMs } = split(series);
-  const unsampled = mergeSpans([...unsampledShots(series), ...(samplesElsewhere(series.type) ? [] : stalls)]);
+  const unsampled = mergeSpans([...unsampledSamples(series), ...(samplesElsewhere(series.type) ? [] : stalls)]);
   const untilMs = series.t0Ms + series.count * series.everyMs;
   const limitMs = outageThresholdMs(series.everyMs);
   const outages: Gap[] = [];
@@ -44,21 +44,21 @@ export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline 
     const before = failed;
     const beforeMs = toMs ?? Number.POSITIVE_INFINITY;
     while (failed < failedDueMs.length && (failedDueMs[failed] ?? 0) < beforeMs) failed++;
-    const failedShots = failed - before;
+    const failedSamples = failed - before;
     const durationMs = endMs - fromMs;
-    if (durationMs <= 0 || (failedShots === 0 && durationMs <= Math.min(limitMs, longestSampledMs))) continue;
+    if (durationMs <= 0 || (failedSamples === 0 && durationMs <= Math.min(limitMs, longestSampledMs))) continue;
     const notSampledMs = overlapMs(unsampled, fromMs, endMs);
     const gap: Gap = {
       fromMs: tidy(fromMs),
       toMs: toMs === null ? null : tidy(toMs),
       durationMs: tidy(durationMs),
       notSampledMs: tidy(notSampledMs),
-      failedShots,
+      failedShots: failedSamples,
     };
     // Before the first success there is nothing to lose: connecting takes its time. Only failures count there, and what was not sampled.
-    if (failedShots > 0 || (durationMs > limitMs && (i > 0 || notSampledMs > 0))) possible.push(gap);
-    if (failedShots === 0 && i === 0) continue;
-    if (failedShots > 0 || durationMs - notSampledMs > limitMs) outages.push(gap);
+    if (failedSamples > 0 || (durationMs > limitMs && (i > 0 || notSampledMs > 0))) possible.push(gap);
+    if (failedSamples === 0 && i === 0) continue;
+    if (failedSamples > 0 || durationMs - notSampledMs > limitMs) outages.push(gap);
     if (durationMs - notSampledMs > longestSampledMs && acksMs.length > 0) {
       longest = gap;
       longestSampledMs = durationMs - notSampledMs;
@@ -69,7 +69,7 @@ export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline 
 
 /** Time in [fromMs, toMs) whose shots were not fired or not believed, of the probe that lost most. */
 export function lostTime(timelines: readonly Timeline[], fromMs: number, toMs: number): number {
-  return tidy(Math.max(0, ...timelines.map(({ series }) => countShots(series, SHOT.notSampled, fromMs, toMs) * series.everyMs)));
+  return tidy(Math.max(0, ...timelines.map(({ series }) => countSamples(series, SAMPLE.notSampled, fromMs, toMs) * series.everyMs)));
 }
 
 /** To a tenth of a millisecond, as precise as samples are. */
@@ -85,17 +85,17 @@ function split(series: Series): { readonly acksMs: Float64Array; readonly failed
   for (let n = 0; n < series.count; n++) {
     const code = series.codes[n];
     const dueMs = series.t0Ms + n * series.everyMs;
-    if (code === SHOT.ok) acksMs[acks++] = dueMs + (series.latenciesMs[n] ?? 0);
-    else if (code !== SHOT.notSampled && code !== SPARED) failedDueMs[failures++] = dueMs;
+    if (code === SAMPLE.ok) acksMs[acks++] = dueMs + (series.latenciesMs[n] ?? 0);
+    else if (code !== SAMPLE.notSampled && code !== SPARED) failedDueMs[failures++] = dueMs;
   }
   return { acksMs: acksMs.subarray(0, acks).sort(), failedDueMs: failedDueMs.subarray(0, failures) };
 }
 
-function unsampledShots(series: Series): readonly Span[] {
+function unsampledSamples(series: Series): readonly Span[] {
   const spans: Span[] = [];
   let start = -1;
   for (let n = 0; n <= series.count; n++) {
-    const missing = n < series.count && series.codes[n] === SHOT.notSampled;
+    const missing = n < series.count && series.codes[n] === SAMPLE.notSampled;
     if (missing && start < 0) start = n;
     if (!missing && start >= 0) {
       spans.push({ fromMs: series.t0Ms + start * series.everyMs, toMs: series.t0Ms + n * series.everyMs });

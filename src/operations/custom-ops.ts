@@ -1,7 +1,7 @@
 // The escape hatches: a program on the runner's machine, and a person. The same on every target.
 import { basename } from "node:path";
 import { errorOf } from "../core/errors.ts";
-import { hatchOperations } from "../core/operations/custom.ts";
+import { customOperations } from "../core/operations/custom.ts";
 import type { Op, OpOf } from "../core/operations/index.ts";
 import { type CommandAccess, commandPlace } from "../system/command-surroundings.ts";
 import { outputTail, printArgv, runTool } from "../system/exec.ts";
@@ -12,24 +12,24 @@ import type { NeedCheck } from "./need-checks.ts";
 import { type OpTable, wholeFamily } from "./op-table.ts";
 import { needsCommand } from "./runner-needs.ts";
 
-export type HatchOp = OpOf<"command.run" | "manual.prompt">;
+export type CustomOp = OpOf<"command.run" | "manual.prompt">;
 
-export interface HatchContext extends CommandAccess {
+export interface CustomContext extends CommandAccess {
   /** Asks a person and gives the answer; null where there is nobody to ask. */
   readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
 }
 
 /** These operations as part of a target's table. */
-export function hatchOps(context: HatchContext): Pick<OpTable, HatchOp["op"]> {
-  return wholeFamily(hatchOperations, {
-    perform: (op, signal) => performHatchOp(op, context, signal),
-    describe: describeHatchOp,
-    needs: hatchNeeds,
+export function customOps(context: CustomContext): Pick<OpTable, CustomOp["op"]> {
+  return wholeFamily(customOperations, {
+    perform: (op, signal) => performCustomOp(op, context, signal),
+    describe: describeCustomOp,
+    needs: customNeeds,
   });
 }
 
 /** Runs the program, or waits for the person's answer until the operation's own time is up. */
-export async function performHatchOp(op: HatchOp, context: HatchContext, signal: AbortSignal): Promise<Json> {
+export async function performCustomOp(op: CustomOp, context: CustomContext, signal: AbortSignal): Promise<Json> {
   if (op.op === "command.run") {
     const [file = "", ...args] = op.argv;
     using place = commandPlace(op.surroundings, op.argv, context);
@@ -45,13 +45,13 @@ export async function performHatchOp(op: HatchOp, context: HatchContext, signal:
 }
 
 /** The command line, or what the person is asked. */
-export function describeHatchOp(op: HatchOp): string {
+export function describeCustomOp(op: CustomOp): string {
   if (op.op === "manual.prompt") return `ask the operator: ${op.text}`;
   return `${printArgv(op.argv)}${op.inheritKubeconfig === true ? " (with the kubeconfig of the shell)" : ""}`;
 }
 
 /** The program of a command, unless an earlier command names it, and so may make it. A person is a capability. */
-function hatchNeeds(op: HatchOp, before: readonly Op[]): readonly NeedCheck[] {
+function customNeeds(op: CustomOp, before: readonly Op[]): readonly NeedCheck[] {
   if (op.op !== "command.run") return [];
   const name = basename(op.argv[0] ?? "");
   const named = before.some((each) => each.op === "command.run" && each.argv.some((word) => word.includes(name)));

@@ -1,7 +1,7 @@
 // The file that `report review --file` takes: what a reviewer writes down, checked like a playbook, every problem with its place.
 import { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
-import { DECISIONS, findingFields, findingId, MOST, personName } from "../core/records/review.ts";
+import { DECISIONS, findingFields, findingId, MAX_COUNT, personName } from "../core/records/review.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema } from "./judge.ts";
 import { problemAt, spanOfFinding } from "./place.ts";
@@ -24,7 +24,7 @@ const shape = z.strictObject({
         note: findingFields.note.optional(),
       }),
     )
-    .max(MOST)
+    .max(MAX_COUNT)
     .default([])
     .meta({ description: "What was found." }),
 });

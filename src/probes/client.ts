@@ -1,7 +1,7 @@
 // The run's side of the probe worker.
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
-import type { ProbeRow, SentinelWrite, Shot } from "../core/records/event.ts";
+import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
 import { say, type Text } from "../text/say.ts";
 import { deferred } from "../util/deferred.ts";
 import { programFile } from "../util/files/package-files.ts";
@@ -9,7 +9,7 @@ import { startThread } from "../util/thread.ts";
 import { type FromWorker, type ProbeSetup, sentinelPrefix, type ToWorker } from "./protocol.ts";
 
 export interface ProbeEvents {
-  readonly onSamples: (row: number, shots: readonly Shot[]) => void;
+  readonly onSamples: (row: number, samples: readonly Sample[]) => void;
   readonly onSentinel: (writes: readonly SentinelWrite[]) => void;
   /** Our own process stood still; ms since the run's start. */
   readonly onStall: (fromMs: number, toMs: number) => void;
@@ -57,7 +57,7 @@ export async function startProbes(options: ProbeSetup, events: ProbeEvents, sign
         ready.resolve(message.rows);
         return;
       case "batch":
-        for (const { row, shots } of message.samples) events.onSamples(row, shots);
+        for (const { row, shots: samples } of message.samples) events.onSamples(row, samples);
         if (message.writes.length > 0) events.onSentinel(message.writes);
         return;
       case "stall":

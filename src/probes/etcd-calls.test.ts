@@ -3,7 +3,7 @@ import { createServer, type Http2Server, type ServerHttp2Stream } from "node:htt
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { classifyEtcdError } from "../clients/etcd/errors.ts";
-import { SHOT, WRITE } from "../core/probe.ts";
+import { SAMPLE, WRITE } from "../core/probe.ts";
 import { type EtcdCalls, openEtcdCalls } from "./etcd-calls.ts";
 import { putFrame, rangeFrame, readHeader } from "./etcd-frames.ts";
 
@@ -47,10 +47,10 @@ function open(): EtcdCalls {
 /** How a put ended: [shot code, write code]. */
 async function put(calls: EtcdCalls, deadlineMs = 2000): Promise<readonly [number, number]> {
   return calls.put("/k", "v", deadlineMs).then(
-    () => [SHOT.ok, WRITE.acked],
+    () => [SAMPLE.ok, WRITE.acked],
     (error: unknown) => {
-      const { shot, write } = classifyEtcdError(error);
-      return [shot, write];
+      const { sample, write } = classifyEtcdError(error);
+      return [sample, write];
     },
   );
 }
@@ -88,15 +88,15 @@ test("lengths and numbers beyond one byte", () => {
 test("what the server says of a failure decides what became of the write", async () => {
   using calls = open();
   answer = (stream) => refuse(stream, 14, "etcdserver: no leader");
-  expect(await put(calls)).toEqual([SHOT.noLeader, WRITE.failed]);
+  expect(await put(calls)).toEqual([SAMPLE.noLeader, WRITE.failed]);
   answer = (stream) => refuse(stream, 8, "etcdserver: mvcc: database space exceeded");
-  expect(await put(calls)).toEqual([SHOT.other, WRITE.indeterminate]);
+  expect(await put(calls)).toEqual([SAMPLE.other, WRITE.indeterminate]);
 });
 
 test("silence is a deadline, and nobody knows what became of the write", async () => {
   using calls = open();
   answer = () => undefined;
-  expect(await put(calls, 100)).toEqual([SHOT.deadline, WRITE.indeterminate]);
+  expect(await put(calls, 100)).toEqual([SAMPLE.deadline, WRITE.indeterminate]);
 });
 
 test("a connection that breaks under a call leaves it unknown; while nobody listens calls are refused at once; then it is there again", async () => {
@@ -105,9 +105,9 @@ test("a connection that breaks under a call leaves it unknown; while nobody list
     stream.session?.destroy();
     server.close();
   };
-  expect(await put(calls)).toEqual([SHOT.refused, WRITE.indeterminate]);
-  await expect.poll(() => put(calls)).toEqual([SHOT.refused, WRITE.failed]);
+  expect(await put(calls)).toEqual([SAMPLE.refused, WRITE.indeterminate]);
+  await expect.poll(() => put(calls)).toEqual([SAMPLE.refused, WRITE.failed]);
   answer = (stream) => reply(stream, PUT_REPLY);
   await listen();
-  await expect.poll(() => put(calls)).toEqual([SHOT.ok, WRITE.acked]);
+  await expect.poll(() => put(calls)).toEqual([SAMPLE.ok, WRITE.acked]);
 });

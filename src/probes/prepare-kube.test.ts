@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { fakeKube } from "../../test/support/fake-kube.ts";
-import { opens, RUN_NAMESPACE, shotContext } from "../../test/support/kube-shots.ts";
+import { opens, RUN_NAMESPACE, sampleContext } from "../../test/support/kube-shots.ts";
 import { KubeError } from "../core/kube/status.ts";
 import type { Connection } from "../core/target/target.ts";
 import { say } from "../text/say.ts";
@@ -14,7 +14,7 @@ import { prepareKube } from "./prepare-kube.ts";
 import { type PlannedRow, planRows } from "./rows.ts";
 
 const signal = new AbortController().signal;
-const { connection, runId } = shotContext();
+const { connection, runId } = sampleContext();
 
 function rowsOf(...types: readonly string[]): readonly PlannedRow[] {
   const specs = types.map((type) => ({ id: type, type, everyMs: 100, deadlineMs: 100, params: { through: "front" } }));

@@ -11,7 +11,7 @@ import { type Message, say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { randomHex } from "../util/random.ts";
 import { probes } from "./index.ts";
-import { shooters } from "./probers/index.ts";
+import { probers } from "./probers/index.ts";
 import type { OpenKube } from "./probers/kube-sample.ts";
 import type { Trial } from "./probers/prober.ts";
 import type { PlannedRow } from "./rows.ts";
@@ -35,11 +35,11 @@ export async function prepareKube(rows: readonly PlannedRow[], options: PrepareO
   if (connection.kube === null || asking.length === 0) return;
   using kube = open(connection.kube);
   // Before the others are tried out: it may take minutes.
-  for (const { type, params } of asking) await shooters[type]?.setUp?.(kube, { runId, params }, signal);
+  for (const { type, params } of asking) await probers[type]?.setUp?.(kube, { runId, params }, signal);
   const owner = { runId, name: `trial-${randomHex(4)}` };
   const trials = new Map(
     asking.flatMap((row) => {
-      const trial = shooters[row.type]?.canary?.(kube, owner);
+      const trial = probers[row.type]?.canary?.(kube, owner);
       return trial === undefined ? [] : [[trial.resource, trial]];
     }),
   );

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { shotContext } from "../../test/support/kube-shots.ts";
+import { sampleContext } from "../../test/support/kube-shots.ts";
 import { probes } from "./index.ts";
-import { feeds, shooters } from "./probers/index.ts";
+import { feeds, probers } from "./probers/index.ts";
 import { planRows } from "./rows.ts";
 
 it("has shots for every kind of probe, and describes every parameter", () => {
-  expect(Object.keys({ ...shooters, ...feeds }).toSorted()).toEqual(probes.map((kind) => kind.id));
+  expect(Object.keys({ ...probers, ...feeds }).toSorted()).toEqual(probes.map((kind) => kind.id));
   expect(probes.map((kind) => kind.id)).toEqual(probes.map((kind) => kind.id).toSorted());
   for (const kind of probes) {
     for (const [name, field] of Object.entries(kind.params.shape)) {
@@ -47,7 +47,7 @@ it("spares shots of fast probes while all is well, but no write that the sentine
 });
 
 it("plans one row through the front, or one for each API server", () => {
-  const { connection } = shotContext();
+  const { connection } = sampleContext();
   const plan = (type: string, params: Readonly<Record<string, unknown>>) =>
     planRows([{ id: "p", type, everyMs: 30, deadlineMs: 1000, params }], probes, connection, 0).map((row) => [row.endpoint, row.t0Ms]);
   const kindOf = (id: string) => probes.find((kind) => kind.id === id);

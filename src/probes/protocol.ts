@@ -1,7 +1,7 @@
 // What the run's thread and the probe worker tell each other. Plain data.
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ProbeSpec } from "../core/probe.ts";
-import type { ProbeRow, SentinelWrite, Shot } from "../core/records/event.ts";
+import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
 import type { Surroundings } from "../core/target/surroundings.ts";
 import type { Connection } from "../core/target/target.ts";
 import type { Text } from "../text/say.ts";
@@ -24,7 +24,7 @@ export type FromWorker =
   | { readonly type: "ready"; readonly rows: readonly ProbeRow[] }
   | {
       readonly type: "batch";
-      readonly samples: readonly { readonly row: number; readonly shots: readonly Shot[] }[];
+      readonly samples: readonly { readonly row: number; readonly shots: readonly Sample[] }[];
       readonly writes: readonly SentinelWrite[];
     }
   | { readonly type: "stall"; readonly fromMs: number; readonly toMs: number }

@@ -65,14 +65,14 @@ const STAGGER_MS = 3;
 /** While all is well nobody needs to be asked more often than this, ms: the verdict is about faults, and around those every shot is fired. */
 const CALM_MS = 40;
 /** A row rests for fewer shots than a pause needs to count as an interruption, and never for longer than the shortest such pause, ms. */
-const MOST_SHOTS = 3;
-const MOST_MS = 500;
+const MAX_SAMPLES = 3;
+const MAX_MS = 500;
 /** They watch the cluster itself, where nothing changes without a cause that shows elsewhere first. */
 const INWARD: ReadonlySet<string> = new Set(["etcd-redundancy", "kube-redundancy"]);
 
 /** One shot in how many is fired while all is well: the endpoints of a probe take turns. */
 function restOf({ type, everyMs }: ProbeSpec, endpoints: number): number {
-  return Math.max(1, Math.min(INWARD.has(type) ? MOST_SHOTS : endpoints, MOST_SHOTS, Math.floor(MOST_MS / everyMs)));
+  return Math.max(1, Math.min(INWARD.has(type) ? MAX_SAMPLES : endpoints, MAX_SAMPLES, Math.floor(MAX_MS / everyMs)));
 }
 
 function paceOf({ type, everyMs }: ProbeSpec, sentinelMs: number): number {

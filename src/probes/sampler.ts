@@ -43,7 +43,7 @@ const RESTING_TICK_MS = 20;
 /** Lateness below this is the ordinary jitter of timers and garbage collection, and only adds to a latency. */
 const TOLERANCE_MS = 20;
 /** Share of a shot's time that we may have stood still and still believe its failure. */
-const MOST_OF_A_SHOT = 0.25;
+const MAX_STALL_SHARE = 0.25;
 /** Stalls kept for shots in flight: far more than can overlap one deadline. */
 const KEPT_STALLS = 1000;
 
@@ -101,7 +101,7 @@ export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: R
       const during = stalls.filter((stall) => stall.lateMs > toleranceMs && stall.fromMs < doneMs && stall.toMs > dueMs);
       const stoodMs = during.reduce((sum, stall) => sum + Math.min(stall.toMs, doneMs) - Math.max(stall.fromMs, dueMs), 0);
       // At its end: the answer may have come while we stood still, and the deadline was looked at first.
-      return during.some((stall) => stall.toMs >= doneMs - TICK_MS) || stoodMs > (doneMs - dueMs) * MOST_OF_A_SHOT;
+      return during.some((stall) => stall.toMs >= doneMs - TICK_MS) || stoodMs > (doneMs - dueMs) * MAX_STALL_SHARE;
     },
   };
 }

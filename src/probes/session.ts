@@ -2,15 +2,15 @@
 
 import { classifyEtcdError } from "../clients/etcd/client.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
-import { SHOT, type ShotCode } from "../core/probe.ts";
-import type { SentinelWrite, Shot } from "../core/records/event.ts";
+import { SAMPLE, type SampleCode } from "../core/probe.ts";
+import type { Sample, SentinelWrite } from "../core/records/event.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
 import { probes as kinds } from "./index.ts";
 import { runLoop } from "./loop.ts";
 import { prepareKube } from "./prepare-kube.ts";
-import { feeds, shooters } from "./probers/index.ts";
-import type { Feed, Shooter, ShotContext } from "./probers/prober.ts";
+import { feeds, probers } from "./probers/index.ts";
+import type { Feed, Prober, SampleContext } from "./probers/prober.ts";
 import { type FromWorker, type ProbeSetup, tenths } from "./protocol.ts";
 import { type PlannedRow, planRows } from "./rows.ts";
 import { type Due, openLoop } from "./sampler.ts";
@@ -41,19 +41,19 @@ export async function runSession(
     if (isBaseline) send({ type: "failure", probe: draft[row]?.probe ?? "", why });
   };
   const onTerm = newTerms(changed);
-  using opened = openShooters(draft, setup, (row) => ({ onTerm, onHandover: changed, onFailure: (why) => explain(row, why) }));
-  const shooterOf = opened.shooters;
-  await using _ending = { [Symbol.asyncDispose]: () => endShooters(draft, shooterOf, send) };
-  for (const shooter of shooterOf) await shooter?.begin?.(stop);
+  using opened = openProbers(draft, setup, (row) => ({ onTerm, onHandover: changed, onFailure: (why) => explain(row, why) }));
+  const createProber = opened.probers;
+  await using _ending = { [Symbol.asyncDispose]: () => endProbers(draft, createProber, send) };
+  for (const prober of createProber) await prober?.begin?.(stop);
   await Promise.all([...opened.feeds.values()].map((feed) => feed.begin(stop)));
-  const shoot = (row: number, n: number): Promise<ShotCode> =>
-    (shooterOf[row]?.fire(n) ?? Promise.resolve(SHOT.other)).catch((error: unknown) => {
+  const takeSample = (row: number, n: number): Promise<SampleCode> =>
+    (createProber[row]?.fire(n) ?? Promise.resolve(SAMPLE.other)).catch((error: unknown) => {
       explain(row, errorText(error));
-      return classifyEtcdError(error).shot;
+      return classifyEtcdError(error).sample;
     });
 
   // Connections are opened before the first shot counts: its latency would be a TLS handshake.
-  await Promise.all(draft.filter(({ row }) => !opened.feeds.has(row)).map(({ row }) => shoot(row, -1)));
+  await Promise.all(draft.filter(({ row }) => !opened.feeds.has(row)).map(({ row }) => takeSample(row, -1)));
   if (!stop.aborted) await sleep(LEAD_MS, stop).catch(() => undefined);
   const rows = planRows(setup.probes, kinds, setup.connection, tenths(nowMs() + LEAD_MS), setup.sentinel?.everyMs);
   using sentinel = openSentinel(setup, nowMs, (write) => writes.push(write));
@@ -62,13 +62,13 @@ export async function runSession(
   const schedules = [...rows, ...(sentinel?.ownMs == null ? [] : [{ t0Ms: firstT0Ms, everyMs: sentinel.ownMs }])];
   send({ type: "ready", rows: rows.map(({ params: _params, pace: _pace, ...row }) => row) });
 
-  const shots = new Map<number, Shot[]>();
+  const shots = new Map<number, Sample[]>();
   const writes: SentinelWrite[] = [];
   const inFlight = new Set<Promise<unknown>>();
-  const record = (row: number, shot: Shot): void => {
+  const record = (row: number, sample: Sample): void => {
     const known = shots.get(row);
-    if (known === undefined) shots.set(row, [shot]);
-    else known.push(shot);
+    if (known === undefined) shots.set(row, [sample]);
+    else known.push(sample);
   };
   const track = (settling: Promise<unknown>): void => {
     inFlight.add(settling);
@@ -85,7 +85,7 @@ export async function runSession(
     opened.feeds.get(row)?.start(
       { t0Ms, everyMs, nowMs },
       {
-        sample: (shot) => record(row, shot),
+        sample: (sample) => record(row, sample),
         clock: (errorMs) => send({ type: "clock", probe, errorMs }),
         lost: (why) => send({ type: "lost", probe, why }),
         warn: (line) => send({ type: "error", line }),
@@ -100,14 +100,14 @@ export async function runSession(
   });
   const fire = async (due: Due): Promise<void> => {
     turns.fired(due.row, due.n, nowMs());
-    const put = turns.hasTurn(due.row, due.n) && sentinel?.rides(rows[due.row], due.n) === true ? shooterOf[due.row]?.put : undefined;
-    const code = put === undefined ? await shoot(due.row, due.n) : codeOf(await sentinel?.writer.write(put));
+    const put = turns.hasTurn(due.row, due.n) && sentinel?.rides(rows[due.row], due.n) === true ? createProber[due.row]?.put : undefined;
+    const code = put === undefined ? await takeSample(due.row, due.n) : codeOf(await sentinel?.writer.write(put));
     // A stall that ended just now must be known before this completion is judged.
     loop.observe();
     const doneMs = nowMs();
-    const stalled = code !== SHOT.ok && sampler.blames(due.row, due.dueMs, doneMs);
-    turns.settled(due.row, due.n, code === SHOT.ok, doneMs);
-    record(due.row, [due.n, stalled ? SHOT.notSampled : code, tenths(doneMs - due.dueMs)]);
+    const stalled = code !== SAMPLE.ok && sampler.blames(due.row, due.dueMs, doneMs);
+    turns.settled(due.row, due.n, code === SAMPLE.ok, doneMs);
+    record(due.row, [due.n, stalled ? SAMPLE.notSampled : code, tenths(doneMs - due.dueMs)]);
   };
   const loop = runLoop(sampler, setup.monoAnchorMs, {
     onDue: (due) => {
@@ -115,7 +115,7 @@ export async function runSession(
       else if (!opened.feeds.has(due.row) && !turns.rests(due.row, due.n, nowMs())) track(fire(due));
     },
     onNotSampled: (due) => {
-      if (due.row !== sentinelRow && !opened.feeds.has(due.row)) record(due.row, [due.n, SHOT.notSampled, 0]);
+      if (due.row !== sentinelRow && !opened.feeds.has(due.row)) record(due.row, [due.n, SAMPLE.notSampled, 0]);
     },
     onStall: (stall) => send({ type: "stall", fromMs: tenths(stall.fromMs), toMs: tenths(stall.toMs) }),
   });
@@ -139,9 +139,9 @@ export async function runSession(
   if (isLate) send({ type: "error", line: say`${counted(inFlight.size, "shot")} did not settle after the probes were stopped` });
 }
 
-async function endShooters(
+async function endProbers(
   rows: readonly PlannedRow[],
-  opened: readonly (Shooter | undefined)[],
+  opened: readonly (Prober | undefined)[],
   send: (message: FromWorker) => void,
 ): Promise<void> {
   const ending = rows.map(async ({ row, probe, everyMs }) => {
@@ -151,8 +151,8 @@ async function endShooters(
   await Promise.all(ending);
 }
 
-function codeOf(failed: { readonly error: unknown } | null | undefined): ShotCode {
-  return failed == null ? SHOT.ok : classifyEtcdError(failed.error).shot;
+function codeOf(failed: { readonly error: unknown } | null | undefined): SampleCode {
+  return failed == null ? SAMPLE.ok : classifyEtcdError(failed.error).sample;
 }
 
 /** Tells when a member's answer has a higher raft term than any before: somebody was elected. */
@@ -165,23 +165,23 @@ function newTerms(onNew: () => void): (term: number) => void {
   };
 }
 
-type Listeners = Pick<ShotContext, "onTerm" | "onHandover" | "onFailure">;
+type Listeners = Pick<SampleContext, "onTerm" | "onHandover" | "onFailure">;
 
-function openShooters(
+function openProbers(
   rows: readonly PlannedRow[],
   setup: ProbeSetup,
   listenersOf: (row: number) => Listeners,
-): Disposable & { readonly shooters: readonly (Shooter | undefined)[]; readonly feeds: ReadonlyMap<number, Feed> } {
+): Disposable & { readonly probers: readonly (Prober | undefined)[]; readonly feeds: ReadonlyMap<number, Feed> } {
   const fed = new Map<number, Feed>();
   const opened = rows.map((row) => {
-    const context = shotContext(row, setup, listenersOf(row.row));
+    const context = sampleContext(row, setup, listenersOf(row.row));
     const feed = feeds[row.type]?.(context);
     if (feed !== undefined) fed.set(row.row, feed);
-    else if (shooters[row.type] === undefined) throw new Error(`no shots for a probe of type "${row.type}"`);
-    return shooters[row.type]?.open(context);
+    else if (probers[row.type] === undefined) throw new Error(`no shots for a probe of type "${row.type}"`);
+    return probers[row.type]?.open(context);
   });
   return {
-    shooters: opened,
+    probers: opened,
     feeds: fed,
     [Symbol.dispose]: () => {
       for (const each of [...opened, ...fed.values()]) each?.[Symbol.dispose]();
@@ -189,7 +189,7 @@ function openShooters(
   };
 }
 
-function shotContext(row: PlannedRow, setup: ProbeSetup, listeners: Listeners): ShotContext {
+function sampleContext(row: PlannedRow, setup: ProbeSetup, listeners: Listeners): SampleContext {
   return {
     connection: setup.connection,
     endpoint: row.endpoint,

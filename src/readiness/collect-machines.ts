@@ -9,7 +9,7 @@ import type { Etcd, HeldCertificate, KubeletSettings, Planes, Read, SeenPod } fr
 
 const ZONE = "topology.kubernetes.io/zone";
 /** Kubelets are configured alike, by role: asking a thousand of them would tell no more. */
-const MOST_KUBELETS = 20;
+const MAX_KUBELETS = 20;
 
 /** Whether a node belongs to the control plane, by the labels that kubeadm, and before 1.24 kubeadm, and RKE2 give it. */
 export function isControlPlane({ metadata: { labels = {} } }: Node): boolean {
@@ -65,7 +65,7 @@ export async function certificatesOf(
 
 /** Nodes whose kubelets are asked, control plane first. */
 export function askedNodes(nodes: readonly Node[]): readonly Node[] {
-  return nodes.toSorted((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a))).slice(0, MOST_KUBELETS);
+  return nodes.toSorted((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a))).slice(0, MAX_KUBELETS);
 }
 
 /** The running configuration of these nodes' kubelets. */

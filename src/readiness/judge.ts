@@ -21,7 +21,7 @@ const MISSING_TEXT = {
 };
 
 export interface JudgeInput {
-  readonly look: Look;
+  readonly cluster: Look;
   readonly rules: readonly Rule[];
   readonly accepted: readonly Acceptance[];
   readonly target: ReadinessReport["target"];
@@ -29,7 +29,7 @@ export interface JudgeInput {
 }
 
 /** Pure: the same look gives the same report, in any language. */
-export function judge({ look, rules, accepted, target, at }: JudgeInput, language: Language): ReadinessReport {
+export function judge({ cluster: look, rules, accepted, target, at }: JudgeInput, language: Language): ReadinessReport {
   const print = (text: Text): string => messageText(text, language);
   const judged = rules.map((rule) => ({ rule, said: judgeOne(rule, look, at.getTime()) }));
   const found = judged

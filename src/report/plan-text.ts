@@ -1,6 +1,6 @@
 import type { Plan, PlannedStep } from "../core/plan.ts";
 import type { PlanOrigin } from "../core/records/approval.ts";
-import type { StandsThere } from "../core/target/at-risk.ts";
+import type { AtRisk } from "../core/target/at-risk.ts";
 import { MAX_SILENCE_MS } from "../core/target/heartbeat.ts";
 import type { Need } from "../core/target/need.ts";
 import type { TargetFacts } from "../core/target/target.ts";
@@ -122,7 +122,7 @@ export function renderStep(step: PlannedStep, index: number, shorten: (command: 
     ...list("undo", step.undo),
     ...renderAutoUndo(step),
     ...list("as it is now (no part of the digest)", step.notes ?? []),
-    ...renderStands(step.stands ?? []),
+    ...renderAtRisk(step.stands ?? []),
     "",
   ];
 }
@@ -158,7 +158,7 @@ function whoUndoes(autoUndo: NonNullable<PlannedStep["autoUndo"]>): readonly str
 }
 
 /** What goes with the nodes, as one table. */
-function renderStands(stands: readonly StandsThere[]): readonly string[] {
+function renderAtRisk(stands: readonly AtRisk[]): readonly string[] {
   if (stands.length === 0) return [];
   const rows = stands.map(({ what, name, there, fate }) => [`     ${messageText(what)}`, name, messageText(there), messageText(fate)]);
   return ["   goes with these nodes (no part of the digest):", ...messageText(textTable(rows)).trimEnd().split("\n")];

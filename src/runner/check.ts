@@ -10,7 +10,7 @@ import type { Json } from "../util/json.ts";
 import { slowestPassMs } from "../util/size.ts";
 import { AGAIN_AFTER_MS } from "./recheck.ts";
 
-const LOOK_EVERY_MS = 200;
+const POLL_EVERY_MS = 200;
 /** Least time for one look, ms. */
 const ONE_LOOK_MS = 15_000;
 
@@ -47,9 +47,9 @@ export async function checkExpectation(
       tookMs = Math.max(1, Math.round(monoMs() - startedMs));
       break;
     }
-    const isLast = monoMs() - startedMs + LOOK_EVERY_MS > expectation.withinMs;
+    const isLast = monoMs() - startedMs + POLL_EVERY_MS > expectation.withinMs;
     if (isLast && (looks > 1 || finding.certain === true)) break;
-    await sleep(isLast ? AGAIN_AFTER_MS : LOOK_EVERY_MS, signal);
+    await sleep(isLast ? AGAIN_AFTER_MS : POLL_EVERY_MS, signal);
   }
   return {
     phase,
@@ -70,7 +70,7 @@ export async function checkExpectation(
 
 /** Longest that reading all of etcd may take, ms; 0 when nobody says how much there is. */
 async function passMs({ target }: Omit<CheckContext, "signal">, signal: AbortSignal): Promise<number> {
-  const view = await target.look(signal).catch(() => null);
+  const view = await target.readState(signal).catch(() => null);
   signal.throwIfAborted();
   return view === null ? 0 : slowestPassMs(databaseBytes(view));
 }

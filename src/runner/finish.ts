@@ -19,7 +19,7 @@ import { checkExpectation } from "./check.ts";
 import type { RunOptions } from "./execute.ts";
 import type { Measuring } from "./measuring/measuring.ts";
 import { runsRealPods } from "./measuring/service-probes.ts";
-import { lookAtCluster, lookForResidue } from "./recheck.ts";
+import { findResidue, lookAtCluster } from "./recheck.ts";
 import type { StepContext } from "./step.ts";
 import { checkData } from "./watch/watch.ts";
 
@@ -158,7 +158,7 @@ export async function cleanUp(
   if (measuring === null) return;
   using looking = deadline(say`looking for leftovers`, RESIDUE_BUDGET_MS);
   try {
-    appendIfPossible(journal, { type: "residue.scanned", data: { found: await lookForResidue(options.target, looking.signal) } });
+    appendIfPossible(journal, { type: "residue.scanned", data: { found: await findResidue(options.target, looking.signal) } });
   } catch (error) {
     const unseen = recorded("text", say`could not look for leftovers: ${errorText(error)}`);
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...unseen } });

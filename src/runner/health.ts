@@ -13,7 +13,7 @@ import { removeLateKeys } from "./undo/late-keys.ts";
 
 /** A node that was off is ready within seconds, its pods within 40 s; a lease takes 15 s to change hands; images are there. */
 const HEALTHY_WITHIN_MS = 240_000;
-const LOOK_EVERY_MS = 1_000;
+const POLL_EVERY_MS = 1_000;
 const LIST_WITHIN_MS = 10_000;
 
 export interface Health {
@@ -38,7 +38,7 @@ export async function provedHealthy(target: Target, signal: AbortSignal, withinM
         ({ wrong, down } = found);
         return wrong.length === 0 ? found.well : undefined;
       },
-      { everyMs: LOOK_EVERY_MS, signal: budget.signal },
+      { everyMs: POLL_EVERY_MS, signal: budget.signal },
     );
     return { healthy: true, because, down, tookMs: monoMs() - startMs };
   } catch (error) {
@@ -51,7 +51,7 @@ async function look(
   target: Target,
   signal: AbortSignal,
 ): Promise<{ readonly wrong: readonly Text[]; readonly down: readonly string[]; readonly well: Text }> {
-  const [view, found, nodes] = await Promise.all([target.look(signal), target.residue([], signal), nodesOf(target, signal)]);
+  const [view, found, nodes] = await Promise.all([target.readState(signal), target.residue([], signal), nodesOf(target, signal)]);
   // Through quorum, so there has to be one.
   const residue = view.leader === null ? found : await removeLateKeys(target, found, () => undefined, signal);
   const components = view.kube?.components ?? [];

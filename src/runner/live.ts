@@ -1,9 +1,9 @@
 // What the probes say right now: for stop conditions, for knowing when to stop waiting, and for the live strip. The record's numbers
 // are not made from this but from every sample, afterwards.
 
-import { SHOT } from "../core/probe.ts";
+import { SAMPLE } from "../core/probe.ts";
 import { declaredProbe, samplesElsewhere } from "../core/records/customers.ts";
-import type { ProbeRow, Shot } from "../core/records/event.ts";
+import type { ProbeRow, Sample } from "../core/records/event.ts";
 import { standsForClients } from "../measure/recovery.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 
@@ -18,7 +18,7 @@ export interface LiveProbe {
 
 export interface Live {
   readonly start: (rows: readonly ProbeRow[], nowMs: number) => void;
-  readonly samples: (row: number, shots: readonly Shot[]) => void;
+  readonly samples: (row: number, samples: readonly Sample[]) => void;
   readonly probes: () => readonly LiveProbe[];
   /** Our own stall: time that counts neither as up nor as down. */
   readonly stalled: (fromMs: number, toMs: number) => void;
@@ -87,13 +87,13 @@ export function liveProbes(): Live {
           });
       }
     },
-    samples: (index, shots) => {
+    samples: (index, samples) => {
       const row = rows[index];
       const state = row === undefined ? undefined : states.get(row.probe);
       if (row === undefined || state === undefined) return;
-      for (const [n, code, latencyMs] of shots) {
-        if (code !== SHOT.ok && code !== SHOT.notSampled) noteFailure(state, row, n);
-        if (code !== SHOT.ok) continue;
+      for (const [n, code, latencyMs] of samples) {
+        if (code !== SAMPLE.ok && code !== SAMPLE.notSampled) noteFailure(state, row, n);
+        if (code !== SAMPLE.ok) continue;
         const ackMs = row.t0Ms + n * row.everyMs + latencyMs;
         const before = state.lastOkMs ?? state.startedMs;
         const limitMs = outageThresholdMs(row.everyMs);

@@ -3,8 +3,8 @@ import { assert, constantFrom, integer, property } from "fast-check";
 import { describe, expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { type Behaviour, crashRun, down, held, row } from "../../test/support/synthetic-run.ts";
-import { SHOT } from "../core/probe.ts";
-import type { ProbeRow, RunEvent, Shot } from "../core/records/event.ts";
+import { SAMPLE } from "../core/probe.ts";
+import type { ProbeRow, RunEvent, Sample } from "../core/records/event.ts";
 import type { ProbeSummary, RunRecord } from "../core/records/record.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 import { probes } from "../probes/index.ts";
@@ -27,7 +27,7 @@ function measured(members: readonly Behaviour[], inTurn: boolean, pace = 1): Run
       ...(inTurn ? { oneIn: 3 * pace } : {}),
     }),
   );
-  const shots = rows.map((): Shot[] => []);
+  const samples = rows.map((): Sample[] => []);
   const turns = takeTurns(
     rows.map((each) => ({ ...each, pace, params: {} })),
     () => undefined,
@@ -42,17 +42,17 @@ function measured(members: readonly Behaviour[], inTurn: boolean, pace = 1): Run
       if (turns.rests(index, n, dueMs)) continue;
       turns.fired(index, n, dueMs);
       const end = members[index]?.(dueMs) ?? 2;
-      const [code, afterMs] = typeof end === "number" ? [SHOT.ok, end] : [SHOT[end.code], end.afterMs ?? 0];
-      open.push({ row: index, n, ok: code === SHOT.ok, atMs: dueMs + afterMs });
-      shots[index]?.push([n, code, afterMs]);
+      const [code, afterMs] = typeof end === "number" ? [SAMPLE.ok, end] : [SAMPLE[end.code], end.afterMs ?? 0];
+      open.push({ row: index, n, ok: code === SAMPLE.ok, atMs: dueMs + afterMs });
+      samples[index]?.push([n, code, afterMs]);
     }
   }
-  return printedRun(withShots(rows, shots), { head: "", problem: null });
+  return printedRun(withSamples(rows, samples), { head: "", problem: null });
 }
 
-function withShots(rows: readonly ProbeRow[], shots: readonly (readonly Shot[])[]): readonly RunEvent[] {
+function withSamples(rows: readonly ProbeRow[], samples: readonly (readonly Sample[])[]): readonly RunEvent[] {
   return crashRun({ untilMs: UNTIL_MS, rows: rows.map((each) => ({ row: each, behave: () => 2 })) }).map((event) =>
-    event.type === "samples" ? { ...event, data: { ...event.data, shots: shots[event.data.row] ?? [] } } : event,
+    event.type === "samples" ? { ...event, data: { ...event.data, shots: samples[event.data.row] ?? [] } } : event,
   );
 }
 

@@ -34,7 +34,7 @@ import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
 import { drillOf, makeRunPlan, planDigest } from "./plan/plan.ts";
-import { lookAtCluster, lookForResidue } from "./recheck.ts";
+import { findResidue, lookAtCluster } from "./recheck.ts";
 import { withCommands } from "./surroundings.ts";
 import { removeLateKeys } from "./undo/late-keys.ts";
 import type { StopConditions } from "./watch/stop-conditions.ts";
@@ -84,7 +84,7 @@ export async function prepareRun(
   const view = await lookAtCluster(target, signal);
   const residue = await removeLateKeys(
     target,
-    await lookForResidue(target, signal),
+    await findResidue(target, signal),
     (what) =>
       journal.append({
         type: "note",

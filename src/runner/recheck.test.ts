@@ -5,7 +5,7 @@ import { pickMembers } from "../core/kube/selector.ts";
 import type { Residue, Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
-import { lookAtCluster, lookForResidue, lookUntilPicked } from "./recheck.ts";
+import { findResidue, lookAtCluster, lookUntilPicked } from "./recheck.ts";
 
 // What is counted here are looks, not seconds.
 vi.mock("../util/clock.ts", async (original) => {
@@ -29,10 +29,10 @@ function blinking(times: number, bad: (view: ClusterView) => ClusterView): { rea
   let looks = 0;
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
     looks += 1;
-    const view = await memory.look(signal);
+    const view = await memory.readState(signal);
     return looks <= times ? bad(view) : view;
   };
-  return { target: { ...memory, look }, looks: () => looks };
+  return { target: { ...memory, readState: look }, looks: () => looks };
 }
 const silent = (view: ClusterView): ClusterView => ({
   ...view,
@@ -57,7 +57,7 @@ test.each([
   ],
 ] as const)("one look in which %s is followed by another, which counts", async (_what, bad) => {
   const { target, looks } = blinking(1, bad);
-  expect(await lookAtCluster(target, never)).toEqual(await target.look(never));
+  expect(await lookAtCluster(target, never)).toEqual(await target.readState(never));
   expect(looks()).toBe(3);
 });
 
@@ -73,19 +73,19 @@ test("damage that is gone at the second look is none", async () => {
   const down: Residue = { kind: "component-down", what: "kubelet-n1 is down", fix: [] };
   const found = [[down], [], [down], [down]];
   const target = { residue: async () => found.shift() ?? [] };
-  expect(await lookForResidue(target, never)).toEqual([]);
-  expect(await lookForResidue(target, never)).toEqual([down]);
+  expect(await findResidue(target, never)).toEqual([]);
+  expect(await findResidue(target, never)).toEqual([down]);
 });
 
 test("a role that fits nobody while members are silent is looked for until they answer", async () => {
   const { target } = blinking(5, silent);
-  const picked = await lookUntilPicked(target, async (patient) => pickMembers(await patient.look(never), "leader", () => 0), never);
+  const picked = await lookUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
   expect(picked.map(({ name }) => name)).toEqual(["m1"]);
 });
 
 test("a role that fits nobody because nobody answers says so", async () => {
   const { target } = blinking(Number.POSITIVE_INFINITY, silent);
-  const picked = lookUntilPicked(target, async (patient) => pickMembers(await patient.look(never), "leader", () => 0), never);
+  const picked = lookUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
   await expect(picked).rejects.toMatchObject({
     code: "NOTHING_PICKED",
     message: '"leader" fits no member now: m1, m2, m3 do not answer',
@@ -97,7 +97,7 @@ test("what fits nobody in a cluster where everybody answers is said after two tr
   let tries = 0;
   const pick = (code: "NOTHING_PICKED" | "GUARD_REFUSED") => async (patient: Target) => {
     tries += 1;
-    await patient.look(never);
+    await patient.readState(never);
     throw errorOf(code, say`no`);
   };
   await expect(lookUntilPicked(memoryTarget(), pick("NOTHING_PICKED"), never)).rejects.toThrow("no");

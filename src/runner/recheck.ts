@@ -35,12 +35,12 @@ export async function lookAgain<T>(look: () => Promise<T>, isGood: (seen: T) => 
 }
 
 /** The cluster as it is now. */
-export async function lookAtCluster(target: Pick<Target, "look">, signal: AbortSignal): Promise<ClusterView> {
-  return await lookAgain(() => target.look(signal), allAnswer, signal);
+export async function lookAtCluster(target: Pick<Target, "readState">, signal: AbortSignal): Promise<ClusterView> {
+  return await lookAgain(() => target.readState(signal), allAnswer, signal);
 }
 
 /** What drills have left on the target. */
-export async function lookForResidue(target: Pick<Target, "residue">, signal: AbortSignal): Promise<readonly Residue[]> {
+export async function findResidue(target: Pick<Target, "residue">, signal: AbortSignal): Promise<readonly Residue[]> {
   return await lookAgain(
     () => target.residue([], signal),
     (found) => damageIn(found).length === 0,
@@ -55,7 +55,7 @@ export async function lookUntilPicked<T>(target: Target, look: (target: Target) 
   let silent: readonly string[] = [];
   const patient: Target = {
     ...target,
-    look: async (within) => {
+    readState: async (within) => {
       const view = await lookAtCluster(target, within);
       whole = allAnswer(view);
       silent = view.members.filter(({ running, answers }) => running && !answers).map(({ name }) => name);

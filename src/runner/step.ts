@@ -2,7 +2,7 @@
 // undo (fsync), arm the dead-man on the target, only then act; afterwards prove that something happened.
 
 import type { CheckContext } from "../core/assertion.ts";
-import { type LookContext, victimsOf } from "../core/drill.ts";
+import { type ReadContext, victimsOf } from "../core/drill.ts";
 import { errorAndCure, errorText, type FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../core/playbook.ts";
@@ -19,14 +19,14 @@ import { type ActContext, performOps } from "./acts.ts";
 import { isFinding } from "./end-early.ts";
 import { type OffsiteCopy, secureUndo } from "./offsite.ts";
 import { backupHistory } from "./plan/backup-history.ts";
-import { bindStep, deadlineOf, drillOf, EFFECT_WITHIN_MS, lookContext, stepIds } from "./plan/plan.ts";
+import { bindStep, deadlineOf, drillOf, EFFECT_WITHIN_MS, readContext, stepIds } from "./plan/plan.ts";
 import { readReach } from "./plan/reach.ts";
 import { proveEffect } from "./prove-effect.ts";
 import { lookUntilPicked } from "./recheck.ts";
 import { isSafeAnyTime } from "./undo/early-undo.ts";
 import { keepExactUndo } from "./undo/exact-undo.ts";
 import { startHeartbeat } from "./undo/heartbeat.ts";
-import { deadManId, disarm } from "./undo/undo.ts";
+import { disarm, undoTimerId } from "./undo/undo.ts";
 import type { FaultWatch } from "./watch/faults.ts";
 import type { Watch } from "./watch/watch.ts";
 
@@ -71,17 +71,17 @@ export async function runDrillStep(
 
   // 1. Look.
   const watched = context.plan.prefersWatched === true ? watchingProbes(context.playbook.probes) : [];
-  const lookAt = (seen: Target): LookContext => ({
-    ...lookContext(seen, context.runId, index, context.seed, context.outputs, signal),
+  const contextFor = (seen: Target): ReadContext => ({
+    ...readContext(seen, context.runId, index, context.seed, context.outputs, signal),
     watched,
   });
-  const look = lookAt(target);
-  const state = await lookUntilPicked(target, (patient) => bound.prepare(lookAt(patient)), signal);
+  const look = contextFor(target);
+  const state = await lookUntilPicked(target, (patient) => bound.prepare(contextFor(patient)), signal);
   const planned = bound.plan(state);
   const victims = victimsOf(planned);
   noteOtherVictims(context, index, step.name, victims);
   const reach = await readReach(target, context.playbook.probes, planned, signal);
-  const before = await lookUntilPicked(target, (patient) => bound.fingerprint(lookAt(patient), state), signal);
+  const before = await lookUntilPicked(target, (patient) => bound.fingerprint(contextFor(patient), state), signal);
 
   // 2. Record the intent and its undo; only what is on the disk may be acted upon.
   const deadlineMs = deadlineOf(context.playbook, index, drill, planned);
@@ -111,9 +111,9 @@ export async function runDrillStep(
 
   // 3. Arm the dead-man on the target.
   if (planned.undo.length > 0) {
-    const deadMan = deadManId(context.runId, id);
-    await target.armDeadMan({ id: deadMan, afterMs: deadlineMs, ops: planned.undo }, signal);
-    journal.append({ type: "deadman.armed", data: { step: id, id: deadMan, afterMs: deadlineMs } });
+    const undoTimer = undoTimerId(context.runId, id);
+    await target.armUndoTimer({ id: undoTimer, afterMs: deadlineMs, ops: planned.undo }, signal);
+    journal.append({ type: "deadman.armed", data: { step: id, id: undoTimer, afterMs: deadlineMs } });
   }
 
   // 4. Act.
@@ -185,7 +185,7 @@ async function tieTimerToRunner(
 ): Promise<void> {
   if (heartbeats === undefined || target.runnerWatch === undefined) return;
   try {
-    heartbeats.set(step, startHeartbeat(await target.runnerWatch.start(deadManId(runId, step), signal)));
+    heartbeats.set(step, startHeartbeat(await target.runnerWatch.start(undoTimerId(runId, step), signal)));
   } catch (error) {
     signal.throwIfAborted();
     const text = say`the auto-undo timer of "${name}" can't watch the runner, and will only fire at its deadline: ${errorText(error)}`;

@@ -9,7 +9,7 @@ import type { Playbook, Registry } from "../core/playbook.ts";
 import { drills } from "../drills/index.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { checkExpectation } from "./check.ts";
-import { bindStep, lookContext, makePlan, planDigest } from "./plan/plan.ts";
+import { bindStep, makePlan, planDigest, readContext } from "./plan/plan.ts";
 import { type Drilled, type Shell, surroundCommands, surroundingsOf, withCommands } from "./surroundings.ts";
 
 const signal = new AbortController().signal;
@@ -49,7 +49,7 @@ test("what is recorded of a step, and what a check runs, carry the surroundings"
   const [step] = run.playbook.method;
   if (step?.kind !== "drill") throw new Error("no drill");
   const bound = bindStep(run.registry, step);
-  const planned = bound.plan(await bound.prepare(lookContext(run.target, "run-1", 0, 1, new Map(), signal)));
+  const planned = bound.plan(await bound.prepare(readContext(run.target, "run-1", 0, 1, new Map(), signal)));
   const surroundings = {
     folder: join(cwd, "drills"),
     kubeconfig: null,

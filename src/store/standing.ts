@@ -5,7 +5,7 @@ import { errorAndCure, FiredrillError } from "../core/errors.ts";
 import { clusterPage } from "../core/records/bucket-records.ts";
 import { parseRetirement } from "../evidence/retirements.ts";
 import { renderFleet } from "../report/fleet/page.ts";
-import { clusterStanding, type Expected, type FleetStanding, type Limits, unreadableCluster } from "../report/fleet/standing.ts";
+import { clusterStatus, type Expected, type FleetStatus, type Limits, unreadableCluster } from "../report/fleet/standing.ts";
 import { fleetJson } from "../report/fleet/text.ts";
 import type { ClusterSchedule } from "../report/history/history.ts";
 import type { Retirement } from "../report/history/subjects.ts";
@@ -21,7 +21,7 @@ const DAY_MS = 86_400_000;
 export const OWN_LIMITS: Limits = { withinMs: null, backupWithinMs: null };
 
 /** By the bucket's clock, as its records are. `only`: that cluster alone. */
-export async function readStanding(bucket: Bucket, limits: Limits, signal: AbortSignal, only?: string): Promise<FleetStanding> {
+export async function readStanding(bucket: Bucket, limits: Limits, signal: AbortSignal, only?: string): Promise<FleetStatus> {
   const fleets = await mapAtOnce(await recordNames(bucket, "fleets", signal), AT_ONCE, (name) => readFleetRecord(bucket, name, signal));
   const expected = new Map<string, Expected>();
   const retired = new Set(fleets.flatMap((fleet) => fleet?.retired ?? []));
@@ -41,7 +41,7 @@ export async function readStanding(bucket: Bucket, limits: Limits, signal: Abort
   const clusters = await mapAtOnce(names, AT_ONCE, async (name) => {
     try {
       const attempts = await withSubjects(bucket, await readAttempts(bucket, name, signal), signal);
-      return clusterStanding(name, attempts, expected.get(name) ?? null, limits, nowMs, retirements);
+      return clusterStatus(name, attempts, expected.get(name) ?? null, limits, nowMs, retirements);
     } catch (error) {
       if (!(error instanceof FiredrillError) || error.code === "BUCKET_UNREACHABLE") throw error;
       return unreadableCluster(name, errorAndCure(error));
@@ -70,7 +70,7 @@ function describeInterval(ms: number): string {
 }
 
 /** Writes index.html and index.json, and a page in another language beside them. Gives the address of the page to read. */
-export async function writeFleetPage(bucket: Bucket, standing: FleetStanding, language: Language, signal: AbortSignal): Promise<string> {
+export async function writeFleetPage(bucket: Bucket, standing: FleetStatus, language: Language, signal: AbortSignal): Promise<string> {
   const pages = new Set((await bucket.list("cluster-", signal)).map((rest) => `cluster-${rest}`));
   const withPage = new Set(standing.clusters.map(({ name }) => name).filter((name) => pages.has(clusterPage(name))));
   const name = language.lang === "en" ? "index.html" : `index.${language.lang}.html`;

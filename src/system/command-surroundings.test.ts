@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { Surroundings } from "../core/target/surroundings.ts";
 import type { Connection } from "../core/target/target.ts";
-import { type HatchOp, performHatchOp } from "../operations/custom-ops.ts";
+import { type CustomOp, performCustomOp } from "../operations/custom-ops.ts";
 import { surroundedArgv } from "./command-surroundings.ts";
 import { runTool } from "./exec.ts";
 
@@ -40,8 +40,8 @@ const around = (more: Partial<Surroundings> = {}): Surroundings => ({
 
 /** What a command prints that has these surroundings. */
 async function printed(argv: readonly string[], surroundings?: Surroundings, connection = CONNECTION): Promise<string> {
-  const op: HatchOp = { op: "command.run", argv: [...argv], timeoutMs: 10_000, ...(surroundings === undefined ? {} : { surroundings }) };
-  const done = await performHatchOp(op, { prompt: null, connection: () => connection, dir }, signal);
+  const op: CustomOp = { op: "command.run", argv: [...argv], timeoutMs: 10_000, ...(surroundings === undefined ? {} : { surroundings }) };
+  const done = await performCustomOp(op, { prompt: null, connection: () => connection, dir }, signal);
   return (done as { readonly stdout: string }).stdout;
 }
 const SHOW = "echo $KUBECONFIG,$HELM_KUBECONTEXT,$ETCDCTL_ENDPOINTS,$ETCDCTL_KEY,$ETCDCTL_USER,$FIREDRILL_RUN; pwd; echo $PATH";

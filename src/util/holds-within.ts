@@ -2,13 +2,13 @@ import { say } from "../text/say.ts";
 import { deadline } from "./clock.ts";
 import { poll } from "./poll.ts";
 
-const LOOK_EVERY_MS = 20;
+const POLL_EVERY_MS = 20;
 
 /** Waits until `condition` is true, at most `ms`; false when it never was. Only an abort of `signal` is thrown. */
 export async function holdsWithin(ms: number, condition: () => boolean, signal: AbortSignal): Promise<boolean> {
   using limit = deadline(say`waiting`, ms, signal);
   try {
-    return await poll(async () => condition() || undefined, { everyMs: LOOK_EVERY_MS, signal: limit.signal });
+    return await poll(async () => condition() || undefined, { everyMs: POLL_EVERY_MS, signal: limit.signal });
   } catch (error) {
     signal.throwIfAborted();
     if (limit.expired()) return condition();

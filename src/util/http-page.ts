@@ -19,11 +19,11 @@ export interface PageRequest {
   readonly tls?: { readonly ca?: Buffer; readonly cert?: Buffer; readonly key?: Buffer };
 }
 
-const MOST_BYTES = 64 * 1024 ** 2;
+const MAX_BYTES = 64 * 1024 ** 2;
 
 /** Status and text. Throws a DeadlineError when its time is up, and what the socket says for all else. */
 export async function getPage(request: PageRequest, signal?: AbortSignal): Promise<{ readonly status: number; readonly text: string }> {
-  const { url, deadlineMs, mostBytes = MOST_BYTES, tokenFile = null, caFile = null } = request;
+  const { url, deadlineMs, mostBytes = MAX_BYTES, tokenFile = null, caFile = null } = request;
   const headers = tokenFile === null ? {} : { Authorization: `Bearer ${savedText(await readFile(tokenFile)).trim()}` };
   const tls = { ...request.tls, ...(caFile === null ? {} : { ca: savedBytes(await readFile(caFile)) }) };
   using limit = deadline(say`GET ${url.pathname}`, deadlineMs, signal);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { classifyEtcdError, connectEtcd, type EtcdClients } from "../../src/clients/etcd/client.ts";
-import { SHOT, WRITE } from "../../src/core/probe.ts";
+import { SAMPLE, WRITE } from "../../src/core/probe.ts";
 import { say } from "../../src/text/say.ts";
 import { deadline } from "../../src/util/clock.ts";
 import { parseMetrics, valueOf } from "../../src/util/metrics/text.ts";
@@ -135,7 +135,7 @@ describe("the etcd client against three real members", () => {
         .catch((error: unknown) => error),
     );
     cluster.signal(victim, "SIGCONT");
-    expect(slow).toMatchObject({ shot: SHOT.deadline, write: WRITE.indeterminate });
+    expect(slow).toMatchObject({ sample: SAMPLE.deadline, write: WRITE.indeterminate });
 
     await cluster.kill(victim);
     using limit = deadline(say`restart`, 20_000);
@@ -150,7 +150,7 @@ describe("the etcd client against three real members", () => {
       },
       { everyMs: 20, signal: limit.signal },
     );
-    expect(refused.shot).toBe(SHOT.refused);
+    expect(refused.sample).toBe(SAMPLE.refused);
     expect(refused.line).toContain("ECONNREFUSED");
 
     cluster.start(victim);
@@ -189,7 +189,7 @@ describe("the etcd client against three real members", () => {
         .put("/t/lost", "x", 500)
         .catch((error: unknown) => error),
     );
-    expect(lost).toMatchObject({ shot: SHOT.deadline, write: WRITE.indeterminate });
+    expect(lost).toMatchObject({ sample: SAMPLE.deadline, write: WRITE.indeterminate });
     const ended = new Promise<string>((resolve) => {
       const watch = clients.of(lone).watch("/w/", { onEvent: () => undefined, onError: (error) => resolve(error.details) });
       limit.signal.addEventListener("abort", () => watch[Symbol.dispose]());

@@ -41,7 +41,7 @@ function contextOf(cluster: PlainEtcd, clients: EtcdClients): EtcdOpContext {
         throw new Error(`not here: ${op.op}`);
     }
   };
-  return { clients, peerUrl: cluster.peerUrl, perform, look: () => Promise.reject(new Error("not here")) };
+  return { clients, peerUrl: cluster.peerUrl, perform, readState: () => Promise.reject(new Error("not here")) };
 }
 
 it("moves the leader, fills to the quota and clears up again", async () => {

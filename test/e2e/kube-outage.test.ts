@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { Agent, get } from "node:https";
 import { expect, test } from "vitest";
-import { SHOT } from "../../src/core/probe.ts";
-import type { Shot } from "../../src/core/records/event.ts";
+import { SAMPLE } from "../../src/core/probe.ts";
+import type { Sample } from "../../src/core/records/event.ts";
 import { FRONT_CHECK } from "../../src/targets/local/kube/front.ts";
 import { needs } from "../support/needs.ts";
 import { apartMs, type Call, callAnsweredAt, callText, longestGap, rowsOf } from "./support/calls.ts";
@@ -62,10 +62,12 @@ test(
     const windowMs = FRONT_CHECK.everyMs * FRONT_CHECK.fall + FRONT_CHECK.timeoutMs;
     const [front] = rowsOf(events, "front");
     if (front === undefined) throw new Error("no row of the front");
-    const due = ([n]: Shot): number => front.row.t0Ms + n * front.row.everyMs;
-    const past = front.shots.filter((shot) => due(shot) > faultAtMs + windowMs && due(shot) < undoAtMs && shot[1] !== SHOT.notSampled);
+    const due = ([n]: Sample): number => front.row.t0Ms + n * front.row.everyMs;
+    const past = front.shots.filter(
+      (sample) => due(sample) > faultAtMs + windowMs && due(sample) < undoAtMs && sample[1] !== SAMPLE.notSampled,
+    );
     expect(past.length, `${faultAtMs} to ${undoAtMs}`).toBeGreaterThan(10);
-    expect(past.filter(([, code]) => code !== SHOT.ok)).toEqual([]);
+    expect(past.filter(([, code]) => code !== SAMPLE.ok)).toEqual([]);
   },
 );
 

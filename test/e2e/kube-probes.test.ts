@@ -3,8 +3,8 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { componentOf, isComponentUp, runNamespace } from "../../src/core/kube/client.ts";
 import type { Op } from "../../src/core/operations/index.ts";
-import { type ProbeSpec, SHOT } from "../../src/core/probe.ts";
-import type { Shot } from "../../src/core/records/event.ts";
+import { type ProbeSpec, SAMPLE } from "../../src/core/probe.ts";
+import type { Sample } from "../../src/core/records/event.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import { type ProbeRun, startProbes } from "../../src/probes/client.ts";
 import { FRONT_CHECK } from "../../src/targets/local/kube/front.ts";
@@ -53,7 +53,7 @@ interface Recording extends AsyncDisposable {
 async function record(lab: Target, probes: readonly ProbeSpec[], signal: AbortSignal): Promise<Recording> {
   // A test that is tried again would find the namespace of its first try still terminating.
   const runId = `20260101T000000Z-probes-${randomHex(2)}`;
-  const [shots, errors] = [new Map<number, Shot[]>(), [] as Text[]];
+  const [samples, errors] = [new Map<number, Sample[]>(), [] as Text[]];
   const anchorMs = monoMs();
   const run = await startProbes(
     {
@@ -66,19 +66,19 @@ async function record(lab: Target, probes: readonly ProbeSpec[], signal: AbortSi
       batchEveryMs: 100,
     },
     {
-      onSamples: (row, more) => void shots.set(row, [...(shots.get(row) ?? []), ...more]),
+      onSamples: (row, more) => void samples.set(row, [...(samples.get(row) ?? []), ...more]),
       onSentinel: () => undefined,
       onStall: () => undefined,
       onError: (line) => void errors.push(line),
     },
     signal,
   );
-  const shotsOf: Recording["shots"] = (probe, endpoint) => {
+  const samplesOf: Recording["shots"] = (probe, endpoint) => {
     const row = run.rows.find((each) => each.probe === probe && each.endpoint === endpoint);
     if (row === undefined) throw new Error(`no row ${probe} at ${endpoint}`);
-    return (shots.get(row.row) ?? [])
+    return (samples.get(row.row) ?? [])
       .toSorted((a, b) => a[0] - b[0])
-      .filter(([, code]) => code !== SHOT.notSampled)
+      .filter(([, code]) => code !== SAMPLE.notSampled)
       .map(([n, code, latencyMs]) => {
         const dueMs = anchorMs + row.t0Ms + n * row.everyMs;
         return { dueMs, doneMs: dueMs + latencyMs, code };
@@ -88,8 +88,8 @@ async function record(lab: Target, probes: readonly ProbeSpec[], signal: AbortSi
     run,
     runId,
     errors,
-    shots: shotsOf,
-    codes: (probe, endpoint) => [...new Set(shotsOf(probe, endpoint).map(({ code }) => code))].toSorted((a, b) => a - b),
+    shots: samplesOf,
+    codes: (probe, endpoint) => [...new Set(samplesOf(probe, endpoint).map(({ code }) => code))].toSorted((a, b) => a - b),
     [Symbol.asyncDispose]: async () => {
       await run.stop(AbortSignal.timeout(10_000));
       if (lab.kube !== null) await lab.kube.remove("namespaces", runNamespace(runId), {}, AbortSignal.timeout(10_000));
@@ -106,20 +106,22 @@ const probe = (id: string, type: string, everyMs: number, params: ProbeSpec["par
 });
 
 /** A busy machine may be late now and then; nothing may be refused or wrong. */
-function expectWell(shots: readonly { readonly code: number }[], what: string): void {
-  expect([...new Set(shots.map(({ code }) => code).filter((code) => code !== SHOT.deadline))], what).toEqual([SHOT.ok]);
-  expect(shots.filter(({ code }) => code === SHOT.ok).length, `${what}: answered of ${shots.length}`).toBeGreaterThan(shots.length * 0.8);
+function expectWell(samples: readonly { readonly code: number }[], what: string): void {
+  expect([...new Set(samples.map(({ code }) => code).filter((code) => code !== SAMPLE.deadline))], what).toEqual([SAMPLE.ok]);
+  expect(samples.filter(({ code }) => code === SAMPLE.ok).length, `${what}: answered of ${samples.length}`).toBeGreaterThan(
+    samples.length * 0.8,
+  );
 }
 
 /** Whether it came back: one late answer at the very end is none of what is asked here. */
-function lastCodes(shots: readonly { readonly code: number }[]): readonly number[] {
-  return shots.slice(-3).map(({ code }) => code);
+function lastCodes(samples: readonly { readonly code: number }[]): readonly number[] {
+  return samples.slice(-3).map(({ code }) => code);
 }
 
 async function until(lab: Target, wanted: (up: ReadonlySet<string>) => boolean, signal: AbortSignal): Promise<void> {
   await poll(
     async () => {
-      const { kube } = await lab.look(signal);
+      const { kube } = await lab.readState(signal);
       const up = new Set((kube?.components ?? []).filter(isComponentUp).map(({ name }) => name));
       return wanted(up) ? true : undefined;
     },
@@ -157,9 +159,9 @@ test("every probe succeeds on a healthy control plane", needs(missing), async ()
   await recording.run.stop(limit.signal);
   expect(recording.errors).toEqual([]);
   for (const { probe: id, endpoint } of recording.run.rows) {
-    const shots = recording.shots(id, endpoint);
-    expect(shots.length, `${id} at ${endpoint}`).toBeGreaterThan(4);
-    expectWell(shots, `${id} at ${endpoint}`);
+    const samples = recording.shots(id, endpoint);
+    expect(samples.length, `${id} at ${endpoint}`).toBeGreaterThan(4);
+    expectWell(samples, `${id} at ${endpoint}`);
   }
 });
 
@@ -168,7 +170,7 @@ test("no pod is left when the probes stop in the middle of a shot", needs(missin
   await using recording = await record(target, [probe("pods", "pod-schedulable", 20, {}, 10_000)], limit.signal);
   await sleep(500, limit.signal);
   await recording.run.stop(limit.signal);
-  expect(recording.codes("pods", "-")).toContain(SHOT.ok);
+  expect(recording.codes("pods", "-")).toContain(SAMPLE.ok);
   const pods = await target.kube?.list("pods", { namespace: runNamespace(recording.runId) }, limit.signal);
   expect(pods?.items.map(({ metadata }) => metadata.name)).toEqual([]);
 });
@@ -195,11 +197,11 @@ test("a paused API server runs its own rows into their deadline, and the front o
   await recording.run.stop(limit.signal);
   expect(recording.errors).toEqual([]);
 
-  expect(recording.codes("read", "apiserver-3")).toEqual([SHOT.ok, SHOT.deadline]);
-  expect(recording.codes("watch", "apiserver-3")).toContain(SHOT.deadline);
-  expect(recording.codes("redundancy", "-")).toContain(SHOT.deadline);
+  expect(recording.codes("read", "apiserver-3")).toEqual([SAMPLE.ok, SAMPLE.deadline]);
+  expect(recording.codes("watch", "apiserver-3")).toContain(SAMPLE.deadline);
+  expect(recording.codes("redundancy", "-")).toContain(SAMPLE.deadline);
   for (const id of ["read", "watch", "redundancy"]) {
-    expect(lastCodes(recording.shots(id, id === "redundancy" ? "-" : "apiserver-3")), id).toContain(SHOT.ok);
+    expect(lastCodes(recording.shots(id, id === "redundancy" ? "-" : "apiserver-3")), id).toContain(SAMPLE.ok);
   }
   for (const other of ["apiserver-1", "apiserver-2"]) expectWell(recording.shots("read", other), other);
   const later = recording.shots("front", "front").filter(({ dueMs }) => dueMs > pausedMs + FRONT_WINDOW_MS);
@@ -246,12 +248,12 @@ test(
           .map(({ code }) => code),
       ),
     ];
-    expect(codesIn("pods", noScheduler)).toEqual([SHOT.deadline]);
-    expect(codesIn("controllers", noScheduler)).toContain(SHOT.ok);
-    expect(codesIn("controllers", noControllers)).toEqual([SHOT.deadline]);
-    expect(codesIn("pods", noControllers)).toContain(SHOT.ok);
-    for (const id of ["pods", "controllers"]) expect(lastCodes(recording.shots(id, "-")), id).toContain(SHOT.ok);
+    expect(codesIn("pods", noScheduler)).toEqual([SAMPLE.deadline]);
+    expect(codesIn("controllers", noScheduler)).toContain(SAMPLE.ok);
+    expect(codesIn("controllers", noControllers)).toEqual([SAMPLE.deadline]);
+    expect(codesIn("pods", noControllers)).toContain(SAMPLE.ok);
+    for (const id of ["pods", "controllers"]) expect(lastCodes(recording.shots(id, "-")), id).toContain(SAMPLE.ok);
     expectWell(recording.shots("write", "front"), "write");
-    expect(componentOf((await target.look(limit.signal)).kube, "scheduler-1")?.paused).toBe(false);
+    expect(componentOf((await target.readState(limit.signal)).kube, "scheduler-1")?.paused).toBe(false);
   },
 );

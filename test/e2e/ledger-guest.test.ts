@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import type { Engine } from "../../src/core/data/database.ts";
 import type { Store } from "../../src/probes/ledger/shots.ts";
 import { sqlStore } from "../../src/probes/ledger/sql-store.ts";
-import type { ShotContext } from "../../src/probes/probers/prober.ts";
+import type { SampleContext } from "../../src/probes/probers/prober.ts";
 import { freePort } from "../../src/system/tied-process.ts";
 import { needs } from "../support/needs.ts";
 import { type MariaDb, startMariaDb, whyNoMariaDb } from "./support/mariadb.ts";
@@ -20,7 +20,7 @@ process.on("warning", ({ message }) => warnings.push(message));
 function open(engine: Engine, port: number, more: object = {}): Promise<Store> {
   const params = { host: "127.0.0.1", port, database: "shop", user: "app", passwordVariable: "PASSWORD", ...more };
   const shell = { env: { PASSWORD }, surroundings: { folder: "." } };
-  return sqlStore(engine, { params, connection: { kube: null }, shell } as unknown as ShotContext, signal);
+  return sqlStore(engine, { params, connection: { kube: null }, shell } as unknown as SampleContext, signal);
 }
 
 /** Writes three rows, calls `look` while they are there, and gives what the ledger reads back. */

@@ -55,7 +55,7 @@ beforeEach((context) => {
 
 // What a failed test left broken must not fail the next one.
 afterEach(async () => {
-  if (kubernetes !== null) await mend();
+  if (kubernetes !== null) await repair();
 });
 
 afterAll(async () => {
@@ -67,7 +67,7 @@ afterAll(async () => {
 });
 
 const lookKube = async (): Promise<KubeView> => {
-  const { kube } = await target.look(signal);
+  const { kube } = await target.readState(signal);
   if (kube === null) throw new Error("there is no Kubernetes in the view");
   return kube;
 };
@@ -89,7 +89,7 @@ const get = (view: KubeView, name: string): KubeComponentView => {
   return found;
 };
 const identity = ({ pid, startTime }: KubeComponentView): string => `${pid ?? 0}@${startTime ?? ""}`;
-const mend = async (): Promise<void> => {
+const repair = async (): Promise<void> => {
   for (const { fix } of await target.residue([], signal)) for (const op of fix) await target.perform(op, signal);
 };
 
@@ -135,7 +135,7 @@ test("an API server killed: it is not ready, the others are, clients at the fron
   expect(await target.residue([], signal)).toMatchObject([
     { kind: "component-down", fix: [{ op: "component.start", component: "apiserver-1" }] },
   ]);
-  await mend();
+  await repair();
   await target.perform({ op: "wait.apiReady", components: ["apiserver-1"] }, signal);
   const after = get(await whole(), "apiserver-1");
   expect(identity(after)).not.toBe(identity(before));
@@ -147,7 +147,7 @@ test("an API server paused answers nothing, resumed it is the same and ready", a
   await target.perform({ op: "component.pause", component: "apiserver-2" }, signal);
   expect(get(await lookKube(), "apiserver-2")).toMatchObject({ running: true, paused: true, ready: false });
   expect(await target.residue([], signal)).toMatchObject([{ kind: "component-paused" }]);
-  await mend();
+  await repair();
   expect(identity(get(await whole(), "apiserver-2"))).toBe(identity(before));
 });
 
@@ -161,7 +161,7 @@ test("the leading controller manager and scheduler killed: the others lead, and 
     expect(holder).not.toBe(leases[index]?.holder);
     expect(transitions).toBe((leases[index]?.transitions ?? 0) + 1);
   }
-  await mend();
+  await repair();
   await whole();
 });
 
@@ -172,7 +172,7 @@ test("a process killed by somebody else is started again, which is counted; a st
   expect(identity(get(after, "controller-manager-2"))).not.toBe(identity(before));
   await target.perform({ op: "component.stop", component: "kubelet-3", how: "term" }, signal);
   expect(get(await lookKube(), "kubelet-3")).toMatchObject({ running: false, restarts: 0 });
-  await mend();
+  await repair();
   await whole();
 });
 
@@ -193,7 +193,7 @@ test("a dead-man puts back what needs the API, too", async () => {
   await target.perform({ op: "kube.cordon", node: "node-2", unschedulable: true, tag: "fd-run1-break" }, signal);
   await target.perform({ op: "component.stop", component: "apiserver-3", how: "kill" }, signal);
   expect((await target.residue([], signal)).map(({ kind }) => kind).toSorted()).toEqual(["component-down", "node-cordoned"]);
-  await target.armDeadMan(
+  await target.armUndoTimer(
     {
       id: "run1/break",
       afterMs: 100,
@@ -207,13 +207,13 @@ test("a dead-man puts back what needs the API, too", async () => {
   );
   const [fired] = await poll(
     async () => {
-      const timers = await target.deadMen(signal);
+      const timers = await target.undoTimers(signal);
       return timers.every(({ state }) => state !== "armed" && state !== "firing") ? timers : undefined;
     },
     { everyMs: 100, signal },
   );
   expect(fired).toMatchObject({ state: "fired" });
-  await target.disarmDeadMan("run1/break", signal);
+  await target.disarmUndoTimer("run1/break", signal);
   await whole();
   expect(await target.residue([], signal)).toEqual([]);
 });
@@ -241,7 +241,7 @@ test("every server bound to all, more nodes than kubelets; then its supervisor i
   const layer = { nodes: 8, etcd: "all", sample: false, apiServerArgs: [], controllerManagerArgs: [], schedulerArgs: [] } as const;
   await createLocal({ ...base, name: "other", kubernetes, spec: { ...base.spec, kubernetes: layer } }, signal);
   await using other = await openLocal({ home, name: "other" }, signal);
-  const { kube } = await other.look(signal);
+  const { kube } = await other.readState(signal);
   expect(kube?.components.filter(({ role }) => role === "apiserver").map(({ etcd }) => etcd)).toEqual([
     ["m1", "m2", "m3"],
     ["m1", "m2", "m3"],

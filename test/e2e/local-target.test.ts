@@ -61,7 +61,7 @@ afterAll(async () => {
 const until = (wanted: (view: ClusterView) => boolean): Promise<ClusterView> =>
   poll(
     async () => {
-      const view = await target.look(signal);
+      const view = await target.readState(signal);
       return wanted(view) ? view : undefined;
     },
     { everyMs: 50, signal },
@@ -128,7 +128,7 @@ test("slow links make writes slow by at least a round trip", async () => {
   try {
     // A canary is one write: one round trip from the leader to the nearest follower.
     expect(await target.etcd.canary(signal)).toBeGreaterThanOrEqual(59);
-    expect((await target.look(signal)).links.some((link) => (link.heldMs ?? 0) >= 29)).toBe(true);
+    expect((await target.readState(signal)).links.some((link) => (link.heldMs ?? 0) >= 29)).toBe(true);
   } finally {
     await target.perform({ op: "links.set", links: linksOf(leader, {}) }, signal);
   }
@@ -146,7 +146,7 @@ test("keys of a drill are found by run, and their removal is the fix", async () 
 
 test("when nobody comes, a dead-man carries out even what needs the etcd API", async () => {
   await target.perform({ op: "member.stop", member: "m1", how: "kill" }, signal);
-  await target.armDeadMan(
+  await target.armUndoTimer(
     {
       id: "run/step",
       afterMs: 200,
@@ -159,13 +159,13 @@ test("when nobody comes, a dead-man carries out even what needs the etcd API", a
   );
   const [fired] = await poll(
     async () => {
-      const timers = await target.deadMen(signal);
+      const timers = await target.undoTimers(signal);
       return timers.every(({ state }) => state !== "armed" && state !== "firing") ? timers : undefined;
     },
     { everyMs: 50, signal },
   );
   expect(fired).toMatchObject({ id: "run/step", state: "fired" });
-  expect(await target.disarmDeadMan("run/step", signal)).toBe(false);
+  expect(await target.disarmUndoTimer("run/step", signal)).toBe(false);
   await whole();
   expect(await target.residue([], signal)).toEqual([]);
 });

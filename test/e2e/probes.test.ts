@@ -7,8 +7,8 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { connectEtcd } from "../../src/clients/etcd/client.ts";
 import { etcdReader } from "../../src/clients/etcd/reader.ts";
-import { type ProbeSpec, SHOT, WRITE } from "../../src/core/probe.ts";
-import type { SentinelWrite, Shot } from "../../src/core/records/event.ts";
+import { type ProbeSpec, SAMPLE, WRITE } from "../../src/core/probe.ts";
+import type { Sample, SentinelWrite } from "../../src/core/records/event.ts";
 import { type ProbeRun, startProbes } from "../../src/probes/client.ts";
 import { checkSentinel } from "../../src/probes/sentinel-check.ts";
 import { say, type Text } from "../../src/text/say.ts";
@@ -18,13 +18,13 @@ import { type PlainEtcd, startPlainEtcd } from "./support/plain-etcd.ts";
 
 interface Recording {
   readonly run: ProbeRun;
-  readonly shots: Map<number, Shot[]>;
+  readonly shots: Map<number, Sample[]>;
   readonly writes: SentinelWrite[];
   readonly errors: Text[];
 }
 
 async function record(cluster: PlainEtcd, probes: readonly ProbeSpec[], runId: string, signal: AbortSignal): Promise<Recording> {
-  const [shots, writes, errors] = [new Map<number, Shot[]>(), [] as SentinelWrite[], [] as Text[]];
+  const [samples, writes, errors] = [new Map<number, Sample[]>(), [] as SentinelWrite[], [] as Text[]];
   const run = await startProbes(
     {
       connection: cluster.connection,
@@ -36,14 +36,14 @@ async function record(cluster: PlainEtcd, probes: readonly ProbeSpec[], runId: s
       batchEveryMs: 100,
     },
     {
-      onSamples: (row, more) => void shots.set(row, [...(shots.get(row) ?? []), ...more]),
+      onSamples: (row, more) => void samples.set(row, [...(samples.get(row) ?? []), ...more]),
       onSentinel: (more) => void writes.push(...more),
       onStall: () => undefined,
       onError: (line) => void errors.push(line),
     },
     signal,
   );
-  return { run, shots, writes, errors };
+  return { run, shots: samples, writes, errors };
 }
 
 const probe = (id: string, type: string, everyMs: number, params: ProbeSpec["params"] = {}): ProbeSpec => ({
@@ -58,7 +58,7 @@ const probe = (id: string, type: string, everyMs: number, params: ProbeSpec["par
 function codesOf(recording: Recording, row: number): ReadonlyMap<number, number> {
   const codes = new Map<number, number>();
   for (const [, code] of recording.shots.get(row) ?? []) codes.set(code, (codes.get(code) ?? 0) + 1);
-  codes.delete(SHOT.notSampled);
+  codes.delete(SAMPLE.notSampled);
   return codes;
 }
 
@@ -74,7 +74,7 @@ function longestGap(recording: Recording, probeId: string): number {
   const acked: number[] = [];
   for (const row of recording.run.rows.filter((each) => each.probe === probeId)) {
     for (const [n, code, latencyMs] of recording.shots.get(row.row) ?? []) {
-      if (code === SHOT.ok) acked.push(row.t0Ms + n * row.everyMs + latencyMs);
+      if (code === SAMPLE.ok) acked.push(row.t0Ms + n * row.everyMs + latencyMs);
     }
   }
   const sorted = acked.toSorted((a, b) => a - b);
@@ -133,7 +133,7 @@ it("sees a leader crash in every probe that should, loses no acknowledged write,
     recording.run.rows.find((each) => each.probe === probeId && (each.endpoint === member || each.endpoint === "-"))?.row ?? -1;
   const follower = clients.names.find((name) => name !== leader) ?? "";
   // Reads of a member's own copy need nobody else; every other kind of probe does.
-  expect([...codesOf(recording, row("stale", follower)).keys()]).toEqual([SHOT.ok]);
+  expect([...codesOf(recording, row("stale", follower)).keys()]).toEqual([SAMPLE.ok]);
   for (const [probeId, member] of [
     ["write", leader],
     ["read", leader],
@@ -142,17 +142,17 @@ it("sees a leader crash in every probe that should, loses no acknowledged write,
     ["redundancy", "-"],
   ] as const) {
     const codes = codesOf(recording, row(probeId, member));
-    expect([...codes.keys()].filter((code) => code !== SHOT.ok).length, `${probeId} at ${member} failed`).toBeGreaterThan(0);
+    expect([...codes.keys()].filter((code) => code !== SAMPLE.ok).length, `${probeId} at ${member} failed`).toBeGreaterThan(0);
     expect(
-      recording.shots.get(row(probeId, member))?.findLast((shot) => shot[1] !== SHOT.notSampled)?.[1],
+      recording.shots.get(row(probeId, member))?.findLast((sample) => sample[1] !== SAMPLE.notSampled)?.[1],
       `${probeId} at ${member} came back`,
-    ).toBe(SHOT.ok);
+    ).toBe(SAMPLE.ok);
   }
-  expect(codesOf(recording, row("write", leader)).get(SHOT.refused)).toBeGreaterThan(10);
+  expect(codesOf(recording, row("write", leader)).get(SAMPLE.refused)).toBeGreaterThan(10);
   // Every shot is accounted for, once: fired, not sampled, or spared in its turn.
   for (const { row: index, oneIn = 1 } of recording.run.rows) {
-    const shots = recording.shots.get(index) ?? [];
-    expect(longestStep(shots.map((shot) => shot[0]))).toBeLessThanOrEqual(oneIn);
+    const samples = recording.shots.get(index) ?? [];
+    expect(longestStep(samples.map((sample) => sample[0]))).toBeLessThanOrEqual(oneIn);
   }
 
   const writes = recording.writes.toSorted((a, b) => a[0] - b[0]);
@@ -184,27 +184,27 @@ it("never takes its own standstill for an outage", async () => {
     { stdio: ["pipe", "pipe", "inherit"] },
   );
   try {
-    const seen: { row?: number; shots?: Shot[]; writes?: SentinelWrite[]; stall?: number; error?: string; ready?: number }[] = [];
+    const seen: { row?: number; shots?: Sample[]; writes?: SentinelWrite[]; stall?: number; error?: string; ready?: number }[] = [];
     createInterface({ input: child.stdout }).on("line", (line) => seen.push(JSON.parse(line) as (typeof seen)[number]));
     const until = (what: () => boolean): Promise<true> =>
       poll(async () => (what() ? true : undefined), { everyMs: 20, signal: limit.signal });
-    const shotCount = (): number => seen.flatMap((each) => each.shots ?? []).length;
-    await until(() => shotCount() > 100);
+    const sampleCount = (): number => seen.flatMap((each) => each.shots ?? []).length;
+    await until(() => sampleCount() > 100);
     // Longer than the shots' deadline, so that whatever was in flight has expired when the process goes on.
     child.kill("SIGSTOP");
     await sleep(900, limit.signal);
     child.kill("SIGCONT");
-    const before = shotCount();
-    await until(() => shotCount() > before + 300);
+    const before = sampleCount();
+    await until(() => sampleCount() > before + 300);
     const exited = once(child, "exit");
     child.stdin.write("stop\n");
     await exited;
-    const codes = new Set(seen.flatMap((each) => each.shots ?? []).map((shot) => shot[1]));
-    expect([...codes].toSorted((a, b) => a - b)).toEqual([SHOT.ok, SHOT.notSampled]);
+    const codes = new Set(seen.flatMap((each) => each.shots ?? []).map((sample) => sample[1]));
+    expect([...codes].toSorted((a, b) => a - b)).toEqual([SAMPLE.ok, SAMPLE.notSampled]);
     expect(Math.max(...seen.map((each) => each.stall ?? 0))).toBeGreaterThan(800);
     const sampled = new Map<number, number[]>();
-    for (const { row, shots } of seen) {
-      if (row !== undefined) sampled.set(row, [...(sampled.get(row) ?? []), ...(shots ?? []).map((shot) => shot[0])]);
+    for (const { row, shots: samples } of seen) {
+      if (row !== undefined) sampled.set(row, [...(sampled.get(row) ?? []), ...(samples ?? []).map((sample) => sample[0])]);
     }
     // Three members that take turns, at every second shot.
     for (const numbers of sampled.values()) expect(longestStep(numbers)).toBeLessThanOrEqual(6);
@@ -221,7 +221,7 @@ it("probes HTTP, TCP and DNS without etcd", async () => {
   const tcp = createTcp((socket) => socket.destroy()).listen(0, "127.0.0.1");
   await Promise.all([once(http, "listening"), once(tcp, "listening")]);
   const portOf = (server: { address: () => unknown }): number => (server.address() as { port: number }).port;
-  const shots = new Map<number, Shot[]>();
+  const samples = new Map<number, Sample[]>();
   const errors: Text[] = [];
   const params = { host: "127.0.0.1", port: portOf(tcp) };
   const run = await startProbes(
@@ -240,25 +240,25 @@ it("probes HTTP, TCP and DNS without etcd", async () => {
       batchEveryMs: 50,
     },
     {
-      onSamples: (row, more) => void shots.set(row, [...(shots.get(row) ?? []), ...more]),
+      onSamples: (row, more) => void samples.set(row, [...(samples.get(row) ?? []), ...more]),
       onSentinel: () => undefined,
       onStall: () => undefined,
       onError: (line) => void errors.push(line),
     },
     limit.signal,
   );
-  const codes = (row: number): readonly number[] => (shots.get(row) ?? []).map((shot) => shot[1]);
+  const codes = (row: number): readonly number[] => (samples.get(row) ?? []).map((sample) => sample[1]);
   const until = (what: () => boolean): Promise<true> =>
     poll(async () => (what() ? true : undefined), { everyMs: 20, signal: limit.signal });
-  await until(() => codes(0).includes(SHOT.ok) && codes(1).includes(SHOT.ok));
+  await until(() => codes(0).includes(SAMPLE.ok) && codes(1).includes(SAMPLE.ok));
   status = 503;
   tcp.close();
-  await until(() => codes(0).includes(SHOT.status503) && codes(1).includes(SHOT.refused));
+  await until(() => codes(0).includes(SAMPLE.status503) && codes(1).includes(SAMPLE.refused));
   expect(run.sentinelPrefix).toBeNull();
   await run.stop(limit.signal);
   http.closeAllConnections();
   http.close();
   expect(codes(2).length).toBeGreaterThan(0);
-  expect(codes(2)).not.toContain(SHOT.ok);
+  expect(codes(2)).not.toContain(SAMPLE.ok);
   expect(errors).toEqual([]);
 });

@@ -147,8 +147,8 @@ describe("slow peer links", needs(missing), () => {
       expect(waited, await left()).toBeLessThan(60_000);
       await pause(500);
     }
-    const [deadMan] = await listOnNode(machineOf(to), signal);
-    expect(deadMan).toMatchObject({ state: "fired", detail: expect.stringContaining(`links.set ${from} to ${to}: done`) });
+    const [undoTimer] = await listOnNode(machineOf(to), signal);
+    expect(undoTimer).toMatchObject({ state: "fired", detail: expect.stringContaining(`links.set ${from} to ${to}: done`) });
     await disarmOnNode(machineOf(to), "run/step", signal);
   });
 

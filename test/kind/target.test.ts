@@ -47,10 +47,10 @@ describe("a kind target", needs(missing), () => {
     await using target = await open();
     const worker = `${lab.name}-worker`;
     await target.perform({ op: "node.power", node: worker, how: "pause" }, signal);
-    const paused = await target.look(signal);
+    const paused = await target.readState(signal);
     expect(paused.machines?.find(({ name }) => name === worker)?.power).toBe("paused");
     await target.perform({ op: "node.power", node: worker, how: "unpause" }, signal);
-    const after = await target.look(signal);
+    const after = await target.readState(signal);
     expect(after.machines?.map(({ power }) => power)).toEqual(["running", "running"]);
   });
 

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { RunEvent } from "../../src/core/records/event.ts";
-import { DEAD_MEN } from "../../src/nodes/layouts/own-paths.ts";
+import { UNDO_TIMERS_DIR } from "../../src/nodes/layouts/own-paths.ts";
 import { eventsOfType, pause } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
 import { ABANDONED_ON_K3S, ABANDONED_RUNS, type AbandonedRun, abandonedPlaybook, runTitle, SHORT_RUN } from "../support/abandoned-runs.ts";
@@ -85,7 +85,7 @@ function abandonedRuns(machines: Machines): void {
     {
       await using _cut = await cutJumpHost(machines);
       const firstHost = machines.stores[0] ?? machines.hosts[0] ?? "";
-      if (run.lateS !== undefined) await onConsole(machines, firstHost, `sed -i '1a sleep ${run.lateS}' ${DEAD_MEN}/*/run.sh`);
+      if (run.lateS !== undefined) await onConsole(machines, firstHost, `sed -i '1a sleep ${run.lateS}' ${UNDO_TIMERS_DIR}/*/run.sh`);
       await untilAsBefore(onLook);
     }
     await recover(run);

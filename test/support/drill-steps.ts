@@ -5,7 +5,7 @@ import type { Op } from "../../src/core/operations/index.ts";
 import { drills } from "../../src/drills/index.ts";
 import type { Json } from "../../src/util/json.ts";
 import type { FakeShape } from "./fake-components.ts";
-import { lookAt, type MemoryTarget, memoryTarget } from "./memory-target.ts";
+import { contextFor, type MemoryTarget, memoryTarget } from "./memory-target.ts";
 
 type Params = Readonly<Record<string, unknown>>;
 
@@ -22,7 +22,7 @@ export function bound(id: string, params: Params = {}): BoundDrill {
 /** What it plans on this target. */
 export async function planOf(target: MemoryTarget, id: string, params: Params = {}, seed = 1): Promise<StepPlan> {
   const drill = bound(id, params);
-  return drill.plan(await drill.prepare(lookAt(target, {}, seed)));
+  return drill.plan(await drill.prepare(contextFor(target, {}, seed)));
 }
 
 /** Carries operations out; what they returned. */
@@ -40,7 +40,7 @@ export async function proofOf(
   instead?: (plan: StepPlan) => readonly Op[],
 ): Promise<Proof> {
   const drill = bound(id, params);
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
   const plan = drill.plan(state);
   const before = await drill.fingerprint(look, state);

@@ -2,12 +2,12 @@
 import type { KubeWatchHandlers } from "../../src/core/kube/client.ts";
 import type { KubeObject } from "../../src/core/kube/objects.ts";
 import type { OpenKube } from "../../src/probes/probers/kube-sample.ts";
-import type { ShotContext } from "../../src/probes/probers/prober.ts";
+import type { SampleContext } from "../../src/probes/probers/prober.ts";
 import type { FakeKube } from "./fake-kube.ts";
 
 const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];
 
-export function shotContext(options: Partial<ShotContext> = {}): ShotContext {
+export function sampleContext(options: Partial<SampleContext> = {}): SampleContext {
   return {
     connection: {
       members: [],
@@ -31,7 +31,7 @@ export function shotContext(options: Partial<ShotContext> = {}): ShotContext {
   };
 }
 
-/** The namespace of the run in `shotContext`. */
+/** The namespace of the run in `sampleContext`. */
 export const RUN_NAMESPACE = "firedrill-ab12";
 
 /** Opens the fake for every row; closing it closes nothing. */

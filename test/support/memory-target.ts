@@ -1,9 +1,9 @@
 // A Target in memory, for contract tests: it holds enough state to tell whether an undo restored it.
-import type { LookContext } from "../../src/core/drill.ts";
+import type { ReadContext } from "../../src/core/drill.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import type { ClusterIdentity, Environment } from "../../src/core/target/environment.ts";
 import type { Need } from "../../src/core/target/need.ts";
-import { CAPABILITIES, type Capability, type DeadMan, type EtcdReader, type Target } from "../../src/core/target/target.ts";
+import { CAPABILITIES, type Capability, type EtcdReader, type Target, type UndoTimer } from "../../src/core/target/target.ts";
 import type { ClusterView, LinkView, MemberView } from "../../src/core/target/view.ts";
 import type { Json } from "../../src/util/json.ts";
 import { seeded } from "../../src/util/random.ts";
@@ -51,7 +51,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
   };
   settleAll();
   const performed: Op[] = [];
-  const deadMen = new Map<string, DeadMan>();
+  const undoTimers = new Map<string, UndoTimer>();
   return {
     type: "memory",
     name: "memory",
@@ -64,7 +64,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
     hardware,
     performed,
     facts: async () => ({ versions: { etcd: "3.6.16" }, constants: {}, limits: [], sources: {} }),
-    look: async () => {
+    readState: async () => {
       settleAll();
       const kube = plane === null ? null : planeView(plane, cluster);
       return { ...viewOf(cluster), kube, ...(hardware === null ? {} : { machines: machineViews(hardware) }) };
@@ -85,9 +85,9 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
     },
     describe: (op) => JSON.stringify(op),
     needs: async () => options.needs ?? [],
-    armDeadMan: async (deadMan) => void deadMen.set(deadMan.id, deadMan),
-    disarmDeadMan: async (id) => deadMen.delete(id),
-    deadMen: async () => [...deadMen.values()].map((deadMan) => ({ ...deadMan, state: "armed", detail: "" })),
+    armUndoTimer: async (undoTimer) => void undoTimers.set(undoTimer.id, undoTimer),
+    disarmUndoTimer: async (id) => undoTimers.delete(id),
+    undoTimers: async () => [...undoTimers.values()].map((undoTimer) => ({ ...undoTimer, state: "armed", detail: "" })),
     residue: async () => [],
     snapshotDir: "/memory/snapshots",
     throwAway: true,
@@ -96,7 +96,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
 }
 
 /** What a drill looks with, on such a target. */
-export function lookAt(target: Target, outputs: Readonly<Record<string, Json>> = {}, seed = 1): LookContext {
+export function contextFor(target: Target, outputs: Readonly<Record<string, Json>> = {}, seed = 1): ReadContext {
   return {
     target,
     signal: new AbortController().signal,

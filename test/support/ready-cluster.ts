@@ -139,9 +139,9 @@ export async function checkReady(
 ): Promise<ReadinessReport> {
   const signal = new AbortController().signal;
   const target = targetOf(cluster);
-  const look = await collect({ target, view: await target.look(signal), outside: cluster.outside, sampleMs: 1 }, signal);
+  const look = await collect({ target, view: await target.readState(signal), outside: cluster.outside, sampleMs: 1 }, signal);
   const named = { type: "cluster", name: "prod", environment: "production", fingerprint: "f1", kubernetes: "v1.34.4" } as const;
-  return judge({ look, rules, accepted, target: named, at: NOW }, language);
+  return judge({ cluster: look, rules, accepted, target: named, at: NOW }, language);
 }
 
 /** Ids of what is found. */
@@ -165,7 +165,7 @@ function targetOf(cluster: ReadyCluster): Target {
   return {
     ...base,
     type: "cluster",
-    look: async () => view,
+    readState: async () => view,
     kube: kubeOf(cluster),
     capabilities: new Set(reachable ? ["etcd", "certificates", "kube"] : ["kube"]),
     machines: reachable

@@ -2,11 +2,11 @@
 
 import type { ObjectiveSpec } from "../../src/core/objective.ts";
 import type { Op } from "../../src/core/operations/index.ts";
-import { SHOT } from "../../src/core/probe.ts";
-import type { EventBody, ProbeRow, RunEvent, RunStarted, SentinelCheck, Shot, StepIntent } from "../../src/core/records/event.ts";
+import { SAMPLE } from "../../src/core/probe.ts";
+import type { EventBody, ProbeRow, RunEvent, RunStarted, Sample, SentinelCheck, StepIntent } from "../../src/core/records/event.ts";
 
 /** What becomes of a shot due at `dueMs`: a latency in ms is an ok; a name is a failure known after `afterMs`. */
-export type Behaviour = (dueMs: number) => number | { readonly code: keyof typeof SHOT; readonly afterMs?: number };
+export type Behaviour = (dueMs: number) => number | { readonly code: keyof typeof SAMPLE; readonly afterMs?: number };
 
 export const FAILED = { code: "deadline", afterMs: 1000 } as const;
 export const NOT_SAMPLED = { code: "notSampled" } as const;
@@ -15,13 +15,13 @@ export function row(over: Partial<ProbeRow> = {}): ProbeRow {
   return { row: 0, probe: "etcd-write", type: "etcd-write", endpoint: "-", everyMs: 20, deadlineMs: 1000, t0Ms: 0, ...over };
 }
 
-export function shotsOf({ t0Ms, everyMs }: ProbeRow, untilMs: number, behave: Behaviour): readonly Shot[] {
-  const shots: Shot[] = [];
+export function samplesOf({ t0Ms, everyMs }: ProbeRow, untilMs: number, behave: Behaviour): readonly Sample[] {
+  const samples: Sample[] = [];
   for (let n = 0; t0Ms + n * everyMs < untilMs; n++) {
     const end = behave(t0Ms + n * everyMs);
-    shots.push(typeof end === "number" ? [n, SHOT.ok, end] : [n, SHOT[end.code], end.afterMs ?? 0]);
+    samples.push(typeof end === "number" ? [n, SAMPLE.ok, end] : [n, SAMPLE[end.code], end.afterMs ?? 0]);
   }
-  return shots;
+  return samples;
 }
 
 /** Requests between `fromMs` and `toMs` are held by the server and answered at `toMs`, unless that is later than `deadlineMs`: then they fail. */
@@ -168,7 +168,7 @@ export function crashRun(options: CrashOptions = {}): readonly RunEvent[] {
         },
       ],
       ...rows.map(
-        ({ row: each, behave }): Timed => [untilMs, { type: "samples", data: { row: each.row, shots: shotsOf(each, untilMs, behave) } }],
+        ({ row: each, behave }): Timed => [untilMs, { type: "samples", data: { row: each.row, shots: samplesOf(each, untilMs, behave) } }],
       ),
       [9990, { type: "step.started", data: { step: "s1", name: "Kill the leader", kind: "drill", drill: "etcd-member-crash" } }],
       [9995, { type: "step.intent", data: intent("s1", "Kill the leader") }],

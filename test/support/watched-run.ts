@@ -8,7 +8,7 @@ import type { Op } from "../../src/core/operations/index.ts";
 import type { Registry } from "../../src/core/playbook.ts";
 import type { RunEvent, StepIntent } from "../../src/core/records/event.ts";
 import type { Precautions } from "../../src/core/target/precautions.ts";
-import type { DeadMan, Target } from "../../src/core/target/target.ts";
+import type { Target, UndoTimer } from "../../src/core/target/target.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
 import { RunAborted } from "../../src/runner/abort.ts";
 import { type RunResult, runPlaybook } from "../../src/runner/execute.ts";
@@ -19,7 +19,7 @@ import { memoryTarget } from "./memory-target.ts";
 import { smallRegistry } from "./small-registry.ts";
 
 const pidOf = async (target: Target, name: string, signal: AbortSignal): Promise<number | null> =>
-  (await target.look(signal)).members.find((member) => member.name === name)?.pid ?? null;
+  (await target.readState(signal)).members.find((member) => member.name === name)?.pid ?? null;
 
 /** Kills one member, and starts it again to undo that. It can fail to act, or kill nobody. */
 const kill = defineDrill({
@@ -77,7 +77,7 @@ export async function watchedRun(
   const parsed = parsePlaybook(playbookOf(members), "promise.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const log: string[] = [];
-  const timers = new Map<string, DeadMan>();
+  const timers = new Map<string, UndoTimer>();
   const cluster = memoryTarget({ lacks: ["etcd", "kube"] });
   const interruption = new AbortController();
   const onDisk = (): readonly StepIntent[] =>
@@ -100,16 +100,16 @@ export async function watchedRun(
       if (trick === "fails") throw new Error("it does not work");
       return trick === undefined ? await cluster.perform(op, signal) : null;
     },
-    armDeadMan: async (deadMan) => {
+    armUndoTimer: async (undoTimer) => {
       // A timer that goes off has to be known to whoever reads the journal.
-      if (!onDisk().some(({ step }) => deadMan.id.endsWith(step))) log.push("timer armed before the undo is on the disk");
-      timers.set(deadMan.id, deadMan);
+      if (!onDisk().some(({ step }) => undoTimer.id.endsWith(step))) log.push("timer armed before the undo is on the disk");
+      timers.set(undoTimer.id, undoTimer);
     },
-    disarmDeadMan: async (id) => {
+    disarmUndoTimer: async (id) => {
       log.push("timer taken back");
       return timers.delete(id);
     },
-    deadMen: async () => [...timers.values()].map((deadMan) => ({ ...deadMan, state: "armed", detail: "" })),
+    undoTimers: async () => [...timers.values()].map((undoTimer) => ({ ...undoTimer, state: "armed", detail: "" })),
   };
   const options = {
     playbook: parsed.playbook,
@@ -165,7 +165,7 @@ spec:
 `;
 
 /** Whether what starts a member again is recorded for good, and held by a timer on the target that goes off when it should. */
-function wayBack(member: string, intents: readonly StepIntent[], timers: readonly DeadMan[]): string {
+function wayBack(member: string, intents: readonly StepIntent[], timers: readonly UndoTimer[]): string {
   const starts = (ops: readonly Op[]): boolean => ops.some((op) => op.op === "member.start" && op.member === member);
   const intent = intents.find(({ undo }) => starts(undo));
   const timer = timers.find(({ ops }) => starts(ops));

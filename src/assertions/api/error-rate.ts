@@ -9,12 +9,12 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { MetricsTextError } from "../../util/metrics/text.ts";
 import { withKube } from "../kube-read.ts";
-import { fireShots } from "../samples.ts";
+import { sendSamples } from "../samples.ts";
 import { getOne, READ_ONE } from "./latency.ts";
 import { countedSince, type RequestCounts, readCounts, requestCounts } from "./metrics.ts";
 
 const ID = "api-error-rate";
-const SHOTS = 100;
+const SAMPLES = 100;
 const EVERY_MS = 20;
 const countsByServer = z.record(z.string(), requestCounts);
 
@@ -40,13 +40,13 @@ export const apiErrorRate = defineAssertion({
     return Object.fromEntries(counts);
   },
   check: (context, params) =>
-    withKube(context, (kube) => (params.from === "shots" ? byShots(kube, params.atMost, context) : byMetrics(kube, params, context))),
+    withKube(context, (kube) => (params.from === "shots" ? bySamples(kube, params.atMost, context) : byMetrics(kube, params, context))),
 });
 
-async function byShots(kube: KubeClient, atMost: number, { signal }: CheckContext): Promise<Finding> {
-  const shots = await fireShots(SHOTS, EVERY_MS, () => getOne(kube, null, "read", signal), signal);
-  const failed = shots.filter((ms) => ms === null).length;
-  return judge({ total: shots.length, failed }, atMost, say`GETs through the front`, []);
+async function bySamples(kube: KubeClient, atMost: number, { signal }: CheckContext): Promise<Finding> {
+  const samples = await sendSamples(SAMPLES, EVERY_MS, () => getOne(kube, null, "read", signal), signal);
+  const failed = samples.filter((ms) => ms === null).length;
+  return judge({ total: samples.length, failed }, atMost, say`GETs through the front`, []);
 }
 
 async function byMetrics(

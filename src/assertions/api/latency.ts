@@ -8,7 +8,7 @@ import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { serversFor, withKube } from "../kube-read.ts";
-import { fireShots, quantile } from "../samples.ts";
+import { quantile, sendSamples } from "../samples.ts";
 
 const EVERY_MS = 20;
 /** Kubernetes' own objective: 99 of 100 calls for one object within 1 s (sig-scalability, API call latency). */
@@ -37,7 +37,7 @@ export const apiLatency = defineAssertion({
       .describe("read: through quorum in etcd; cached-read: from the API server's cache."),
   }),
   permissions: () => [READ_ONE],
-  check: (context, { shots, through, verb, ...given }) =>
+  check: (context, { shots: samples, through, verb, ...given }) =>
     withKube(context, async (kube) => {
       const servers = serversFor(kube, through);
       if ("unknown" in servers) return { ok: false, ...recorded("observed", servers.unknown) };
@@ -45,7 +45,7 @@ export const apiLatency = defineAssertion({
       const times = await Promise.all(
         servers.map(async (server) => ({
           name: server ?? say`the front`,
-          times: await fireShots(shots, EVERY_MS, () => getOne(kube, server, verb, context.signal), context.signal),
+          times: await sendSamples(samples, EVERY_MS, () => getOne(kube, server, verb, context.signal), context.signal),
         })),
       );
       const judged = times.map(({ name, times: taken }) => judge(name, taken, limits));

@@ -14,7 +14,7 @@ import { withKube } from "../kube-read.ts";
 import { type BudgetSeen, type BudgetTracker, budgetSeen, trackBudgets } from "./tracker.ts";
 
 /** Time not watched beyond which nothing is shown, ms. */
-const MOST_BLIND_MS = 2000;
+const MAX_BLIND_MS = 2000;
 
 interface Picked {
   readonly namespace?: string | undefined;
@@ -108,7 +108,7 @@ function throughout({ followed }: CheckContext, picked: Picked): Finding {
   if (blindMs === 0) return finding;
   const seen = finding.message ?? finding.observed;
   const blind: Message = say`could not be watched for ${formatDuration(blindMs)}`;
-  if (blindMs <= MOST_BLIND_MS) return { ...finding, ...recorded("observed", joinTexts([seen, blind], ";")) };
+  if (blindMs <= MAX_BLIND_MS) return { ...finding, ...recorded("observed", joinTexts([seen, blind], ";")) };
   const so: Message = finding.ok ? say`so that it is not shown` : say`so that there may have been more`;
   return { ok: false, ...recorded("observed", joinTexts([seen, joinTexts([blind, so])], ";")) };
 }

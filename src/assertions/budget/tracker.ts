@@ -52,7 +52,7 @@ export interface BudgetTracker {
 }
 
 /** Names kept as examples. */
-const MOST_NAMES = 20;
+const MAX_NAMES = 20;
 
 interface Seat {
   readonly name: string;
@@ -126,7 +126,7 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
       one.belowSinceMs = atMs;
       one.dips += 1;
     }
-    if (below && one.dips === 1) one.first = { gone: [...one.gone.values()].slice(0, MOST_NAMES), count: one.gone.size };
+    if (below && one.dips === 1) one.first = { gone: [...one.gone.values()].slice(0, MAX_NAMES), count: one.gone.size };
     if (!below && one.belowSinceMs !== null) {
       one.belowMs += atMs - one.belowSinceMs;
       one.belowSinceMs = null;

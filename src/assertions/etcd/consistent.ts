@@ -23,7 +23,7 @@ export const etcdConsistent = defineAssertion({
   readsAll: true,
   params: z.strictObject({}),
   check: async ({ target, signal }) => {
-    const view = await target.look(signal);
+    const view = await target.readState(signal);
     const listed = listedVoters(view);
     if (listed.length === 0) return { ok: false, ...recorded("observed", say`there is no voting member`) };
     const silent = listed.filter((member) => !member.answers).map((member) => member.name);

@@ -15,7 +15,7 @@ export const etcdHealthy = defineAssertion({
   needs: ["etcd"],
   params: z.strictObject({}),
   check: async ({ target, signal }) => {
-    const view = await target.look(signal);
+    const view = await target.readState(signal);
     const voters = view.members.filter((member) => !member.learner);
     const problems = voters.flatMap((member) => memberProblem(member, view.leader) ?? []);
     const unlisted = voters.filter((member) => member.id === null).map(({ name }) => say`${name} is in no member list`);

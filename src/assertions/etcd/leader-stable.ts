@@ -8,7 +8,7 @@ import { monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 
 /** Pause between two looks: shorter than etcd's default election time-out of 1 s, so that no election falls between them. */
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 
 /** Nobody campaigns. */
 export const etcdLeaderStable = defineAssertion({
@@ -21,13 +21,13 @@ export const etcdLeaderStable = defineAssertion({
   }),
   check: async ({ target, signal }, { for: windowMs }) => {
     const startedMs = monoMs();
-    const first = await target.look(signal);
+    const first = await target.readState(signal);
     const term = highestTerm(first);
     if (first.leader === null) return { ok: false, ...recorded("observed", say`no leader that a quorum agrees on`) };
     let looks = 1;
     for (let last = first; last.leader === null || monoMs() - startedMs < windowMs; ) {
-      await sleep(LOOK_EVERY_MS, signal);
-      last = await target.look(signal);
+      await sleep(POLL_EVERY_MS, signal);
+      last = await target.readState(signal);
       // Nobody may have answered in time. After an election the term tells, however late.
       if (last.leader === null) continue;
       looks += 1;

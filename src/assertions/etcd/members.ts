@@ -21,7 +21,7 @@ export const etcdMembers = defineAssertion({
     learners: z.int().min(0).default(0).describe("How many members are learners: listed, but not voting yet."),
   }),
   check: async ({ target, signal }, { healthy, voting, learners }) => {
-    const view = await target.look(signal);
+    const view = await target.readState(signal);
     const { strays = [] } = view;
     const found = view.members.filter(({ id }) => id !== null);
     const listed = [...found, ...strays];

@@ -12,8 +12,8 @@ import { type Looked, lookAtMetrics, queryPrometheus } from "./read.ts";
 import { addLooks, type Looks } from "./readings.ts";
 
 /** As often as Prometheus asks by default in most clusters; more often for a short window. */
-const LOOK_EVERY_MS = 15_000;
-const LEAST_EVERY_MS = 2000;
+const POLL_EVERY_MS = 15_000;
+const MIN_EVERY_MS = 2000;
 /** Looks within a window. */
 const LOOKS = 5;
 
@@ -45,7 +45,7 @@ export const metric = defineAssertion({
     let ticking: Disposable | null = null;
     if (question.source.kind !== "promql") {
       await lookAgain(signal);
-      const everyMs = question.overMs === null ? LOOK_EVERY_MS : Math.min(LOOK_EVERY_MS, Math.max(LEAST_EVERY_MS, question.overMs / LOOKS));
+      const everyMs = question.overMs === null ? POLL_EVERY_MS : Math.min(POLL_EVERY_MS, Math.max(MIN_EVERY_MS, question.overMs / LOOKS));
       ticking = every(everyMs, () => {
         looking ??= lookAgain(ending.signal)
           // Whoever cannot be read now is read at the next look.

@@ -12,7 +12,7 @@ import { type Figures, figuresOf, hasMetric, type Unread, wantedNames } from "./
 import { type MetricQuestion, type MetricSource, WINDOW } from "./question.ts";
 
 const DEADLINE_MS = 10_000;
-const MOST_ANSWER_BYTES = 1024 ** 2;
+const MAX_ANSWER_BYTES = 1024 ** 2;
 
 /** By process: its figures, or why there are none. */
 export type Looked = ReadonlyMap<string, Figures | Unread>;
@@ -72,7 +72,7 @@ export async function queryPrometheus(
   url.searchParams.set("query", source.query.replaceAll(WINDOW, `${Math.max(1, Math.round(seconds))}s`));
   let text: string;
   try {
-    const request = { ...source, url, deadlineMs: DEADLINE_MS, mostBytes: MOST_ANSWER_BYTES };
+    const request = { ...source, url, deadlineMs: DEADLINE_MS, mostBytes: MAX_ANSWER_BYTES };
     text = await getText(request, signal, [200, 400, 422, 503]);
   } catch (error) {
     signal.throwIfAborted();

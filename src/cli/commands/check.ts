@@ -126,7 +126,7 @@ async function look(asked: Omit<CollectOptions, "view">, signal: AbortSignal): P
       say`see what is down: firedrill status ${type}:${name}`,
     );
   }
-  return { look: seen, rules, target: { type, name, environment, fingerprint, kubernetes }, at: wallNow() };
+  return { cluster: seen, rules, target: { type, name, environment, fingerprint, kubernetes }, at: wallNow() };
 }
 
 interface Written {

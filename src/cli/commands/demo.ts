@@ -50,7 +50,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     playbooks,
     registry,
     target: { type: "local", name: null },
-    wishes: { members: undefined, withKubernetes: false },
+    overrides: { members: undefined, withKubernetes: false },
     seed: seed === undefined ? undefined : Number(seed),
     repeat: 1,
     reportsDir: reportsDirOf(io, options.text("reports")),

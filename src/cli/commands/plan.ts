@@ -8,7 +8,7 @@ import type { Io } from "../io.ts";
 import { fitToTarget, loadPlaybooks, readNamedPlaybooks } from "../load-playbooks.ts";
 import { expectPositionals, numberFlag, setFlags } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
-import { specFor, targetWishes, WHERE_OPTIONS, WISH_OPTIONS } from "../target-spec.ts";
+import { OVERRIDE_OPTIONS, specFor, targetOverrides, WHERE_OPTIONS } from "../target-spec.ts";
 import { targetRequest, useTarget } from "../use-target.ts";
 
 export const help: CommandHelp = {
@@ -29,7 +29,7 @@ export const help: CommandHelp = {
       default: "what the playbook says, else local",
     },
     ...WHERE_OPTIONS,
-    ...WISH_OPTIONS,
+    ...OVERRIDE_OPTIONS,
     SET_OPTION,
     { flag: "seed", value: "N", description: "seed of the picks", default: "random" },
     { flag: "out", short: "o", value: "FILE", description: "write the plan to a file for: firedrill run --plan" },
@@ -63,7 +63,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return (await import("../exercise/plan.ts")).planExercise(io, options, { playbooks, suite, registry, seed });
   const print = (line: string): void => io.stderr.write(`${line}\n`);
   const request = targetRequest(options);
-  const spec = specFor(loaded, registry, targetWishes(options), request.type);
+  const spec = specFor(loaded, registry, targetOverrides(options), request.type);
   const used = await useTarget(io, request, spec, (what) => print(messageText(what)), io.interrupted);
   try {
     const [{ planDigest }, { refuse }, { previewRun }, { renderPlan }, { nextAfterPlan }] = await Promise.all([

@@ -9,7 +9,7 @@ import { runStarted } from "../../../test/support/synthetic-run.ts";
 import { readLedger } from "../../evidence/ledger/read.ts";
 import { createJournal } from "../../journal/journal.ts";
 import { listActive, openActive } from "../../runner/state.ts";
-import { kindFate, noteDaemon } from "../../targets/kind/fate.ts";
+import { kindExistence, noteDaemon } from "../../targets/kind/fate.ts";
 import { messageText, say } from "../../text/say.ts";
 import { bootId } from "../../util/process-identity.ts";
 import * as recover from "./recover.ts";
@@ -65,14 +65,14 @@ test("a kind cluster that another docker has stays open", async () => {
 
 test("a kind cluster is not taken for gone without notes of it, or while docker does not answer", async () => {
   const lab = { name: "lab", fingerprint: "f", bootId: "", hostname: null };
-  expect(await kindFate(join(cwd, "home"), lab, never)).toMatchObject({
+  expect(await kindExistence(join(cwd, "home"), lab, never)).toMatchObject({
     gone: false,
     why: say`nothing tells which docker daemon its containers were on`,
   });
   docker("daemon-a", "c1");
   await note();
   fake.add("docker", 'echo "Cannot connect to the Docker daemon" >&2; exit 1');
-  const silent = await kindFate(join(cwd, "home"), lab, never);
+  const silent = await kindExistence(join(cwd, "home"), lab, never);
   expect([silent.gone, messageText(silent.why)]).toEqual([false, expect.stringContaining("does not answer")]);
 });
 

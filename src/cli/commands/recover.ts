@@ -163,11 +163,11 @@ async function recoverAndSweep(
 ): Promise<readonly Recovered[]> {
   const { startApiServers, sweepTarget } = await import("../../runner/undo/sweep.ts");
   const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print };
-  const mended: string[] = [];
-  const repair = (what: string): void => void mended.push(what);
+  const repaired: string[] = [];
+  const repair = (what: string): void => void repaired.push(what);
   const begin = async (): Promise<readonly Text[]> => {
     await using target = await openTarget(io, { ...name, repair, inAnyState: true, needsMachines: true }, io.interrupted);
-    return [...mended.splice(0), ...(await startApiServers(target, options))];
+    return [...repaired.splice(0), ...(await startApiServers(target, options))];
   };
   const restored = await (dead.length === 0 ? Promise.resolve([]) : begin()).catch(() => {
     // What is wrong with the target is told by the journals, which are not held up by it.
@@ -187,7 +187,7 @@ async function recoverAndSweep(
   );
   if (target === null) return [...results, ...first];
   const found = await sweepTarget(target, null, options);
-  const swept = { ...found, restored: [...mended, ...found.restored] };
+  const swept = { ...found, restored: [...repaired, ...found.restored] };
   const again = await recoverRuns(dead.filter((_run, index) => wasLeft(index)));
   const before = first.map((done, index) => (wasLeft(index) ? { ...done, left: [] } : done));
   // Whoever looked last says what is left.

@@ -155,7 +155,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       isSnapshot ? { ...options, text: (flag) => (flag === "context" ? undefined : options.text(flag)) } : options,
       "standalone",
     ),
-    wishes: { members: undefined, withKubernetes: false },
+    overrides: { members: undefined, withKubernetes: false },
     seed: undefined,
     repeat: 1,
     reportsDir,

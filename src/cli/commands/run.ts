@@ -17,7 +17,7 @@ import { numberFlag, setFlags } from "../parse-flags.ts";
 import { loadRegistry } from "../registry.ts";
 import { type RunDone, reportsDirOf, runMany, worstExit } from "../run-many.ts";
 import { KEY_OPTION, signerOf } from "../signing.ts";
-import { targetWishes, WHERE_OPTIONS, WISH_OPTIONS } from "../target-spec.ts";
+import { OVERRIDE_OPTIONS, targetOverrides, WHERE_OPTIONS } from "../target-spec.ts";
 import { targetRequest } from "../use-target.ts";
 
 export const help: CommandHelp = {
@@ -39,7 +39,7 @@ export const help: CommandHelp = {
       default: "what the playbook says, else local",
     },
     ...WHERE_OPTIONS,
-    ...WISH_OPTIONS,
+    ...OVERRIDE_OPTIONS,
     { flag: "set", value: "NAME=VALUE", multiple: true, description: "set a parameter of the playbook" },
     reportsOption("where reports go"),
     { flag: "repeat", value: "N", description: "run each playbook N times on the same target; prints min, median and max", default: "1" },
@@ -126,7 +126,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     playbooks,
     registry,
     target: targetRequest(options),
-    wishes: targetWishes(options),
+    overrides: targetOverrides(options),
     seed: approved?.plan.seed ?? numberFlag(options, "seed", 0, 4_294_967_295),
     repeat,
     retry: options.on("retry"),

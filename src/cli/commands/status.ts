@@ -1,11 +1,11 @@
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { type DeadManState, damageIn, type Residue } from "../../core/target/target.ts";
+import { damageIn, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { plainText } from "../../report/html/escape.ts";
-import { lookAtCluster, lookForResidue } from "../../runner/recheck.ts";
+import { findResidue, lookAtCluster } from "../../runner/recheck.ts";
 import { type ActiveRun, listActive, lockHolder, runnerLives } from "../../runner/state.ts";
 import { type Aftermath, assessDeadRun } from "../../runner/undo/dead-run.ts";
 import { targetText, targetTypes, typeOf } from "../../targets/index.ts";
@@ -45,7 +45,7 @@ interface TargetStatus extends TargetName {
   readonly runningDrill: string | null;
   readonly view: ClusterView | null;
   readonly residue: readonly Residue[];
-  readonly timers: readonly DeadManState[];
+  readonly timers: readonly UndoTimerState[];
   readonly problem: string | null;
   /** The problem is our way in, not the cluster. */
   readonly unreachable?: true;
@@ -130,11 +130,11 @@ async function look(io: Io, name: TargetName): Promise<Looked> {
     await using target = await openTarget(io, { ...name, inAnyState: true, needsMachines: true }, budget.signal);
     // One after the other: the search starts shells and reads a lot, and what it keeps waiting would seem not to answer.
     const view = await lookAtCluster(target, budget.signal);
-    const residue = await lookForResidue(target, budget.signal);
+    const residue = await findResidue(target, budget.signal);
     return {
       view,
       residue: residue.map(({ message: _message, ...left }) => left),
-      timers: await target.deadMen(budget.signal).catch(() => []),
+      timers: await target.undoTimers(budget.signal).catch(() => []),
       problem: null,
       runningDrill: lockHolder(io.home, target.fingerprint)?.run ?? null,
     };

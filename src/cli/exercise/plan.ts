@@ -20,7 +20,7 @@ import { writeExercisePlan } from "../plan-file.ts";
 import { targetRequest, useTarget } from "../use-target.ts";
 
 /** Far more than an evening holds; each takes seconds to plan. */
-const MOST_DRILLS = 200;
+const MAX_DRILLS = 200;
 
 export interface ExerciseRequest {
   readonly playbooks: readonly LoadedPlaybook[];
@@ -38,7 +38,7 @@ export async function planExercise(io: Io, options: ParsedOptions, { playbooks, 
       say`add --target cluster:NAME, or start one with firedrill up and add --target local:NAME`,
     );
   if (options.positionals.includes("-")) throw errorOf("USAGE", say`an exercise reads its playbooks again when it runs`, say`name a file`);
-  if (playbooks.length > MOST_DRILLS) throw errorOf("USAGE", say`an exercise has at most ${MOST_DRILLS} playbooks`, say`split the suite`);
+  if (playbooks.length > MAX_DRILLS) throw errorOf("USAGE", say`an exercise has at most ${MAX_DRILLS} playbooks`, say`split the suite`);
   const tell = (text: Text): void => io.stderr.write(`${messageText(oneLine(text))}\n`);
   await using target = (await useTarget(io, request, null, tell, io.interrupted)).target;
   const facts = await target.facts(io.interrupted);

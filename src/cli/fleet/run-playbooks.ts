@@ -121,7 +121,7 @@ async function runOne(io: Io, target: Target, playbook: LoadedPlaybook, retryOf:
     playbooks: [playbook],
     registry,
     target: { type: target.type, name: target.name },
-    wishes: { members: undefined, withKubernetes: false },
+    overrides: { members: undefined, withKubernetes: false },
     seed,
     retryOf,
     reportsDir: reportsDirOf(io, undefined),

@@ -1,5 +1,5 @@
 import { errorLine, FiredrillError } from "../../core/errors.ts";
-import { SHOT, type ShotCode, WRITE, type WriteCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode, WRITE, type WriteCode } from "../../core/probe.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 
 /** gRPC status codes that are told apart here: https://grpc.io/docs/guides/status-codes/ */
@@ -31,7 +31,7 @@ export class EtcdCallError extends FiredrillError {
 }
 
 export interface EtcdErrorClass {
-  readonly shot: ShotCode;
+  readonly sample: SampleCode;
   /** For a put: `failed` only where etcd or the client library is known to have given up before the entry could reach the log. */
   readonly write: WriteCode;
   readonly line: string;
@@ -73,19 +73,19 @@ const TIMED_OUT = ["request timed out", "context deadline exceeded"];
 /** What an error of an etcd call says about the member, and about whether a put may have been applied. In doubt: indeterminate. */
 export function classifyEtcdError(error: unknown): EtcdErrorClass {
   const line = errorLine(error);
-  if (!(error instanceof EtcdCallError)) return { shot: SHOT.other, write: WRITE.indeterminate, line };
+  if (!(error instanceof EtcdCallError)) return { sample: SAMPLE.other, write: WRITE.indeterminate, line };
   const says = (texts: readonly string[]): boolean => texts.some((text) => error.details.includes(text));
   const fromServer = error.details.includes("etcdserver:");
   const failed = REJECTED_CODES.has(error.grpcCode) || (fromServer ? says(NOT_PROPOSED) : says(NOT_SENT) || says(NOT_PROPOSED));
-  return { shot: shotOf(error, says, fromServer), write: failed ? WRITE.failed : WRITE.indeterminate, line };
+  return { sample: sampleOf(error, says, fromServer), write: failed ? WRITE.failed : WRITE.indeterminate, line };
 }
 
-function shotOf(error: EtcdCallError, says: (texts: readonly string[]) => boolean, fromServer: boolean): ShotCode {
-  if (says(NO_LEADER)) return SHOT.noLeader;
+function sampleOf(error: EtcdCallError, says: (texts: readonly string[]) => boolean, fromServer: boolean): SampleCode {
+  if (says(NO_LEADER)) return SAMPLE.noLeader;
   // We never cancel a call: "cancelled" is the server giving up at the deadline we sent along, a moment before our own timer.
-  if (error.grpcCode === GRPC.deadlineExceeded || error.grpcCode === GRPC.cancelled || says(TIMED_OUT)) return SHOT.deadline;
-  if (error.grpcCode === GRPC.unavailable && !fromServer) return SHOT.refused;
-  return SHOT.other;
+  if (error.grpcCode === GRPC.deadlineExceeded || error.grpcCode === GRPC.cancelled || says(TIMED_OUT)) return SAMPLE.deadline;
+  if (error.grpcCode === GRPC.unavailable && !fromServer) return SAMPLE.refused;
+  return SAMPLE.other;
 }
 
 function cureFor(grpcCode: number, details: string): Message {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { firstLook } from "./first-read.ts";
+import { firstRead } from "./first-read.ts";
 
 const never = new AbortController().signal;
 
@@ -13,7 +13,7 @@ async function meet(silentMachines: boolean): Promise<readonly string[]> {
   const asked: string[] = [];
   const unknown = (node: string): boolean => silentMachines && !asked.includes(node);
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
-    const view = await memory.look(signal);
+    const view = await memory.readState(signal);
     // Nothing is known to run on a machine that is silent.
     const members = view.members.map((each) => ({ ...each, running: each.running && !unknown(each.name), answers: each.name === "cp-3" }));
     const components = (view.kube?.components ?? [])
@@ -27,7 +27,7 @@ async function meet(silentMachines: boolean): Promise<readonly string[]> {
     throw new Error("it does not answer");
   };
   const clients = { of: (name: string) => ({ status: async () => ask(name) }) as never };
-  await firstLook({ look, clients, kube: { raw: async (_path, { server = "" }) => ask(server) }, askMachine: ask }, never);
+  await firstRead({ readState: look, clients, kube: { raw: async (_path, { server = "" }) => ask(server) }, askMachine: ask }, never);
   return asked;
 }
 

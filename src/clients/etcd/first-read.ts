@@ -9,8 +9,8 @@ import type { EtcdClients } from "./client.ts";
 /** Longest that a first call may take, ms. */
 const FIRST_CALL_MS = 5000;
 
-export interface FirstLook {
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+export interface FirstRead {
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   readonly clients: Pick<EtcdClients, "of">;
   readonly kube: Pick<KubeClient, "raw"> | null;
   /** Asks the machine of a node for anything; only where nodes have machines. */
@@ -18,7 +18,7 @@ export interface FirstLook {
 }
 
 /** Looks, and gives whoever runs and was silent the time for one answer. After that the connections are made, or there is a reason for it. */
-export async function firstLook({ look, clients, kube, askMachine }: FirstLook, signal: AbortSignal): Promise<void> {
+export async function firstRead({ readState: look, clients, kube, askMachine }: FirstRead, signal: AbortSignal): Promise<void> {
   let silent = silentIn(await look(signal));
   if (silent.machines.length > 0 && askMachine !== undefined) {
     await Promise.allSettled(silent.machines.map(async (node) => askMachine(node, FIRST_CALL_MS, signal)));

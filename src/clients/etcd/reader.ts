@@ -12,7 +12,7 @@ const READ_DEADLINE_MS = 2500;
 /** Hashing reads the whole key space of a member; etcd allows at most 8 GiB, usually far less. */
 const HASH_DEADLINE_MS = 15_000;
 const QUOTA = "etcd_server_quota_backend_bytes";
-const MOST_KEYS = 1000;
+const MAX_KEYS = 1000;
 /** Of a page whose values nobody knows yet: 32 of etcd's largest (1.5 MiB) are read within the deadline. */
 const FIRST_KEYS = 32;
 const PAGE_BYTES = 8 * 1024 ** 2;
@@ -57,7 +57,7 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
       if (revision === 0) revision = page.revision;
       yield { revision, kvs: page.kvs };
       const bytes = page.kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
-      limit = Math.max(1, Math.min(MOST_KEYS, Math.floor((PAGE_BYTES * page.kvs.length) / Math.max(1, bytes))));
+      limit = Math.max(1, Math.min(MAX_KEYS, Math.floor((PAGE_BYTES * page.kvs.length) / Math.max(1, bytes))));
       fromKey = page.nextKey;
     }
   };

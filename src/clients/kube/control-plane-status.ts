@@ -32,7 +32,7 @@ export interface LeaderLease {
 }
 
 /** Whom to ask, and how to tell a lease's holder. */
-export interface StandingOptions {
+export interface StatusOptions {
   readonly kube: KubeClient;
   /** API servers by name. Those that are not `up` are not asked: they are not ready. */
   readonly servers: readonly { readonly name: string; readonly up: boolean | Promise<boolean> }[];
@@ -49,7 +49,7 @@ export interface Standing {
 }
 
 /** Asks every server at once; one that is silent makes it no longer than the deadline. Throws nothing but the signal's reason. */
-export async function askStanding({ kube, servers, holders }: StandingOptions, signal: AbortSignal): Promise<Standing> {
+export async function askStanding({ kube, servers, holders }: StatusOptions, signal: AbortSignal): Promise<Standing> {
   const asked = servers.map(async ({ name, up }) => ({ name, ready: (await up) && (await isReady(kube, name, signal)) }));
   // The leases are read through whichever is ready first: a silent server must not make the look longer than its deadline.
   const first = Promise.any(asked.map(async (each) => ((await each).ready ? (await each).name : Promise.reject(new Error("not ready")))));
@@ -77,7 +77,7 @@ async function isReady(kube: KubeClient, server: string, signal: AbortSignal): P
 async function readLeases(
   kube: KubeClient,
   server: string,
-  holders: StandingOptions["holders"],
+  holders: StatusOptions["holders"],
   signal: AbortSignal,
 ): Promise<readonly LeaseView[]> {
   const query = { server, deadlineMs: READY_DEADLINE_MS };

@@ -19,7 +19,7 @@ export interface Certificates {
 const SECRETS_A_PAGE = 20;
 const PAGE = 500;
 /** Named in full; the number of all is told besides. */
-const MOST_NAMED = 50;
+const MAX_NAMED = 50;
 const PEM = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/;
 type Reader = Pick<KubeClient, "raw">;
 
@@ -37,7 +37,7 @@ export async function readCertificates(kube: Reader, nowMs: number, signal: Abor
     if (certificate === null || seen.has(certificate.fingerprint256)) return;
     seen.add(certificate.fingerprint256);
     const notAfterMs = Date.parse(certificate.validTo);
-    if (notAfterMs < nowMs && expired.length < MOST_NAMED) expired.push({ where, notAfter: new Date(notAfterMs).toISOString() });
+    if (notAfterMs < nowMs && expired.length < MAX_NAMED) expired.push({ where, notAfter: new Date(notAfterMs).toISOString() });
   };
   for await (const page of pagesOf(kube, "/api/v1/secrets", SECRETS_A_PAGE, signal))
     for (const { where, value } of page.flatMap((each) => entriesOf("secret", each)))

@@ -9,7 +9,7 @@ import { unlessAborted } from "../../util/deferred.ts";
 export const METRICS_MS = 15_000;
 /** Pages fetched at once, and kubelets read when none is named. */
 const AT_ONCE = 10;
-const MOST_KUBELETS = 100;
+const MAX_KUBELETS = 100;
 
 /** A page, or the reason why there is none. */
 export async function pageOf(process: string, read: () => Promise<string>, signal: AbortSignal): Promise<MetricsPage> {
@@ -38,8 +38,8 @@ export async function kubeletPages(
   const nodes = items
     .map(({ metadata }) => metadata.name)
     .filter((node) => process === null || process === node || process === nameOf(node));
-  if (nodes.length > MOST_KUBELETS) {
-    return [{ process: "kubelet", text: null, why: `there are ${nodes.length} kubelets, at most ${MOST_KUBELETS} are read: name one` }];
+  if (nodes.length > MAX_KUBELETS) {
+    return [{ process: "kubelet", text: null, why: `there are ${nodes.length} kubelets, at most ${MAX_KUBELETS} are read: name one` }];
   }
   const pages: MetricsPage[] = [];
   for (let at = 0; at < nodes.length; at += AT_ONCE) {

@@ -25,7 +25,7 @@ const [STDOUT, STDERR, STATUS] = [1, 2, 3];
 const DIAL_MS = 30_000;
 /** Load balancers close what is silent, and a program may be, for minutes. A server that answers none of these is gone. */
 const PING_EVERY_MS = 20_000;
-const MOST_STDERR = 2_000;
+const MAX_STDERR = 2_000;
 
 /**
  * What a program in a pod writes to its standard output. The stream ends when the program said that it ended well, and fails with a PodCommandError when it did
@@ -64,7 +64,7 @@ export async function execInPod(
     isAlive = true;
     const content = message.subarray(1);
     if (message[0] === STDOUT && content.length > 0 && !output.push(content)) socket.pause();
-    if (message[0] === STDERR) stderr = `${stderr}${content.toString()}`.slice(0, MOST_STDERR);
+    if (message[0] === STDERR) stderr = `${stderr}${content.toString()}`.slice(0, MAX_STDERR);
     if (message[0] !== STATUS) return undefined;
     const failed = failureIn(content.toString(), stderr.trim());
     if (failed !== null) return output.destroy(failed);

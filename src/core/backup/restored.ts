@@ -7,7 +7,7 @@ import type { Json } from "../../util/json.ts";
 import { recorded } from "../records/recorded.ts";
 
 /** So many that are back are listed; the rest are counted. */
-const MOST_LISTED = 2000;
+const MAX_LISTED = 2000;
 
 const thingShape = z.object({
   /** "Deployment shop/web", "Volume shop/data", "Database app". */
@@ -48,7 +48,7 @@ export function restored(about: Omit<Restored, "back" | "things">, all: readonly
   );
   const back = thingsThatAre("back", { things: judged });
   const things = [...thingsThatAre("missing", { things: judged }), ...thingsThatAre("leftOut", { things: judged })];
-  return { ...about, tookMs: Math.round(about.tookMs), back: back.length, things: [...things, ...back.slice(0, MOST_LISTED)] };
+  return { ...about, tookMs: Math.round(about.tookMs), back: back.length, things: [...things, ...back.slice(0, MAX_LISTED)] };
 }
 
 export function thingsThatAre(state: Thing["state"], { things }: Pick<Restored, "things">): readonly Thing[] {

@@ -26,7 +26,7 @@ export interface Difference {
 const NEWEST = 100;
 const GETS_AT_ONCE = 8;
 /** Keys beyond which a whole prefix is not read from etcd. */
-const MOST_KEYS = 5000;
+const MAX_KEYS = 5000;
 const PREFIX = "/registry/";
 /** Where a resource's objects are in etcd, when not under its own name (pkg/registry, storage_core.go). */
 const ETCD_NAMES: Readonly<Partial<Record<KubeResource, string>>> = { nodes: "minions", services: "services/specs" };
@@ -56,7 +56,7 @@ export function compareCache(resource: KubeResource, cached: readonly KubeObject
 /** What etcd itself holds; null when its keys are not where the API server's default puts them, or too many. */
 export async function storedInEtcd(etcd: EtcdReader, resource: KubeResource, signal: AbortSignal): Promise<Stored | null> {
   const prefix = `${PREFIX}${ETCD_NAMES[resource] ?? resource}/`;
-  if ((await etcd.count(`${PREFIX}namespaces/`, signal)) === 0 || (await etcd.count(prefix, signal)) > MOST_KEYS) return null;
+  if ((await etcd.count(`${PREFIX}namespaces/`, signal)) === 0 || (await etcd.count(prefix, signal)) > MAX_KEYS) return null;
   const { kvs } = await etcd.range(prefix, signal);
   // An object's resourceVersion is its key's revision.
   const entries = kvs.map(({ key, modRevision }) => [key.slice(prefix.length), { uid: null, version: String(modRevision) }] as const);

@@ -20,7 +20,7 @@ import { compareCache, type Difference, storedByApi, storedInEtcd, versionNumber
 
 /** Caches and store are read one after the other, so a difference counts only when it is the same in so many looks. */
 const LOOKS = 3;
-const LOOK_EVERY_MS = 300;
+const POLL_EVERY_MS = 300;
 /** A cache that moves is a few milliseconds behind; the canary is written so often before a watch counts as deaf. */
 const CANARY_WRITES = 3;
 const CANARY_WAIT_MS = 1500;
@@ -94,7 +94,7 @@ async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: 
   let silent: readonly Problem[] = [];
   let objects = 0;
   for (let look = 1; look <= LOOKS; look += 1) {
-    if (look > 1) await sleep(LOOK_EVERY_MS, signal);
+    if (look > 1) await sleep(POLL_EVERY_MS, signal);
     const now = new Map<string, Map<string, Difference>>();
     const problems: Problem[] = [];
     objects = 0;

@@ -9,7 +9,7 @@ import { isOurs } from "./run-namespace.ts";
 export const WORKLOAD_KINDS = ["deployments", "statefulsets", "daemonsets"] as const;
 export type WorkloadKind = (typeof WORKLOAD_KINDS)[number];
 
-export interface WorkloadStanding {
+export interface WorkloadStatus {
   readonly available: number;
   /** What it should have. Of one that a drill scaled down: what it had before, for that is what its users expect. */
   readonly desired: number;
@@ -19,7 +19,7 @@ export interface WorkloadStanding {
 }
 
 /** How a workload stands by its own status. Replicas that are not set are one (apps/v1 defaulting). */
-export function standingOf(kind: WorkloadKind, object: KubeObject): WorkloadStanding {
+export function standingOf(kind: WorkloadKind, object: KubeObject): WorkloadStatus {
   const { metadata, spec, status } = object as Workload & DaemonSet;
   const before = Number(metadata.annotations?.[REPLICAS_ANNOTATION] ?? 0);
   return {
@@ -32,7 +32,7 @@ export function standingOf(kind: WorkloadKind, object: KubeObject): WorkloadStan
 }
 
 /** It has at least what it should have, and its controller is up to date. */
-export function isWhole({ available, desired, observed }: WorkloadStanding): boolean {
+export function isWhole({ available, desired, observed }: WorkloadStatus): boolean {
   return observed && available >= desired;
 }
 
@@ -51,7 +51,7 @@ export function countReadyPods(pods: readonly Labels[]): ReadyPods {
 }
 
 /** A status can be older than a fault, so no more pods count as available than are ready now. */
-export function cappedByPods(standing: WorkloadStanding, ready: ReadyPods | null): WorkloadStanding {
+export function cappedByPods(standing: WorkloadStatus, ready: ReadyPods | null): WorkloadStatus {
   const { available, selector } = standing;
   return ready === null || selector === undefined ? standing : { ...standing, available: Math.min(available, ready(selector)) };
 }

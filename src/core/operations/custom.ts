@@ -7,7 +7,7 @@ import type { Target } from "../target/target.ts";
 import { operation } from "./define.ts";
 import type { Op, OpOf } from "./index.ts";
 
-export const hatchOperations = [
+export const customOperations = [
   operation("command.run", {
     role: "change",
     data: {

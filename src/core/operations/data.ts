@@ -79,7 +79,7 @@ export const resetOperations = [
  * Not by an older copy of the data folder: the member has voted and acknowledged entries since, and a voter that forgets what it acknowledged breaks
  * raft (its leader makes it panic with "tocommit is out of range"). What differs is taken out of every member's history instead.
  */
-export function mendCorrupted(corrupted: CorruptedMember, others: readonly string[]): readonly Op[] {
+export function repairCorrupted(corrupted: CorruptedMember, others: readonly string[]): readonly Op[] {
   const { prefix, member } = corrupted;
   return [
     { op: "etcd.disarm", alarm: "CORRUPT" },

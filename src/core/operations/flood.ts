@@ -7,7 +7,7 @@ import { operation, tag } from "./define.ts";
 import { isLeft } from "./undone.ts";
 
 /** Enough for three API servers, and for the machine that asks. */
-export const MOST_CLIENTS = 1024;
+export const MAX_CLIENTS = 1024;
 
 export const floodOperations = [
   /**
@@ -20,9 +20,9 @@ export const floodOperations = [
       tag,
       /** Past the API's own limits, by a FlowSchema. */
       exempt: z.boolean(),
-      clients: z.number().int().min(1).max(MOST_CLIENTS),
+      clients: z.number().int().min(1).max(MAX_CLIENTS),
       /** How many begin. */
-      from: z.number().int().min(1).max(MOST_CLIENTS),
+      from: z.number().int().min(1).max(MAX_CLIENTS),
       /** Longest they may take to become that many. */
       timeoutMs: z.number().positive(),
       lastsMs: z.number().positive(),

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Permission } from "../kube/permission.ts";
 import { backupOperations } from "./backups.ts";
 import { certificateOperations } from "./certificates.ts";
-import { hatchOperations } from "./custom.ts";
+import { customOperations } from "./custom.ts";
 import { dataOperations, resetOperations } from "./data.ts";
 import type { ClusterPart, Facts, Known } from "./define.ts";
 import { dependencyOperations } from "./dependencies.ts";
@@ -42,7 +42,7 @@ export const OPERATIONS = [
   ...restoreOperations,
   ...webhookOperations,
   ...floodOperations,
-  ...hatchOperations,
+  ...customOperations,
 ].toSorted((a, b) => schemaPosition(a.name) - schemaPosition(b.name));
 
 type Schema = (typeof OPERATIONS)[number]["schema"];

@@ -35,8 +35,8 @@ export interface ProbeRow {
   readonly throughApi?: true;
 }
 
-/** [shot number, ShotCode, latency from intended start in ms with 1 decimal]; for a failure: until it was known. */
-export type Shot = readonly [n: number, code: number, latencyMs: number, counts?: RequestCounts];
+/** [shot number, SampleCode, latency from intended start in ms with 1 decimal]; for a failure: until it was known. */
+export type Sample = readonly [n: number, code: number, latencyMs: number, counts?: RequestCounts];
 /** Of a `command` probe, whose program may send many requests in one interval. The shot has the code of a failed one, and the longest latency. */
 export type RequestCounts = readonly [ok: number, failed: number, notSampled: number];
 /** [sequence number, WriteCode, revision or 0, ms since run start sent, ms since run start answered]. */
@@ -94,7 +94,7 @@ export type EventBody =
   | { readonly type: "probe.placed"; readonly data: ProbePlaced }
   | { readonly type: "probe.clock"; readonly data: ProbeClock }
   | { readonly type: "probe.skipped"; readonly data: ProbeSkipped }
-  | { readonly type: "samples"; readonly data: { readonly row: number; readonly shots: readonly Shot[] } }
+  | { readonly type: "samples"; readonly data: { readonly row: number; readonly shots: readonly Sample[] } }
   | { readonly type: "sentinel"; readonly data: { readonly writes: readonly SentinelWrite[] } }
   /** Our own process stood still: nothing was sampled between these. ms since run start. */
   | { readonly type: "stalled"; readonly data: { readonly fromMs: number; readonly toMs: number } }

@@ -10,7 +10,7 @@ const STATUSES = ["open", "fixed", "accepted"] as const;
 const NONE_BEFORE = "0".repeat(64);
 const DAY_MS = 86_400_000;
 /** More than any drill finds, and few enough that checking every revision stays quick. */
-export const MOST = 200;
+export const MAX_COUNT = 200;
 
 const digest = z.string().regex(/^[0-9a-f]{64}$/, { error: "a SHA-256 is 64 hex digits" });
 const text = z.string().min(1).max(2000);
@@ -69,7 +69,7 @@ const revisionFields = {
   keyId: digest.nullable(),
   /** The signer says that this key signed the run, too. */
   sameKey: z.boolean(),
-  findings: z.array(findingSchema).max(MOST),
+  findings: z.array(findingSchema).max(MAX_COUNT),
 } as const;
 
 export const reviewSchema = z.strictObject({
@@ -81,7 +81,7 @@ export const reviewSchema = z.strictObject({
   sums: digest.nullable(),
   ...revisionFields,
   /** `signature`: base64 of the review.json.sig of that revision; null when it had none. */
-  history: z.array(z.strictObject({ ...revisionFields, signature: z.base64().nullable() })).max(MOST),
+  history: z.array(z.strictObject({ ...revisionFields, signature: z.base64().nullable() })).max(MAX_COUNT),
 });
 
 export type Review = Readonly<z.infer<typeof reviewSchema>>;

@@ -26,7 +26,7 @@ export interface OpenRequest {
   /** Asks a person; without it the target cannot do manual steps. */
   readonly onPrompt?: (text: string, signal: AbortSignal) => Promise<string>;
   /** With it, what keeps the target from being steered is mended where it can be, and it is told what was mended. */
-  readonly repair?: (mended: string) => void;
+  readonly repair?: (repaired: string) => void;
   /** The cluster that a run was on: where a name stands for several, this one. */
   readonly fingerprint?: string;
   /** For looking and putting back: also one that only this home remembers, and with most of its machines out of reach. */
@@ -40,7 +40,7 @@ export interface OpenRequest {
 }
 
 /** What the command line says about the target of a run that names none. */
-export interface TargetWishes {
+export interface TargetOverrides {
   readonly members: number | undefined;
   readonly withKubernetes: boolean;
   readonly config?: string | undefined;
@@ -76,7 +76,7 @@ export interface TargetMaker {
   /** What to do instead of using an option of another type's; absent: choose that type. */
   readonly instead?: string;
   /** What a run gets that names no target. */
-  readonly specFor: (asked: TargetSpec | null, wishes: TargetWishes, needsKubernetes: boolean) => TargetSpec;
+  readonly specFor: (asked: TargetSpec | null, overrides: TargetOverrides, needsKubernetes: boolean) => TargetSpec;
   /** One target that serves all of `specs`; null where every run gets one of its own. */
   readonly shared: ((spec: TargetSpec, specs: readonly TargetSpec[]) => TargetSpec) | null;
   /** Makes one for a run; or uses one that `spec` names, which then stays. */
@@ -108,7 +108,7 @@ export interface TargetOfRun {
 }
 
 /** Whether the machines of a target were deleted. Not to find them is no sign of it. */
-export interface Fate {
+export interface TargetExistence {
   readonly gone: boolean;
   /** What shows it; or why it cannot be told, and what to do. */
   readonly why: Text;
@@ -139,7 +139,7 @@ export interface TargetType {
   readonly list: (host: TargetHost, signal: AbortSignal) => Promise<readonly ListedTarget[]>;
   /** One by name that was not made from this home. Throws TARGET_UNKNOWN where there is none; null: this type has no others. */
   readonly find: ((host: TargetHost, name: string, signal: AbortSignal) => Promise<ListedTarget>) | null;
-  readonly fate: (host: TargetHost, run: TargetOfRun, signal: AbortSignal) => Promise<Fate>;
+  readonly fate: (host: TargetHost, run: TargetOfRun, signal: AbortSignal) => Promise<TargetExistence>;
   /** Name of the context in the kubeconfigs that `firedrill up` writes. */
   readonly contextName: (name: string) => string;
 }

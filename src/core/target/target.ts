@@ -183,7 +183,7 @@ export function damageIn(residue: readonly Residue[]): readonly Residue[] {
   return residue.filter(({ harmless }) => harmless !== true);
 }
 
-export interface DeadMan {
+export interface UndoTimer {
   /** Unique on the target: `<run>/<step>`. */
   readonly id: string;
   /** Milliseconds from now until it fires. */
@@ -191,7 +191,7 @@ export interface DeadMan {
   readonly ops: readonly Op[];
 }
 
-export interface DeadManState extends DeadMan {
+export interface UndoTimerState extends UndoTimer {
   /** firing: it began and is not done. failed: it is done, and something of it did not work. */
   readonly state: "armed" | "firing" | "fired" | "failed";
   readonly detail: string;
@@ -248,7 +248,7 @@ export interface Target extends AsyncDisposable {
   readonly lacks?: ReadonlyMap<Capability, Text>;
   readonly facts: (signal: AbortSignal) => Promise<TargetFacts>;
   /** Looks, and changes nothing. Never throws because a member is down: that is data. */
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   readonly etcd: EtcdReader;
   /** Null where there is no Kubernetes. */
   readonly kube: KubeClient | null;
@@ -271,12 +271,12 @@ export interface Target extends AsyncDisposable {
   readonly needs: (ops: readonly Op[], signal: AbortSignal) => Promise<readonly Need[]>;
   /** Who would hold a dead-man with these operations. Absent where the target's supervisor holds them all. */
   readonly autoUndo?: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
-  readonly armDeadMan: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
+  readonly armUndoTimer: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   /** Absent where timers only know their deadline. */
   readonly runnerWatch?: RunnerWatch;
   /** Takes an armed timer back; false when it already fired. */
-  readonly disarmDeadMan: (id: string, signal: AbortSignal) => Promise<boolean>;
-  readonly deadMen: (signal: AbortSignal) => Promise<readonly DeadManState[]>;
+  readonly disarmUndoTimer: (id: string, signal: AbortSignal) => Promise<boolean>;
+  readonly undoTimers: (signal: AbortSignal) => Promise<readonly UndoTimerState[]>;
   /** Everything of ours that is found by looking. `ignoreTags` are things a run in progress still needs. */
   readonly residue: (ignoreTags: readonly string[], signal: AbortSignal) => Promise<readonly Residue[]>;
   /** A folder on the target's side for snapshots. */

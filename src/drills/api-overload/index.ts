@@ -3,7 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { type FloodEvidence, floodEvidenceOf } from "../../core/kube/flood.ts";
-import { MOST_CLIENTS } from "../../core/operations/flood.ts";
+import { MAX_CLIENTS } from "../../core/operations/flood.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import { counted, type Message, say } from "../../text/say.ts";
@@ -24,11 +24,11 @@ export const apiOverload = defineDrill({
   needs: ["kube"],
   blastRadius: "majority",
   params: z.strictObject({
-    clients: z.int().min(8).max(MOST_CLIENTS).default(256).describe("How many clients there are at most. Each has one request under way."),
+    clients: z.int().min(8).max(MAX_CLIENTS).default(256).describe("How many clients there are at most. Each has one request under way."),
     from: z
       .int()
       .min(1)
-      .max(MOST_CLIENTS)
+      .max(MAX_CLIENTS)
       .default(8)
       .describe("How many clients begin. To compare runs, begin each with as many as the strongest had."),
     exempt: z

@@ -11,7 +11,7 @@ import { fetchField, givenOnly, proveBackup, verdictFields } from "../shared/bac
 import { unproved } from "../shared/unproved.ts";
 
 /** What the time for the step is reckoned from: etcd's guide has 8 GiB as the largest database, read, unpacked, restored and served. */
-const MOST_DATA_BYTES = 4 * 8 * 1024 ** 3;
+const MAX_DATA_BYTES = 4 * 8 * 1024 ** 3;
 
 /** Restores a backup of the user's, away from every cluster, and looks what is in it. */
 export const backupRehearsal = defineDrill({
@@ -85,7 +85,7 @@ export const backupRehearsal = defineDrill({
     recovers: [],
     undo: [{ op: "backup.discard", tag }],
     cleanup: [],
-    dataBytes: MOST_DATA_BYTES,
+    dataBytes: MAX_DATA_BYTES,
     membersDown: [],
   }),
   permissions: ({ from }) => opPermissions({ op: "backup.rehearse", from }),

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lookAt, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
+import { contextFor, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { certificateExpiry } from "./index.ts";
 
@@ -8,9 +8,9 @@ const { signal } = new AbortController();
 async function prepared(node = "cp-2") {
   const target = memoryTarget({ kubernetes: "kubeadm" });
   const drill = certificateExpiry.bind({ node });
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
-  return { target, drill, look, state, plan: drill.plan(state), before: await drill.fingerprint(look, state) };
+  return { target, drill, readState: look, state, plan: drill.plan(state), before: await drill.fingerprint(look, state) };
 }
 
 async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<void> {
@@ -28,7 +28,7 @@ test("copies first, and waits until the expired certificate is presented; the re
 });
 
 test("expired on the disk and not presented is not proved", async () => {
-  const { target, drill, look, state, plan, before } = await prepared();
+  const { target, drill, readState: look, state, plan, before } = await prepared();
   await perform(target, plan.breaks.slice(0, 2));
   expect(drill.prove(before, await drill.fingerprint(look, state), state, []).because).toContain("is good until 2099");
   await perform(target, plan.breaks.slice(2));
@@ -39,7 +39,7 @@ test("expired on the disk and not presented is not proved", async () => {
 });
 
 test("after the renewal clients are back, and the old files still come back afterwards", async () => {
-  const { target, drill, look, state, plan, before } = await prepared();
+  const { target, drill, readState: look, state, plan, before } = await prepared();
   await perform(target, [...plan.breaks, ...plan.recovers]);
   expect(await drill.fingerprint(look, state)).toMatchObject({ over: false, refused: null });
   await perform(target, plan.undo);
@@ -49,5 +49,5 @@ test("after the renewal clients are back, and the old files still come back afte
 test("refuses a node whose API server is down", async () => {
   const target = memoryTarget({ kubernetes: "kubeadm" });
   await perform(target, [{ op: "component.stop", component: "apiserver-cp-2", how: "kill" }]);
-  await expect(certificateExpiry.bind({ node: "cp-2" }).prepare(lookAt(target))).rejects.toThrow("no API server runs on");
+  await expect(certificateExpiry.bind({ node: "cp-2" }).prepare(contextFor(target))).rejects.toThrow("no API server runs on");
 });

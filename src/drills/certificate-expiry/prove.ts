@@ -1,4 +1,4 @@
-import type { LookContext, Proof } from "../../core/drill.ts";
+import type { Proof, ReadContext } from "../../core/drill.ts";
 import { errorLine } from "../../core/errors.ts";
 import { kubeStatusOf } from "../../core/kube/status.ts";
 import { recorded } from "../../core/records/recorded.ts";
@@ -18,7 +18,7 @@ export type ExpirySeen = {
 
 /** What the server presents, and what a client makes of it. */
 export async function seeExpiry(
-  context: LookContext,
+  context: ReadContext,
   { node, server }: { readonly node: string; readonly server: string },
 ): Promise<ExpirySeen> {
   const found = await machinesOf(context).certificates(node, context.signal);
@@ -27,7 +27,7 @@ export async function seeExpiry(
   return { until, over, refused: await refusalOf(context, server) };
 }
 
-async function refusalOf(context: LookContext, server: string): Promise<string | null> {
+async function refusalOf(context: ReadContext, server: string): Promise<string | null> {
   try {
     await kubeOf(context).raw("/readyz", { server }, context.signal);
     return null;

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { lookAt, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
+import { contextFor, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { RenewalState } from "../shared/certified-node.ts";
 import { certificateRenewal } from "./index.ts";
 
 async function prepared(target: MemoryTarget, node = "cp-2") {
   const drill = certificateRenewal.bind({ node });
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
-  return { drill, look, state, plan: drill.plan(state), before: await drill.fingerprint(look, state) };
+  return { drill, readState: look, state, plan: drill.plan(state), before: await drill.fingerprint(look, state) };
 }
 
 async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<void> {
@@ -63,15 +63,15 @@ test("one stands for a node where etcd's leader is not", async () => {
   const target = kubeadm();
   const leader = target.cluster.leader;
   for (const seed of [1, 2, 3, 4, 5, 6]) {
-    const state = await certificateRenewal.bind({}).prepare(lookAt(target, {}, seed));
+    const state = await certificateRenewal.bind({}).prepare(contextFor(target, {}, seed));
     expect((state as unknown as RenewalState).node).not.toBe(leader);
   }
-  await expect(certificateRenewal.bind({ node: "w-1" }).prepare(lookAt(target))).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+  await expect(certificateRenewal.bind({ node: "w-1" }).prepare(contextFor(target))).rejects.toMatchObject({ code: "NOTHING_PICKED" });
 });
 
 test("renewed and not restarted is not proved: nobody serves it", async () => {
   const target = kubeadm();
-  const { drill, look, state, plan, before } = await prepared(target);
+  const { drill, readState: look, state, plan, before } = await prepared(target);
   await perform(target, plan.breaks.slice(0, 2));
   const after = await drill.fingerprint(look, state);
   expect(drill.prove(before, after, state, [])).toMatchObject({ proved: false });
@@ -80,7 +80,7 @@ test("renewed and not restarted is not proved: nobody serves it", async () => {
 
 test("served by etcd and the API server, but the scheduler still has its old kubeconfig: not proved", async () => {
   const target = kubeadm();
-  const { drill, look, state, plan, before } = await prepared(target);
+  const { drill, readState: look, state, plan, before } = await prepared(target);
   const scheduler = plan.breaks.filter((op) => "component" in op && op.component === "scheduler-cp-2");
   await perform(
     target,
@@ -93,7 +93,7 @@ test("served by etcd and the API server, but the scheduler still has its old kub
 
 test("restarted and not renewed is not proved", async () => {
   const target = kubeadm();
-  const { drill, look, state, plan, before } = await prepared(target);
+  const { drill, readState: look, state, plan, before } = await prepared(target);
   await perform(
     target,
     plan.breaks.filter(({ op }) => op !== "pki.renew"),

@@ -1,4 +1,4 @@
-import type { LookContext, Proof } from "../../core/drill.ts";
+import type { Proof, ReadContext } from "../../core/drill.ts";
 import { componentOf } from "../../core/kube/client.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import { memberOf, processIdentity } from "../../core/target/view.ts";
@@ -36,9 +36,9 @@ export type RenewalSeen = {
 };
 
 /** The fingerprint: what is on the node's disk, what is presented at its ports, and who presents it. */
-export async function seeRenewal(context: LookContext, { node, etcd, servers, controllers }: RenewalState): Promise<RenewalSeen> {
+export async function seeRenewal(context: ReadContext, { node, etcd, servers, controllers }: RenewalState): Promise<RenewalSeen> {
   const found = await machinesOf(context).certificates(node, context.signal);
-  const view = await context.target.look(context.signal);
+  const view = await context.target.readState(context.signal);
   const components = [...servers, ...controllers];
   return {
     certificates: Object.fromEntries(

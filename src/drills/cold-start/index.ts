@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { RUN_LABEL } from "../../core/kube/client.ts";
@@ -57,7 +57,7 @@ export const coldStart = defineDrill({
   ],
   proveAfter: "recover",
   prepare: async (context) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const machines = (view.machines ?? []).filter(({ power }) => power === "running");
     refuseSecondOff(view, ...machines.map(({ name }) => name));
     refuseBroken(view);
@@ -100,7 +100,7 @@ export const coldStart = defineDrill({
     };
   },
   fingerprint: async (context): Promise<Boots> => {
-    const { machines = [] } = await context.target.look(context.signal);
+    const { machines = [] } = await context.target.readState(context.signal);
     return Object.fromEntries(machines.map(({ name, boot }) => [name, boot]));
   },
   prove: (before, after, { machines }, evidence) => {
@@ -130,7 +130,7 @@ type Returning = {
 };
 
 /** Everything that has ready pods now, but for what ends by itself; and who answers webhooks that fail closed. */
-async function returning(context: LookContext): Promise<Returning> {
+async function returning(context: ReadContext): Promise<Returning> {
   const kube = kubeOf(context);
   const query = { deadlineMs: LIST_WITHIN_MS };
   const [pods, services, ...configurations] = await Promise.all([

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { commandExit } from "../../core/operations/custom.ts";
 import { recorded } from "../../core/records/recorded.ts";
@@ -53,7 +53,7 @@ export const command = defineDrill({
     cleanup: [],
     membersDown: takesDown,
   }),
-  fingerprint: async (context: LookContext, _state, { effect, timeout, inheritKubeconfig: inherit }): Promise<Seen> => ({
+  fingerprint: async (context: ReadContext, _state, { effect, timeout, inheritKubeconfig: inherit }): Promise<Seen> => ({
     exitCode:
       effect === undefined
         ? null

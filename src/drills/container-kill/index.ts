@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { objectName, type Pod } from "../../core/kube/objects.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
@@ -62,7 +62,7 @@ export const containerKill = defineDrill({
     const victim = mine
       .filter((each) => container === undefined || each.container === container)
       .toSorted((a, b) => (a.container < b.container ? -1 : 1))[0];
-    const members = membersOn(await context.target.look(context.signal), node).map((member) => member.name);
+    const members = membersOn(await context.target.readState(context.signal), node).map((member) => member.name);
     if (victim !== undefined) return { node, members, victim: { ...victim } };
     const where = { pod: `${namespace}/${name}`, node };
     const names = mine.map((each) => each.container);
@@ -83,7 +83,7 @@ export const containerKill = defineDrill({
     podsDown: { pods: [`${victim.namespace}/${victim.pod}`], namespace: victim.namespace },
     output: { node, container: `${victim.namespace}/${victim.pod}/${victim.container}` },
   }),
-  fingerprint: async (context: LookContext, { node, victim }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { node, victim }): Promise<Seen> => {
     const { namespace, pod, container } = victim;
     const running = await machinesOf(context).containers(node, context.signal);
     const same = running.filter((each) => each.namespace === namespace && each.pod === pod && each.container === container);
@@ -111,7 +111,7 @@ export const containerKill = defineDrill({
 });
 
 async function pickPod(
-  context: LookContext,
+  context: ReadContext,
   namespace: string,
   pod: string | undefined,
   selector: string | undefined,
@@ -125,7 +125,7 @@ async function pickPod(
     ({ metadata, status }) =>
       metadata.deletionTimestamp === undefined && status?.phase === "Running" && (pod === undefined || metadata.name === pod),
   );
-  const view = await context.target.look(context.signal);
+  const view = await context.target.readState(context.signal);
   const inReach = running.filter(({ spec }) => canEnter(view, spec?.nodeName ?? ""));
   const [picked] = sample(inReach.length > 0 ? inReach : running, 1, context.random);
   const node = picked?.spec?.nodeName;

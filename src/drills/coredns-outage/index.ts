@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { STEP_LABEL } from "../../core/kube/client.ts";
 import { type EndpointSlice, isPodHealthy, objectName, type Pod, type Workload } from "../../core/kube/objects.ts";
@@ -91,7 +91,7 @@ export const corednsOutage = defineDrill({
       output: { deployments },
     };
   },
-  fingerprint: async (context: LookContext, _state, { namespace, selector, service }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, _state, { namespace, selector, service }): Promise<Seen> => {
     const kube = kubeOf(context);
     const [slices, pods] = await Promise.all([
       kube.list<EndpointSlice>("endpointslices", { namespace, labelSelector: `kubernetes.io/service-name=${service}` }, context.signal),

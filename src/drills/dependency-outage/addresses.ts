@@ -1,5 +1,5 @@
 // From the names in a playbook to the addresses that are cut.
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { EndpointSlice, KubeObject } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
@@ -33,7 +33,7 @@ export function addressPermissions({ address, namespace }: Params): readonly Per
 }
 
 /** What a name stands for on any of these nodes: answers may differ by zone. */
-export async function resolve(context: LookContext, name: string, nodes: readonly string[]): Promise<readonly string[]> {
+export async function resolve(context: ReadContext, name: string, nodes: readonly string[]): Promise<readonly string[]> {
   if (isNetwork(name)) return [name];
   const onNodes = async (host: string): Promise<readonly string[]> => {
     const answers = await Promise.all(nodes.map((node) => machinesOf(context).traffic.resolve(node, host, context.signal)));
@@ -47,7 +47,7 @@ export async function resolve(context: LookContext, name: string, nodes: readonl
   return [...clusterIPs, ...(await endpointsOf(context, namespace, service)).addresses].filter(isAddress);
 }
 
-export async function resolveAll(context: LookContext, names: readonly string[], nodes: readonly string[]): Promise<readonly string[]> {
+export async function resolveAll(context: ReadContext, names: readonly string[], nodes: readonly string[]): Promise<readonly string[]> {
   const answers = await Promise.all(names.map((name) => resolve(context, name, nodes)));
   const unknown = names.filter((_name, index) => answers[index]?.length === 0).map((name) => `"${name}"`);
   if (unknown.length === 0) return [...new Set(answers.flat())];
@@ -60,13 +60,13 @@ export async function resolveAll(context: LookContext, names: readonly string[],
 
 /** A node that loses its own cluster is another drill, whose guards count quorum and lost nodes. */
 export async function refuseClusterTraffic(
-  context: LookContext,
+  context: ReadContext,
   addresses: readonly string[],
   ports: readonly number[],
   nodes: readonly string[],
 ): Promise<void> {
   const [view, api, control] = await Promise.all([
-    context.target.look(context.signal),
+    context.target.readState(context.signal),
     endpointsOf(context, "default", "kubernetes"),
     Promise.all(nodes.map((node) => machinesOf(context).traffic.controlAddresses(node, context.signal))),
   ]);
@@ -83,7 +83,7 @@ export async function refuseClusterTraffic(
   );
 }
 
-async function endpointsOf(context: LookContext, namespace: string, service: string) {
+async function endpointsOf(context: ReadContext, namespace: string, service: string) {
   const query = { namespace, labelSelector: `kubernetes.io/service-name=${service}` };
   const { items } = await kubeOf(context).list<Slice>("endpointslices", query, context.signal);
   return {

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { bound, kubernetes, plane, planOf, proofOf, why } from "../../../test/support/drill-steps.ts";
-import { lookAt } from "../../../test/support/memory-target.ts";
+import { contextFor } from "../../../test/support/memory-target.ts";
 import { loadRegistry } from "../../cli/registry.ts";
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { params } from "./params.ts";
@@ -17,7 +17,7 @@ test.each(readdirSync(shipped))("%s is refused without an address, before it ask
   const parsed = parsePlaybook(readFileSync(new URL(file, shipped), "utf8"), file, await loadRegistry(), { set: {} });
   const [step] = "playbook" in parsed ? parsed.playbook.method : [];
   if (step?.kind !== "drill") throw new Error(JSON.stringify(parsed));
-  await expect(bound(step.drill, step.with).prepare({} as LookContext)).rejects.toThrow("address is not set");
+  await expect(bound(step.drill, step.with).prepare({} as ReadContext)).rejects.toThrow("address is not set");
 });
 
 test.each(["https://db.test", "db.test:5432", "10.0.0.300", "10.0.0.0/33", "10.0.0.0/", "-s", "a;b", "fe80::1%eth0"])(
@@ -66,7 +66,7 @@ test("the plan names who else uses the address, and no value of a variable", asy
   put("cart", "w-1", { image: "db.test:5432/cart:1", imagePullPolicy: "Always" });
   put("stranger", "w-1", { args: ["--host=otherdb.test"] });
   const drill = bound(id, { ...database, node: "w-1" });
-  const state = await drill.prepare({ ...lookAt(target), ahead: true });
+  const state = await drill.prepare({ ...contextFor(target), ahead: true });
   expect(drill.plan(state).notes).toEqual(
     expect.arrayContaining([
       "loses it: shop/cart (pulls db.test:5432/cart:1 at every start)",

@@ -1,5 +1,5 @@
 // The outage is proved from where its victims are: connections that worked before must now fail in the way that was asked for.
-import type { LookContext, Proof } from "../../core/drill.ts";
+import type { Proof, ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { type Dialled, type Endpoint, NODE_NETWORK } from "../../core/kube/traffic.ts";
 import { inOne, recorded } from "../../core/records/recorded.ts";
@@ -37,7 +37,7 @@ const TRIED = { nodes: 5, networks: 3, addresses: 2 };
 
 /** Connections that work now. None where there is no TCP port of a single host to try. */
 export async function pickTrials(
-  context: LookContext,
+  context: ReadContext,
   { victims, networks }: Picked,
   addresses: readonly string[],
   params: Params,
@@ -66,7 +66,7 @@ export async function pickTrials(
   );
 }
 
-export async function seeOutage(context: LookContext, { tag, victims, addresses, trials }: Outage, params: Params): Promise<Seen> {
+export async function seeOutage(context: ReadContext, { tag, victims, addresses, trials }: Outage, params: Params): Promise<Seen> {
   const first = victims.slice(0, 1).map(({ node }) => node);
   const [dialled, resolved] = await Promise.all([
     dialAll(context, trials, DIAL_MS + addedMs(params)),
@@ -118,7 +118,7 @@ function sources(trials: readonly Trial[]): ReturnType<typeof some> {
   return some(distinct(trials.map(({ from }) => from)));
 }
 
-async function dialAll(context: LookContext, trials: readonly Trial[], withinMs: number): Promise<readonly Dialled[]> {
+async function dialAll(context: ReadContext, trials: readonly Trial[], withinMs: number): Promise<readonly Dialled[]> {
   const { traffic } = machinesOf(context);
   return Promise.all(trials.map((trial) => traffic.dial(trial.node, trial.network, trial, withinMs, context.signal)));
 }

@@ -1,5 +1,5 @@
 // Who uses the dependency, for the plan. It names workloads and variables, never their values.
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube/objects.ts";
 import { ownerOf } from "../../core/kube/pod-owner.ts";
 import { isOurs } from "../../core/kube/run-namespace.ts";
@@ -29,10 +29,10 @@ type FullPod = Pod & { readonly spec?: { readonly containers?: readonly Containe
 
 /** Sockets are read on this many nodes beside the victims'. */
 const OTHER_NODES = 20;
-const MOST_USERS = 30;
+const MAX_USERS = 30;
 
 /** One line for each workload or node that uses it, those that lose it first. */
-export async function describeUsers(context: LookContext, dependency: Dependency, picked: Picked): Promise<readonly string[]> {
+export async function describeUsers(context: ReadContext, dependency: Dependency, picked: Picked): Promise<readonly string[]> {
   const query = { cached: true, deadlineMs: LIST_WITHIN_MS };
   const { items: pods } = await kubeOf(context).list<FullPod>("pods", query, context.signal);
   const { items: nodes } = await kubeOf(context).list<Node>("nodes", query, context.signal);
@@ -62,8 +62,8 @@ export async function describeUsers(context: LookContext, dependency: Dependency
   const users = [...workloads, ...hosts].toSorted((a, b) => Number(b.loses) - Number(a.loses));
   return [
     `addresses: ${dependency.addresses.join(", ")}`,
-    ...users.slice(0, MOST_USERS).map(({ loses, who }) => `${loses ? "loses it" : "also uses it, and keeps it"}: ${who}`),
-    ...(users.length > MOST_USERS ? [`and ${users.length - MOST_USERS} more`] : []),
+    ...users.slice(0, MAX_USERS).map(({ loses, who }) => `${loses ? "loses it" : "also uses it, and keeps it"}: ${who}`),
+    ...(users.length > MAX_USERS ? [`and ${users.length - MAX_USERS} more`] : []),
     ...(users.length === 0 ? ["nothing was seen to use it"] : []),
     ...(picked.skipped.length === 0
       ? []
@@ -73,7 +73,7 @@ export async function describeUsers(context: LookContext, dependency: Dependency
 }
 
 /** A bystander that can't be asked is left out, and the plan counts those that were. */
-async function withOtherNodes(context: LookContext, known: Picked["networks"], nodes: readonly Node[]): Promise<Picked["networks"]> {
+async function withOtherNodes(context: ReadContext, known: Picked["networks"], nodes: readonly Node[]): Promise<Picked["networks"]> {
   // By pod, asking a bystander would start a privileged pod on it.
   if (machinesOf(context).enter !== undefined) return known;
   const others = nodes

@@ -1,5 +1,5 @@
 // Who loses the dependency.
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { objectName, type Pod } from "../../core/kube/objects.ts";
 import { isOurs } from "../../core/kube/run-namespace.ts";
@@ -24,7 +24,7 @@ export interface Picked {
   readonly networks: ReadonlyMap<string, readonly NetworkInUse[]>;
 }
 
-export async function pickVictims(context: LookContext, params: Params): Promise<Picked> {
+export async function pickVictims(context: ReadContext, params: Params): Promise<Picked> {
   const { namespace, selector } = params;
   const allowed = (await nodesOf(context, params)).toSorted();
   if (namespace === undefined)
@@ -54,17 +54,17 @@ export async function pickVictims(context: LookContext, params: Params): Promise
   return { victims, skipped: fitting.map(objectName).filter((name) => !picked.has(name)), networks };
 }
 
-async function networksOn(context: LookContext, nodes: readonly string[]): Promise<Picked["networks"]> {
+async function networksOn(context: ReadContext, nodes: readonly string[]): Promise<Picked["networks"]> {
   const { traffic, enter } = machinesOf(context);
   await enter?.(nodes, context.signal);
   return new Map(await Promise.all(nodes.map(async (node) => [node, await traffic.networks(node, context.signal)] as const)));
 }
 
-async function nodesOf(context: LookContext, { namespace, node, nodeSelector }: Params): Promise<readonly string[]> {
+async function nodesOf(context: ReadContext, { namespace, node, nodeSelector }: Params): Promise<readonly string[]> {
   if (nodeSelector !== undefined) return (await pickNodes(context, nodeSelector)).lost.map((each) => each.node);
   const wanted = node ?? (namespace === undefined ? "one" : null);
   if (wanted !== null && wanted !== "workers") return [(await pickNode(context, wanted)).node];
-  const [ready, { machines = [] }] = await Promise.all([readyNodes(context), context.target.look(context.signal)]);
+  const [ready, { machines = [] }] = await Promise.all([readyNodes(context), context.target.readState(context.signal)]);
   const usable = machines.filter(({ name, closed }) => ready.has(name) && closed !== true);
   const workers = usable.filter(({ controlPlane }) => !controlPlane);
   if (usable.length === 0) throw errorOf("NOTHING_PICKED", say`"${"workers"}" fits no node now`, say`repair them first, or choose others`);

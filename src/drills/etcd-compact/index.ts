@@ -28,7 +28,7 @@ export const etcdCompact = defineDrill({
   undoes: "Nothing to put back; history that was dropped does not return, and no current value is touched.",
   proveAfter: "break",
   prepare: async (context) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const [asked] = pickUp(view, view.leader ?? "one", context.random);
     return { asked: asked?.name ?? "", revision: await context.target.etcd.revision(context.signal) };
   },

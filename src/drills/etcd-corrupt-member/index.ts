@@ -4,7 +4,7 @@ import { errorOf } from "../../core/errors.ts";
 import { corruptedMember, markerKey } from "../../core/etcd/corrupted-member.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { mendCorrupted } from "../../core/operations/data.ts";
+import { repairCorrupted } from "../../core/operations/data.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import { memberOf, processIdentity } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -38,7 +38,7 @@ export const etcdCorruptMember = defineDrill({
   proveAfter: "break",
   effectWithinMs: 60_000,
   prepare: async (context, { member }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     refuseStrays(view);
     const picked = pickOne(view, member, context.random);
     const others = namesOf(votersOf(view).filter((voter) => isUp(voter) && voter.name !== picked.name));
@@ -61,14 +61,14 @@ export const etcdCorruptMember = defineDrill({
       { op: "member.start", member },
     ],
     recovers: [],
-    undo: mendCorrupted(corrupted, others),
+    undo: repairCorrupted(corrupted, others),
     cleanup: [],
     membersDown: [member],
     componentsDown: servers,
   }),
   fingerprint: async (context, state): Promise<Seen> => {
     const hashes = await hashesAt(context.target.etcd, [state.member, ...state.others], context.signal);
-    const member = memberOf(await context.target.look(context.signal), state.member);
+    const member = memberOf(await context.target.readState(context.signal), state.member);
     return { ...hashes, process: processIdentity(member), answers: member?.answers ?? false };
   },
   prove: (before, after, state, evidence) => {

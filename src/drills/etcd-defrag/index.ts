@@ -33,7 +33,7 @@ export const etcdDefrag = defineDrill({
   undoes: "Nothing to put back: the data is the same.",
   proveAfter: "break",
   prepare: async (context, { members }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return { members: leaderLast(view, namesOf(pickUp(view, members, context.random))) };
   },
   plan: ({ members }) => ({
@@ -45,7 +45,7 @@ export const etcdDefrag = defineDrill({
     membersDown: [],
   }),
   fingerprint: async (context, state): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return Object.fromEntries(state.members.map((name) => [name, memberOf(view, name)?.dbSizeBytes ?? null]));
   },
   prove: (before, after, state, evidence) => {

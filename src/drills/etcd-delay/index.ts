@@ -34,7 +34,7 @@ export const etcdDelay = defineDrill({
   undoes: "Sets every slowed link to the delay, jitter and rate it had before.",
   proveAfter: "break",
   prepare: async (context, { between }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const sides = sidesOf(view, namesOf(pickUp(view, between, context.random)));
     return { ...sides, links: linksBetween(view, sides) };
   },
@@ -56,7 +56,7 @@ export const etcdDelay = defineDrill({
     membersDown: [],
   }),
   fingerprint: async (context, state): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return Object.fromEntries(linkViews(view, state.links).map((link) => [linkName(link), { delayMs: link.delayMs, heldMs: link.heldMs }]));
   },
   prove: (before, after, state, _evidence, { delay }) => {

@@ -38,7 +38,7 @@ export const etcdForceNewCluster = defineDrill({
     "Stops every member, puts the old data back, the survivor's copy included, and starts those that ran before. The control plane is stopped meanwhile and started again: its caches are of data that is gone then.",
   proveAfter: "recover",
   prepare: async (context, { survivor }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     refuseStrays(view);
     const kept = pickOne(view, survivor, context.random).name;
     const voters = namesOf(votersOf(view));
@@ -90,7 +90,7 @@ export const etcdForceNewCluster = defineDrill({
     };
   },
   fingerprint: async (context, state): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return Object.fromEntries(
       state.prior.members.map((name) => {
         const member = memberOf(view, name);

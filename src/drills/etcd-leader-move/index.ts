@@ -26,7 +26,7 @@ export const etcdLeaderMove = defineDrill({
   undoes: "Nothing to put back: any voting member may lead.",
   proveAfter: "break",
   prepare: async (context, { to }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const member = pickOne(view, to, context.random);
     if (member.learner || member.name === view.leader) {
       const why = member.learner ? say`"${to}" is a learner and cannot lead` : say`"${to}" leads already`;
@@ -36,7 +36,7 @@ export const etcdLeaderMove = defineDrill({
   },
   plan: (state) => ({ breaks: [{ op: "etcd.moveLeader", to: state.to }], recovers: [], undo: [], cleanup: [], membersDown: [] }),
   fingerprint: async (context): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return { leader: view.leader, term: view.leader === null ? null : (memberOf(view, view.leader)?.term ?? null) };
   },
   prove: (before, after, state) => {

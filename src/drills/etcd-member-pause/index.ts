@@ -34,7 +34,7 @@ export const etcdMemberPause = defineDrill({
     componentsDown: state.servers,
   }),
   fingerprint: async (context, state): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return Object.fromEntries(
       state.members.map((name) => {
         const member = memberOf(view, name);

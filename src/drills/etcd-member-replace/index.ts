@@ -30,7 +30,7 @@ export const etcdMemberReplace = defineDrill({
     "Makes it a running voter again from whatever stage was reached: with its old data while its old id is listed, else as a new member.",
   proveAfter: "recover",
   prepare: async (context, { member }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     refuseStrays(view);
     const picked = pickOne(view, member, context.random);
     if (picked.id === null) {
@@ -60,7 +60,7 @@ export const etcdMemberReplace = defineDrill({
     componentsDown: servers,
   }),
   fingerprint: async (context, state): Promise<Seen> => {
-    const member = memberOf(await context.target.look(context.signal), state.member);
+    const member = memberOf(await context.target.readState(context.signal), state.member);
     return {
       id: member?.id ?? null,
       running: member?.running ?? false,

@@ -40,7 +40,7 @@ export const etcdNospace = defineDrill({
     "Restarts members that were restarted with another quota; deletes the filler, compacts the history, defragments each member with the leader last, and disarms the alarm on every member.",
   proveAfter: "break",
   prepare: async (context, { maxFill, quota }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const alarmed = view.members.find((member) => member.alarms.includes("NOSPACE"));
     if (alarmed !== undefined) throw errorOf("NOT_STEADY", say`NOSPACE is already raised for "${alarmed.name}"`, say`disarm it first`);
     const members = leaderLast(view, namesOf(view.members.filter(isUp)));
@@ -77,7 +77,7 @@ export const etcdNospace = defineDrill({
     membersDown: [],
   }),
   fingerprint: async (context): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return Object.fromEntries(view.members.map((member) => [member.name, member.alarms]));
   },
   prove: (before, after) => {

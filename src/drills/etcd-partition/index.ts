@@ -59,7 +59,7 @@ export const etcdPartition = defineDrill({
   undoes: "Sets every link between the two sides to the state it had before.",
   proveAfter: "break",
   prepare: async (context, { isolate, from, direction }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const sides = sidesBetween(view, namesOf(pickUp(view, isolate, context.random)), from, context.random);
     const between = linksBetween(view, sides);
     const links = linksOpened(between, sides, direction);
@@ -88,9 +88,9 @@ export const etcdPartition = defineDrill({
     componentsDown: state.servers,
   }),
   fingerprint: async (context, state): Promise<Seen> => {
-    const first = linkViews(await context.target.look(context.signal), state.links);
+    const first = linkViews(await context.target.readState(context.signal), state.links);
     await sleep(WATCHED_MS, context.signal);
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const links = linkViews(view, state.links);
     return {
       leader: view.leader,

@@ -34,7 +34,7 @@ export const etcdQuorumLoss = defineDrill({
     componentsDown: state.servers,
   }),
   fingerprint: async (context, state): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     return { processes: identities(view, state.members), leader: view.leader, reads: await readsWork(context.target.etcd, context.signal) };
   },
   prove: (before, after, state) => {

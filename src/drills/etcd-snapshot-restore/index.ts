@@ -64,7 +64,7 @@ export const etcdSnapshotRestore = defineDrill({
   proveAfter: "recover",
   prepare: async (context, { from, bumpRevision, markCompacted }) => {
     const source = await snapshotFile(context, from, { bumpRevision, markCompacted });
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     refuseStrays(view);
     const voters = namesOf(votersOf(view));
     const revision = Math.max(0, ...view.members.map((member) => member.revision ?? 0));
@@ -142,7 +142,7 @@ export const etcdSnapshotRestore = defineDrill({
     };
   },
   fingerprint: async (context, { clusterId, lastSeen, raftIndex }, { bumpRevision }): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const log = raftIndex === undefined ? {} : { raftIndex: raftIndexOf(view) };
     const restored =
       view.leader !== null && view.clusterId !== null && isOther({ clusterId, raftIndex }, { clusterId: view.clusterId, ...log });

@@ -27,7 +27,7 @@ export const etcdSnapshot = defineDrill({
   undoes: "Deletes the file.",
   proveAfter: "break",
   prepare: async (context, { member }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const sentinelPrefix = `/firedrill/${context.runId}/s/`;
     // With the sentinel writer off there is nothing of it to look for in the file.
     const written = await context.target.etcd.count(sentinelPrefix, context.signal);

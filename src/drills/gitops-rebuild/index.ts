@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type Applier, appliedName, appliedOutside, findAppliers } from "../../core/backup/gitops.ts";
 import { ignoreField } from "../../core/backup/restored.ts";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
@@ -94,7 +94,7 @@ export const gitopsRebuild = defineDrill({
   prove: (_before, _after, _state, evidence) => proveAllBack(evidence),
 });
 
-async function refuseVolumes(context: LookContext, namespace: string): Promise<void> {
+async function refuseVolumes(context: ReadContext, namespace: string): Promise<void> {
   const { items } = await kubeOf(context).list("persistentvolumeclaims", { namespace }, context.signal);
   if (items.length === 0) return;
   const claims = some(items.map(({ metadata }) => metadata.name));
@@ -105,7 +105,7 @@ async function refuseVolumes(context: LookContext, namespace: string): Promise<v
   );
 }
 
-async function appliersOf(context: LookContext, namespace: string): Promise<readonly Applier[]> {
+async function appliersOf(context: ReadContext, namespace: string): Promise<readonly Applier[]> {
   const all = await findAppliers(kubeOf(context), [namespace], context.signal);
   const outside = all.filter(({ object }) => object.metadata.namespace !== namespace && object.spec?.suspend !== true);
   if (outside.length === 0)

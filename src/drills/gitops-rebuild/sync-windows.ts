@@ -1,7 +1,7 @@
 // Argo CD's sync windows. A sync that one blocks stays pending, and fires when the window opens.
 
 import type { Applier, ApplierObject } from "../../core/backup/gitops.ts";
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
@@ -29,7 +29,7 @@ interface Project extends KubeObject {
 }
 
 /** Refuses unless a manual sync is allowed in every minute of the next `spanMs`. */
-export async function refuseClosedWindows(context: LookContext, appliers: readonly Applier[], spanMs: number): Promise<void> {
+export async function refuseClosedWindows(context: ReadContext, appliers: readonly Applier[], spanMs: number): Promise<void> {
   for (const { resource, object, name } of appliers) {
     if (resource !== "applications.argoproj.io") continue;
     const project = object.spec?.project ?? "default";

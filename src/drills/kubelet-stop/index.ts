@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext, type Proof } from "../../core/drill.ts";
+import { defineDrill, type Proof, type ReadContext } from "../../core/drill.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/records/recorded.ts";
 import { some } from "../../text/lists.ts";
@@ -56,7 +56,7 @@ export const kubeletStop = defineDrill({
     nodesDown: [node],
     nodesState: "down",
   }),
-  fingerprint: async (context: LookContext, { node, kubelet }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { node, kubelet }): Promise<Seen> => {
     const containers = await machinesOf(context).containers(node, context.signal);
     return {
       ...(await seeNode(context, node)),

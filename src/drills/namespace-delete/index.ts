@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { PersistentVolume } from "../../core/data/persistent-volume.ts";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { Namespace } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
@@ -61,7 +61,7 @@ export const namespaceDelete = defineDrill({
       source,
       unpacked: source.packing === null ? null : `${snapshotDir}/${context.tag}-unpacked.db`,
       kept: `${snapshotDir}/${context.tag}.${namespace}.objects`,
-      databaseBytes: Math.max(source.sizeBytes, databaseBytes(await context.target.look(context.signal))),
+      databaseBytes: Math.max(source.sizeBytes, databaseBytes(await context.target.readState(context.signal))),
     };
   },
   plan: ({ uid, reach, source, unpacked, kept, databaseBytes }, { namespace }) => {
@@ -96,11 +96,11 @@ export const namespaceDelete = defineDrill({
   },
 });
 
-function find(context: LookContext, namespace: string): Promise<Namespace | null> {
+function find(context: ReadContext, namespace: string): Promise<Namespace | null> {
   return kubeOf(context).get<Namespace>("namespaces", namespace, {}, context.signal);
 }
 
-function refuseLasting({ target }: LookContext): void {
+function refuseLasting({ target }: ReadContext): void {
   if (target.environment !== "disposable") {
     const { name, environment } = target;
     throw errorOf(
@@ -112,7 +112,7 @@ function refuseLasting({ target }: LookContext): void {
 }
 
 /** A snapshot of etcd has claims, not what is in them. */
-async function refuseLostVolumes(context: LookContext, namespace: string): Promise<void> {
+async function refuseLostVolumes(context: ReadContext, namespace: string): Promise<void> {
   const { items } = await kubeOf(context).list<PersistentVolume>("persistentvolumes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   const lost = items.filter(({ spec }) => spec?.claimRef?.namespace === namespace && spec.persistentVolumeReclaimPolicy !== "Retain");
   if (lost.length === 0) return;

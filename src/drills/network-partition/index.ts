@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { isComponentUp } from "../../core/kube/client.ts";
 import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
@@ -92,7 +92,7 @@ export const networkPartition = defineDrill({
   effectWithinMs: CUT_WITHIN_MS,
   prepare: async (context, { isolate, from, ports: wanted, direction }) => {
     machinesOf(context);
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const ports = resolvePorts(view, context.target.connection().kube?.front, wanted);
     const losesWorker = isolate === "one-worker" && direction !== "incoming" && (from === "all" || from === "control-planes");
     const sides = pickSides(view, isolate, from, context.random, losesWorker ? await findWatchedNodes(context) : undefined);
@@ -163,7 +163,7 @@ export const networkPartition = defineDrill({
     nodesDown: state.lostNodes,
     nodesState: "cut off",
   }),
-  fingerprint: async (context: LookContext, { tag, isolated, ways, losing, parted, podPaths }, { direction }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { tag, isolated, ways, losing, parted, podPaths }, { direction }): Promise<Seen> => {
     const machines = machinesOf(context);
     const reached = await Promise.all(
       ways.map(async (way) => {
@@ -172,7 +172,7 @@ export const networkPartition = defineDrill({
       }),
     );
     // Only now: the attempts themselves are packets for the rules to drop.
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const dropped = (node: string): number => machineOf(view, node)?.cuts.find((cut) => cut.tag === tag)?.packets ?? -1;
     const believes = Object.fromEntries(losing.map((name) => [name, memberOf(view, name)?.believesLeader ?? null]));
     const isCut = isolated.every((node) => dropped(node) >= 0);

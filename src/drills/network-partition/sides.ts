@@ -18,7 +18,7 @@ const API_PORT = 6443;
 const HTTPS_PORT = 443;
 const KUBELET_PORT = 10_250;
 /** Reachability is tried from shells on the nodes: enough pairs to show it, few enough to be done in seconds. */
-const MOST_PAIRS = 6;
+const MAX_PAIRS = 6;
 
 export type Sides = { readonly isolated: readonly string[]; readonly peers: readonly string[] };
 
@@ -131,7 +131,7 @@ export function isDeaf(parted: readonly Pair[], direction: Opened, name: string,
 /** Ways between the two sides, both directions of each pair, at ports that are open on such nodes. */
 export function waysBetween(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Way[] {
   const rows = peers.filter((peer) => canEnter(view, peer)).flatMap((peer) => isolated.map((node) => [node, peer] as const));
-  const between = rows.slice(0, Math.max(MOST_PAIRS, isolated.length)).flatMap(([a, b]) => [
+  const between = rows.slice(0, Math.max(MAX_PAIRS, isolated.length)).flatMap(([a, b]) => [
     { from: a, to: b, port: openPort(view, a, b, ports) },
     { from: b, to: a, port: openPort(view, b, a, ports) },
   ]);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
@@ -79,7 +79,7 @@ export const networkServiceRestart = defineDrill({
       nodesDown: [node],
     };
   },
-  fingerprint: async (context: LookContext, { standing: { node }, pods, observers }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { standing: { node }, pods, observers }): Promise<Seen> => {
     const machines = machinesOf(context);
     const service = await machines.networkService(node, context.signal);
     const [observer] = observers;
@@ -108,7 +108,7 @@ export const networkServiceRestart = defineDrill({
   },
 });
 
-async function serviceOf(context: LookContext, node: string): Promise<string> {
+async function serviceOf(context: ReadContext, node: string): Promise<string> {
   const service = await machinesOf(context).networkService(node, context.signal);
   if (service !== null) return service.name;
   throw errorOf(

@@ -1,5 +1,5 @@
 // Pods on a node, and pods elsewhere that reach them: what is tried before a drill and after it.
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { isPodHealthy, type Pod } from "../../core/kube/objects.ts";
 import { type ClusterView } from "../../core/target/view.ts";
@@ -13,17 +13,17 @@ type ReachedPods = {
   readonly observers: readonly (PodPlace & { readonly node: string })[];
 };
 
-const MOST_PODS = 5;
-const MOST_OBSERVERS = 2;
+const MAX_PODS = 5;
+const MAX_OBSERVERS = 2;
 /** Nodes that are asked for an observer: enough for some to have pods, few on a large cluster. */
-const MOST_NODES = 10;
+const MAX_NODES = 10;
 const DIAL_MS = 1_000;
 /** Dialled where a pod names no port: a refusal shows as much as an answer. */
 const ANY_PORT = 80;
 
 /** A few pods on `node`, and pods on other nodes that reach them now. Network policies may keep some from each other. */
-export async function pickReached(context: LookContext, node: string, view: ClusterView): Promise<ReachedPods> {
-  const candidates = (await ownNetwork(context, node)).slice(0, MOST_PODS).map((pod) => ({
+export async function pickReached(context: ReadContext, node: string, view: ClusterView): Promise<ReachedPods> {
+  const candidates = (await ownNetwork(context, node)).slice(0, MAX_PODS).map((pod) => ({
     ...placeOf(pod),
     address: pod.status?.podIP ?? "",
     port: portOf(pod),
@@ -37,8 +37,8 @@ export async function pickReached(context: LookContext, node: string, view: Clus
   const others = [...(await readyNodes(context))].filter((other) => other !== node && canEnter(view, other)).toSorted();
   const observers: ReachedPods["observers"][number][] = [];
   let pods: ReachedPods["pods"] = [];
-  for (const other of others.slice(0, MOST_NODES)) {
-    if (observers.length === MOST_OBSERVERS) break;
+  for (const other of others.slice(0, MAX_NODES)) {
+    if (observers.length === MAX_OBSERVERS) break;
     const [pod] = await ownNetwork(context, other);
     if (pod === undefined) continue;
     const observer = { ...placeOf(pod), node: other };
@@ -57,7 +57,7 @@ export async function pickReached(context: LookContext, node: string, view: Clus
   );
 }
 
-async function ownNetwork(context: LookContext, node: string): Promise<readonly Pod[]> {
+async function ownNetwork(context: ReadContext, node: string): Promise<readonly Pod[]> {
   const pods = (await podsOn(context, node)).filter(
     (pod) => isPodHealthy(pod) && pod.spec?.hostNetwork !== true && pod.status?.podIP !== undefined,
   );

@@ -1,6 +1,6 @@
 // Which node is drained, and what of it would go.
 
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { RUN_LABEL } from "../../core/kube/client.ts";
 import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/kube/drain-filter.ts";
@@ -23,7 +23,7 @@ type Judge = (pod: Pod) => DrainVerdict;
 
 /** The node and its pods, sorted by what a drain does with them; `stranded` have no other node. Throws DRAIN_REFUSED when it may not touch some. */
 export async function chooseNode(
-  context: LookContext,
+  context: ReadContext,
   wanted: string,
   consent: DrainConsent,
 ): Promise<{ readonly node: Node; readonly load: Load; readonly stranded: readonly string[] }> {
@@ -51,7 +51,7 @@ function takesPods(node: Node): boolean {
 }
 
 /** Among nodes that are ready and take pods, the one with most to evict; those that would be refused only when there are no others. */
-async function busiest(context: LookContext, nodes: readonly Node[], judge: Judge): Promise<Node | undefined> {
+async function busiest(context: ReadContext, nodes: readonly Node[], judge: Judge): Promise<Node | undefined> {
   const able = nodes.filter(takesPods);
   const { items: pods } = await kubeOf(context).list<Pod>("pods", { cached: true, deadlineMs: LIST_WITHIN_MS }, context.signal);
   // Canaries start after the plan, and the run must pick the same node.

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { type Node, objectName, type PodDisruptionBudget } from "../../core/kube/objects.ts";
@@ -106,7 +106,7 @@ export const nodeDrain = defineDrill({
       output: { node, pods: pods.map(({ pod }) => pod), skipped, budgets },
     };
   },
-  fingerprint: async (context: LookContext, { node, pods }): Promise<DrainSeen> => {
+  fingerprint: async (context: ReadContext, { node, pods }): Promise<DrainSeen> => {
     const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
     const there = new Set((await podsOn(context, node)).map(({ metadata }) => metadata.uid));
     return {

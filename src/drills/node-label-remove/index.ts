@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { type DaemonSet, type Node, objectName, type Workload } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/records/recorded.ts";
-import type { StandsThere } from "../../core/target/at-risk.ts";
+import type { AtRisk } from "../../core/target/at-risk.ts";
 import { some } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
@@ -69,18 +69,18 @@ export const nodeLabelRemove = defineDrill({
   },
 });
 
-async function labelled(context: LookContext, labelSelector: string): Promise<readonly Node[]> {
+async function labelled(context: ReadContext, labelSelector: string): Promise<readonly Node[]> {
   return (await kubeOf(context).list<Node>("nodes", { labelSelector, deadlineMs: LIST_WITHIN_MS }, context.signal)).items;
 }
 
-async function choosing(context: LookContext, label: string): Promise<readonly StandsThere[]> {
+async function choosing(context: ReadContext, label: string): Promise<readonly AtRisk[]> {
   const query = { deadlineMs: LIST_WITHIN_MS };
   const lists = await Promise.all(KINDS.map((kind) => kubeOf(context).list<Workload | DaemonSet>(kind, query, context.signal)));
   return KINDS.flatMap((kind, index) =>
     (lists[index]?.items ?? [])
       .filter((workload) => choosesBy(workload, label))
       .map(
-        (workload): StandsThere => ({
+        (workload): AtRisk => ({
           what: say`workload`,
           name: objectName(workload),
           there: say`chooses nodes by this label`,

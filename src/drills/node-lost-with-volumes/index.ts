@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext, type StepPlan } from "../../core/drill.ts";
+import { defineDrill, type ReadContext, type StepPlan } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { type Node, OUT_OF_SERVICE, objectName, type Pod } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
@@ -108,7 +108,7 @@ export const nodeLostWithVolumes = defineDrill({
     };
   },
   fingerprint: async (context, { standing: { node } }): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const said = await seeNode(context, node);
     return { ...said, power: machineOf(view, node)?.power ?? null, fenced: (await seeFence(context, node)) !== null };
   },
@@ -131,10 +131,10 @@ export const nodeLostWithVolumes = defineDrill({
 });
 
 /** A worker whose pods use volumes; null without one. */
-async function nodeWithVolumes(context: LookContext): Promise<string | null> {
+async function nodeWithVolumes(context: ReadContext): Promise<string | null> {
   const [ready, view, { items }] = await Promise.all([
     readyNodes(context),
-    context.target.look(context.signal),
+    context.target.readState(context.signal),
     kubeOf(context).list<Pod>("pods", { deadlineMs: LIST_WITHIN_MS }, context.signal),
   ]);
   const on = new Set(items.filter(usesVolume).flatMap(({ spec }) => spec?.nodeName ?? []));
@@ -143,7 +143,7 @@ async function nodeWithVolumes(context: LookContext): Promise<string | null> {
 }
 
 /** The value of the taint that says a node is out of service; null without it. */
-async function seeFence(context: LookContext, node: string): Promise<string | null> {
+async function seeFence(context: ReadContext, node: string): Promise<string | null> {
   const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
   const taint = found?.spec?.taints?.find(({ key }) => key === OUT_OF_SERVICE);
   return taint === undefined ? null : (taint.value ?? "");

@@ -1,14 +1,14 @@
 // What a cluster has on some of its nodes and nowhere else: what is gone when they go together.
 
 import type { PersistentVolume } from "../../core/data/persistent-volume.ts";
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { electorateOf } from "../../core/etcd/voters.ts";
 import { type Node, type Pod, type Service, selectorFits } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { ownerOf } from "../../core/kube/pod-owner.ts";
 import { quorumOf } from "../../core/kube/selector.ts";
 import { isWorkloadPod } from "../../core/records/reach.ts";
-import type { StandsThere } from "../../core/target/at-risk.ts";
+import type { AtRisk } from "../../core/target/at-risk.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { counted, type Message, oneOrMany, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -17,7 +17,7 @@ import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 import type { StandingTogether } from "../shared/nodes.ts";
 
 /** Rows of one kind; a zone of a large cluster has thousands. */
-const MOST_ROWS = 15;
+const MAX_ROWS = 15;
 
 /** What finding it takes. */
 export const SEE_STANDS: readonly Permission[] = (["pods", "services", "persistentvolumes"] as const).map((on) => ({
@@ -34,7 +34,7 @@ interface Objects {
 }
 
 /** Everything that it takes to say what stands on some nodes alone. */
-export async function objectsThere(context: LookContext): Promise<Objects> {
+export async function objectsThere(context: ReadContext): Promise<Objects> {
   const kube = kubeOf(context);
   const query = { deadlineMs: LIST_WITHIN_MS };
   const [nodes, pods, services, volumes] = await Promise.all([
@@ -47,11 +47,11 @@ export async function objectsThere(context: LookContext): Promise<Objects> {
 }
 
 /** Pure: etcd and API servers where the machines go, then ways in, workloads and volumes that are on these nodes alone. */
-export function standsOn(
+export function findAtRisk(
   lost: readonly string[],
   machines: { readonly view: ClusterView; readonly standing: StandingTogether } | null,
   objects: Objects,
-): readonly StandsThere[] {
+): readonly AtRisk[] {
   return [
     ...(machines === null ? [] : controlPlaneRows(machines.view, machines.standing)),
     ...workloadRows(lost, objects),
@@ -59,7 +59,7 @@ export function standsOn(
   ];
 }
 
-function controlPlaneRows(view: ClusterView, { members, ready }: StandingTogether): readonly StandsThere[] {
+function controlPlaneRows(view: ClusterView, { members, ready }: StandingTogether): readonly AtRisk[] {
   const { all: voters, up } = electorateOf(view);
   const down = voters.filter((name) => members.includes(name) || !up.includes(name)).length;
   const there = voters.filter((name) => members.includes(name)).length;
@@ -76,15 +76,15 @@ function controlPlaneRows(view: ClusterView, { members, ready }: StandingTogethe
   ];
 }
 
-function row(count: number, what: Message, names: readonly string[], there: Message, [fate]: readonly [Message]): readonly StandsThere[] {
+function row(count: number, what: Message, names: readonly string[], there: Message, [fate]: readonly [Message]): readonly AtRisk[] {
   return count === 0 ? [] : [{ what, name: names.join(", "), there, fate }];
 }
 
 /** Workloads that have all of their ready pods there. A DaemonSet has some everywhere; where it has not, it counts as a way in alone. */
-function workloadRows(lost: readonly string[], { pods, services }: Objects): readonly StandsThere[] {
+function workloadRows(lost: readonly string[], { pods, services }: Objects): readonly AtRisk[] {
   const outside = services.filter(({ spec }) => spec?.type === "LoadBalancer" || spec?.type === "NodePort");
   const owned = groupBy(pods.filter(isWorkloadPod), ownerOf);
-  const rows = [...owned].flatMap(([name, mine]): readonly { readonly isEntry: boolean; readonly stands: StandsThere }[] => {
+  const rows = [...owned].flatMap(([name, mine]): readonly { readonly isEntry: boolean; readonly stands: AtRisk }[] => {
     if (!mine.every(({ spec }) => lost.includes(spec?.nodeName ?? ""))) return [];
     const isEntry = mine.some((pod) => hasHostPort(pod) || outside.some((service) => sendsTo(service, pod)));
     if (!isEntry && mine[0]?.metadata.ownerReferences?.some(({ kind }) => kind === "DaemonSet") === true) return [];
@@ -97,12 +97,12 @@ function workloadRows(lost: readonly string[], { pods, services }: Objects): rea
       },
     ];
   });
-  const of = (wanted: boolean): readonly StandsThere[] => rows.filter(({ isEntry }) => isEntry === wanted).map(({ stands }) => stands);
+  const of = (wanted: boolean): readonly AtRisk[] => rows.filter(({ isEntry }) => isEntry === wanted).map(({ stands }) => stands);
   return [...atMost(say`way in for clients`, of(true)), ...atMost(say`workload`, of(false))];
 }
 
 /** Claims that pods there use. */
-function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects): readonly StandsThere[] {
+function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects): readonly AtRisk[] {
   const others = nodes.filter(({ metadata }) => !lost.includes(metadata.name));
   const used = groupBy(
     pods
@@ -127,11 +127,11 @@ function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects):
   });
 }
 
-function atMost(what: Message, rows: readonly StandsThere[]): readonly StandsThere[] {
+function atMost(what: Message, rows: readonly AtRisk[]): readonly AtRisk[] {
   const sorted = rows.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const more = rows.length - MOST_ROWS;
+  const more = rows.length - MAX_ROWS;
   if (more <= 0) return sorted;
-  return [...sorted.slice(0, MOST_ROWS), { what, name: "…", there: say`${more} more`, fate: "" }];
+  return [...sorted.slice(0, MAX_ROWS), { what, name: "…", there: say`${more} more`, fate: "" }];
 }
 
 function hasHostPort({ spec }: Pod): boolean {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext, type Proof, type StepPlan } from "../../core/drill.ts";
+import { defineDrill, type Proof, type ReadContext, type StepPlan } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
@@ -26,7 +26,7 @@ import { own } from "../shared/own.ts";
 import { provePower } from "../shared/power.ts";
 import { NOTICED_WITHIN_MS, type NodeSaid, proveUnheard, SEE_NODE, seeNode } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
-import { objectsThere, SEE_STANDS, standsOn } from "./at-risk.ts";
+import { findAtRisk, objectsThere, SEE_STANDS } from "./at-risk.ts";
 import { planCut, prepareCut } from "./cut.ts";
 import { toleratedFor } from "./tolerations.ts";
 
@@ -38,7 +38,7 @@ type Seen = {
   readonly pods?: { readonly [node: string]: PodsTried | null };
 };
 
-const MOST_TOLD = 5;
+const MAX_NAMED_ITEMS = 5;
 
 /** Silences a node, or all nodes of a zone: their kubelets or their whole machines are gone, and nobody says so. */
 export const nodeOffline = defineDrill({
@@ -109,7 +109,7 @@ export const nodeOffline = defineDrill({
     const objects = await objectsThere(context);
     const pods = objects.pods.filter(({ spec }) => nodes.includes(spec?.nodeName ?? ""));
     const there = machines === null ? null : { view, standing: machines };
-    return { ...state, ...fateOf(pods), stands: standsOn(nodes, there, objects) };
+    return { ...state, ...fateOf(pods), stands: findAtRisk(nodes, there, objects) };
   },
   plan: ({ nodes, kubelets, machines, stands, notes, cut }, { how }): StepPlan => {
     const base = { recovers: [], cleanup: [], nodesDown: nodes, nodesState: how === "cut" ? "cut off" : "down", stands, notes } as const;
@@ -129,8 +129,8 @@ export const nodeOffline = defineDrill({
       componentsDown: machines.components,
     };
   },
-  fingerprint: async (context: LookContext, { nodes, kubelets, machines, cut, podPaths }): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+  fingerprint: async (context: ReadContext, { nodes, kubelets, machines, cut, podPaths }): Promise<Seen> => {
+    const view = await context.target.readState(context.signal);
     const powers = nodes.map((node) => machineOf(view, node)?.power ?? null);
     const nobody = machines?.lastApi === true && powers.every((power) => power !== "running");
     const said = await Promise.all(nodes.map(async (node) => (nobody ? { ready: "unknown", taints: [] } : seeNode(context, node))));
@@ -184,7 +184,7 @@ function fateOf(pods: readonly Pod[]) {
   return { tolerated: toleratedFor(pods), notes: podLosses(pods).map((loss) => `once evicted: ${loss}`) };
 }
 
-async function pickOneNode(context: LookContext, wanted: string): ReturnType<typeof pickNodes> {
+async function pickOneNode(context: ReadContext, wanted: string): ReturnType<typeof pickNodes> {
   // The ledger's pod doesn't exist yet while a plan is made.
   const name = wanted === "ledger" ? ((await ledgerNode(context)) ?? (context.ahead ? "one" : wanted)) : wanted;
   const { node, kubelet, view } = await pickNode(context, name);
@@ -212,9 +212,9 @@ function eachNode(
 
 /** What shows it, of the first few nodes. */
 function told(proofs: readonly Proof[]): Text {
-  const more = proofs.length - MOST_TOLD;
+  const more = proofs.length - MAX_NAMED_ITEMS;
   const names = joinTexts(
-    proofs.slice(0, MOST_TOLD).map(({ message, because }) => message ?? because),
+    proofs.slice(0, MAX_NAMED_ITEMS).map(({ message, because }) => message ?? because),
     ";",
   );
   return more > 0 ? say`${names} and ${more} more` : names;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { isPodHealthy, objectName } from "../../core/kube/objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { recorded } from "../../core/records/recorded.ts";
@@ -53,8 +53,8 @@ export const nodeReboot = defineDrill({
     nodesDown: [standing.node],
     nodesState: "down",
   }),
-  fingerprint: async (context: LookContext, { node }): Promise<Seen> => {
-    const view = await context.target.look(context.signal);
+  fingerprint: async (context: ReadContext, { node }): Promise<Seen> => {
+    const view = await context.target.readState(context.signal);
     const containers = await machinesOf(context).containers(node, context.signal);
     const pods = (await podsOn(context, node)).filter(
       ({ metadata, status }) => metadata.deletionTimestamp === undefined && status?.phase === "Running",

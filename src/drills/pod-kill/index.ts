@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defineDrill, type LookContext } from "../../core/drill.ts";
+import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { controllerOf } from "../../core/kube/drain-filter.ts";
 import { isMirrorPod, objectName, type Pod } from "../../core/kube/objects.ts";
@@ -82,7 +82,7 @@ export const podKill = defineDrill({
     notes,
     output: { pods: pods.map(({ pod }) => pod) },
   }),
-  fingerprint: async (context: LookContext, { pods }, { namespace, selector }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { pods }, { namespace, selector }): Promise<Seen> => {
     const query = { namespace, labelSelector: selector, deadlineMs: LIST_WITHIN_MS };
     const { items } = await kubeOf(context).list<Pod>("pods", query, context.signal);
     const uids = new Set(items.map(({ metadata }) => metadata.uid));

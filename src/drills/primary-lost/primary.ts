@@ -1,7 +1,7 @@
 // Which pod is a database's primary.
 
 import { askServers, type DatabasePods, podsOf, primariesOf } from "../../core/data/postgres-pods.ts";
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { placeText } from "../../core/target/obstacles.ts";
@@ -24,7 +24,7 @@ export interface Primary {
 }
 
 /** `find` is "label", "ask", or a label of the user's. */
-export async function findPrimary(context: LookContext, pods: DatabasePods, find: string): Promise<Primary> {
+export async function findPrimary(context: ReadContext, pods: DatabasePods, find: string): Promise<Primary> {
   const kube = kubeOf(context);
   const all = (await podsOf(kube, pods, context.signal)).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const wanted = find === "label" ? PRIMARY_LABELS : [find];

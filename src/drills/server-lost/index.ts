@@ -33,7 +33,7 @@ export const serverLost = defineDrill({
   undoes: "Starts them again, and waits until etcd answers and the API server is ready.",
   proveAfter: "break",
   prepare: async (context, params) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const all = controlPlaneOf(view);
     const node = pickServer(view, all, params.node, context.random);
     const here = (names: readonly string[]): readonly string[] =>
@@ -66,7 +66,7 @@ export const serverLost = defineDrill({
     componentsDown: down,
   }),
   fingerprint: async (context, { members, plane }) => {
-    const view = await context.target.look(context.signal);
+    const view = await context.target.readState(context.signal);
     const components = [...plane.servers, ...plane.controllers].map(
       (name) => [name, processIdentity(componentOf(view.kube, name))] as const,
     );

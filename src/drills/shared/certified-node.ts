@@ -1,7 +1,7 @@
 // A control plane node whose certificates are changed, and what has to be restarted for it there.
 
 import { z } from "zod";
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { MachineReader } from "../../core/target/target.ts";
 import { type ClusterView, leadsOn, membersOn } from "../../core/target/view.ts";
@@ -44,7 +44,7 @@ export type RenewalState = {
 };
 
 /** The machines of a target. Throws where Firedrill does not get to them. */
-export function machinesOf({ target }: LookContext): MachineReader {
+export function machinesOf({ target }: ReadContext): MachineReader {
   if (target.machines !== null) return target.machines;
   throw errorOf(
     "TARGET_LACKS_CAPABILITY",
@@ -63,10 +63,10 @@ export function controlPlaneNode(): z.ZodDefault<z.ZodString> {
 }
 
 /** Looks at one control plane node and its certificates. */
-export async function chooseControlPlane(context: LookContext, wanted: string): Promise<RenewalState> {
+export async function chooseControlPlane(context: ReadContext, wanted: string): Promise<RenewalState> {
   const { target, signal, tag } = context;
   const machines = machinesOf(context);
-  const view = await target.look(signal);
+  const view = await target.readState(signal);
   const node = pick(view, wanted, context.random);
   const found = await machines.certificates(node, signal);
   const { constants } = await target.facts(signal);

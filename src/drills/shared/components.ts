@@ -1,5 +1,5 @@
 // What the drills on processes of the Kubernetes layer have in common.
-import type { LookContext, Proof } from "../../core/drill.ts";
+import type { Proof, ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { componentOf, type KubeComponentView } from "../../core/kube/client.ts";
 import { quorumOf } from "../../core/kube/selector.ts";
@@ -25,8 +25,8 @@ export type ComponentSeen = {
 };
 
 /** Picks API servers among those that run, and notes which are ready. */
-export async function prepareServers(context: LookContext, selector: string): Promise<ServersState> {
-  const picked = pickServers(await context.target.look(context.signal), selector, context.random);
+export async function prepareServers(context: ReadContext, selector: string): Promise<ServersState> {
+  const picked = pickServers(await context.target.readState(context.signal), selector, context.random);
   return { servers: namesOf(picked), ready: namesOf(picked.filter((server) => server.ready === true)) };
 }
 
@@ -59,8 +59,8 @@ export function waitReady(servers: readonly string[]): readonly Op[] {
 }
 
 /** The fingerprint of drills on components: process, whether it is stopped, and what it says of itself. */
-export async function seeComponents(context: LookContext, names: readonly string[]): Promise<ComponentSeen> {
-  const view = await context.target.look(context.signal);
+export async function seeComponents(context: ReadContext, names: readonly string[]): Promise<ComponentSeen> {
+  const view = await context.target.readState(context.signal);
   return Object.fromEntries(
     names.map((name) => {
       const component = componentOf(view.kube, name);

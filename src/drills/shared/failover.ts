@@ -1,7 +1,7 @@
 // The controller manager and the scheduler: several run, one holds a lease and works. The drill takes the one that works.
 
 import { z } from "zod";
-import { type Drill, defineDrill, type LookContext } from "../../core/drill.ts";
+import { type Drill, defineDrill, type ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { LeaseView } from "../../core/kube/client.ts";
 import { recorded } from "../../core/records/recorded.ts";
@@ -49,7 +49,7 @@ export function failover(of: {
     undoes: "Starts the instance again. It waits for the lease from then on: the new holder keeps it.",
     proveAfter: "break",
     effectWithinMs: TAKEOVER_WITHIN_MS,
-    prepare: async (context) => ({ victim: holderOf(await context.target.look(context.signal), role, what) }),
+    prepare: async (context) => ({ victim: holderOf(await context.target.readState(context.signal), role, what) }),
     plan: ({ victim }, { how }) => ({
       breaks: [{ op: "component.stop", component: victim, how }],
       recovers: [],
@@ -58,8 +58,8 @@ export function failover(of: {
       membersDown: [],
       componentsDown: [victim],
     }),
-    fingerprint: async (context: LookContext, { victim }): Promise<Seen> => {
-      const lease = leaseOf(await context.target.look(context.signal), role);
+    fingerprint: async (context: ReadContext, { victim }): Promise<Seen> => {
+      const lease = leaseOf(await context.target.readState(context.signal), role);
       // Not read is not "held by nobody": the next look tells.
       if (lease === undefined) throw errorOf("KUBE_UNREACHABLE", say`the lease of the ${what} could not be read`);
       return {

@@ -1,5 +1,5 @@
 import { LEDGER_POD } from "../../core/data/volume-ledger.ts";
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { canaryNamespace } from "../../core/kube/canaries.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { CANARY_NAMESPACE, type Permission } from "../../core/kube/permission.ts";
@@ -14,7 +14,7 @@ export const SEE_LEDGER_NODE: Permission = {
 };
 
 /** Where the ledger's pod is; null without one. */
-export async function ledgerNode(context: LookContext): Promise<string | null> {
+export async function ledgerNode(context: ReadContext): Promise<string | null> {
   const kube = kubeOf(context);
   const pod = await kube.get<Pod>("pods", LEDGER_POD, { namespace: canaryNamespace(kube, context.runId) }, context.signal);
   return pod?.spec?.nodeName ?? null;

@@ -1,6 +1,6 @@
 // Nodes and their machines: which one a drill takes, what stands on it, and when it is back.
 
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { componentOf, isComponentUp, KUBE_ROLES, type KubeComponentView } from "../../core/kube/client.ts";
 import { isNodeReady, type Node } from "../../core/kube/objects.ts";
@@ -39,7 +39,7 @@ export type StandingTogether = {
 export type Standing = Omit<StandingTogether, "nodes"> & { readonly node: string };
 
 /** The reader of machines; an error where Firedrill does not get to them. */
-export function machinesOf({ target }: LookContext): MachineReader {
+export function machinesOf({ target }: ReadContext): MachineReader {
   if (target.machines !== null) return target.machines;
   throw errorOf(
     "TARGET_LACKS_CAPABILITY",
@@ -52,7 +52,7 @@ export function machinesOf({ target }: LookContext): MachineReader {
 export const PICK_NODE: Permission = { verbs: ["list"], on: "nodes", purpose: say`pick nodes that are ready` };
 
 /** Names of the nodes that say they are ready. */
-export async function readyNodes(context: LookContext): Promise<ReadonlySet<string>> {
+export async function readyNodes(context: ReadContext): Promise<ReadonlySet<string>> {
   const { items } = await kubeOf(context).list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   return new Set(items.filter(isNodeReady).map(({ metadata }) => metadata.name));
 }
@@ -61,10 +61,10 @@ type WithKubelet = { readonly node: string; readonly component: KubeComponentVie
 
 /** Nodes that have a kubelet of their own, and those of them that are ready, on a machine that runs. */
 async function nodesToPick(
-  context: LookContext,
+  context: ReadContext,
 ): Promise<{ readonly single: readonly WithKubelet[]; readonly usable: readonly WithKubelet[]; readonly view: ClusterView }> {
   const ready = await readyNodes(context);
-  const view = await context.target.look(context.signal);
+  const view = await context.target.readState(context.signal);
   const single = componentsOf(view, "kubelet").flatMap((component) => {
     const [node] = component.nodes;
     return node !== undefined && component.nodes.length === 1 ? [{ node, component }] : [];
@@ -75,7 +75,7 @@ async function nodesToPick(
 
 /** Every node whose labels fit a selector, as the API reads it. All of them have to be ready: what is down already would not be seen to go. */
 export async function pickNodes(
-  context: LookContext,
+  context: ReadContext,
   selector: string,
 ): Promise<{ readonly lost: readonly { readonly node: string; readonly kubelet: string }[]; readonly view: ClusterView }> {
   const { usable, view } = await nodesToPick(context);
@@ -102,7 +102,7 @@ export async function pickNodes(
 
 /** A node that is ready, on a machine that runs, with a kubelet that is its alone. */
 export async function pickNode(
-  context: LookContext,
+  context: ReadContext,
   wanted: string,
 ): Promise<{ readonly node: string; readonly kubelet: string; readonly view: ClusterView }> {
   const { single, usable, view } = await nodesToPick(context);
@@ -184,7 +184,7 @@ export function refuseSecondOff(view: ClusterView, ...going: readonly string[]):
 }
 
 /** Refused where nobody can freeze a machine, or switch it off. */
-export function needPower({ target }: LookContext, how: string): void {
+export function needPower({ target }: ReadContext, how: string): void {
   if (how === "freeze" && !target.capabilities.has("nodeFreeze"))
     throw errorOf(
       "TARGET_LACKS_CAPABILITY",

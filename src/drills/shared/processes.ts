@@ -1,6 +1,6 @@
 // What the drills that take processes down have in common.
 
-import type { LookContext, Proof } from "../../core/drill.ts";
+import type { Proof, ReadContext } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { inOne, recorded } from "../../core/records/recorded.ts";
 import { type ClusterView, memberOf, processIdentity } from "../../core/target/view.ts";
@@ -20,8 +20,8 @@ export type DownState = {
 };
 
 /** Picks the members to take down. */
-export async function prepareDown(context: LookContext, selector: string, how: "stop" | "pause" = "stop"): Promise<DownState> {
-  const view = await context.target.look(context.signal);
+export async function prepareDown(context: ReadContext, selector: string, how: "stop" | "pause" = "stop"): Promise<DownState> {
+  const view = await context.target.readState(context.signal);
   const members = namesOf(pickUp(view, selector, context.random));
   // A signal reaches only what is in etcd's own process.
   const along = how === "stop" || view.stopsTogether?.includes("etcd") === true ? stoppedWithMembers(view, members) : [];
@@ -44,8 +44,8 @@ export function identities(view: ClusterView, members: readonly string[]): { rea
 }
 
 /** The fingerprint of drills that take processes down: pid and start time of each victim. */
-export async function fingerprintDown(context: LookContext, state: DownState): Promise<Json> {
-  return identities(await context.target.look(context.signal), state.members);
+export async function fingerprintDown(context: ReadContext, state: DownState): Promise<Json> {
+  return identities(await context.target.readState(context.signal), state.members);
 }
 
 /** Every victim's process is gone, and nothing has taken its place. */

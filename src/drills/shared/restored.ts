@@ -9,7 +9,7 @@ import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { unproved } from "./unproved.ts";
 
-const MOST_TOLD = 3;
+const MAX_NAMED_ITEMS = 3;
 
 export const withinField: z.ZodPrefault<ReturnType<typeof duration>> = duration()
   .prefault("15m")
@@ -26,8 +26,11 @@ export function proveAllBack(evidence: readonly Json[]): Proof {
   const missing = thingsThatAre("missing", found);
   if (missing.length === 0) return { proved: true, ...recorded("because", restoredText(found)) };
   const told = joinTexts(
-    missing.slice(0, MOST_TOLD).map(({ what, note, message }) => say`${what}: ${message ?? note}`),
+    missing.slice(0, MAX_NAMED_ITEMS).map(({ what, note, message }) => say`${what}: ${message ?? note}`),
     ";",
   );
-  return { ...unproved(missing.length > MOST_TOLD ? say`${told}; and ${missing.length - MOST_TOLD} more` : say`${told}`), failed: true };
+  return {
+    ...unproved(missing.length > MAX_NAMED_ITEMS ? say`${told}; and ${missing.length - MAX_NAMED_ITEMS} more` : say`${told}`),
+    failed: true,
+  };
 }

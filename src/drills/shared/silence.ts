@@ -1,6 +1,6 @@
 // What the cluster says of a node that it no longer hears of.
 
-import type { LookContext, Proof } from "../../core/drill.ts";
+import type { Proof, ReadContext } from "../../core/drill.ts";
 import { conditionOf, type Node } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { recorded } from "../../core/records/recorded.ts";
@@ -19,7 +19,7 @@ const TAINTS: ReadonlySet<string> = new Set(["node.kubernetes.io/not-ready", "no
 export const NOTICED_WITHIN_MS = 120_000;
 
 /** A node's condition Ready and its taints for not being so. */
-export async function seeNode(context: LookContext, node: string): Promise<NodeSaid> {
+export async function seeNode(context: ReadContext, node: string): Promise<NodeSaid> {
   const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
   const taints = (found?.spec?.taints ?? []).filter(({ key }) => TAINTS.has(key));
   return {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { formatAge } from "../../core/backup/age.ts";
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { snapshotSources } from "../../core/fields.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
@@ -33,7 +33,7 @@ export const snapshotSource: z.ZodString = z
   .register(snapshotSources, { files: true });
 
 /** The snapshot a step restores: what an earlier step of the run produced, or a backup named by its path, which is read whole. */
-export async function snapshotFile(context: LookContext, from: string, options: RestoreOptions): Promise<SnapshotFile> {
+export async function snapshotFile(context: ReadContext, from: string, options: RestoreOptions): Promise<SnapshotFile> {
   if (options.bumpRevision > 0 && !options.markCompacted) {
     throw errorOf(
       "PLAYBOOK_INVALID",

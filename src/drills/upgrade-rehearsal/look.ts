@@ -1,4 +1,4 @@
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { isNodeReady, type Node } from "../../core/kube/objects.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { componentsOf } from "../shared/component-view.ts";
@@ -14,9 +14,9 @@ export type UpgradeSeen = {
 };
 
 /** Which version everything is of, and whether nodes are ready. */
-export async function seeVersions(context: LookContext): Promise<UpgradeSeen> {
+export async function seeVersions(context: ReadContext): Promise<UpgradeSeen> {
   const kube = kubeOf(context);
-  const view = await context.target.look(context.signal);
+  const view = await context.target.readState(context.signal);
   const { items } = await kube.list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   const servers = await Promise.all(
     componentsOf(view, "apiserver").map(async ({ name }) => {

@@ -1,6 +1,6 @@
 // Whether the cluster may be upgraded now, and in which order.
 
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { strayText } from "../../core/etcd/voters.ts";
 import { type ClusterView, leadsOn } from "../../core/target/view.ts";
@@ -28,8 +28,8 @@ export type UpgradeState = {
 export type Which = "first" | "control-planes" | "all";
 
 /** Looks at everything that an upgrade relies on. Refuses with GUARD_REFUSED when something stands against it. */
-export async function preflight(context: LookContext, version: string, which: Which): Promise<UpgradeState> {
-  const view = await context.target.look(context.signal);
+export async function preflight(context: ReadContext, version: string, which: Which): Promise<UpgradeState> {
+  const view = await context.target.readState(context.signal);
   const seen = await seeVersions(context);
   const machines = (view.machines ?? []).filter(({ isNode }) => isNode !== false);
   const { problems, warnings } = checkSkew({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lookAt, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
+import { contextFor, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import type { Proof, StepPlan } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { Json } from "../../util/json.ts";
@@ -10,7 +10,7 @@ const signal = new AbortController().signal;
 
 async function planOf(target: MemoryTarget, params: Readonly<Record<string, unknown>> = {}): Promise<StepPlan> {
   const drill = upgradeRehearsal.bind({ version: "v1.35.0", ...params });
-  return drill.plan(await drill.prepare(lookAt(target)));
+  return drill.plan(await drill.prepare(contextFor(target)));
 }
 
 async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<readonly Json[]> {
@@ -25,7 +25,7 @@ async function proofOf(
   ops: (plan: StepPlan) => readonly Op[],
 ): Promise<Proof> {
   const drill = upgradeRehearsal.bind({ version: "v1.35.0", ...params });
-  const look = lookAt(target);
+  const look = contextFor(target);
   const state = await drill.prepare(look);
   const before = await drill.fingerprint(look, state);
   const evidence = await perform(target, ops(drill.plan(state)));

@@ -1,6 +1,6 @@
 // A pod that is asked for and never made: a dry run passes the same webhooks as a real one.
 
-import type { LookContext, Proof } from "../../core/drill.ts";
+import type { Proof, ReadContext } from "../../core/drill.ts";
 import { canaryMeta, canaryPodSpec } from "../../core/kube/canaries.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { kubeStatusOf } from "../../core/kube/status.ts";
@@ -22,7 +22,7 @@ const REFUSED_WITHIN_MS = 35_000;
 const NOT_CALLED = /failed calling (?:admission )?webhook "([^"]+)"/;
 
 /** Asks for a pod, by a dry run. */
-export async function attemptPod(context: LookContext, namespace: string): Promise<Attempt> {
+export async function attemptPod(context: ReadContext, namespace: string): Promise<Attempt> {
   const kube = kubeOf(context);
   const pod = { metadata: canaryMeta(kube, "firedrill-admission", context.runId), spec: canaryPodSpec(kube) } as KubeObject;
   try {

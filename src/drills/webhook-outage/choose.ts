@@ -1,6 +1,6 @@
 // Whose webhooks are left without anybody to answer.
 
-import type { LookContext } from "../../core/drill.ts";
+import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { STEP_LABEL } from "../../core/kube/client.ts";
 import type { Workload } from "../../core/kube/objects.ts";
@@ -20,7 +20,7 @@ export type WebhookState = {
 };
 
 /** `engine` is NAMESPACE/NAME of a Deployment. */
-export async function chooseWebhooks(context: LookContext, engine: string | undefined): Promise<WebhookState> {
+export async function chooseWebhooks(context: ReadContext, engine: string | undefined): Promise<WebhookState> {
   const { target, tag, signal } = context;
   if (engine === undefined || engine === "") {
     if (target.environment === "disposable") return { tag, engine: null };

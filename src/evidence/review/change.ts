@@ -4,7 +4,7 @@ import { errorOf } from "../../core/errors.ts";
 import {
   digestOfReview,
   type FindingStatus,
-  MOST,
+  MAX_COUNT,
   openFindings,
   type Review,
   type ReviewDecision,
@@ -65,8 +65,8 @@ export function nextRevision(
   const findings = move(merge(last?.findings ?? [], change.findings, at), change, at);
   refuseContradiction(decision, findings);
   const history = last === null || before === null ? [] : [...last.history, { ...revisionOf(last), signature: before.signature }];
-  if (findings.length > MOST || history.length > MOST)
-    throw errorOf("USAGE", say`a review has at most ${MOST} findings and as many revisions before the latest`);
+  if (findings.length > MAX_COUNT || history.length > MAX_COUNT)
+    throw errorOf("USAGE", say`a review has at most ${MAX_COUNT} findings and as many revisions before the latest`);
   return {
     schema: "firedrill.dev/review/v1",
     run: of.run,

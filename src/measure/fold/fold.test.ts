@@ -301,6 +301,6 @@ test("what a run does not show is said", () => {
 test("a million shots fold", () => {
   const rows = [0, 1, 2].map((index) => row({ row: index, endpoint: `m${index + 1}` }));
   const record = fold({ rows: rows.map((each) => ({ row: each, behave: held(10_000, 11_000) })), untilMs: 333_334 * 20 });
-  expect(record.probes.map(({ shots }) => shots)).toEqual([333_334, 333_334, 333_334, 333_334]);
+  expect(record.probes.map(({ shots: samples }) => samples)).toEqual([333_334, 333_334, 333_334, 333_334]);
   expect(record.objectives[0]).toMatchObject({ measuredValue: 1002 });
 });

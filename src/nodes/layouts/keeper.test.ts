@@ -10,7 +10,7 @@ const services = STORED.map((text) => serviceSchema.parse(JSON.parse(text)));
 
 test("a remembered member is started by what kept it up", () => {
   const keepers = services.map((service) => LAYOUTS.kubeadm.etcd.keeper({ machine, service }));
-  expect(keepers.map(({ deadMan, shellName }) => [deadMan.start.join(" "), shellName])).toEqual([
+  expect(keepers.map(({ undoTimer, shellName }) => [undoTimer.start.join(" "), shellName])).toEqual([
     ["release_manifest etcd.yaml", ""],
     ["release_unit etcd.service", "etcd.service"],
   ]);
@@ -24,7 +24,9 @@ test.each(Object.entries({ kubeadm: LAYOUTS.kubeadm, k3s: LAYOUTS.k3s("/data"), 
       keeper(machine, "kubelet"),
       ...[etcd.usual.service, ...services].map((service) => etcd.keeper({ machine, service })),
     ];
-    const called = keepers.flatMap(({ deadMan }) => [deadMan.stop("kill"), deadMan.start, deadMan.wait]).flatMap((call) => call?.[0] ?? []);
-    expect([...called, "bring_back_pki", "dm_bring_back"].filter((name) => !shell.deadMan.includes(`\n${name}() {`))).toEqual([]);
+    const called = keepers
+      .flatMap(({ undoTimer }) => [undoTimer.stop("kill"), undoTimer.start, undoTimer.wait])
+      .flatMap((call) => call?.[0] ?? []);
+    expect([...called, "bring_back_pki", "dm_bring_back"].filter((name) => !shell.undoTimer.includes(`\n${name}() {`))).toEqual([]);
   },
 );

@@ -16,7 +16,7 @@ export const serviceSchema = z.discriminatedUnion("kind", [
 ]);
 export type Service = z.output<typeof serviceSchema>;
 
-/** A shell function of `Layout.shell.deadMan` and its arguments. */
+/** A shell function of `Layout.shell.undoTimer` and its arguments. */
 type ShellCall = readonly string[];
 
 export interface Keeper extends Component {
@@ -33,7 +33,7 @@ export interface Keeper extends Component {
   readonly describeStop: (how: "term" | "kill") => string;
   readonly describeStart: () => string;
   /** The same by a dead-man on the node. */
-  readonly deadMan: {
+  readonly undoTimer: {
     /** Null: the node can't do it alone. */
     readonly stop: (how: "term" | "kill") => ShellCall | null;
     readonly start: ShellCall;

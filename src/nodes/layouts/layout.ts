@@ -115,7 +115,7 @@ interface LayoutShell {
    * Defines the functions that keepers name, `bring_back_pki TAG`, and `dm_bring_back TAG`, which calls `bring_back_data` only while etcd is held down.
    * They have `fd_service`, `dm_processes ROLE` and `dm_signal PID START SIGNAL`.
    */
-  readonly deadMan: string;
+  readonly undoTimer: string;
 }
 
 /** The distribution's part of an operation on one node. */

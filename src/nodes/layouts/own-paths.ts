@@ -6,7 +6,7 @@ export const OWN = "/var/lib/firedrill";
 /** Where programs are for a moment, on their way out of an image. */
 export const IMAGE_FILES: string = `${OWN}/image`;
 /** One folder an armed or fired dead-man, named by its unit. */
-export const DEAD_MEN: string = `${OWN}/dead-men`;
+export const UNDO_TIMERS_DIR: string = `${OWN}/dead-men`;
 /** A file that says that etcd was started with --force-new-cluster and does not have all its voters back yet. */
 export const FORCED_MARK = "forced";
 

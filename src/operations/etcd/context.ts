@@ -11,7 +11,7 @@ import type { Json } from "../../util/json.ts";
 
 export interface EtcdOpContext {
   readonly clients: EtcdClients;
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   readonly peerUrl: (member: string) => string;
   /** Carries out the process and data operations that a reinstatement consists of. */
   readonly perform: (op: Op, signal: AbortSignal) => Promise<Json>;

@@ -46,7 +46,7 @@ beforeAll(async () => {
   clients = connectEtcd(etcd.connection);
   context = {
     clients,
-    look: async () => {
+    readState: async () => {
       throw new Error("not asked");
     },
     peerUrl: () => "",

@@ -22,7 +22,7 @@ interface InNamespace {
 
 /** A deletion ends pods gracefully, and some take their time. */
 const GOING_MS = 300_000;
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 /** Of passing use, and gone long before anybody restores a backup. */
 const PASSING: ReadonlySet<string> = new Set(["events", "leases"]);
 /** Made anew by controllers, for the nodes and addresses that there are now. */
@@ -31,7 +31,7 @@ const MADE_ANEW: ReadonlySet<string> = new Set(["pods", "endpointslices"]);
 const FOLLOWING: ReadonlySet<string> = new Set([...PASSING, ...MADE_ANEW, "services/endpoints"]);
 /** Controllers make these for every new namespace: there first, they are not made twice. */
 const MADE_FOR_NAMESPACES: ReadonlySet<string> = new Set(["serviceaccounts/default", "configmaps/kube-root-ca.crt"]);
-const MOST_NAMED = 20;
+const MAX_NAMED = 20;
 
 export async function keepNamespace(
   op: InNamespace & { readonly file: string },
@@ -99,7 +99,7 @@ export function compareObjects(
 }
 
 function shortened(names: readonly string[]): readonly string[] {
-  return names.length <= MOST_NAMED ? names : [...names.slice(0, MOST_NAMED), `… ${names.length - MOST_NAMED} more`];
+  return names.length <= MAX_NAMED ? names : [...names.slice(0, MAX_NAMED), `… ${names.length - MAX_NAMED} more`];
 }
 
 /** Pure: what is to be put back, in an order in which nobody is there before its owner. */
@@ -141,7 +141,7 @@ async function putMissing(
 async function untilNotGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
   using limit = deadline(say`the namespace being gone`, GOING_MS, signal);
   while (await isGoing(namespace, context, limit.signal)) {
-    await sleep(LOOK_EVERY_MS, limit.signal).catch((error: unknown) => {
+    await sleep(POLL_EVERY_MS, limit.signal).catch((error: unknown) => {
       if (!limit.expired()) throw error;
       throw errorOf(
         "TIMED_OUT",

@@ -1,9 +1,9 @@
 // What a look tells of what drills have left behind, the same for every kind of target. Pure.
 
-import { mendCorrupted } from "../../core/operations/data.ts";
+import { repairCorrupted } from "../../core/operations/data.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { recorded } from "../../core/records/recorded.ts";
-import type { DeadManState, Residue } from "../../core/target/target.ts";
+import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView, LinkView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { KEY_PREFIX, type RunKeys } from "./run-keys.ts";
@@ -20,9 +20,9 @@ export function ignoring(ignoreTags: readonly string[]): (tag: string) => boolea
 }
 
 /** Dead-men that are armed, or fired and did not get all of it done. */
-export function deadMenResidue(deadMen: readonly DeadManState[], ignoreTags: readonly string[]): readonly Residue[] {
+export function undoTimersResidue(undoTimers: readonly UndoTimerState[], ignoreTags: readonly string[]): readonly Residue[] {
   const ignored = ignoring(ignoreTags);
-  return deadMen.filter(({ id }) => !ignored(tagOf(id))).flatMap(deadManResidue);
+  return undoTimers.filter(({ id }) => !ignored(tagOf(id))).flatMap(undoTimerResidue);
 }
 
 /** A dead-man's id is `<run>/<step>`, the tag of what that step set aside `fd-<run>-<step>`. */
@@ -30,10 +30,10 @@ function tagOf(id: string): string {
   return `fd-${id.replace("/", "-")}`;
 }
 
-function deadManResidue(deadMan: DeadManState): readonly Residue[] {
+function undoTimerResidue(undoTimer: UndoTimerState): readonly Residue[] {
   // One that fired has put everything back: what it says is history, nothing is left to mend.
-  if (deadMan.state === "fired") return [];
-  const { id, state, detail: did, ops: fix } = deadMan;
+  if (undoTimer.state === "fired") return [];
+  const { id, state, detail: did, ops: fix } = undoTimer;
   const pending = state === "armed" ? say`the auto-undo timer ${id} is armed` : say`the auto-undo timer ${id} fires just now`;
   return [
     {
@@ -66,7 +66,7 @@ function asideResidue({ member, tag, path }: AsideFound, running: boolean): Resi
 }
 
 /** The operation that mends a process. */
-export function mendProcess(what: "member" | "component", name: string, how: "resume" | "start"): readonly Op[] {
+export function repairProcess(what: "member" | "component", name: string, how: "resume" | "start"): readonly Op[] {
   return what === "member" ? [{ op: `member.${how}`, member: name }] : [{ op: `component.${how}`, component: name }];
 }
 
@@ -143,7 +143,7 @@ export function keysResidue(keys: readonly RunKeys[], ignoreTags: readonly strin
         : {
             kind: "member-corrupt",
             ...recorded("what", say`the database of ${corrupted.member} was changed by a drill, as ${corrupted.prefix} says`),
-            fix: [...mendCorrupted(corrupted, []), { op: "etcd.deletePrefix", prefix }],
+            fix: [...repairCorrupted(corrupted, []), { op: "etcd.deletePrefix", prefix }],
           },
     );
 }

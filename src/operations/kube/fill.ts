@@ -6,7 +6,7 @@ import { poll } from "../../util/poll.ts";
 import type { Manifest } from "./sample-workloads.ts";
 
 const CALL_MS = 10_000;
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 
 /** Called with what is waited for, whenever that changes. */
 export type OnStage = (what: string) => void;
@@ -28,7 +28,7 @@ export async function createObject(kube: KubeClient, { resource, object }: Manif
         throw error;
       }
     },
-    { everyMs: LOOK_EVERY_MS, signal },
+    { everyMs: POLL_EVERY_MS, signal },
   );
 }
 
@@ -79,7 +79,7 @@ export async function untilAvailable(
       onStage(`${names.join(", ")} becoming available`);
       return undefined;
     },
-    { everyMs: LOOK_EVERY_MS, signal },
+    { everyMs: POLL_EVERY_MS, signal },
   );
 }
 

@@ -10,7 +10,7 @@ import { heldBy } from "./namespace-held.ts";
 
 /** How long a namespace may take to go. The controller manager starts 5 s after it was deleted (namespaceDeletionGracePeriod). */
 const NAMESPACE_BUDGET_MS = 60_000;
-const LOOK_EVERY_MS = 200;
+const POLL_EVERY_MS = 200;
 
 /**
  * Deletes a namespace of ours and waits until it is gone, or until the cluster says what keeps it: `left` is the reason then. One that is not
@@ -41,7 +41,7 @@ export async function deleteNamespace(name: string, kube: KubeClient, signal: Ab
       if (held !== null && heldSinceMs !== null && monoMs() - heldSinceMs >= held.patienceMs) {
         return { namespace: name, left: held.why, tookMs: took() };
       }
-      await sleep(LOOK_EVERY_MS, limit.signal);
+      await sleep(POLL_EVERY_MS, limit.signal);
     }
   } catch (error) {
     signal.throwIfAborted();

@@ -9,7 +9,7 @@ import { heldBy } from "./namespace-held.ts";
 
 /** Pods end gracefully, and some take their time. */
 const GONE_WITHIN_MS = 240_000;
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 
 /** Deletes a namespace with everything in it, when it is still that very one. Gone already is fine. */
 export async function wipeNamespace(
@@ -29,7 +29,7 @@ export async function wipeNamespace(
     });
     if (last?.metadata.uid !== uid) return { deleted: name, tookMs: Math.round(monoMs() - startedMs) };
     try {
-      await sleep(LOOK_EVERY_MS, limit.signal);
+      await sleep(POLL_EVERY_MS, limit.signal);
     } catch (error) {
       if (!limit.expired()) throw error;
       const why = heldBy(last)?.why ?? say`no controller manager says why`;

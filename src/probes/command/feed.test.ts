@@ -4,9 +4,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { shotContext } from "../../../test/support/kube-shots.ts";
-import { SHOT } from "../../core/probe.ts";
-import type { Shot } from "../../core/records/event.ts";
+import { sampleContext } from "../../../test/support/kube-shots.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import type { Sample } from "../../core/records/event.ts";
 import { messageText, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { commandParams } from "../kinds/command.ts";
@@ -21,11 +21,11 @@ const HEALTHY = `until [ -e go ]; do ${OK}; sleep 0.02; done`;
 
 function openFeed(script: string, params = {}) {
   const folder = mkdtempSync(join(tmpdir(), "fd-command-probe-"));
-  const shots = new Map<number, Shot>();
+  const samples = new Map<number, Sample>();
   const [lost, warnings, failures]: [string[], string[], string[]] = [[], [], []];
   const into = (list: string[]) => (text: Text) => void list.push(messageText(text));
   const feed = commandFeed(
-    shotContext({
+    sampleContext({
       everyMs: 50,
       deadlineMs: 200,
       params: commandParams.parse({ argv: ["sh", "-c", script], ...params }),
@@ -39,13 +39,18 @@ function openFeed(script: string, params = {}) {
   });
   const start = async (): Promise<void> => {
     await feed.begin(signal);
-    const sink = { sample: (shot: Shot) => void shots.set(shot[0], shot), clock: () => undefined, lost: into(lost), warn: into(warnings) };
+    const sink = {
+      sample: (sample: Sample) => void samples.set(sample[0], sample),
+      clock: () => undefined,
+      lost: into(lost),
+      warn: into(warnings),
+    };
     feed.start({ t0Ms: monoMs(), everyMs: 50, nowMs: monoMs }, sink);
-    await expect.poll(() => shots.size, PATIENT).toBeGreaterThan(5);
+    await expect.poll(() => samples.size, PATIENT).toBeGreaterThan(5);
     writeFileSync(join(folder, "go"), "");
   };
-  const total = (index: 0 | 1 | 2): number => [...shots.values()].reduce((sum, shot) => sum + (shot[3]?.[index] ?? 0), 0);
-  return { feed, folder, start, shots, total, lost, warnings, failures };
+  const total = (index: 0 | 1 | 2): number => [...samples.values()].reduce((sum, sample) => sum + (sample[3]?.[index] ?? 0), 0);
+  return { feed, folder, start, shots: samples, total, lost, warnings, failures };
 }
 
 function isAlive(pidFile: string): boolean {
@@ -79,7 +84,7 @@ test("counts slow successes as timeouts and garbage as not sampled, and waits fo
   writeFileSync(join(probe.folder, "last"), String(sentAt));
   await ending;
   expect(probe.total(1)).toBe(3);
-  expect([...probe.shots.values()].map(([, code]) => code)).toContain(SHOT.deadline);
+  expect([...probe.shots.values()].map(([, code]) => code)).toContain(SAMPLE.deadline);
   expect(probe.lost).toEqual([]);
   expect(probe.warnings).toEqual([expect.stringContaining("is unreadable")]);
   expect([...probe.warnings, ...probe.failures].join()).not.toContain(SECRET);
@@ -92,7 +97,7 @@ test.each([
   const probe = openFeed(`sleep 60 & echo $! > child; ${HEALTHY}; ${ending}`);
   await probe.start();
   await expect.poll(() => probe.lost, PATIENT).toEqual([expect.stringContaining(message)]);
-  await expect.poll(() => probe.shots.get(Math.max(...probe.shots.keys()))?.[1], PATIENT).toBe(SHOT.notSampled);
+  await expect.poll(() => probe.shots.get(Math.max(...probe.shots.keys()))?.[1], PATIENT).toBe(SAMPLE.notSampled);
   await probe.feed.end();
   expect(probe.total(1)).toBe(0);
   expect(isAlive(join(probe.folder, "child"))).toBe(false);
@@ -100,7 +105,7 @@ test.each([
 
 test("the program and its children die with a runner that is killed", PATIENT, async () => {
   const { folder } = openFeed("true");
-  const context = shotContext({ shell: { env: {}, surroundings: { folder, kubeconfig: null, path: "", variables: {} } } });
+  const context = sampleContext({ shell: { env: {}, surroundings: { folder, kubeconfig: null, path: "", variables: {} } } });
   const runner = `
     import { startProgram } from ${JSON.stringify(new URL("program.ts", import.meta.url).href)};
     startProgram(["sh", "-c", "sleep 60 & echo $! > child; echo; wait"], ${JSON.stringify(context)}, { onLine: () => process.kill(process.pid, "SIGKILL") });`;

@@ -1,11 +1,11 @@
 // The `command` probe: turns what a program prints into samples. Trouble with the program is "not sampled", never a failed request.
 import { errorOf } from "../../core/errors.ts";
-import { SHOT, type ShotCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { deadline, every, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { commandParams } from "../kinds/command.ts";
-import type { Feed, FeedSink, ShotContext } from "../probers/prober.ts";
+import type { Feed, FeedSink, SampleContext } from "../probers/prober.ts";
 import { countIntervals, MIN_EMPTY_INTERVALS } from "./intervals.ts";
 import { k6Reader } from "./k6-format.ts";
 import { readRequestLine } from "./lines-format.ts";
@@ -24,15 +24,15 @@ const QUIET_MS = 5000;
 /** The program has to keep its rate for this many intervals before the run goes on. */
 const STEADY_INTERVALS = 5;
 
-const REASONS: ReadonlyMap<ShotCode, Text> = new Map<ShotCode, Text>([
-  [SHOT.refused, say`the program's connection was refused`],
-  [SHOT.deadline, say`the program's request timed out`],
-  [SHOT.dns, say`the program could not resolve a name`],
-  [SHOT.tls, say`the program's TLS handshake failed`],
-  [SHOT.notSampled, say`the program dropped its requests`],
+const REASONS: ReadonlyMap<SampleCode, Text> = new Map<SampleCode, Text>([
+  [SAMPLE.refused, say`the program's connection was refused`],
+  [SAMPLE.deadline, say`the program's request timed out`],
+  [SAMPLE.dns, say`the program could not resolve a name`],
+  [SAMPLE.tls, say`the program's TLS handshake failed`],
+  [SAMPLE.notSampled, say`the program dropped its requests`],
 ]);
 
-export function commandFeed(context: ShotContext): Feed {
+export function commandFeed(context: SampleContext): Feed {
   const { argv, format, startWithin } = context.params as ReturnType<typeof commandParams.parse>;
   const { deadlineMs, everyMs } = context;
   const [name = ""] = argv;
@@ -57,7 +57,7 @@ export function commandFeed(context: ShotContext): Feed {
   let hasWarnedOfSilence = false;
 
   const intervalAt = (atMs: number): number => (running === null ? -1 : Math.floor((atMs - running.t0Ms) / everyMs));
-  const count = (sentMs: number, code: ShotCode, latencyMs: number): boolean => {
+  const count = (sentMs: number, code: SampleCode, latencyMs: number): boolean => {
     const isMeasured = intervalAt(sentMs) >= 0 && sentMs < stoppedMs;
     if (isMeasured) intervals.add(intervalAt(sentMs), code, latencyMs);
     return isMeasured;
@@ -75,7 +75,7 @@ export function commandFeed(context: ShotContext): Feed {
     steady = null;
     context.onFailure?.(lastProblem);
     // The line may have stood for a failed request, so ignoring it could turn a failure into a pass.
-    if (count(monoMs(), SHOT.notSampled, 0) && totals.unreadable++ === 0) running?.sink.warn(say`${lastProblem}; ${formatCure}`);
+    if (count(monoMs(), SAMPLE.notSampled, 0) && totals.unreadable++ === 0) running?.sink.warn(say`${lastProblem}; ${formatCure}`);
   };
   const onRequest = (request: Request): void => {
     const nowMs = monoMs();
@@ -90,10 +90,10 @@ export function commandFeed(context: ShotContext): Feed {
     if (gapMs > maxGapMs) lastGapMs = gapMs;
     steady =
       steady === null || gapMs > maxGapMs ? { sinceMs: sentMs, lastMs: sentMs } : { ...steady, lastMs: Math.max(steady.lastMs, sentMs) };
-    const code = request.code === SHOT.ok && request.durationMs > deadlineMs ? SHOT.deadline : request.code;
-    if (code !== SHOT.ok) context.onFailure?.(describeFailure(code, request.status));
+    const code = request.code === SAMPLE.ok && request.durationMs > deadlineMs ? SAMPLE.deadline : request.code;
+    if (code !== SAMPLE.ok) context.onFailure?.(describeFailure(code, request.status));
     if (!count(sentMs, code, Math.min(request.durationMs, deadlineMs))) return;
-    if (code === SHOT.notSampled) totals.dropped += 1;
+    if (code === SAMPLE.notSampled) totals.dropped += 1;
     if (request.durationMs > deadlineMs + PRINT_DELAY_MS) totals.overdue += 1;
   };
   const onLine = (line: string | null): void => {
@@ -106,7 +106,7 @@ export function commandFeed(context: ShotContext): Feed {
   };
   const deliver = (reportedMs: number): void => {
     intervals.extendTo(intervalAt(reportedMs));
-    for (const shot of intervals.takeChanged()) running?.sink.sample(shot);
+    for (const sample of intervals.takeChanged()) running?.sink.sample(sample);
     intervals.forgetBefore(intervalAt(monoMs() - deadlineMs - MAX_LATE_MS) - 1);
   };
   let tickedMs = monoMs();
@@ -167,7 +167,7 @@ export function commandFeed(context: ShotContext): Feed {
   };
 }
 
-function describeFailure(code: ShotCode, status: number | undefined): Text {
+function describeFailure(code: SampleCode, status: number | undefined): Text {
   return REASONS.get(code) ?? (status === undefined ? say`the program's request failed` : say`the program's request got status ${status}`);
 }
 

@@ -1,18 +1,18 @@
 // Requests, counted in the interval in which they were sent. Pure: time comes in as a number.
 
-import { SHOT, type ShotCode } from "../../core/probe.ts";
-import type { Shot } from "../../core/records/event.ts";
+import { SAMPLE, type SampleCode } from "../../core/probe.ts";
+import type { Sample } from "../../core/records/event.ts";
 import { tenths } from "../protocol.ts";
 
 /** This many empty intervals in a row are not sampled. Fewer are the jitter of a schedule that isn't ours. */
 export const MIN_EMPTY_INTERVALS = 3;
 
 export interface Intervals {
-  readonly add: (n: number, code: ShotCode, latencyMs: number) => void;
+  readonly add: (n: number, code: SampleCode, latencyMs: number) => void;
   /** The program has had time to report up to interval `n`. A silent row must still reach that far, or it would seem to have ended well. */
   readonly extendTo: (n: number) => void;
   /** The intervals that changed since the last call. */
-  readonly takeChanged: () => readonly Shot[];
+  readonly takeChanged: () => readonly Sample[];
   readonly forgetBefore: (n: number) => void;
 }
 
@@ -20,7 +20,7 @@ interface Interval {
   ok: number;
   failed: number;
   notSampled: number;
-  code: ShotCode;
+  code: SampleCode;
   latencyMs: number;
 }
 
@@ -29,7 +29,7 @@ export function countIntervals(): Intervals {
   const changed = new Map<number, Interval>();
   let [lastUsed, lastEmpty] = [-1, -1];
   const touch = (n: number): Interval => {
-    const interval = intervals.get(n) ?? { ok: 0, failed: 0, notSampled: 0, code: SHOT.notSampled, latencyMs: 0 };
+    const interval = intervals.get(n) ?? { ok: 0, failed: 0, notSampled: 0, code: SAMPLE.notSampled, latencyMs: 0 };
     intervals.set(n, interval);
     changed.set(n, interval);
     return interval;
@@ -38,12 +38,12 @@ export function countIntervals(): Intervals {
     add: (n, code, latencyMs) => {
       const interval = touch(n);
       lastUsed = Math.max(lastUsed, n);
-      if (code === SHOT.notSampled) {
+      if (code === SAMPLE.notSampled) {
         interval.notSampled += 1;
         return;
       }
       if (interval.failed === 0) interval.code = code;
-      interval[code === SHOT.ok ? "ok" : "failed"] += 1;
+      interval[code === SAMPLE.ok ? "ok" : "failed"] += 1;
       interval.latencyMs = Math.max(interval.latencyMs, latencyMs);
     },
     extendTo: (n) => {
@@ -52,12 +52,12 @@ export function countIntervals(): Intervals {
       lastEmpty = Math.max(lastEmpty, n);
     },
     takeChanged: () => {
-      const shots = [...changed].map(
-        ([n, { ok, failed, notSampled, code, latencyMs }]): Shot =>
+      const samples = [...changed].map(
+        ([n, { ok, failed, notSampled, code, latencyMs }]): Sample =>
           ok + failed + notSampled === 0 ? [n, code, 0] : [n, code, tenths(latencyMs), [ok, failed, notSampled]],
       );
       changed.clear();
-      return shots;
+      return samples;
     },
     forgetBefore: (n) => {
       for (const each of intervals.keys()) if (each < n) intervals.delete(each);

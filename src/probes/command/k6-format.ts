@@ -1,5 +1,5 @@
 // k6's JSON output has about ten lines for each HTTP request. They come together, `http_req_failed` last, and all carry the time at which it ended.
-import { SHOT, type ShotCode, statusCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { isAmount, isStatus, type LineReader, parseTime, type Reading } from "./reading.ts";
@@ -23,7 +23,7 @@ export function k6Reader(deadlineMs: number): LineReader {
     const { time, value, tags } = isObject(point["data"]) ? point["data"] : {};
     const endMs = parseTime(time);
     if (Number.isNaN(endMs) || !isAmount(value)) return UNREADABLE;
-    if (metric === "dropped_iterations") return { code: SHOT.notSampled, durationMs: 0, startEpochMs: endMs };
+    if (metric === "dropped_iterations") return { code: SAMPLE.notSampled, durationMs: 0, startEpochMs: endMs };
     if (time !== partsTime) parts.clear();
     partsTime = time;
     parts.set(metric, value);
@@ -33,20 +33,20 @@ export function k6Reader(deadlineMs: number): LineReader {
     parts.clear();
     if (exchangeMs === undefined) return UNREADABLE;
     const status = Number(isObject(tags) ? tags["status"] : 0);
-    const code = value === 0 ? SHOT.ok : failureCode(Number(isObject(tags) ? tags["error_code"] : 0), status);
-    if (code === SHOT.deadline && exchangeMs > 0) timeoutMs = blockedMs + exchangeMs;
+    const code = value === 0 ? SAMPLE.ok : failureCode(Number(isObject(tags) ? tags["error_code"] : 0), status);
+    if (code === SAMPLE.deadline && exchangeMs > 0) timeoutMs = blockedMs + exchangeMs;
     // A request that timed out while connecting has no durations at all.
-    const durationMs = code === SHOT.deadline ? timeoutMs : blockedMs + exchangeMs;
+    const durationMs = code === SAMPLE.deadline ? timeoutMs : blockedMs + exchangeMs;
     return { code, durationMs, startEpochMs: endMs - durationMs, ...(isStatus(status) ? { status } : {}) };
   };
 }
 
 /** By the table "Error codes" in k6's documentation. */
-function failureCode(errorCode: number, status: number): ShotCode {
-  if (errorCode === 1050 || errorCode === 1211) return SHOT.deadline;
-  if (errorCode === 1212) return SHOT.refused;
-  if (errorCode === 1201 || errorCode === 1220) return SHOT.reset;
-  if (errorCode >= 1100 && errorCode < 1110) return SHOT.dns;
-  if (errorCode >= 1300 && errorCode < 1400) return SHOT.tls;
-  return isStatus(status) ? statusCode(status) : SHOT.other;
+function failureCode(errorCode: number, status: number): SampleCode {
+  if (errorCode === 1050 || errorCode === 1211) return SAMPLE.deadline;
+  if (errorCode === 1212) return SAMPLE.refused;
+  if (errorCode === 1201 || errorCode === 1220) return SAMPLE.reset;
+  if (errorCode >= 1100 && errorCode < 1110) return SAMPLE.dns;
+  if (errorCode >= 1300 && errorCode < 1400) return SAMPLE.tls;
+  return isStatus(status) ? statusCode(status) : SAMPLE.other;
 }

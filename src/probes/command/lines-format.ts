@@ -1,17 +1,17 @@
 // Firedrill's own format: {"ok": false, "durationMs": 12.5, "start": 1798321624120, "status": 503, "reason": "timeout"}.
-import { SHOT, type ShotCode, statusCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { isAmount, isStatus, parseTime, type Reading } from "./reading.ts";
 
-const REASONS: ReadonlyMap<unknown, ShotCode> = new Map<unknown, ShotCode>([
-  ["refused", SHOT.refused],
-  ["timeout", SHOT.deadline],
-  ["dns", SHOT.dns],
-  ["tls", SHOT.tls],
-  ["reset", SHOT.reset],
-  ["body", SHOT.wrongBody],
-  ["dropped", SHOT.notSampled],
+const REASONS: ReadonlyMap<unknown, SampleCode> = new Map<unknown, SampleCode>([
+  ["refused", SAMPLE.refused],
+  ["timeout", SAMPLE.deadline],
+  ["dns", SAMPLE.dns],
+  ["tls", SAMPLE.tls],
+  ["reset", SAMPLE.reset],
+  ["body", SAMPLE.wrongBody],
+  ["dropped", SAMPLE.notSampled],
 ]);
 
 export function readRequestLine(line: string): Reading {
@@ -23,8 +23,8 @@ export function readRequestLine(line: string): Reading {
   if (!isAmount(durationMs)) return { problem: say`"durationMs" must be a number, 0 or more` };
   const startEpochMs = start === null || isAmount(start) ? start : parseTime(start);
   if (Number.isNaN(startEpochMs)) return { problem: say`"start" must be milliseconds since 1970, or an RFC 3339 time` };
-  if (ok) return { code: SHOT.ok, durationMs, startEpochMs };
+  if (ok) return { code: SAMPLE.ok, durationMs, startEpochMs };
   const named = REASONS.get(reason);
   if (named === undefined && isStatus(status)) return { code: statusCode(status), durationMs, startEpochMs, status };
-  return { code: named ?? SHOT.other, durationMs, startEpochMs };
+  return { code: named ?? SAMPLE.other, durationMs, startEpochMs };
 }

@@ -10,7 +10,7 @@ import { hasEnded, tiedArgv } from "../../system/tied-process.ts";
 import { inheritedEnv } from "../../system/tool-env.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
-import type { ShotContext } from "../probers/prober.ts";
+import type { SampleContext } from "../probers/prober.ts";
 
 const MAX_LINE_CHARS = 64 * 1024;
 /** Other probes share this thread. The limits allow about 1,500 requests a second of k6, which prints a dozen lines for each. */
@@ -27,7 +27,7 @@ export interface ProgramEvents {
   readonly onEnd: (what: Message, cure: Text) => void;
 }
 
-export function startProgram(argv: readonly string[], context: ShotContext, events: ProgramEvents): Disposable {
+export function startProgram(argv: readonly string[], context: SampleContext, events: ProgramEvents): Disposable {
   const [name = ""] = argv;
   const dir = mkdtempSync(join(tmpdir(), "firedrill-probe-"));
   const removeDir = (): void => rmSync(dir, { recursive: true, force: true });

@@ -1,10 +1,10 @@
 // What one line of a program's output can mean. Nothing here holds text of that line, which may contain secrets.
-import type { ShotCode } from "../../core/probe.ts";
+import type { SampleCode } from "../../core/probe.ts";
 import type { Text } from "../../text/say.ts";
 
 export interface Request {
-  /** `SHOT.notSampled` for one that the program meant to send and could not. */
-  readonly code: ShotCode;
+  /** `SAMPLE.notSampled` for one that the program meant to send and could not. */
+  readonly code: SampleCode;
   readonly durationMs: number;
   /** Ms since 1970. Null: it ended when its line arrived. */
   readonly startEpochMs: number | null;

@@ -9,13 +9,13 @@ import { say } from "../../text/say.ts";
 import { unlessAborted } from "../../util/deferred.ts";
 import { opened } from "../../util/opened.ts";
 import { commandLedgerParams } from "../kinds/ledgers.ts";
-import type { ShotContext } from "../probers/prober.ts";
+import type { SampleContext } from "../probers/prober.ts";
 import type { Store } from "./shots.ts";
 
 /** The caller's own deadline comes first. */
 const TIMEOUT_MS = 60_000;
 
-export async function commandStore({ params, connection, shell }: ShotContext, signal: AbortSignal): Promise<Store> {
+export async function commandStore({ params, connection, shell }: SampleContext, signal: AbortSignal): Promise<Store> {
   const { write, list: listing, clean, ordered } = commandLedgerParams.parse(params);
   await using opening = opened();
   const dir = mkdtempSync(join(tmpdir(), "firedrill-ledger-"));

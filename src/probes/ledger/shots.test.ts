@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { shotContext } from "../../../test/support/kube-shots.ts";
-import { ledgerShots, type Store } from "./shots.ts";
+import { sampleContext } from "../../../test/support/kube-shots.ts";
+import { ledgerProber, type Store } from "./shots.ts";
 
 test("rows that a lagging replica shows late are stale, not lost", async () => {
   const [primary, replica]: [number[], number[]] = [[], []];
@@ -15,8 +15,8 @@ test("rows that a lagging replica shows late are stale, not lost", async () => {
     clean: async () => undefined,
     [Symbol.asyncDispose]: async () => undefined,
   };
-  const shooter = ledgerShots(shotContext(), async () => store);
-  await shooter.begin?.(new AbortController().signal);
-  for (const n of [1, 2]) await shooter.fire(n);
-  expect(await shooter.end?.("rows", 100, () => undefined)).toMatchObject({ complete: true, acked: 2, stale: 2, lost: 0 });
+  const prober = ledgerProber(sampleContext(), async () => store);
+  await prober.begin?.(new AbortController().signal);
+  for (const n of [1, 2]) await prober.fire(n);
+  expect(await prober.end?.("rows", 100, () => undefined)).toMatchObject({ complete: true, acked: 2, stale: 2, lost: 0 });
 });

@@ -3,12 +3,12 @@
 import { NotExecuted } from "../../clients/sql/pool.ts";
 import type { LedgerCheck, Replication } from "../../core/data/data-ledger.ts";
 import { errorText } from "../../core/errors.ts";
-import { SHOT, WRITE } from "../../core/probe.ts";
+import { SAMPLE, WRITE } from "../../core/probe.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { networkCode } from "../probers/network-code.ts";
-import type { Shooter, ShotContext } from "../probers/prober.ts";
+import type { Prober, SampleContext } from "../probers/prober.ts";
 import { compareLedger, type LedgerWrite } from "./compare.ts";
 
 const OPEN_MS = 30_000;
@@ -31,7 +31,7 @@ export interface Store extends AsyncDisposable {
   readonly clean: (signal: AbortSignal) => Promise<void>;
 }
 
-export function ledgerShots(context: ShotContext, open: (context: ShotContext, signal: AbortSignal) => Promise<Store>): Shooter {
+export function ledgerProber(context: SampleContext, open: (context: SampleContext, signal: AbortSignal) => Promise<Store>): Prober {
   const writes: LedgerWrite[] = [];
   let store: Store | null = null;
   let last = 0;
@@ -54,12 +54,12 @@ export function ledgerShots(context: ShotContext, open: (context: ShotContext, s
       } catch (error) {
         if (error instanceof NotExecuted) write.code = WRITE.failed;
         context.onFailure?.(errorText(error));
-        return limit.expired() ? SHOT.deadline : networkCode(error);
+        return limit.expired() ? SAMPLE.deadline : networkCode(error);
       }
       write.code = WRITE.acked;
       write.doneMs = monoMs();
       void lookFor(write);
-      return SHOT.ok;
+      return SAMPLE.ok;
     },
     end: async (probe, everyMs, warn) => {
       if (store === null) return null;

@@ -9,7 +9,7 @@ import { wallNow } from "../../util/clock.ts";
 import { opened } from "../../util/opened.ts";
 import { randomHex } from "../../util/random.ts";
 import { sqlLedgerParams } from "../kinds/ledgers.ts";
-import type { ShotContext } from "../probers/prober.ts";
+import type { SampleContext } from "../probers/prober.ts";
 import { type Ask, type Dialect, type Place, TABLE_PREFIX } from "./dialect.ts";
 import { mysqlDialect } from "./mysql-dialect.ts";
 import { postgresDialect } from "./postgres-dialect.ts";
@@ -21,7 +21,7 @@ const ABANDONED_S = 2 * 86_400;
 
 const DIALECTS: Readonly<Record<Engine, Dialect>> = { postgres: postgresDialect, mysql: mysqlDialect };
 
-export async function sqlStore(engine: Engine, context: ShotContext, signal: AbortSignal): Promise<Store> {
+export async function sqlStore(engine: Engine, context: SampleContext, signal: AbortSignal): Promise<Store> {
   const { readHost, readService, table: given, accept = [], ...database } = sqlLedgerParams.parse(context.params);
   const around = { kube: context.connection.kube, env: context.shell?.env ?? {}, folder: context.shell?.surroundings.folder ?? "." };
   const dialect = DIALECTS[engine];

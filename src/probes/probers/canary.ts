@@ -3,7 +3,7 @@ import { canaryMeta, canaryNamespace } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
 import { kubeStatusOf } from "../../core/kube/status.ts";
-import type { ShotTime } from "./kube-sample.ts";
+import type { SampleTime } from "./kube-sample.ts";
 
 export interface Canary<T extends KubeObject> {
   readonly resource: KubeResource;
@@ -18,7 +18,7 @@ export async function patchCanary<T extends KubeObject>(
   kube: KubeClient,
   canary: Canary<T>,
   server: { readonly server?: string },
-  { signal, leftMs }: ShotTime,
+  { signal, leftMs }: SampleTime,
 ): Promise<T> {
   const { resource, namespace, whole, patch } = canary;
   const query = (): { readonly namespace: string; readonly deadlineMs: number } => ({ namespace, ...server, deadlineMs: leftMs() });
@@ -48,7 +48,7 @@ export function counterCanary(kube: KubeClient, { runId, name }: CanaryOwner, n:
   return { resource: "configmaps", namespace: canaryNamespace(kube, runId), whole, patch: { data } };
 }
 
-/** The row an object belongs to; see `ShotContext`. */
+/** The row an object belongs to; see `SampleContext`. */
 export interface CanaryOwner {
   readonly runId: string;
   readonly name: string;

@@ -2,11 +2,11 @@ import { openKube } from "../../clients/kube/client.ts";
 import { canaryMeta, canaryNamespace, canaryPodSpec } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, Workload } from "../../core/kube/objects.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { deferred } from "../../util/deferred.ts";
 import { type Canary, type CanaryOwner, patchCanary } from "./canary.ts";
-import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** A shot's generation, and what its controller reported since the shot began. */
 interface Waiter {
@@ -22,7 +22,7 @@ const LIMITS = 1000;
  * Changes a Deployment of its own and waits until its controller has seen the change. Only what is told after the shot began counts, so
  * that a watch stuck at an older, higher generation cannot answer for it.
  */
-export function controllerReconcileShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+export function controllerReconcileProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   const namespace = canaryNamespace(kube, context.runId);
   const waiting = new Set<Waiter>();
@@ -51,12 +51,12 @@ export function controllerReconcileShots(context: ShotContext, open: OpenKube = 
       const waiter: Waiter = { generation: Number.POSITIVE_INFINITY, observed: 0, done: () => seen.resolve() };
       waiting.add(waiter);
       try {
-        return await shotWithin("reconciling a Deployment", context, async (time) => {
+        return await sampleWithin("reconciling a Deployment", context, async (time) => {
           const changed = await patchCanary(kube, canaryDeployment(kube, context, n), {}, time);
           waiter.generation = changed.metadata.generation ?? Number.POSITIVE_INFINITY;
           settle(waiter);
           await seen.promise;
-          return SHOT.ok;
+          return SAMPLE.ok;
         });
       } finally {
         waiting.delete(waiter);

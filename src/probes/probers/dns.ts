@@ -1,12 +1,12 @@
 import { Resolver } from "node:dns/promises";
-import { SHOT, type ShotCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { rootCause } from "./network-code.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Looks a name up; one address of either family is enough. A resolver for each shot, so that none waits for another's time-out. */
-export function dnsShots(context: ShotContext): Shooter {
+export function dnsProber(context: SampleContext): Prober {
   const name = String(context.params["name"]);
   const server = context.params["server"];
   return {
@@ -14,11 +14,11 @@ export function dnsShots(context: ShotContext): Shooter {
       using limit = deadline(say`looking up ${name}`, context.deadlineMs);
       const resolver = new Resolver({ timeout: context.deadlineMs, tries: 1 });
       if (typeof server === "string") resolver.setServers([server]);
-      const late = new Promise<ShotCode>((resolve) => {
-        limit.signal.addEventListener("abort", () => resolve(SHOT.deadline), { once: true });
+      const late = new Promise<SampleCode>((resolve) => {
+        limit.signal.addEventListener("abort", () => resolve(SAMPLE.deadline), { once: true });
       });
       const found = Promise.any([resolver.resolve4(name), resolver.resolve6(name)]).then(
-        () => SHOT.ok,
+        () => SAMPLE.ok,
         (error: unknown) => {
           context.onFailure?.(rootCause(error));
           return codeOf(error);
@@ -34,9 +34,9 @@ export function dnsShots(context: ShotContext): Shooter {
   };
 }
 
-function codeOf(error: unknown): ShotCode {
+function codeOf(error: unknown): SampleCode {
   const first: unknown = error instanceof AggregateError ? error.errors[0] : error;
   const code = first instanceof Error && "code" in first ? first.code : undefined;
-  if (code === "ECONNREFUSED") return SHOT.refused;
-  return code === "ETIMEOUT" ? SHOT.deadline : SHOT.other;
+  if (code === "ECONNREFUSED") return SAMPLE.refused;
+  return code === "ETIMEOUT" ? SAMPLE.deadline : SAMPLE.other;
 }

@@ -1,12 +1,12 @@
 import { connectEtcd } from "../../clients/etcd/client.ts";
 import { alarmsOf } from "../../clients/etcd/view.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { CAUGHT_UP_ENTRIES } from "../../core/target/view.ts";
 import { monoMs } from "../../util/clock.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Asks everybody: as many voters as expected, all answering, all caught up, no alarm. */
-export function etcdRedundancyShots(context: ShotContext): Shooter {
+export function etcdRedundancyProber(context: SampleContext): Prober {
   const clients = connectEtcd(context.connection);
   const members = clients.names.map((name) => clients.of(name));
   return {
@@ -15,9 +15,9 @@ export function etcdRedundancyShots(context: ShotContext): Shooter {
       const statuses = await Promise.all(members.map((member) => member.status(context.deadlineMs)));
       context.onTerm?.(Math.max(...statuses.map(({ raftTerm }) => raftTerm)));
       const leaderId = statuses[0]?.leaderId ?? null;
-      if (leaderId === null || statuses.some((status) => status.leaderId !== leaderId)) return SHOT.noLeader;
+      if (leaderId === null || statuses.some((status) => status.leaderId !== leaderId)) return SAMPLE.noLeader;
       const leader = members[statuses.findIndex((status) => status.memberId === leaderId)];
-      if (leader === undefined) return SHOT.noLeader;
+      if (leader === undefined) return SAMPLE.noLeader;
       const leftMs = Math.max(1, context.deadlineMs - (monoMs() - startedMs));
       const list = await leader.memberList(leftMs);
       const voters = list.members.filter((member) => !member.learner);
@@ -30,7 +30,7 @@ export function etcdRedundancyShots(context: ShotContext): Shooter {
       // Not by asking for alarms, which etcd answers through its log: every member would write for it.
       const alarmed = alarmsOf(statuses.flatMap(({ errors }) => errors)).size > 0;
       const whole = voters.length === context.expectedVoters && voters.every((voter) => caughtUp(voter.id)) && !alarmed;
-      return whole ? SHOT.ok : SHOT.other;
+      return whole ? SAMPLE.ok : SAMPLE.other;
     },
     [Symbol.dispose]: () => clients[Symbol.dispose](),
   };

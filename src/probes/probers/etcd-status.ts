@@ -1,17 +1,17 @@
 import { connectEtcd } from "../../clients/etcd/client.ts";
-import { SHOT } from "../../core/probe.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Asks the member for its status: it must answer, know a leader and be a voter. */
-export function etcdStatusShots(context: ShotContext): Shooter {
+export function etcdStatusProber(context: SampleContext): Prober {
   const clients = connectEtcd(context.connection);
   const client = clients.of(context.endpoint);
   return {
     fire: async () => {
       const status = await client.status(context.deadlineMs);
       context.onTerm?.(status.raftTerm);
-      if (status.leaderId === null) return SHOT.noLeader;
-      return status.learner ? SHOT.other : SHOT.ok;
+      if (status.leaderId === null) return SAMPLE.noLeader;
+      return status.learner ? SAMPLE.other : SAMPLE.ok;
     },
     [Symbol.dispose]: () => clients[Symbol.dispose](),
   };

@@ -1,15 +1,15 @@
 import { classifyEtcdError, connectEtcd } from "../../clients/etcd/client.ts";
-import { SHOT, type ShotCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Pause before a watch that ended is opened again. */
 const REOPEN_MS = 50;
 
 /** Writes through any member and waits for the watch on this row's member to deliver. A watch that ends is opened again where it was. */
-export function etcdWatchShots(context: ShotContext): Shooter {
+export function etcdWatchProber(context: SampleContext): Prober {
   const clients = connectEtcd(context.connection);
   const watched = clients.of(context.endpoint);
   const ending = new AbortController();
@@ -36,22 +36,22 @@ export function etcdWatchShots(context: ShotContext): Shooter {
   open();
 
   return {
-    fire: async (n): Promise<ShotCode> => {
+    fire: async (n): Promise<SampleCode> => {
       const value = String(n);
       using limit = deadline(say`watch delivery`, context.deadlineMs, ending.signal);
-      const delivered = new Promise<ShotCode>((resolve) => {
-        waiting.set(value, () => resolve(SHOT.ok));
-        limit.signal.addEventListener("abort", () => resolve(SHOT.deadline), { once: true });
+      const delivered = new Promise<SampleCode>((resolve) => {
+        waiting.set(value, () => resolve(SAMPLE.ok));
+        limit.signal.addEventListener("abort", () => resolve(SAMPLE.deadline), { once: true });
       });
       // Before the very first watch stands, a write would be missed for no fault of the target's.
-      if ((await Promise.race([created.promise, delivered])) === SHOT.deadline) return SHOT.deadline;
+      if ((await Promise.race([created.promise, delivered])) === SAMPLE.deadline) return SAMPLE.deadline;
       const through = writer;
       const member = clients.of(clients.names[through % clients.names.length] ?? context.endpoint);
       const written = member.put(`${context.key}/n`, value, context.deadlineMs).then(
         () => delivered,
         (error: unknown) => {
           if (writer === through) writer += 1;
-          return classifyEtcdError(error).shot;
+          return classifyEtcdError(error).sample;
         },
       );
       try {

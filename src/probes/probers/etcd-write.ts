@@ -1,9 +1,9 @@
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { openEtcdCalls } from "../etcd-calls.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Puts the row's key. */
-export function etcdWriteShots(context: ShotContext): Shooter {
+export function etcdWriteProber(context: SampleContext): Prober {
   const member = openEtcdCalls(context.connection, context.endpoint);
   const put = async (key: string, value: string): Promise<{ readonly revision: number }> => {
     const written = await member.put(key, value, context.deadlineMs);
@@ -13,7 +13,7 @@ export function etcdWriteShots(context: ShotContext): Shooter {
   return {
     fire: async (n) => {
       await put(context.key, String(n));
-      return SHOT.ok;
+      return SAMPLE.ok;
     },
     put,
     [Symbol.dispose]: () => member[Symbol.dispose](),

@@ -1,12 +1,12 @@
 import { openKube } from "../../clients/kube/client.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
 import { requestSettings } from "../request/fields.ts";
 import { openSender, type Request, type Sender } from "../request/send.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Sends a request from the runner's machine. */
-export function httpShots({ params, connection, shell, deadlineMs, onFailure }: ShotContext): Shooter {
+export function httpProber({ params, connection, shell, deadlineMs, onFailure }: SampleContext): Prober {
   let opened: { readonly request: Request; readonly sender: Sender } | null = null;
   return {
     begin: async (signal) => {
@@ -15,9 +15,9 @@ export function httpShots({ params, connection, shell, deadlineMs, onFailure }: 
       opened = { request, sender: openSender(request, deadlineMs) };
     },
     fire: async () => {
-      if (opened === null) return SHOT.notSampled;
+      if (opened === null) return SAMPLE.notSampled;
       const answer = await opened.sender.send();
-      if (answer.code !== SHOT.ok) onFailure?.(describeFailure(opened.request, answer, deadlineMs));
+      if (answer.code !== SAMPLE.ok) onFailure?.(describeFailure(opened.request, answer, deadlineMs));
       return answer.code;
     },
     [Symbol.dispose]: () => opened?.sender.close(),

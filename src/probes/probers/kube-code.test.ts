@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { errorOf } from "../../core/errors.ts";
 import { KubeError } from "../../core/kube/status.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { classifyKubeError } from "./kube-code.ts";
@@ -25,31 +25,31 @@ function socketError(code: string): Error {
 }
 
 it.each([
-  ["nobody took the connection", unanswered("front does not answer", socketError("ECONNREFUSED")), SHOT.refused],
-  ["the connection broke", unanswered("front does not answer", socketError("ECONNRESET")), SHOT.refused],
-  ["said in words only", unanswered("front does not answer: connection refused"), SHOT.refused],
-  ["no answer in time", unanswered("apiserver-1 does not answer", new DeadlineError(say`GET`, 100)), SHOT.deadline],
+  ["nobody took the connection", unanswered("front does not answer", socketError("ECONNREFUSED")), SAMPLE.refused],
+  ["the connection broke", unanswered("front does not answer", socketError("ECONNRESET")), SAMPLE.refused],
+  ["said in words only", unanswered("front does not answer: connection refused"), SAMPLE.refused],
+  ["no answer in time", unanswered("apiserver-1 does not answer", new DeadlineError(say`GET`, 100)), SAMPLE.deadline],
   [
     "no answer in time, behind a reset of our own making",
     unanswered("x", Object.assign(new DeadlineError(say`GET`, 100), { code: "ECONNRESET" })),
-    SHOT.deadline,
+    SAMPLE.deadline,
   ],
   [
     "the server gave up on etcd",
     answered(504, "Timeout", "the server was unable to return a response in the time allotted"),
-    SHOT.deadline,
+    SAMPLE.deadline,
   ],
-  ["etcd has no leader", answered(500, "", "etcdserver: no leader"), SHOT.noLeader],
-  ["etcd changes its leader", answered(500, "", "etcdserver: leader changed"), SHOT.noLeader],
-  ["too busy", answered(429, "TooManyRequests", "too many requests"), SHOT.other],
-  ["starting", answered(503, "ServiceUnavailable", "connection refused by a webhook"), SHOT.other],
+  ["etcd has no leader", answered(500, "", "etcdserver: no leader"), SAMPLE.noLeader],
+  ["etcd changes its leader", answered(500, "", "etcdserver: leader changed"), SAMPLE.noLeader],
+  ["too busy", answered(429, "TooManyRequests", "too many requests"), SAMPLE.other],
+  ["starting", answered(503, "ServiceUnavailable", "connection refused by a webhook"), SAMPLE.other],
   [
     "a credential plugin that is not done",
     errorOf("KUBE_UNAUTHORIZED", say`no credentials yet`, undefined, new DeadlineError(say`GET`, 100)),
-    SHOT.notSampled,
+    SAMPLE.notSampled,
   ],
-  ["no permission", errorOf("KUBE_FORBIDDEN", say`may not`), SHOT.other],
-  ["a bug", new TypeError("x is not a function"), SHOT.other],
+  ["no permission", errorOf("KUBE_FORBIDDEN", say`may not`), SAMPLE.other],
+  ["a bug", new TypeError("x is not a function"), SAMPLE.other],
 ])("%s", (_what, error, expected) => {
   expect(classifyKubeError(error)).toBe(expected);
 });

@@ -3,13 +3,13 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import { findLeaderLeases, type LeasePlace } from "../../core/kube/leader-leases.ts";
 import { isNodeReady, type Lease, type Node } from "../../core/kube/objects.ts";
 import { WORKLOAD_KINDS } from "../../core/kube/workload-status.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { monoMs } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { type Following, follow } from "./follow.ts";
-import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
+import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
 import { isLeaseHeld, type LeaseSeen, noteLease } from "./lease-clock.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 import { followWorkloads } from "./workloads.ts";
 
 const HTTP_OK = 200;
@@ -37,7 +37,7 @@ export function isRedundant(seen: RedundancySeen): boolean {
 }
 
 /** Asks every API server at each shot; leases, nodes and workloads are followed. */
-export function kubeRedundancyShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+export function kubeRedundancyProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   let leases: readonly FollowedLeases[] | undefined;
   const nodes = follow<Node, boolean>(kube, { resource: "nodes", query: {}, keep: isNodeReady, silentMs: null });
@@ -48,7 +48,7 @@ export function kubeRedundancyShots(context: ShotContext, open: OpenKube = openK
   const nodesAtStart = nodes.first.then(() => nodes.state().size);
   return {
     fire: async () =>
-      await shotWithin("asking every API server", context, async ({ signal, leftMs }) => {
+      await sampleWithin("asking every API server", context, async ({ signal, leftMs }) => {
         if (leases === undefined) {
           const places = await findLeaderLeases(kube, { deadlineMs: leftMs() }, signal);
           // Another shot, or the probe's end, may have come first.
@@ -60,7 +60,7 @@ export function kubeRedundancyShots(context: ShotContext, open: OpenKube = openK
         const first = Promise.all(followed.map((each) => each.first));
         const asked = kube.servers.map(async (server) => await kube.raw("/readyz", { server, deadlineMs: leftMs() }, signal));
         const [answers, nodesExpected] = await Promise.all([Promise.all(asked), nodesAtStart, first]);
-        if (followed.some((each) => each.unknownMs() > context.deadlineMs)) return SHOT.deadline;
+        if (followed.some((each) => each.unknownMs() > context.deadlineMs)) return SAMPLE.deadline;
         const nowMs = monoMs();
         const redundant = isRedundant({
           serversReady: answers.map(({ status }) => status === HTTP_OK),
@@ -69,7 +69,7 @@ export function kubeRedundancyShots(context: ShotContext, open: OpenKube = openK
           nodesExpected,
           workloadsWhole: workloads.whole().map(({ isWhole }) => isWhole),
         });
-        return redundant ? SHOT.ok : SHOT.other;
+        return redundant ? SAMPLE.ok : SAMPLE.other;
       }),
     [Symbol.dispose]: () => {
       leases ??= [];
@@ -83,7 +83,7 @@ interface FollowedLeases extends Following<LeaseSeen> {
   readonly held: (nowMs: number) => readonly boolean[];
 }
 
-function followLeases(kube: KubeClient, namespace: string, places: readonly LeasePlace[], context: ShotContext): FollowedLeases {
+function followLeases(kube: KubeClient, namespace: string, places: readonly LeasePlace[], context: SampleContext): FollowedLeases {
   const seenLeases = new Map<string, LeaseSeen>();
   const leases = follow<Lease, LeaseSeen>(kube, {
     resource: "leases",

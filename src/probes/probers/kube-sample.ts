@@ -2,18 +2,18 @@
 import { setMaxListeners } from "node:events";
 import { errorOf, errorText } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
-import { SHOT, type ShotCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { FRONT, NO_ENDPOINT } from "../rows.ts";
 import { classifyKubeError } from "./kube-code.ts";
-import type { ShotContext } from "./prober.ts";
+import type { SampleContext } from "./prober.ts";
 
 /** Opens a client with sockets of its own. Tests give another. */
 export type OpenKube = (connection: KubeConnection) => KubeClient & Disposable;
 
 /** The target's Kubernetes, which the probe's kind asked for. */
-export function kubeOf(context: Pick<ShotContext, "connection">): KubeConnection {
+export function kubeOf(context: Pick<SampleContext, "connection">): KubeConnection {
   const { kube } = context.connection;
   if (kube === null)
     throw errorOf(
@@ -30,7 +30,7 @@ export function serverOf(endpoint: string): { readonly server?: string } {
 }
 
 /** What a shot has left. */
-export interface ShotTime {
+export interface SampleTime {
   /** For its calls, as their deadline; at least 1. */
   readonly leftMs: () => number;
   /** For its calls. It never aborts: a client that sees its own deadline pass also gives up the connections to a server gone silent. */
@@ -44,18 +44,18 @@ const NEVER = new AbortController().signal;
 setMaxListeners(0, NEVER);
 
 /** One shot under its deadline: it settles then, whether or not its calls do. Errors become codes. */
-export async function shotWithin(
+export async function sampleWithin(
   what: string,
-  { deadlineMs: ms, onFailure }: Pick<ShotContext, "deadlineMs" | "onFailure">,
-  shot: (time: ShotTime) => Promise<ShotCode>,
-): Promise<ShotCode> {
+  { deadlineMs: ms, onFailure }: Pick<SampleContext, "deadlineMs" | "onFailure">,
+  sample: (time: SampleTime) => Promise<SampleCode>,
+): Promise<SampleCode> {
   const untilMs = monoMs() + ms;
   using limit = deadline(what, ms);
-  const late = new Promise<ShotCode>((resolve) => {
-    limit.signal.addEventListener("abort", () => resolve(SHOT.deadline), { once: true });
+  const late = new Promise<SampleCode>((resolve) => {
+    limit.signal.addEventListener("abort", () => resolve(SAMPLE.deadline), { once: true });
   });
-  const fired = shot({ signal: NEVER, over: limit.signal, leftMs: () => Math.max(1, untilMs - monoMs()) }).catch((error: unknown) => {
-    if (limit.expired()) return SHOT.deadline;
+  const fired = sample({ signal: NEVER, over: limit.signal, leftMs: () => Math.max(1, untilMs - monoMs()) }).catch((error: unknown) => {
+    if (limit.expired()) return SAMPLE.deadline;
     onFailure?.(errorText(error));
     return classifyKubeError(error);
   });

@@ -1,14 +1,14 @@
 // Probes that follow the state of the cluster: what they hold true, and what they admit not to know.
 import { describe, expect, it, vi } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
-import { opens, opensWatched, RUN_NAMESPACE, shotContext } from "../../../test/support/kube-shots.ts";
+import { opens, opensWatched, RUN_NAMESPACE, sampleContext } from "../../../test/support/kube-shots.ts";
 import type { Lease } from "../../core/kube/objects.ts";
 import { isWhole, standingOf } from "../../core/kube/workload-status.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
-import { isRedundant, kubeRedundancyShots } from "./kube-redundancy.ts";
+import { isRedundant, kubeRedundancyProber } from "./kube-redundancy.ts";
 import { isLeaseHeld, noteLease } from "./lease-clock.ts";
-import { workloadReadyShots } from "./workload-ready.ts";
+import { workloadReadyProber } from "./workload-ready.ts";
 
 const SHORT_MS = 60;
 const on = new AbortController().signal;
@@ -54,69 +54,69 @@ describe("workload-ready", () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     fake.put("deployments", deployment("probe-3", 0, { namespace: RUN_NAMESPACE }));
-    using all = workloadReadyShots(shotContext(), opens(fake));
-    using web = workloadReadyShots(shotContext({ params: { namespace: "demo", name: "web", kind: "deployments" } }), opens(fake));
-    expect(await Promise.all([all.fire(0), web.fire(0)])).toEqual([SHOT.ok, SHOT.ok]);
+    using all = workloadReadyProber(sampleContext(), opens(fake));
+    using web = workloadReadyProber(sampleContext({ params: { namespace: "demo", name: "web", kind: "deployments" } }), opens(fake));
+    expect(await Promise.all([all.fire(0), web.fire(0)])).toEqual([SAMPLE.ok, SAMPLE.ok]);
     fake.put("deployments", deployment("api", 1));
-    expect(await Promise.all([all.fire(1), web.fire(1)])).toEqual([SHOT.other, SHOT.ok]);
+    expect(await Promise.all([all.fire(1), web.fire(1)])).toEqual([SAMPLE.other, SAMPLE.ok]);
     fake.put("deployments", deployment("api", 2));
     fake.put("deployments", deployment("web", 1));
-    expect(await Promise.all([all.fire(2), web.fire(2)])).toEqual([SHOT.other, SHOT.other]);
+    expect(await Promise.all([all.fire(2), web.fire(2)])).toEqual([SAMPLE.other, SAMPLE.other]);
     fake.drop("deployments", "demo", "web");
-    expect(await Promise.all([all.fire(3), web.fire(3)])).toEqual([SHOT.ok, SHOT.other]);
+    expect(await Promise.all([all.fire(3), web.fire(3)])).toEqual([SAMPLE.ok, SAMPLE.other]);
   });
 
   it("fails when nothing is selected", async () => {
-    using shots = workloadReadyShots(shotContext({ params: { kind: "all" } }), opens(fakeKube()));
-    expect(await shots.fire(0)).toBe(SHOT.other);
+    using samples = workloadReadyProber(sampleContext({ params: { kind: "all" } }), opens(fakeKube()));
+    expect(await samples.fire(0)).toBe(SAMPLE.other);
   });
 
   it("takes a new list for the whole truth", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     const { open, watches } = opensWatched(fake);
-    using shots = workloadReadyShots(shotContext({ params: { kind: "deployments" } }), open);
+    using samples = workloadReadyProber(sampleContext({ params: { kind: "deployments" } }), open);
     fake.put("deployments", deployment("gone", 1));
-    expect(await shots.fire(0)).toBe(SHOT.other);
+    expect(await samples.fire(0)).toBe(SAMPLE.other);
     watches[0]?.handlers.onSync?.({ items: [deployment("web", 2)], resourceVersion: "9" });
-    expect(await shots.fire(1)).toBe(SHOT.ok);
+    expect(await samples.fire(1)).toBe(SAMPLE.ok);
   });
 
   it("fails once a watch has been lost for longer than the deadline, and not before", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     const { open, watches } = opensWatched(fake);
-    using shots = workloadReadyShots(shotContext({ params: { kind: "deployments" }, deadlineMs: 200 }), open);
-    expect(await shots.fire(0)).toBe(SHOT.ok);
+    using samples = workloadReadyProber(sampleContext({ params: { kind: "deployments" }, deadlineMs: 200 }), open);
+    expect(await samples.fire(0)).toBe(SAMPLE.ok);
     watches[0]?.handlers.onState?.("lost", "connection reset");
-    expect(await shots.fire(1)).toBe(SHOT.ok);
+    expect(await samples.fire(1)).toBe(SAMPLE.ok);
     await sleep(250, on);
-    expect(await shots.fire(2)).toBe(SHOT.deadline);
+    expect(await samples.fire(2)).toBe(SAMPLE.deadline);
     watches[0]?.handlers.onState?.("connected", "connected");
-    expect(await shots.fire(3)).toBe(SHOT.ok);
+    expect(await samples.fire(3)).toBe(SAMPLE.ok);
   });
 
   it("waits for its first list until the deadline", async () => {
     const fake = fakeKube();
     const watch = (): Disposable => ({ [Symbol.dispose]: () => undefined });
-    using shots = workloadReadyShots(shotContext({ deadlineMs: SHORT_MS }), opens({ ...fake, watch }));
-    expect(await shots.fire(0)).toBe(SHOT.deadline);
+    using samples = workloadReadyProber(sampleContext({ deadlineMs: SHORT_MS }), opens({ ...fake, watch }));
+    expect(await samples.fire(0)).toBe(SAMPLE.deadline);
   });
 
   it("replaces a watch that fell silent, and does not vouch for it meanwhile", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     const { open, watches } = opensWatched(fake);
-    const context = shotContext({ params: { kind: "deployments" }, deadlineMs: 20 });
-    using shots = workloadReadyShots(context, open, 40);
-    expect(await shots.fire(0)).toBe(SHOT.ok);
+    const context = sampleContext({ params: { kind: "deployments" }, deadlineMs: 20 });
+    using samples = workloadReadyProber(context, open, 40);
+    expect(await samples.fire(0)).toBe(SAMPLE.ok);
     // The server stopped answering without a word: connected, and nothing more comes.
     for (const watch of watches) watch.mute = true;
     fake.put("deployments", deployment("web", 1));
     await sleep(100, on);
-    expect(await shots.fire(1)).toBe(SHOT.deadline);
+    expect(await samples.fire(1)).toBe(SAMPLE.deadline);
     await vi.waitFor(() => expect(watches[0]?.disposed).toBe(true));
-    expect(await shots.fire(2)).toBe(SHOT.other);
+    expect(await samples.fire(2)).toBe(SAMPLE.other);
     expect(watches.filter(({ disposed }) => !disposed)).toHaveLength(1);
   });
 });
@@ -180,36 +180,36 @@ describe("kube-redundancy", () => {
     const ready = new Set(fake.servers);
     const raw: FakeKube["raw"] = async (path, query, signal) =>
       ready.has(query.server ?? "") ? await fake.raw(path, query, signal) : { status: 500, body: "etcd failed" };
-    using shots = kubeRedundancyShots(shotContext({ endpoint: "-" }), () => ({ ...fake, raw, [Symbol.dispose]: () => undefined }));
-    expect(await shots.fire(-1)).toBe(SHOT.ok);
+    using samples = kubeRedundancyProber(sampleContext({ endpoint: "-" }), () => ({ ...fake, raw, [Symbol.dispose]: () => undefined }));
+    expect(await samples.fire(-1)).toBe(SAMPLE.ok);
     ready.delete("apiserver-2");
-    expect(await shots.fire(0)).toBe(SHOT.other);
+    expect(await samples.fire(0)).toBe(SAMPLE.other);
     ready.add("apiserver-2");
     fake.down.add("apiserver-3");
-    expect(await shots.fire(1)).toBe(SHOT.refused);
+    expect(await samples.fire(1)).toBe(SAMPLE.refused);
     fake.down.clear();
-    expect(await shots.fire(2)).toBe(SHOT.ok);
+    expect(await samples.fire(2)).toBe(SAMPLE.ok);
     fake.put("nodes", node("node-2", false));
-    expect(await shots.fire(3)).toBe(SHOT.other);
+    expect(await samples.fire(3)).toBe(SAMPLE.other);
     fake.drop("nodes", undefined, "node-2");
-    expect(await shots.fire(4)).toBe(SHOT.other);
+    expect(await samples.fire(4)).toBe(SAMPLE.other);
     fake.put("nodes", node("node-3", true));
-    expect(await shots.fire(5)).toBe(SHOT.ok);
+    expect(await samples.fire(5)).toBe(SAMPLE.ok);
     fake.put("deployments", deployment("web", 1));
-    expect(await shots.fire(6)).toBe(SHOT.other);
+    expect(await samples.fire(6)).toBe(SAMPLE.other);
     fake.put("deployments", deployment("web", 2));
     fake.drop("leases", "kube-system", "kube-scheduler");
-    expect(await shots.fire(7)).toBe(SHOT.other);
+    expect(await samples.fire(7)).toBe(SAMPLE.other);
   });
 
   it("does not know, and says so, when a watch is lost for longer than the deadline", async () => {
     const fake = healthy();
     const { open, watches } = opensWatched(fake);
-    using shots = kubeRedundancyShots(shotContext({ endpoint: "-", deadlineMs: 100 }), open);
-    expect(await shots.fire(-1)).toBe(SHOT.ok);
+    using samples = kubeRedundancyProber(sampleContext({ endpoint: "-", deadlineMs: 100 }), open);
+    expect(await samples.fire(-1)).toBe(SAMPLE.ok);
     const lostAtMs = monoMs();
     watches.find(({ resource }) => resource === "nodes")?.handlers.onState?.("lost", "connection reset");
     await sleep(150 - (monoMs() - lostAtMs), on);
-    expect(await shots.fire(0)).toBe(SHOT.deadline);
+    expect(await samples.fire(0)).toBe(SAMPLE.deadline);
   });
 });

@@ -2,10 +2,10 @@ import { openKube } from "../../clients/kube/client.ts";
 import { canaryMeta, canaryNamespace, canaryPodSpec } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { conditionOf, type KubeObject, type Pod } from "../../core/kube/objects.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { deferred } from "../../util/deferred.ts";
-import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Which row a pod belongs to, so that a row watches its own only. */
 const PROBE_LABEL = "firedrill.dev/probe";
@@ -13,7 +13,7 @@ const PROBE_LABEL = "firedrill.dev/probe";
 const REMOVE_MS = 5000;
 
 /** Each shot is a pod; several may be in flight. */
-export function podSchedulableShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+export function podSchedulableProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   const namespace = canaryNamespace(kube, context.runId);
   const ending = new AbortController();
@@ -55,10 +55,10 @@ export function podSchedulableShots(context: ShotContext, open: OpenKube = openK
       const placed = deferred<void>();
       waiting.set(name, () => placed.resolve());
       try {
-        return await shotWithin("scheduling a pod", context, async ({ signal, leftMs }) => {
+        return await sampleWithin("scheduling a pod", context, async ({ signal, leftMs }) => {
           await kube.create("pods", canaryPod(kube, name, context), { namespace, deadlineMs: leftMs() }, signal);
           await placed.promise;
-          return SHOT.ok;
+          return SAMPLE.ok;
         });
       } finally {
         waiting.delete(name);
@@ -81,7 +81,7 @@ export function podSchedulableShots(context: ShotContext, open: OpenKube = openK
 export function canaryPod(
   kube: KubeClient,
   name: string,
-  context: Pick<ShotContext, "name" | "runId">,
+  context: Pick<SampleContext, "name" | "runId">,
 ): KubeObject & Readonly<Record<string, unknown>> {
   return { metadata: canaryMeta(kube, name, context.runId, { [PROBE_LABEL]: context.name }), spec: canaryPodSpec(kube) };
 }

@@ -1,14 +1,14 @@
 import type { LedgerCheck } from "../../core/data/data-ledger.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
-import { SHOT, type ShotCode, statusCode } from "../../core/probe.ts";
-import type { Shot } from "../../core/records/event.ts";
+import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
+import type { Sample } from "../../core/records/event.ts";
 import type { Connection } from "../../core/target/target.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { ProbeSetup } from "../protocol.ts";
 import type { CanaryOwner } from "./canary.ts";
 
-export interface ShotContext {
+export interface SampleContext {
   readonly connection: Connection;
   /** The member or API server this row is about, "front" for the load balancer; "-" for a row without one. */
   readonly endpoint: string;
@@ -31,13 +31,13 @@ export interface ShotContext {
 }
 
 /** Fires the shots of one row, on connections of its own. */
-export interface Shooter extends Disposable {
+export interface Prober extends Disposable {
   /** Before the first shot; its error refuses the run. */
   readonly begin?: (signal: AbortSignal) => Promise<void>;
   /** After the last shot: removes what it made. A ledger that began reads it back first, and gives the result. */
   readonly end?: (probe: string, everyMs: number, warn: (line: Text) => void) => Promise<LedgerCheck | null>;
   /** One shot, settled within the row's deadline. A rejection is a failed shot, and is classified as an etcd error. */
-  readonly fire: (n: number) => Promise<ShotCode>;
+  readonly fire: (n: number) => Promise<SampleCode>;
   /** A shot that writes a key of somebody else's instead of the row's own, where that makes no difference to the cluster. */
   readonly put?: (key: string, value: string) => Promise<{ readonly revision: number }>;
 }
@@ -61,7 +61,7 @@ export interface FeedSchedule {
 
 export interface FeedSink {
   /** A later shot of the same number replaces the earlier one. */
-  readonly sample: (shot: Shot) => void;
+  readonly sample: (sample: Sample) => void;
   readonly clock: (errorMs: number) => void;
   /** No sample will come any more. Before the first fault that refuses the run; after it, the rest is not sampled. */
   readonly lost: (why: Text) => void;
@@ -69,12 +69,12 @@ export interface FeedSink {
 }
 
 /** How one kind of probe fires, and what has to be there before. */
-export interface ShooterKind {
-  readonly open: (context: ShotContext) => Shooter;
+export interface ProberKind {
+  readonly open: (context: SampleContext) => Prober;
   /** What it creates in the run's namespace, made once beforehand to see whether the cluster's rules let it in. */
   readonly canary?: (kube: KubeClient, owner: CanaryOwner) => Trial;
   /** Makes what stays for the whole run, and waits until it works. */
-  readonly setUp?: (kube: KubeClient, context: Pick<ShotContext, "runId" | "params">, signal: AbortSignal) => Promise<void>;
+  readonly setUp?: (kube: KubeClient, context: Pick<SampleContext, "runId" | "params">, signal: AbortSignal) => Promise<void>;
 }
 
 export interface Trial {
@@ -83,13 +83,13 @@ export interface Trial {
 }
 
 /** A shot that got an answer, but not the one it needs. */
-export function failedShot({ onFailure }: Pick<ShotContext, "onFailure">, why: Text): ShotCode {
+export function failedSample({ onFailure }: Pick<SampleContext, "onFailure">, why: Text): SampleCode {
   onFailure?.(why);
-  return SHOT.other;
+  return SAMPLE.other;
 }
 
-export function httpShot({ onFailure }: Pick<ShotContext, "onFailure">, url: string, status: number): ShotCode {
-  if (status === 200) return SHOT.ok;
+export function httpSample({ onFailure }: Pick<SampleContext, "onFailure">, url: string, status: number): SampleCode {
+  if (status === 200) return SAMPLE.ok;
   onFailure?.(say`GET ${url} returned ${status} instead of ${200}`);
   return statusCode(status);
 }

@@ -1,13 +1,13 @@
 import { once } from "node:events";
 import { connect } from "node:net";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { networkCode, rootCause } from "./network-code.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** Opens a connection and closes it. */
-export function tcpShots(context: ShotContext): Shooter {
+export function tcpProber(context: SampleContext): Prober {
   const host = String(context.params["host"]);
   const port = Number(context.params["port"]);
   return {
@@ -17,10 +17,10 @@ export function tcpShots(context: ShotContext): Shooter {
       socket.on("error", () => undefined);
       try {
         await once(socket, "connect", { signal: limit.signal });
-        return SHOT.ok;
+        return SAMPLE.ok;
       } catch (error) {
         context.onFailure?.(rootCause(error));
-        return limit.expired() ? SHOT.deadline : networkCode(error);
+        return limit.expired() ? SAMPLE.deadline : networkCode(error);
       } finally {
         socket.destroy();
       }

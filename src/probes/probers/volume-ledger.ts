@@ -7,12 +7,12 @@ import { canaryMeta, canaryNamespace, restrictedPod } from "../../core/kube/cana
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeEvent, KubeObject, Toleration } from "../../core/kube/objects.ts";
 import { namespaceForPods, refusedByRules } from "../../core/kube/run-namespace.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
-import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /** A volume that is made first takes a minute or two, and so may an image. */
 const STARTS_WITHIN_MS = 180_000;
@@ -39,7 +39,7 @@ while :; do
 done`;
 
 /** Each shot waits for the next line. */
-export function volumeLedgerShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+export function volumeLedgerProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   const waiting = new Set<() => void>();
   const lines = followLedger(kube, canaryNamespace(kube, context.runId), () => {
@@ -48,11 +48,11 @@ export function volumeLedgerShots(context: ShotContext, open: OpenKube = openKub
   });
   return {
     fire: async () =>
-      shotWithin("a line in the volume", context, async () => {
+      sampleWithin("a line in the volume", context, async () => {
         const next = deferred<void>();
         waiting.add(() => next.resolve());
         await next.promise;
-        return SHOT.ok;
+        return SAMPLE.ok;
       }),
     [Symbol.dispose]: () => {
       lines[Symbol.dispose]();
@@ -64,7 +64,7 @@ export function volumeLedgerShots(context: ShotContext, open: OpenKube = openKub
 /** Makes the ledger and waits for its first line. */
 export async function startLedger(
   kube: KubeClient,
-  { runId, params }: Pick<ShotContext, "runId" | "params">,
+  { runId, params }: Pick<SampleContext, "runId" | "params">,
   signal: AbortSignal,
 ): Promise<void> {
   using limit = deadline(say`starting the volume ledger`, STARTS_WITHIN_MS, signal);
@@ -96,7 +96,7 @@ export async function startLedger(
 }
 
 function ledgerSet(
-  { storageClass, size, image }: ShotContext["params"],
+  { storageClass, size, image }: SampleContext["params"],
   tolerated: readonly Toleration[],
 ): Readonly<Record<string, unknown>> {
   const labels = { "app.kubernetes.io/name": LEDGER };

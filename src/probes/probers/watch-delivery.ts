@@ -1,19 +1,19 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { errorOf } from "../../core/errors.ts";
 import { canaryNamespace } from "../../core/kube/canaries.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";
 import { FRONT } from "../rows.ts";
 import { type Counter, counterCanary, patchCanary } from "./canary.ts";
-import { kubeOf, type OpenKube, serverOf, shotWithin } from "./kube-sample.ts";
-import type { Shooter, ShotContext } from "./prober.ts";
+import { kubeOf, type OpenKube, sampleWithin, serverOf } from "./kube-sample.ts";
+import type { Prober, SampleContext } from "./prober.ts";
 
 /**
  * Writes a number and waits for the watch on this row's server to deliver it. Only an event counts: a server whose cache is stale still
  * lists correctly, and a watch that has to list again and again delivers nothing.
  */
-export function watchDeliveryShots(context: ShotContext, open: OpenKube = openKube): Shooter {
+export function watchDeliveryProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const writer = writerOf(context);
   const kube = open(kubeOf(context));
   const namespace = canaryNamespace(kube, context.runId);
@@ -29,7 +29,7 @@ export function watchDeliveryShots(context: ShotContext, open: OpenKube = openKu
   );
   return {
     fire: async (n) =>
-      await shotWithin("watch delivery", context, async (time) => {
+      await sampleWithin("watch delivery", context, async (time) => {
         const value = String(n);
         const delivered = deferred<void>();
         waiting.set(value, () => delivered.resolve());
@@ -38,10 +38,10 @@ export function watchDeliveryShots(context: ShotContext, open: OpenKube = openKu
         try {
           // Before the very first list, a change would be part of it and never be an event, for no fault of the target's.
           await standing.promise;
-          if (time.over.aborted) return SHOT.deadline;
+          if (time.over.aborted) return SAMPLE.deadline;
           await patchCanary(kube, counterCanary(kube, context, n), writer, time);
           await delivered.promise;
-          return SHOT.ok;
+          return SAMPLE.ok;
         } finally {
           waiting.delete(value);
         }
@@ -53,7 +53,7 @@ export function watchDeliveryShots(context: ShotContext, open: OpenKube = openKu
   };
 }
 
-function writerOf(context: ShotContext): { readonly server?: string } {
+function writerOf(context: SampleContext): { readonly server?: string } {
   const { writer } = context.params;
   if (typeof writer !== "string" || writer === FRONT) return {};
   const names = kubeOf(context).servers.map(({ name }) => name);

@@ -1,30 +1,30 @@
 import { openKube } from "../../clients/kube/client.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { placeText } from "../../core/target/obstacles.ts";
 import { some } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { workloadQuery } from "../kinds/workload-ready.ts";
-import { kubeOf, type OpenKube, shotWithin } from "./kube-sample.ts";
-import { failedShot, type Shooter, type ShotContext } from "./prober.ts";
+import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import { failedSample, type Prober, type SampleContext } from "./prober.ts";
 import { followWorkloads } from "./workloads.ts";
 
 /** A silent watch is replaced after this long; long enough that a quiet cluster is not listed all the time. */
 const SILENT_MS = 5000;
 
 /** Looks at what the watches know, now. What they have not been able to know for longer than the deadline is a failed shot. */
-export function workloadReadyShots(context: ShotContext, open: OpenKube = openKube, silentMs: number = SILENT_MS): Shooter {
+export function workloadReadyProber(context: SampleContext, open: OpenKube = openKube, silentMs: number = SILENT_MS): Prober {
   const query = workloadQuery(context.params);
   const kube = open(kubeOf(context));
   const workloads = followWorkloads(kube, { ...query, silentMs });
   return {
     fire: async () =>
-      await shotWithin("the first list of workloads", context, async () => {
+      await sampleWithin("the first list of workloads", context, async () => {
         await workloads.first;
-        if (workloads.unknownMs() > context.deadlineMs) return SHOT.deadline;
+        if (workloads.unknownMs() > context.deadlineMs) return SAMPLE.deadline;
         const whole = workloads.whole();
-        if (whole.length === 0) return failedShot(context, say`there are no ${query.kinds.join(", ")} ${placeText(query)}`);
+        if (whole.length === 0) return failedSample(context, say`there are no ${query.kinds.join(", ")} ${placeText(query)}`);
         const lacking = whole.filter(({ isWhole }) => !isWhole).map(({ name }) => name);
-        return lacking.length === 0 ? SHOT.ok : failedShot(context, say`not ready: ${some(lacking, 5)}`);
+        return lacking.length === 0 ? SAMPLE.ok : failedSample(context, say`not ready: ${some(lacking, 5)}`);
       }),
     [Symbol.dispose]: () => {
       workloads[Symbol.dispose]();

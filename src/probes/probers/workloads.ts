@@ -10,7 +10,7 @@ import {
   type ReadyPods,
   standingOf,
   type WorkloadQuery,
-  type WorkloadStanding,
+  type WorkloadStatus,
 } from "../../core/kube/workload-status.ts";
 import { follow } from "./follow.ts";
 
@@ -33,7 +33,7 @@ export function followWorkloads(kube: KubeClient, selection: WorkloadSelection):
     ...(name === undefined ? {} : { fieldSelector: `metadata.name=${name}` }),
   };
   const followed = kinds.map((resource) =>
-    follow<Workload, WorkloadStanding>(kube, {
+    follow<Workload, WorkloadStatus>(kube, {
       resource,
       query,
       keep: (object) => (isOurs(object) ? undefined : standingOf(resource, object)),

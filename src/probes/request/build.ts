@@ -5,7 +5,7 @@ import { createSecureContext } from "node:tls";
 import { errorOf, errorWhat } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { ProbeSetup } from "../protocol.ts";
@@ -67,9 +67,9 @@ async function readSource(from: Source, { kube, shell }: Sources, signal: AbortS
 
 export function describeFailure(request: Request, { code, detail }: Answer, deadlineMs: number): Text {
   const asked = describeRequest(request);
-  if (code === SHOT.deadline) return say`${asked} got no answer within ${formatDuration(deadlineMs)}`;
-  if (code === SHOT.dns) return say`${asked}: the name was not resolved (${detail || say`timed out`})`;
-  if (code === SHOT.wrongBody) return say`${asked} returned a page without the expected text`;
-  if (code >= SHOT.otherStatus) return say`${asked} returned ${detail} instead of ${String(request.status ?? "200–399")}`;
+  if (code === SAMPLE.deadline) return say`${asked} got no answer within ${formatDuration(deadlineMs)}`;
+  if (code === SAMPLE.dns) return say`${asked}: the name was not resolved (${detail || say`timed out`})`;
+  if (code === SAMPLE.wrongBody) return say`${asked} returned a page without the expected text`;
+  if (code >= SAMPLE.otherStatus) return say`${asked} returned ${detail} instead of ${String(request.status ?? "200–399")}`;
   return `${asked}: ${detail}`;
 }

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { testPki } from "../../../test/support/fake-apiserver.ts";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { webServer } from "../../../test/support/web-server.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { buildRequest, describeFailure, type Sources } from "./build.ts";
 import type { RequestSettings } from "./fields.ts";
 import { openSender } from "./send.ts";
@@ -20,14 +20,14 @@ async function send(settings: RequestSettings, deadlineMs = 10_000, sources = NO
 }
 
 test.each([
-  ["/204", {}, SHOT.ok],
-  ["/302", {}, SHOT.ok],
-  ["/302", { status: 200 }, SHOT.otherStatus],
-  ["/503", {}, SHOT.status503],
-  ["/404", { status: 404 }, SHOT.ok],
-  ["/200", { expectText: "in stock" }, SHOT.ok],
-  ["/200", { expectText: "sold out" }, SHOT.wrongBody],
-  ["/reset", {}, SHOT.reset],
+  ["/204", {}, SAMPLE.ok],
+  ["/302", {}, SAMPLE.ok],
+  ["/302", { status: 200 }, SAMPLE.otherStatus],
+  ["/503", {}, SAMPLE.status503],
+  ["/404", { status: 404 }, SAMPLE.ok],
+  ["/200", { expectText: "in stock" }, SAMPLE.ok],
+  ["/200", { expectText: "sold out" }, SAMPLE.wrongBody],
+  ["/reset", {}, SAMPLE.reset],
 ])("%s with %j has code %i", async (path, settings, code) => {
   using server = await webServer((request, response) => {
     if (request.url === "/reset") return void request.socket.destroy();
@@ -38,11 +38,11 @@ test.each([
 
 test("silence, a closed port and a name that doesn't resolve each have their own reason", async () => {
   using server = await webServer(() => undefined);
-  expect(await send({ url: `http://${server.host}` }, 50)).toBe(SHOT.deadline);
-  expect(await send({ url: `tcp://${server.host}` })).toBe(SHOT.ok);
-  expect(await send({ url: "tcp://127.0.0.1:1" })).toBe(SHOT.refused);
+  expect(await send({ url: `http://${server.host}` }, 50)).toBe(SAMPLE.deadline);
+  expect(await send({ url: `tcp://${server.host}` })).toBe(SAMPLE.ok);
+  expect(await send({ url: "tcp://127.0.0.1:1" })).toBe(SAMPLE.refused);
   const unanswered = openSender(await buildRequest({ url: "http://web.test" }, NO_SOURCES, signal), 50, { lookup: () => undefined });
-  expect((await unanswered.send()).code).toBe(SHOT.dns);
+  expect((await unanswered.send()).code).toBe(SAMPLE.dns);
 });
 
 test("a page that stalls or breaks off after its headers fails, and a stream of events doesn't", async () => {
@@ -50,10 +50,10 @@ test("a page that stalls or breaks off after its headers fails, and a stream of 
     response.writeHead(200, { "content-type": request.url?.split("?")[1] ?? "text/plain" });
     response.write("in stock", () => request.url === "/cut" && request.socket.destroy());
   });
-  expect(await send({ url: `http://${server.host}/stall`, expectText: "in stock" }, 200)).toBe(SHOT.deadline);
-  expect(await send({ url: `http://${server.host}/cut` })).toBe(SHOT.reset);
+  expect(await send({ url: `http://${server.host}/stall`, expectText: "in stock" }, 200)).toBe(SAMPLE.deadline);
+  expect(await send({ url: `http://${server.host}/cut` })).toBe(SAMPLE.reset);
   for (const type of ["text/event-stream", "application/x-ndjson", "application/json;stream=watch", "multipart/x-mixed-replace"])
-    expect(await send({ url: `http://${server.host}/events?${type}` })).toBe(SHOT.ok);
+    expect(await send({ url: `http://${server.host}/events?${type}` })).toBe(SAMPLE.ok);
 });
 
 test("kept connections are used in turn", async () => {
@@ -77,7 +77,7 @@ test.each(["http", "tcp"])("a new %s connection comes from the port that the cal
   const request = await buildRequest({ url: `${scheme}://web.test:${(server.address() as AddressInfo).port}` }, NO_SOURCES, signal);
   const lookup: LookupFunction = (_host, _options, done) => done(null, [{ address: "127.0.0.1", family: 4 }]);
   const seen = new Promise((resolve) => server.once("connection", ({ remotePort }) => resolve(remotePort)));
-  expect((await openSender(request, 10_000, { lookup, nextPort: () => port }).send()).code).toBe(SHOT.ok);
+  expect((await openSender(request, 10_000, { lookup, nextPort: () => port }).send()).code).toBe(SAMPLE.ok);
   expect(await seen).toBe(port);
   server.close();
 });
@@ -89,7 +89,7 @@ test("a kept connection stays open past a deadline, and later requests hang behi
   const codes = [];
   for (let count = 0; count < 4; count++) codes.push((await sender.send()).code);
   sender.close();
-  expect(codes).toEqual([SHOT.ok, SHOT.ok, SHOT.deadline, SHOT.deadline]);
+  expect(codes).toEqual([SAMPLE.ok, SAMPLE.ok, SAMPLE.deadline, SAMPLE.deadline]);
   expect(ports).toEqual([ports[0], ports[0], ports[0]]);
 });
 
@@ -128,10 +128,10 @@ test("TLS needs the server's authority and name, and a client certificate where 
   const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const ca = { file: pki.file("ca.crt") };
   const clientCertificate = { cert: { file: pki.file("client.crt") }, key: { file: pki.file("client.key") } };
-  expect(await send({ url, ca, clientCertificate })).toBe(SHOT.ok);
-  expect(await send({ url, clientCertificate })).toBe(SHOT.tls);
-  expect(await send({ url, clientCertificate, insecure: true })).toBe(SHOT.ok);
-  expect(await send({ url, ca, clientCertificate, host: "other.test" })).toBe(SHOT.tls);
-  expect(await send({ url, ca })).not.toBe(SHOT.ok);
+  expect(await send({ url, ca, clientCertificate })).toBe(SAMPLE.ok);
+  expect(await send({ url, clientCertificate })).toBe(SAMPLE.tls);
+  expect(await send({ url, clientCertificate, insecure: true })).toBe(SAMPLE.ok);
+  expect(await send({ url, ca, clientCertificate, host: "other.test" })).toBe(SAMPLE.tls);
+  expect(await send({ url, ca })).not.toBe(SAMPLE.ok);
   server.close();
 });

@@ -3,7 +3,7 @@ import { lookup as systemLookup } from "node:dns";
 import * as http from "node:http";
 import * as https from "node:https";
 import { connect, isIP, type LookupFunction } from "node:net";
-import { SHOT, type ShotCode, statusCode } from "../../core/probe.ts";
+import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
 
 /** A request with its credentials filled in. Never journaled. */
 export interface Request {
@@ -25,7 +25,7 @@ export interface Request {
 }
 
 export interface Answer {
-  readonly code: ShotCode;
+  readonly code: SampleCode;
   /** The status, or the system's error. */
   readonly detail: string;
 }
@@ -45,7 +45,7 @@ interface SenderOptions {
 
 interface Attempt {
   readonly source: { readonly localPort?: number };
-  readonly settle: (code: ShotCode, detail?: string) => void;
+  readonly settle: (code: SampleCode, detail?: string) => void;
   readonly isSettled: () => boolean;
   readonly lookup: LookupFunction;
   /** Runs when the attempt has its answer, or its deadline has passed. */
@@ -70,7 +70,7 @@ export function openSender(request: Request, deadlineMs: number, options: Sender
     send: () =>
       new Promise((answer) => {
         let [isResolving, isSettled] = [false, false];
-        const timer = setTimeout(() => attempt.settle(isResolving ? SHOT.dns : SHOT.deadline), deadlineMs);
+        const timer = setTimeout(() => attempt.settle(isResolving ? SAMPLE.dns : SAMPLE.deadline), deadlineMs);
         const attempt: Attempt = {
           source: nextPort === undefined ? {} : { localPort: nextPort() },
           isSettled: () => isSettled,
@@ -86,7 +86,7 @@ export function openSender(request: Request, deadlineMs: number, options: Sender
             isResolving = true;
             resolve(host, wanted, (error, address, family) => {
               isResolving = false;
-              if (error !== null) attempt.settle(SHOT.dns, error.code);
+              if (error !== null) attempt.settle(SAMPLE.dns, error.code);
               done(error, address, family);
             });
           },
@@ -109,7 +109,7 @@ function hostName(url: URL): string {
 function openConnection(url: URL, attempt: Attempt): void {
   const socket = connect({ host: hostName(url), port: Number(url.port), lookup: attempt.lookup, ...attempt.source });
   attempt.release = () => socket.destroy();
-  socket.on("connect", () => attempt.settle(SHOT.ok)).on("error", (error) => fail(attempt, error));
+  socket.on("connect", () => attempt.settle(SAMPLE.ok)).on("error", (error) => fail(attempt, error));
 }
 
 /** One connection that outlives deadlines, as a client's without timeouts does: requests wait behind one that hangs. */
@@ -168,7 +168,7 @@ function exchange(request: Request, url: URL, agent: http.Agent | false, attempt
     response.on("error", (error) => fail(attempt, error)).resume();
     if (status === null ? given < 200 || given >= 400 : given !== status) return attempt.settle(statusCode(given), String(given));
     let [tail, bytes, hasText] = [Buffer.alloc(0), 0, expectText === undefined];
-    const judge = (): void => attempt.settle(hasText ? SHOT.ok : SHOT.wrongBody, String(given));
+    const judge = (): void => attempt.settle(hasText ? SAMPLE.ok : SAMPLE.wrongBody, String(given));
     const cutShort = (): void => {
       judge();
       call.destroy();
@@ -192,10 +192,10 @@ function fail(attempt: Attempt, error: NodeJS.ErrnoException): void {
   const cause = (error instanceof AggregateError ? error.errors[0] : error) as NodeJS.ErrnoException;
   const name = cause.code ?? "";
   const kinds = [
-    [REFUSED, SHOT.refused],
-    [RESET, SHOT.reset],
-    [TLS, SHOT.tls],
-    [/^ETIMEDOUT$/, SHOT.deadline],
+    [REFUSED, SAMPLE.refused],
+    [RESET, SAMPLE.reset],
+    [TLS, SAMPLE.tls],
+    [/^ETIMEDOUT$/, SAMPLE.deadline],
   ] as const;
-  attempt.settle(kinds.find(([pattern]) => pattern.test(name))?.[1] ?? SHOT.other, cause.message.slice(0, 200));
+  attempt.settle(kinds.find(([pattern]) => pattern.test(name))?.[1] ?? SAMPLE.other, cause.message.slice(0, 200));
 }

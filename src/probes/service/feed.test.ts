@@ -4,8 +4,8 @@ import { type AddressInfo, connect, type Socket } from "node:net";
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { webServer } from "../../../test/support/web-server.ts";
-import { SHOT } from "../../core/probe.ts";
-import type { Shot } from "../../core/records/event.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import type { Sample } from "../../core/records/event.ts";
 import { monoMs } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
 import { opened } from "../../util/opened.ts";
@@ -19,7 +19,7 @@ const PATIENTLY = { timeout: 20_000 };
 
 async function startFeed(maxBuffered?: number) {
   await using starting = opened();
-  const state = { requests: 0, isApiUp: true, shots: [] as Shot[], lost: [] as unknown[], clocks: [] as number[] };
+  const state = { requests: 0, isApiUp: true, shots: [] as Sample[], lost: [] as unknown[], clocks: [] as number[] };
   const web = starting.use(await webServer((_request, response) => void response.end(String(++state.requests))));
   const agent = createAgent({
     tokenDigest: sha256(POD.token),
@@ -44,7 +44,7 @@ async function startFeed(maxBuffered?: number) {
   feed.start(
     { t0Ms: monoMs(), everyMs: 20, nowMs: monoMs },
     {
-      sample: (shot) => state.shots.push(shot),
+      sample: (sample) => state.shots.push(sample),
       lost: (why) => state.lost.push(why),
       clock: (ms) => state.clocks.push(ms),
       warn: () => undefined,
@@ -73,7 +73,7 @@ test("the pod samples on while the API is down, and each sample arrives once", a
   const numbers = await run.rideOut(30);
   expect(numbers.length).toBeGreaterThan(30);
   expect(numbers).toEqual(numbers.map((_, index) => (numbers[0] ?? 0) + index));
-  expect(run.state.shots.filter(([, code]) => code !== SHOT.ok && code !== SHOT.notSampled)).toEqual([]);
+  expect(run.state.shots.filter(([, code]) => code !== SAMPLE.ok && code !== SAMPLE.notSampled)).toEqual([]);
   expect(run.state).toMatchObject({ lost: [], clocks: [expect.any(Number), expect.any(Number)] });
 });
 
@@ -88,7 +88,7 @@ test("an evicted pod ends the probe, with no failed request", async () => {
   run.kube.drop("pods", POD.namespace, POD.name);
   run.stopApi();
   await expect.poll(() => JSON.stringify(run.state.lost), PATIENTLY).toContain("deleted or evicted");
-  expect(run.state.shots.filter(([, code]) => code !== SHOT.ok && code !== SHOT.notSampled)).toEqual([]);
+  expect(run.state.shots.filter(([, code]) => code !== SAMPLE.ok && code !== SAMPLE.notSampled)).toEqual([]);
   run.state.isApiUp = true;
   using link = openLink(run.dial, POD.token);
   await link.ask({ op: "read", id: "row", from: 0, stop: true }, signal);

@@ -8,7 +8,7 @@ import type { Pod } from "../../core/kube/objects.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { kubeOf } from "../probers/kube-sample.ts";
-import type { Feed, FeedSchedule, FeedSink, ShotContext } from "../probers/prober.ts";
+import type { Feed, FeedSchedule, FeedSink, SampleContext } from "../probers/prober.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
 import { requestSettings } from "../request/fields.ts";
 import type { Request } from "../request/send.ts";
@@ -33,7 +33,7 @@ export interface PodAccess extends Disposable {
   readonly dial: Dial;
 }
 
-function reachPod(context: ShotContext, pod: AgentPod): PodAccess {
+function reachPod(context: SampleContext, pod: AgentPod): PodAccess {
   const kube = openKube(kubeOf(context));
   const forwarder = openForwarder(kubeOf(context), kube);
   return {
@@ -46,7 +46,7 @@ function reachPod(context: ShotContext, pod: AgentPod): PodAccess {
   };
 }
 
-export function serviceFeed(context: ShotContext, reach = reachPod): Feed {
+export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
   const { deadlineMs, name: id } = context;
   const pod = context.params["pod"] as AgentPod;
   const access = reach(context, pod);
@@ -80,7 +80,7 @@ export function serviceFeed(context: ShotContext, reach = reachPod): Feed {
         const reply = await ask({ op: "read", id, from, stop: Number.isFinite(stoppedMs) }, signal);
         from = reply.next ?? from;
         // Later shots would make the other rows look cut short.
-        for (const shot of reply.shots ?? []) if (firstDueMs + shot[0] * everyMs <= stoppedMs) sink.sample(shot);
+        for (const sample of reply.shots ?? []) if (firstDueMs + sample[0] * everyMs <= stoppedMs) sink.sample(sample);
         if (reply.lastFailure !== undefined) context.onFailure?.(describeFailure(sent, reply.lastFailure, deadlineMs));
         if (reply.isDone === true) {
           const last = bestOffset();

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { KubeError } from "../../core/kube/status.ts";
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { serviceParams } from "../kinds/service.ts";
 import { buildRequest } from "../request/build.ts";
@@ -20,7 +20,7 @@ test.each([
 ])("after the statuses %j, the probe expects %s", async (statuses, expected) => {
   const request = await buildRequest({ url: "http://web.test" }, { kube: null, shell: undefined }, signal);
   const left = [...statuses];
-  const ask = async () => ({ nowMs: 0, answer: { code: SHOT.ok, detail: left.shift() ?? "" } });
+  const ask = async () => ({ nowMs: 0, answer: { code: SAMPLE.ok, detail: left.shift() ?? "" } });
   expect((await tryRequest({ ask } as never, request, 1000, signal)).status).toBe(expected);
 });
 

@@ -4,7 +4,7 @@ import { openForwarder } from "../../clients/kube/port-forward.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import { isMeshed } from "../../core/kube/mesh.ts";
-import { type ProbeSpec, SHOT } from "../../core/probe.ts";
+import { type ProbeSpec, SAMPLE } from "../../core/probe.ts";
 import type { ProbePlaced } from "../../core/records/customers.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
@@ -101,7 +101,7 @@ export async function tryRequest(link: Pick<AgentLink, "ask">, request: Request,
   for (let failures = 0; successes.length < SUCCESSES_IN_A_ROW; ) {
     const { answer } = await link.ask({ op: "try", request, deadlineMs }, signal);
     if (answer === undefined) throw errorOf("CANARY_REFUSED", say`the connection to the pod ended early`);
-    successes = answer.code === SHOT.ok ? [...successes, answer.detail] : [];
+    successes = answer.code === SAMPLE.ok ? [...successes, answer.detail] : [];
     if (successes.length > 0) continue;
     if (++failures === MAX_TRIES) return { failure: explainFailure(request, answer, deadlineMs) };
     await sleep(RETRY_MS, signal);
@@ -112,8 +112,8 @@ export async function tryRequest(link: Pick<AgentLink, "ask">, request: Request,
 
 function explainFailure(request: Request, answer: Answer, deadlineMs: number): Message {
   const why = describeFailure(request, answer, deadlineMs);
-  if (answer.code === SHOT.deadline)
+  if (answer.code === SAMPLE.deadline)
     return say`${why}; if a network policy blocks it, give the probe the labels and the namespace of a client`;
-  if (answer.code === SHOT.reset) return say`${why}; if a mesh demands mTLS, give the probe the labels that inject its sidecar`;
+  if (answer.code === SAMPLE.reset) return say`${why}; if a mesh demands mTLS, give the probe the labels that inject its sidecar`;
   return say`${why}; fix the probe or what it measures`;
 }

@@ -1,5 +1,5 @@
 // Messages between the runner and the probing pod, one JSON line each. Every question gets one reply.
-import type { Shot } from "../../core/records/event.ts";
+import type { Sample } from "../../core/records/event.ts";
 import type { Answer, Request } from "../request/send.ts";
 
 /** On the pod's loopback address, which only port forwarding reaches. */
@@ -24,7 +24,7 @@ export interface Reply {
   /** The pod's monotonic clock. */
   readonly nowMs: number;
   readonly answer?: Answer;
-  readonly shots?: readonly Shot[];
+  readonly shots?: readonly Sample[];
   /** The `from` of the next read. */
   readonly next?: number;
   /** Stopped, and nothing is in flight or left to read. */

@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { createServer, type LookupFunction, type Server } from "node:net";
 import { createInterface } from "node:readline";
-import { SHOT } from "../../core/probe.ts";
-import type { Shot } from "../../core/records/event.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import type { Sample } from "../../core/records/event.ts";
 import { monoMs } from "../../util/clock.ts";
 import { runLoop } from "../loop.ts";
 import { type Answer, openSender } from "../request/send.ts";
@@ -20,7 +20,7 @@ export interface AgentOptions {
 
 /** Samples of one probe: nearly three hours at ten a second. Older ones are dropped, and so count as not sampled. */
 const MAX_BUFFERED = 100_000;
-const MAX_REPLY_SHOTS = 5000;
+const MAX_REPLY_SAMPLES = 5000;
 /** One kept connection would usually miss the lost pod. Ten miss one of three pods in 2 % of runs. */
 const MAX_KEPT = 10;
 /** Servers close connections that are idle for longer, which would make them new ones. */
@@ -71,13 +71,13 @@ function startJob({ request, deadlineMs, t0Ms, everyMs }: Extract<Question, { op
   const connections = Math.min(MAX_KEPT, Math.ceil(MAX_IDLE_MS / everyMs));
   const sender = openSender(request, deadlineMs, { lookup: options.lookup(deadlineMs), nextPort: options.nextPort, connections });
   const sampler = openLoop([{ t0Ms, everyMs }], monoMs(), undefined, MAX_TICK_MS);
-  const buffer: Shot[] = [];
+  const buffer: Sample[] = [];
   let [first, inFlight] = [0, 0];
   let lastFailure: Answer | undefined;
   const forget = (count: number): void => {
     first += buffer.splice(0, Math.max(0, count)).length;
   };
-  const keep = (shot: Shot): void => {
+  const keep = (shot: Sample): void => {
     if (buffer.push(shot) > maxBuffered) forget(Math.ceil(maxBuffered / 100));
   };
   const sample = async ({ n, dueMs }: Due): Promise<void> => {
@@ -85,22 +85,22 @@ function startJob({ request, deadlineMs, t0Ms, everyMs }: Extract<Question, { op
     const answer = await sender.send();
     loop.observe();
     const doneMs = monoMs();
-    const isOwnStall = answer.code !== SHOT.ok && sampler.blames(0, dueMs, doneMs);
-    if (answer.code !== SHOT.ok) lastFailure = answer;
-    keep([n, isOwnStall ? SHOT.notSampled : answer.code, Math.round((doneMs - dueMs) * 10) / 10]);
+    const isOwnStall = answer.code !== SAMPLE.ok && sampler.blames(0, dueMs, doneMs);
+    if (answer.code !== SAMPLE.ok) lastFailure = answer;
+    keep([n, isOwnStall ? SAMPLE.notSampled : answer.code, Math.round((doneMs - dueMs) * 10) / 10]);
     inFlight -= 1;
   };
   const loop = runLoop(sampler, 0, {
     onDue: (due) => void sample(due),
-    onNotSampled: ({ n }) => keep([n, SHOT.notSampled, 0]),
+    onNotSampled: ({ n }) => keep([n, SAMPLE.notSampled, 0]),
     onStall: () => undefined,
   });
   return (from, stop) => {
     if (stop) loop[Symbol.dispose]();
     forget(from - first);
-    const shots = buffer.slice(0, MAX_REPLY_SHOTS);
-    const isDone = stop && inFlight === 0 && shots.length === buffer.length;
+    const samples = buffer.slice(0, MAX_REPLY_SAMPLES);
+    const isDone = stop && inFlight === 0 && samples.length === buffer.length;
     if (isDone) sender.close();
-    return { shots, next: first + shots.length, isDone, lastFailure };
+    return { shots: samples, next: first + samples.length, isDone, lastFailure };
   };
 }

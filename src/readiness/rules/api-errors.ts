@@ -3,7 +3,7 @@ import { growth } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
 
-const MOST = 0.01;
+const MAX_COUNT = 0.01;
 /** A single error among a hundred is chance. */
 const FEWEST_FAILED = 3;
 const FEWEST = 100;
@@ -21,7 +21,7 @@ export const apiErrors = defineRule({
       // An error of a node or a pod behind the server is none of its own.
       const all = growth(counts, 'apiserver_request_total{subresource!="proxy"}');
       const failed = growth(counts, 'apiserver_request_total{subresource!="proxy",code=~"5.."}');
-      if (failed >= FEWEST_FAILED && failed / all >= MOST)
+      if (failed >= FEWEST_FAILED && failed / all >= MAX_COUNT)
         return {
           subject: counts.process,
           what: say`${counts.process} answered ${failed} of ${counted(all, "request")} with a server error.`,

@@ -1,7 +1,7 @@
 import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
 
-const LEAST = 0.1;
+const MIN_COUNT = 0.1;
 
 export const freeMemory = defineRule({
   id: "free-memory",
@@ -14,6 +14,8 @@ export const freeMemory = defineRule({
   judge: ({ memory }) =>
     memory.flatMap(({ node, usedBytes, capacityBytes }) => {
       const free = 1 - usedBytes / capacityBytes;
-      return free >= LEAST ? [] : [{ subject: node, what: say`${node} has ${Math.max(0, Math.round(free * 100))} % of its memory free.` }];
+      return free >= MIN_COUNT
+        ? []
+        : [{ subject: node, what: say`${node} has ${Math.max(0, Math.round(free * 100))} % of its memory free.` }];
     }),
 });

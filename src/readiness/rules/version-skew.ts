@@ -5,8 +5,8 @@ import { defineRule } from "../rule.ts";
 import { parseVersion } from "../versions.ts";
 
 /** Kubelets before 1.25 may be two minor versions older, later ones three. */
-const MOST_BEHIND = 3;
-const MOST_BEHIND_BEFORE_25 = 2;
+const MAX_BEHIND = 3;
+const MAX_BEHIND_BEFORE_25 = 2;
 
 export const versionSkew = defineRule({
   id: "version-skew",
@@ -24,7 +24,7 @@ export const versionSkew = defineRule({
       // What only plays a kubelet calls itself otherwise: "kwok-0.7.0".
       const minor = version.startsWith("v") ? parseVersion(version)?.minor : undefined;
       if (minor === undefined) return [];
-      const most = minor < 25 ? MOST_BEHIND_BEFORE_25 : MOST_BEHIND;
+      const most = minor < 25 ? MAX_BEHIND_BEFORE_25 : MAX_BEHIND;
       const evidence = [capped(on.map(({ metadata }) => metadata.name))];
       if (minor > serverMinor)
         return [

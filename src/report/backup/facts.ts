@@ -17,7 +17,7 @@ import { backupVerdicts, verdictFacts } from "./answers.ts";
 
 type Fact = readonly [name: Text, value: Text];
 
-const MOST_NOTED = 20;
+const MAX_NOTED = 20;
 const MAX_CONTENTS = 12;
 
 export interface Rehearsed {
@@ -74,7 +74,7 @@ export function allBackupFacts(record: Pick<RunRecord, "steps">): readonly Fact[
   const noted = ({ things }: Restored): readonly Fact[] =>
     things
       .filter(({ state, note }) => state !== "leftOut" && note !== "")
-      .slice(0, MOST_NOTED)
+      .slice(0, MAX_NOTED)
       .map(({ what, note, message }) => [what, recordedText(note, message)]);
   return [...rehearsedIn(record).flatMap(backupFacts), ...restoredIn(record).flatMap((each) => [...restoredFacts(each), ...noted(each)])];
 }
@@ -94,7 +94,7 @@ function restoreFacts(record: Pick<RunRecord, "steps">): readonly Fact[] {
     const leftOut = thingsThatAre("leftOut", found).map(({ what }) => what);
     return [
       [say`Took`, formatDuration(found.tookMs)],
-      ...(leftOut.length === 0 ? [] : [[say`Left out`, some(leftOut, MOST_NOTED)] as const]),
+      ...(leftOut.length === 0 ? [] : [[say`Left out`, some(leftOut, MAX_NOTED)] as const]),
     ];
   });
   return [...snapshots, ...copies];

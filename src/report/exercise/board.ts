@@ -14,7 +14,7 @@ import { liveStrips } from "../run/strips.ts";
 import { clockTime, environmentOf, STATUS_SIGN } from "./summary.ts";
 
 /** With the rest, this fits 24 lines. */
-const MOST_DRILLS = 7;
+const MAX_DRILLS = 7;
 const STYLE = { plain: "0", title: "1", broken: "1;31", whole: "32", soft: "2" };
 
 export interface Board {
@@ -70,12 +70,12 @@ export function exerciseBoard(language: Language, hasLease: boolean): Board {
     lines: (record, now, { columns, color }) => {
       const { drills, target } = record;
       const next = drills.find(({ drill, run, status }) => drill !== running && run === null && status !== "skipped");
-      const from = Math.max(0, Math.min((running ?? next?.drill ?? drills.length) - 4, drills.length - MOST_DRILLS));
+      const from = Math.max(0, Math.min((running ?? next?.drill ?? drills.length) - 4, drills.length - MAX_DRILLS));
       const notes = record.timeline.filter(({ kind }) => kind !== "event").slice(-1);
       const lines: readonly Line[] = [
         ["title", concat`${target.type}:${target.name} (${environmentOf(target)}) · ${record.title}`],
         ["plain", ""],
-        ...drills.slice(from, from + MOST_DRILLS).map(({ drill, title, status }): Line => {
+        ...drills.slice(from, from + MAX_DRILLS).map(({ drill, title, status }): Line => {
           const name = concat`${drill}/${drills.length} ${title}`;
           if (drill === running) return ["title", concat`▶ ${name}`];
           return status === "not run"

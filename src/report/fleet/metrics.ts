@@ -2,13 +2,13 @@
 import { backupFamilies } from "../backup/metrics.ts";
 import { type Family, type Labels, metricsText } from "../history/metrics-text.ts";
 import { type SubjectKey, subjectDetail } from "../history/subjects.ts";
-import type { ClusterStanding, Finding, FleetStanding, PlaybookStanding } from "./standing.ts";
+import type { ClusterStatus, Finding, FleetStatus, PlaybookStatus } from "./standing.ts";
 
 /** The label is `target`, because many Prometheus set-ups add a `cluster` of their own. */
-export function fleetMetrics({ clusters, nowMs }: FleetStanding): string {
-  const byCluster = (value: (cluster: ClusterStanding) => number | null): Family["samples"] =>
+export function fleetMetrics({ clusters, nowMs }: FleetStatus): string {
+  const byCluster = (value: (cluster: ClusterStatus) => number | null): Family["samples"] =>
     clusters.flatMap((cluster) => sample({ target: cluster.name }, value(cluster)));
-  const byPlaybook = (value: (playbook: PlaybookStanding) => number | null): Family["samples"] =>
+  const byPlaybook = (value: (playbook: PlaybookStatus) => number | null): Family["samples"] =>
     clusters.flatMap(({ name, playbooks }) => playbooks.flatMap((each) => sample(labelsOf(name, each), value(each))));
   const has = (wanted: Finding["kind"]): Family["samples"] =>
     byCluster(({ findings }) => Number(findings.some(({ kind }) => kind === wanted)));

@@ -10,10 +10,10 @@ import { type Markup, markup } from "../html/markup.ts";
 import { htmlPage } from "../html/page.ts";
 import { type Cell, outcomeBadge, paragraph, section, table, withNote } from "../html/parts.ts";
 import { ENVIRONMENT_TEXT, OUTCOME_TEXT } from "../terms.ts";
-import { allFindings, type ClusterStanding, type Finding, type FleetStanding, type PlaybookStanding } from "./standing.ts";
+import { allFindings, type ClusterStatus, type Finding, type FleetStatus, type PlaybookStatus } from "./standing.ts";
 import { FINDING_TEXT, fleetHeadline } from "./text.ts";
 
-const MOST_FINDINGS = 200;
+const MAX_FINDINGS = 200;
 const STYLE = `
 .headline{font-size:1.3rem;line-height:1.35;font-weight:600;margin:.6rem 0;max-width:none}
 .signs{letter-spacing:.18em;white-space:nowrap;font-weight:700}
@@ -21,7 +21,7 @@ const STYLE = `
 tbody th{min-width:8rem}`;
 
 /** `withPage`: the clusters that have a page of their own. */
-export function renderFleet(standing: FleetStanding, withPage: ReadonlySet<string>, language: Language = ENGLISH): string {
+export function renderFleet(standing: FleetStatus, withPage: ReadonlySet<string>, language: Language = ENGLISH): string {
   const { clusters, nowMs } = standing;
   const findings = allFindings(standing);
   const link = (name: string): Cell => (withPage.has(name) ? markup`<a href="${clusterPage(name)}">${name}</a>` : name);
@@ -31,9 +31,9 @@ export function renderFleet(standing: FleetStanding, withPage: ReadonlySet<strin
       caption: say`Needs attention`,
       captionHidden: true,
       columns: [{ title: say`Cluster` }, { title: say`Playbook` }, { title: say`Outcome` }, { title: say`What happened` }],
-      rows: findings.slice(0, MOST_FINDINGS).map((each) => [link(each.cluster), subjectCell(each.of), ...findingCells(each)]),
+      rows: findings.slice(0, MAX_FINDINGS).map((each) => [link(each.cluster), subjectCell(each.of), ...findingCells(each)]),
     }),
-    findings.length > MOST_FINDINGS && paragraph(say`and ${findings.length - MOST_FINDINGS} more; index.json has them all`),
+    findings.length > MAX_FINDINGS && paragraph(say`and ${findings.length - MAX_FINDINGS} more; index.json has them all`),
   ]);
   const all = section("clusters", say`Clusters`, [
     table({
@@ -61,7 +61,7 @@ ${findings.length > 0 && attention}${clusters.length > 0 && all}</main>
   return htmlPage(say`Drills on all clusters`, body, language, STYLE);
 }
 
-function clusterCell({ name, environment }: ClusterStanding, link: (name: string) => Cell): Cell {
+function clusterCell({ name, environment }: ClusterStatus, link: (name: string) => Cell): Cell {
   return environment === null
     ? link(name)
     : withNote(link(name), environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment]);
@@ -85,7 +85,7 @@ function legend(): Markup {
   return markup`<p class="soft key">${signs}<span class="keep"><b class="none">…</b> ${say`running or unfinished`}</span></p>`;
 }
 
-function playbookCells(standing: PlaybookStanding, nowMs: number): readonly Cell[] {
+function playbookCells(standing: PlaybookStatus, nowMs: number): readonly Cell[] {
   const { lastResult, isSecondTry, recent, dueMs } = standing;
   const signs = recent.map(({ outcome }) =>
     isOutcome(outcome) ? markup`<span class="${outcome}">${OUTCOME_SIGN[outcome]}</span>` : markup`<span class="none">…</span>`,

@@ -4,7 +4,7 @@ import type { Attempt } from "../../core/records/bucket-records.ts";
 import { messageText } from "../../text/say.ts";
 import { fleetMetrics } from "./metrics.ts";
 import { renderFleet } from "./page.ts";
-import { clusterStanding, type Expected, standingExit } from "./standing.ts";
+import { clusterStatus, type Expected, standingExit } from "./standing.ts";
 import { fleetHeadline } from "./text.ts";
 
 const DAY_MS = 86_400_000;
@@ -20,7 +20,7 @@ const FLEET: Expected = {
 };
 
 function standing(attempts: readonly Attempt[], expected: Expected | null = FLEET) {
-  return { url: "s3://b", nowMs, clusters: [clusterStanding("shop", attempts, expected, { withinMs: null, backupWithinMs: null }, nowMs)] };
+  return { url: "s3://b", nowMs, clusters: [clusterStatus("shop", attempts, expected, { withinMs: null, backupWithinMs: null }, nowMs)] };
 }
 
 const passed = attempt("2026-12-21", "passed");

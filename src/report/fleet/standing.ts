@@ -14,7 +14,7 @@ export interface Limits {
   readonly backupWithinMs: number | null;
 }
 
-export interface PlaybookStanding extends SubjectKey {
+export interface PlaybookStatus extends SubjectKey {
   /** Oldest first. */
   readonly recent: readonly Attempt[];
   readonly lastResult: Attempt | null;
@@ -29,7 +29,7 @@ export interface PlaybookStanding extends SubjectKey {
   readonly withinMs: number | null;
 }
 
-interface BackupStanding {
+interface BackupStatus {
   /** Null: the cluster has to have a backup, and none was rehearsed yet. */
   readonly of: SubjectKey | null;
   readonly restored: Attempt | null;
@@ -37,12 +37,12 @@ interface BackupStanding {
   readonly dueMs: number;
 }
 
-export interface ClusterStanding {
+export interface ClusterStatus {
   readonly name: string;
   readonly environment: Environment | null;
   readonly attempts: number;
-  readonly playbooks: readonly PlaybookStanding[];
-  readonly backups: readonly BackupStanding[];
+  readonly playbooks: readonly PlaybookStatus[];
+  readonly backups: readonly BackupStatus[];
   readonly findings: readonly Finding[];
 }
 
@@ -60,10 +60,10 @@ export interface Finding {
   readonly text: Text;
 }
 
-export interface FleetStanding {
+export interface FleetStatus {
   readonly url: string;
   readonly nowMs: number;
-  readonly clusters: readonly ClusterStanding[];
+  readonly clusters: readonly ClusterStatus[];
 }
 
 export interface Expected extends Pick<FleetRecord, "backupWithinMs" | "roundMs"> {
@@ -80,14 +80,14 @@ const RECENT = 12;
 /** Outside a fleet: longer than any run, and than an evening's exercise. */
 const OPEN_FOR_MS = DAY_MS / 2;
 
-export function clusterStanding(
+export function clusterStatus(
   name: string,
   all: readonly Attempt[],
   expected: Expected | null,
   limits: Limits,
   nowMs: number,
   retirements: readonly Retirement[] = [],
-): ClusterStanding {
+): ClusterStatus {
   const attempts = all.filter(({ exercise }) => exercise === undefined);
   const groups = subjectsOf(name, attempts, retirements).filter(({ retired }) => retired === null);
   const planned = Object.keys(expected?.withinMs ?? {});
@@ -97,13 +97,13 @@ export function clusterStanding(
   const order = [...new Set([...planned, ...groups.map(({ playbook }) => playbook)])];
   const playbooks = [...groups, ...untried]
     .toSorted((a, b) => order.indexOf(a.playbook) - order.indexOf(b.playbook))
-    .map((group) => playbookStanding(group, expected, limits));
-  const backups = backupStandings(groups, expected, limits);
+    .map((group) => playbookStatus(group, expected, limits));
+  const backups = backupStatuses(groups, expected, limits);
   const ofPlaybooks = playbooks.flatMap((each) =>
     [scheduleFinding(each, expected?.isMissing === true, nowMs) ?? [], failureFinding(each) ?? []].flat(),
   );
   // Where one cadence sets both dates, a rehearsal that did not happen is told once.
-  const isTold = ({ last }: BackupStanding): boolean =>
+  const isTold = ({ last }: BackupStatus): boolean =>
     expected === null &&
     limits.backupWithinMs === null &&
     ofPlaybooks.some(({ kind, lastRun }) => kind === "overdue" && lastRun === last?.run);
@@ -117,7 +117,7 @@ export function clusterStanding(
   return { name, environment: expected?.environment ?? null, attempts: attempts.length, playbooks, backups, findings };
 }
 
-export function unreadableCluster(name: string, why: Text): ClusterStanding {
+export function unreadableCluster(name: string, why: Text): ClusterStatus {
   const findings = [{ kind: "unreadable", cluster: name, of: null, attempt: null, text: why } as const];
   return { name, environment: null, attempts: 0, playbooks: [], backups: [], findings };
 }
@@ -150,7 +150,7 @@ function firstDue(expected: Expected | null): number | null {
   return expected === null ? null : Date.parse(expected.since) + expected.roundMs;
 }
 
-function playbookStanding(group: Group, expected: Expected | null, limits: Limits): PlaybookStanding {
+function playbookStatus(group: Group, expected: Expected | null, limits: Limits): PlaybookStatus {
   const { playbook, attempts, isUnknown } = group;
   const [last, lastResult = null] = [attempts.at(-1), attempts.findLast(({ hasResult }) => hasResult)];
   const plannedMs = expected !== null && Object.hasOwn(expected.withinMs, playbook) ? (expected.withinMs[playbook] ?? null) : null;
@@ -169,7 +169,7 @@ function playbookStanding(group: Group, expected: Expected | null, limits: Limit
 }
 
 /** Each backup has its own date: by the flag, else by its fleet, else by its playbook's cadence. */
-function backupStandings(groups: readonly Group[], expected: Expected | null, limits: Limits): readonly BackupStanding[] {
+function backupStatuses(groups: readonly Group[], expected: Expected | null, limits: Limits): readonly BackupStatus[] {
   const withinMs = limits.backupWithinMs ?? expected?.backupWithinMs ?? null;
   const isPlanned = ({ playbook }: Group): boolean => Object.hasOwn(expected?.withinMs ?? {}, playbook);
   const isInRound = ({ attempts }: Group): boolean => attempts.at(-1)?.round !== undefined;
@@ -179,7 +179,7 @@ function backupStandings(groups: readonly Group[], expected: Expected | null, li
   const rehearsed = groups.filter(
     (group) => isRehearsed(group) && (expected === null || expected.hasBackup || isPlanned(group) || !isInRound(group)),
   );
-  const named = rehearsed.flatMap((group): readonly BackupStanding[] => {
+  const named = rehearsed.flatMap((group): readonly BackupStatus[] => {
     const restored = lastRestore(group.attempts);
     const dueMs = dueOf(group.attempts, restored, withinMs, null);
     return dueMs === null ? [] : [{ of: keyOf(group), restored, last: group.attempts.at(-1) ?? null, dueMs }];
@@ -226,7 +226,7 @@ function openFindings(cluster: string, attempts: readonly Attempt[], openForMs: 
   });
 }
 
-function scheduleFinding(standing: PlaybookStanding, isMissing: boolean, nowMs: number): OwnFinding | null {
+function scheduleFinding(standing: PlaybookStatus, isMissing: boolean, nowMs: number): OwnFinding | null {
   const { lastResult, notDrilled, dueMs, recent } = standing;
   const about = { of: keyOf(standing), lastRun: recent.at(-1)?.run };
   const why = isMissing ? say`its Secret is gone; if that is intended, list the cluster under retired` : (notDrilled?.text ?? null);
@@ -238,23 +238,23 @@ function scheduleFinding(standing: PlaybookStanding, isMissing: boolean, nowMs: 
 }
 
 /** Only a pass ends a failure; a later attempt without a result doesn't. */
-function failureFinding(standing: PlaybookStanding): OwnFinding | null {
+function failureFinding(standing: PlaybookStatus): OwnFinding | null {
   const { lastResult } = standing;
   if (lastResult?.outcome !== "failed") return null;
   return { kind: "failed", of: keyOf(standing), lastRun: lastResult.run, attempt: lastResult, text: lastResult.text };
 }
 
-function backupFinding({ of, restored, last }: BackupStanding): OwnFinding {
+function backupFinding({ of, restored, last }: BackupStatus): OwnFinding {
   const text = restored === null ? say`no backup was ever restored` : say`no backup was restored since ${restored.at.slice(0, 10)}`;
   return { kind: "backup", of, lastRun: last?.run, attempt: null, text };
 }
 
 /** Worst first. */
-export function allFindings({ clusters }: FleetStanding): readonly Finding[] {
+export function allFindings({ clusters }: FleetStatus): readonly Finding[] {
   return clusters.flatMap(({ findings }) => findings).toSorted((a, b) => FINDING_KINDS.indexOf(a.kind) - FINDING_KINDS.indexOf(b.kind));
 }
 
-export function standingExit(standing: FleetStanding): number {
+export function standingExit(standing: FleetStatus): number {
   const kinds = new Set(allFindings(standing).map(({ kind }) => kind));
   if (kinds.has("left-broken") || kinds.has("unfinished")) return EXIT.leftBroken;
   if (standing.clusters.length === 0 || kinds.has("overdue") || kinds.has("backup") || kinds.has("not-drilled")) return EXIT.failed;

@@ -3,7 +3,7 @@ import { attempt } from "../../../test/support/attempts.ts";
 import type { Attempt } from "../../core/records/bucket-records.ts";
 import type { Retirement } from "../history/subjects.ts";
 import { fleetMetrics } from "./metrics.ts";
-import { clusterStanding, type Expected } from "./standing.ts";
+import { clusterStatus, type Expected } from "./standing.ts";
 
 const DAY_MS = 86_400_000;
 const nowMs = Date.parse("2026-12-25T12:00:00Z");
@@ -23,7 +23,7 @@ function rehearsal(day: number, outcome: string, subject: string, more: Partial<
 }
 
 function standing(attempts: readonly Attempt[], expected: Expected | null = null, retirements: readonly Retirement[] = []) {
-  return clusterStanding("shop", attempts, expected, { withinMs: null, backupWithinMs: null }, nowMs, retirements);
+  return clusterStatus("shop", attempts, expected, { withinMs: null, backupWithinMs: null }, nowMs, retirements);
 }
 
 /** Without the due dates of single backups, which have a test of their own. */

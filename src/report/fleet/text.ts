@@ -3,7 +3,7 @@ import { concat, joinWith } from "../../text/layout.ts";
 import { counted, messageJson, oneOrMany, say, type Text } from "../../text/say.ts";
 import { type SubjectKey, subjectDetail, subjectName } from "../history/subjects.ts";
 import { oneLine } from "../html/escape.ts";
-import { allFindings, type Finding, type FleetStanding } from "./standing.ts";
+import { allFindings, type Finding, type FleetStatus } from "./standing.ts";
 
 export const FINDING_TEXT: Readonly<Record<Finding["kind"], Text>> = {
   "left-broken": say`still broken`,
@@ -15,7 +15,7 @@ export const FINDING_TEXT: Readonly<Record<Finding["kind"], Text>> = {
   failed: say`failed`,
 };
 
-export function fleetHeadline({ clusters }: FleetStanding): Text {
+export function fleetHeadline({ clusters }: FleetStatus): Text {
   if (clusters.length === 0) return say`No drill has ever reported to this bucket.`;
   const having = (...kinds: readonly Finding["kind"][]): number =>
     clusters.filter(({ findings }) => findings.some(({ kind }) => kinds.includes(kind))).length;
@@ -47,7 +47,7 @@ export function fleetHeadline({ clusters }: FleetStanding): Text {
   );
 }
 
-export function fleetLines(standing: FleetStanding): readonly Text[] {
+export function fleetLines(standing: FleetStatus): readonly Text[] {
   const findings = allFindings(standing);
   const lines = findings.map(({ kind, cluster, of, lastRun, text }) => {
     const where = of === null ? cluster : `${cluster}, ${subjectName(of)}`;
@@ -62,7 +62,7 @@ function keyJson(key: SubjectKey | null): { readonly playbook: string | null; re
   return { playbook: key?.playbook ?? null, subject: key === null ? "" : subjectDetail(key) };
 }
 
-export function fleetJson(standing: FleetStanding): string {
+export function fleetJson(standing: FleetStatus): string {
   const time = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
   const clusters = standing.clusters.map(({ name, environment, attempts, backups, playbooks }) => ({
     name,

@@ -17,7 +17,7 @@ import {
   attemptSentence,
   dueCell,
   happenedCell,
-  MOST_ROWS,
+  MAX_ROWS,
   outcomesText,
   playbookSection,
   rowBadge,
@@ -46,11 +46,11 @@ ${exercisesSection(model.exercises)}${histories.length > 0 && dueSection(histori
 }
 
 /** Names in a sentence: enough to start from. */
-const MOST_NAMES = 20;
+const MAX_NAMES = 20;
 
 function some(names: readonly string[]): Text {
-  const more = names.length - MOST_NAMES;
-  const shown = listNames(names.slice(-MOST_NAMES));
+  const more = names.length - MAX_NAMES;
+  const shown = listNames(names.slice(-MAX_NAMES));
   return more > 0 ? say`${shown} and ${more} older ones` : shown;
 }
 
@@ -60,8 +60,8 @@ export function problemsNote(problems: readonly Text[]): Markup | false {
 }
 
 function cut(problems: readonly Text[]): readonly Text[] {
-  const more = problems.length - MOST_NAMES;
-  const shown = problems.slice(0, MOST_NAMES);
+  const more = problems.length - MAX_NAMES;
+  const shown = problems.slice(0, MAX_NAMES);
   return more > 0 ? [...shown, say`and ${more} more; index.json has them all`] : shown;
 }
 
@@ -128,7 +128,7 @@ function attemptsPart(histories: readonly PlaybookHistory[]): Markup | false {
     .sort((a, b) => Date.parse(b.row.startedAt) - Date.parse(a.row.startedAt));
   if (attempts.length === 0) return false;
   const refused = attempts.filter(({ row }) => row.outcome === "refused").length;
-  const older = attempts.length - MOST_ROWS;
+  const older = attempts.length - MAX_ROWS;
   return foldedPart({
     id: "attempts",
     title: say`Attempts without a result`,
@@ -138,7 +138,7 @@ function attemptsPart(histories: readonly PlaybookHistory[]): Markup | false {
       table({
         caption: say`Refused, stopped by hand, or ended by an error or a dead runner, with no objective missed`,
         columns: [{ title: say`Started` }, { title: say`Playbook` }, { title: say`Outcome` }, { title: say`What happened` }],
-        rows: attempts.slice(0, MOST_ROWS).map(({ playbook, row }) => [startedCell(row), playbook, rowBadge(row), happenedCell(row)]),
+        rows: attempts.slice(0, MAX_ROWS).map(({ playbook, row }) => [startedCell(row), playbook, rowBadge(row), happenedCell(row)]),
       }),
       older > 0 && paragraph(say`${counted(older, "older run")} in index.json.`),
     ],

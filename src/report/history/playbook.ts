@@ -15,20 +15,20 @@ import { subjectDetail } from "./subjects.ts";
 import type { ObjectiveSummary } from "./summary.ts";
 
 /** Objectives with a column of their own: as many as leave room for the sentence. The report has all, and the page says that there are more. */
-const MOST_COLUMNS = 4;
-const MOST_PLOTS = 6;
+const MAX_COLUMNS = 4;
+const MAX_PLOTS = 6;
 /** Attempts with a line of their own; index.json has all. At 600 bytes each a page of 50 playbooks stays readable. */
-export const MOST_ROWS = 100;
+export const MAX_ROWS = 100;
 
 /** The section of one playbook that was tried at least once. */
 export function playbookSection(history: PlaybookHistory, id: string): Markup {
   const { lastResult, lastPass } = history;
   const rows = resultsOf(history);
   const objectives = objectivesOf(rows);
-  const columns = chosen(objectives, MOST_COLUMNS);
-  const plotted = chosen(objectives, MOST_PLOTS);
+  const columns = chosen(objectives, MAX_COLUMNS);
+  const plotted = chosen(objectives, MAX_PLOTS);
   const further = objectives.filter((objective) => !columns.includes(objective)).map((objective) => objective.id);
-  const shown = rows.slice(-MOST_ROWS).toReversed();
+  const shown = rows.slice(-MAX_ROWS).toReversed();
   const plots = plotted.map((objective, at) => plot(objective, `${id}-plot-${at + 1}`));
   const detail = subjectDetail(history);
   return section(id, detail === "" ? known(history.title) : say`${known(history.title)}: ${detail}`, [

@@ -1,11 +1,11 @@
 // Every shot as a line of CSV (RFC 4180), for those who want to calculate themselves. Made line by line: a run may have millions.
 
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import type { ProbeRow, RunEvent } from "../../core/records/event.ts";
 import { clip, plainText } from "../html/escape.ts";
 
 const COLUMNS = ["probe", "type", "endpoint", "shot", "due_ms", "due_utc", "code", "latency_ms"] as const;
-const CODE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(SHOT).map(([name, code]) => [code, name]));
+const CODE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(SAMPLE).map(([name, code]) => [code, name]));
 
 /**
  * Header and one line a shot, in the journal's order; each ends with CR LF. `due_ms`: ms since the run's start at which the shot was due;

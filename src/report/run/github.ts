@@ -12,11 +12,11 @@ import { type TestCase, testCases } from "./test-cases.ts";
 /** GitHub drops a summary over 1 MiB a step whole; this much a command leaves room for others. Bytes. */
 export const SUMMARY_BYTES = 100_000;
 /** What one run needs at least to say anything; see `renderMarkdown`. Bytes. */
-const LEAST_FOR_ONE = 20_000;
+const MIN_FOR_ONE = 20_000;
 /** Runs in the table; more would push the verdicts of the first ones out of sight. */
-const MOST_ROWS = 100;
+const MAX_ROWS = 100;
 /** GitHub shows ten annotations of a level a step and drops the rest without a word. */
-const MOST_ANNOTATIONS = 10;
+const MAX_ANNOTATIONS = 10;
 
 const WORST_FIRST: readonly RunRecord["outcome"][] = ["failed", "error", "aborted", "refused", "inconclusive", "passed"];
 
@@ -49,11 +49,11 @@ export function renderStepSummary(records: readonly RunRecord[], language: Langu
   const inOrder = [...records].sort((a, b) => Number(a.outcome === "passed") - Number(b.outcome === "passed"));
   for (const [index, record] of inOrder.entries()) {
     const room = SUMMARY_BYTES - Buffer.byteLength(text) - 200;
-    if (room < LEAST_FOR_ONE) {
+    if (room < MIN_FOR_ONE) {
       text += printLines([say`${counted(records.length - index, "more report")} in the run folders.`], language);
       break;
     }
-    text += `${renderMarkdown(record, Math.max(LEAST_FOR_ONE, Math.floor(room / (records.length - index))), language)}\n`;
+    text += `${renderMarkdown(record, Math.max(MIN_FOR_ONE, Math.floor(room / (records.length - index))), language)}\n`;
   }
   return text;
 }
@@ -61,13 +61,13 @@ export function renderStepSummary(records: readonly RunRecord[], language: Langu
 function overview(records: readonly RunRecord[], language: Language): Text {
   const cell = (text: string): string => escapeMarkdown(clip(text, 120));
   const rows = records
-    .slice(0, MOST_ROWS)
+    .slice(0, MAX_ROWS)
     .map(
       (record) =>
         concat`| ${OUTCOME_SIGN[record.outcome]} ${OUTCOME_TEXT[record.outcome]} | ${cell(record.run.playbook.title)} | ${cell(sentenceAlone(record, language))} |\n`,
     );
   const passed = records.filter(({ outcome }) => outcome === "passed").length;
-  const more = records.length > MOST_ROWS ? concat`\n${say`${counted(records.length - MOST_ROWS, "more run")} not shown.`}\n` : "";
+  const more = records.length > MAX_ROWS ? concat`\n${say`${counted(records.length - MAX_ROWS, "more run")} not shown.`}\n` : "";
   return concat`### ${say`${passed} of ${records.length} drills passed`}\n\n| ${say`Outcome`} | ${say`Drill`} | ${say`What happened`} |\n| --- | --- | --- |\n${joinWith(rows, "")}${more}\n`;
 }
 
@@ -83,8 +83,8 @@ export function annotations(records: readonly RunRecord[]): readonly string[] {
     const lines = found
       .filter(({ problem }) => (problem.element === "failure") === (level === "error"))
       .map(({ record, one, problem }) => command(level, titleOf(record, one), problem.message));
-    if (lines.length <= MOST_ANNOTATIONS) return lines;
-    const shown = lines.slice(0, MOST_ANNOTATIONS - 1);
+    if (lines.length <= MAX_ANNOTATIONS) return lines;
+    const shown = lines.slice(0, MAX_ANNOTATIONS - 1);
     return [...shown, command(level, "Firedrill", `${lines.length - shown.length} more are in the reports`)];
   });
 }

@@ -46,9 +46,11 @@ export function boundsOf(objective: ObjectiveResult, { steps, probes }: Source, 
       return { low: Math.max(0, value - (objective.resolution ?? 0)), high: value };
     case "availability": {
       const rows =
-        probes?.filter(({ probe, shots }) => shots > 0 && (spec.probes.length === 0 || spec.probes.includes(declaredProbe(probe)))) ?? [];
+        probes?.filter(
+          ({ probe, shots: samples }) => samples > 0 && (spec.probes.length === 0 || spec.probes.includes(declaredProbe(probe))),
+        ) ?? [];
       if (rows.length === 0) return null;
-      const unknown = Math.max(...rows.map(({ shots, notSampled }) => (1 + notSampled) / shots));
+      const unknown = Math.max(...rows.map(({ shots: samples, notSampled }) => (1 + notSampled) / samples));
       return { low: Math.max(0, value - unknown), high: Math.min(1, value + unknown) };
     }
   }

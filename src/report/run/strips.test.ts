@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { SHOT } from "../../core/probe.ts";
-import type { RunEvent, Shot } from "../../core/records/event.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import type { RunEvent, Sample } from "../../core/records/event.ts";
 import { ENGLISH } from "../../text/say.ts";
 import { liveStrips } from "./strips.ts";
 
 const head = { seq: 0, ts: "", prev: "" } as const;
 const row = { row: 0, probe: "writes", type: "etcd-write", endpoint: "m1", everyMs: 250, deadlineMs: 1000, t0Ms: 0 };
 
-function shown(codes: readonly Shot[1][], atMs: number, changes = {}): readonly string[] {
+function shown(codes: readonly Sample[1][], atMs: number, changes = {}): readonly string[] {
   const strips = liveStrips(ENGLISH);
   strips.event({ ...head, atMs: 0, type: "probes.started", data: { rows: [{ ...row, ...changes }], sentinel: null } } satisfies RunEvent);
   strips.event({
@@ -20,7 +20,7 @@ function shown(codes: readonly Shot[1][], atMs: number, changes = {}): readonly 
 }
 
 test("says in words how long a probe has been down, beside half-second cells and their legend", () => {
-  const { ok, deadline, refused, notSampled } = SHOT;
+  const { ok, deadline, refused, notSampled } = SAMPLE;
   const down = shown([ok, ok, ok, deadline, refused, refused, notSampled, notSampled], 3500);
   expect(down[0]).toMatch(/^writes {2}down for 3 s {2}·+█▒░·$/);
   expect(down.at(-1)).toContain("not sampled");
@@ -30,18 +30,18 @@ test("says in words how long a probe has been down, beside half-second cells and
 });
 
 test("a slow probe fills its cells, and its first failure ends the word up", () => {
-  expect(shown([SHOT.ok, SHOT.ok, SHOT.refused], 2200, { everyMs: 1000 })[0]).toMatch(/down for 1\.2 s {2}·+████░$/);
+  expect(shown([SAMPLE.ok, SAMPLE.ok, SAMPLE.refused], 2200, { everyMs: 1000 })[0]).toMatch(/down for 1\.2 s {2}·+████░$/);
 });
 
 test("pod status is called replicas", () => {
-  expect(shown([SHOT.ok, SHOT.refused], 500, { type: "workload-ready" })[0]).toContain("too few replicas for");
+  expect(shown([SAMPLE.ok, SAMPLE.refused], 500, { type: "workload-ready" })[0]).toContain("too few replicas for");
 });
 
-test.each([SHOT.ok, SHOT.refused])("samples that another process has not delivered are not sampled, never down", (last) => {
-  expect(shown([SHOT.ok, last], 20_250, { type: "service" })[0]).toContain("not sampled for 20 s");
+test.each([SAMPLE.ok, SAMPLE.refused])("samples that another process has not delivered are not sampled, never down", (last) => {
+  expect(shown([SAMPLE.ok, last], 20_250, { type: "service" })[0]).toContain("not sampled for 20 s");
 });
 
 test("a gap in delivered samples was no outage", () => {
-  const gap = Array.from({ length: 20 }, () => SHOT.notSampled);
-  expect(shown([SHOT.ok, ...gap, SHOT.ok], 5500, { type: "command" })[0]).toMatch(/^writes {2}up {2}/);
+  const gap = Array.from({ length: 20 }, () => SAMPLE.notSampled);
+  expect(shown([SAMPLE.ok, ...gap, SAMPLE.ok], 5500, { type: "command" })[0]).toMatch(/^writes {2}up {2}/);
 });

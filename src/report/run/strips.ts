@@ -1,8 +1,8 @@
 // The live view under the progress: each probe's state in words, and a strip of the last seconds.
 
-import { SHOT } from "../../core/probe.ts";
+import { SAMPLE } from "../../core/probe.ts";
 import { REPLICAS_PROBE, samplesElsewhere } from "../../core/records/customers.ts";
-import type { ProbeRow, RunEvent, Shot } from "../../core/records/event.ts";
+import type { ProbeRow, RunEvent, Sample } from "../../core/records/event.ts";
 import { outageThresholdMs } from "../../measure/threshold.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -48,12 +48,12 @@ export function liveStrips(language: Language): Strips {
   const probes = new Map<string, Live>();
   let newest = 0;
   let nowMs = 0;
-  const take = (row: ProbeRow, shots: readonly Shot[]): void => {
+  const take = (row: ProbeRow, samples: readonly Sample[]): void => {
     const live = probes.get(row.probe) ?? newLive(row);
     probes.set(row.probe, live);
-    for (const shot of shots) {
-      newest = Math.max(newest, Math.floor((row.t0Ms + shot[0] * row.everyMs) / CELL_MS));
-      addSample(live, row, shot);
+    for (const sample of samples) {
+      newest = Math.max(newest, Math.floor((row.t0Ms + sample[0] * row.everyMs) / CELL_MS));
+      addSample(live, row, sample);
     }
     for (const [at, { untilMs }] of live.cells) if (untilMs < (newest - MAX_CELLS) * CELL_MS) live.cells.delete(at);
   };
@@ -86,17 +86,17 @@ function newLive(row: ProbeRow): Live {
   return { row, cells: new Map(), latest: new Map(), lastOkMs: null, skippedMs: -Infinity, failingSinceMs: null, longestMs: 0 };
 }
 
-function addSample(live: Live, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow, [n, code, latencyMs]: Shot): void {
+function addSample(live: Live, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow, [n, code, latencyMs]: Sample): void {
   const dueMs = t0Ms + n * everyMs;
   const at = Math.floor(dueMs / CELL_MS);
   const cell = live.cells.get(at) ?? { ok: 0, bad: 0, untilMs: 0 };
   live.cells.set(at, cell);
   cell.untilMs = Math.max(cell.untilMs, dueMs + everyMs * oneIn);
-  if (code === SHOT.notSampled) {
+  if (code === SAMPLE.notSampled) {
     live.skippedMs = Math.max(live.skippedMs, dueMs);
     return;
   }
-  const ok = code === SHOT.ok;
+  const ok = code === SAMPLE.ok;
   cell[ok ? "ok" : "bad"] += 1;
   const beforeMs = live.latest.get(row)?.dueMs ?? -Infinity;
   if (dueMs < beforeMs) return;

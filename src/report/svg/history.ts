@@ -40,12 +40,12 @@ const BOTTOM = 78;
 const SIGNS = BOTTOM + 13;
 const DAYS = BOTTOM + 29;
 /** A phone is 360 px wide: more points than this run into each other. */
-const MOST_POINTS = 48;
+const MAX_POINTS = 48;
 
 /** The picture; nothing where fewer than two runs have a value. */
 export function historyPlot(options: HistoryOptions): Markup | false {
   const { kind } = options;
-  const points = options.points.slice(-MOST_POINTS);
+  const points = options.points.slice(-MAX_POINTS);
   const heights = points.flatMap(({ value, high, limit }) =>
     [value, high, limit].flatMap((each) => (each === null ? [] : badness(kind, each))),
   );

@@ -10,10 +10,10 @@ import { groupBy } from "../../util/group-by.ts";
 import { formatShare, probeLabel } from "../format.ts";
 
 /** Rows of a closer look. */
-const MOST_ROWS = 14;
+const MAX_ROWS = 14;
 
 /** Rows of the second picture, which paper leaves out: one an endpoint. */
-const MOST_ENDPOINTS = 18;
+const MAX_ENDPOINTS = 18;
 
 /** One row of the picture: one probe at one endpoint, or several laid over each other, the worst on top. */
 export interface DrawnRow {
@@ -84,13 +84,13 @@ export function endpointRows(record: RunRecord): { readonly rows: readonly Drawn
   const members = [...groupBy(record.probes, ({ probe }) => probe).values()]
     .filter((rows) => rows.length > 1)
     .flatMap((rows) => rows.filter(({ endpoint }) => endpoint !== "any"));
-  const worst = new Set(members.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled).slice(0, MOST_ENDPOINTS));
+  const worst = new Set(members.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled).slice(0, MAX_ENDPOINTS));
   return { rows: members.filter((row) => worst.has(row)).map(single), left: members.length - worst.size };
 }
 
 /** Only single rows, those that `chosen` picks; for a second, closer look. */
 export function rowsWhere(record: RunRecord, chosen: (row: ProbeSummary) => boolean): readonly DrawnRow[] {
-  return record.probes.filter(chosen).slice(0, MOST_ROWS).map(single);
+  return record.probes.filter(chosen).slice(0, MAX_ROWS).map(single);
 }
 
 /** Several rows as one, which shows the worst of them at every moment: no failure is left out. */

@@ -22,9 +22,9 @@ const THINNEST = 3;
 /** Rows begin a shot or two after each other: so many columns without one are no time that is missing. */
 const SLACK = 3;
 /** Gaps drawn per row, longest first; the table has the count. */
-const MOST_GAPS = 12;
+const MAX_GAPS = 12;
 /** More stretches without samples than this share one background, which costs nothing. */
-const MOST_HATCHED = 20;
+const MAX_HATCHED = 20;
 
 interface Run {
   readonly from: number;
@@ -35,7 +35,7 @@ interface Run {
 /** Label, number, strip and gap brackets of one row; `y` is its top. */
 export function stripRow(row: DrawnRow, span: Span, y: number): Markup {
   const runs = withMissing(runsOf(columnsOf(row.strips, span)));
-  const gaps = row.gaps.filter((gap) => (gap.toMs ?? span.toMs) > span.fromMs && gap.fromMs < span.toMs).slice(0, MOST_GAPS);
+  const gaps = row.gaps.filter((gap) => (gap.toMs ?? span.toMs) > span.fromMs && gap.fromMs < span.toMs).slice(0, MAX_GAPS);
   const label = reword(row.label, shorten);
   const wide = withWords(concat`${label} ${row.value}`, (words) => labelFit(words, 100) !== "always" && " wide");
   return markup`<g><text class="row" x="0" y="${y + 10}">${label}</text>
@@ -117,7 +117,7 @@ function bracket(from: number, to: number): Markup {
 /** Outside of the stretched strip, so that its slanted lines stay slanted. */
 function unsampled(runs: readonly Run[], top: number): readonly Markup[] {
   const none = runs.filter((run) => run.state === "notSampled");
-  const shown = none.length <= MOST_HATCHED ? none : [{ from: none[0]?.from ?? 0, to: none.at(-1)?.to ?? COLUMNS }];
+  const shown = none.length <= MAX_HATCHED ? none : [{ from: none[0]?.from ?? 0, to: none.at(-1)?.to ?? COLUMNS }];
   const share = (columns: number): number => Math.round((columns / COLUMNS) * 100_000) / 1000;
   return shown.map(
     ({ from, to }) =>

@@ -42,8 +42,8 @@ export function watchBystanders(target: Target, onLost: (machine: string) => voi
     hasStarted && left.machine !== undefined && downSince.has(left.machine)
       ? { ...left, ...recorded("what", say`${left.message ?? left.what}, and this drill did not touch it`), fix: [], harmless: true }
       : left;
-  const look: Target["look"] = async (signal) => {
-    const view = await target.look(signal);
+  const look: Target["readState"] = async (signal) => {
+    const view = await target.readState(signal);
     see(view);
     return view;
   };
@@ -57,7 +57,7 @@ export function watchBystanders(target: Target, onLost: (machine: string) => voi
     },
     target: {
       ...target,
-      look,
+      readState: look,
       residue: async (ignoreTags, signal) => {
         const found = await target.residue(ignoreTags, signal);
         if (found.some(({ machine }) => machine !== undefined)) await look(signal);

@@ -8,7 +8,7 @@ import { RunAborted } from "../abort.ts";
 import { checkFreeze } from "../guards/freeze-guards.ts";
 import { stopRequested } from "../state.ts";
 
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 /** The calendar is read again each time, so that a freeze declared during a drill ends it. */
 const WINDOW_EVERY_MS = 5000;
 /** After this long the cluster and the people in the call have moved on without us. */
@@ -40,7 +40,7 @@ export function windowProblem({ target, until }: Window, forMs: number): Text | 
 
 export function watchForPause(options: Window & { readonly home: string; readonly id: string }, pause: (why: Paused) => void): Disposable {
   let lastMs = uptimeMs();
-  const quick = every(LOOK_EVERY_MS, () => {
+  const quick = every(POLL_EVERY_MS, () => {
     const asked = stopRequested(options.home, options.id);
     if (asked !== null) pause(new Paused("stopped", say`firedrill stop: ${asked === "" ? say`no reason given` : asked}`));
     const gapMs = uptimeMs() - lastMs;

@@ -6,7 +6,7 @@ import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 /** An exercise that its people have left must not hold the cluster for good. */
 const ANSWER_WITHIN_MS = 3_600_000;
 
@@ -65,7 +65,7 @@ export async function awaitAnswer(
   using budget = deadline(say`waiting for an answer`, ANSWER_WITHIN_MS, signal);
   const over = new AbortController();
   const waiting = AbortSignal.any([budget.signal, over.signal]);
-  const journaled = poll(async () => answerSince(readExercise(dir).events, drill), { everyMs: LOOK_EVERY_MS, signal: waiting });
+  const journaled = poll(async () => answerSince(readExercise(dir).events, drill), { everyMs: POLL_EVERY_MS, signal: waiting });
   const typed = async (): Promise<Answered> => {
     const answer = await prompt(waiting);
     if (answer === null) return await journaled;

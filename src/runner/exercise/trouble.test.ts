@@ -37,14 +37,14 @@ test.each([
 ])("silent: %s", async (_title, silent, incidents) => {
   const machines = ["w-1", "w-2", "store"].map((name) => ({ name, power: silent.includes(name) ? "silent" : "running" }));
   const cluster = {
-    look: async () => ({ members: [{ name: "etcd1", machine: "store" }], machines }),
+    readState: async () => ({ members: [{ name: "etcd1", machine: "store" }], machines }),
     residue: async () => silent.map((machine) => ({ kind: "node-off", machine, what: machine, fix: [] })),
   } as unknown as Target;
   const lost = new Set<string>();
   const { target, event } = watchBystanders(cluster, (name) => lost.add(name));
   event({ type: "probes.started" } as RunEvent);
   event({ type: "step.intent", data: { victims: ["w-1", "etcd1"], breaks: [] } } as unknown as RunEvent);
-  await target.look(signal);
+  await target.readState(signal);
   expect([...lost]).toEqual([]);
   clock.monoMs += 20_000;
   const excused = (await target.residue([], signal)).filter(({ harmless }) => harmless).map(({ machine }) => machine);

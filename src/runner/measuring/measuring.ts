@@ -102,9 +102,9 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
       shell: options.shell,
     },
     {
-      onSamples: (row, shots) => {
-        live.samples(row, shots);
-        appendIfPossible(journal, { type: "samples", data: { row, shots } });
+      onSamples: (row, samples) => {
+        live.samples(row, samples);
+        appendIfPossible(journal, { type: "samples", data: { row, shots: samples } });
       },
       onSentinel: (batch) => {
         writes.push(...batch);

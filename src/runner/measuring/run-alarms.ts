@@ -15,7 +15,7 @@ import { appendIfPossible } from "../acts.ts";
 import { type GuardFinding, refuse } from "../guards/guards.ts";
 
 /** Prometheus evaluates its rules four times a minute at most, as most have it. */
-const LOOK_EVERY_MS = 2000;
+const POLL_EVERY_MS = 2000;
 const WAIT_MS = 200;
 
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
@@ -42,7 +42,7 @@ export async function followRunAlarms(
     {
       alerting,
       alerts,
-      everyMs: LOOK_EVERY_MS,
+      everyMs: POLL_EVERY_MS,
       nowMs: journal.nowMs,
       onSeen: (data) => appendIfPossible(journal, { type: "alarm.seen", data }),
     },
@@ -78,7 +78,7 @@ export async function previewAlarms(
   const alerts = [...new Set(objectives.flatMap(({ promise }) => (promise.kind === "detection" ? [promise.alert] : [])))];
   if (alerting === null || alerts.length === 0) return [];
   await using alarms = await followAlarms(
-    { alerting: { ...alerting, receiver: null }, alerts, everyMs: LOOK_EVERY_MS, nowMs: monoMs, onSeen: () => undefined },
+    { alerting: { ...alerting, receiver: null }, alerts, everyMs: POLL_EVERY_MS, nowMs: monoMs, onSeen: () => undefined },
     signal,
   );
   return alerts.map((alert) => ({ ...findingOf(alarms, alert), ok: alarms.now(alert) !== "unread" }));

@@ -12,7 +12,7 @@ import type { Live } from "../live.ts";
 
 /** Long enough for a slow cluster's first answer. */
 const PATIENCE_MS = 15_000;
-const LEAST_SHOTS = 3;
+const MIN_SAMPLES = 3;
 
 export interface Baseline {
   readonly playbook: Pick<Playbook, "probes" | "lifelines">;
@@ -30,7 +30,7 @@ export async function requireWorkingProbes({ playbook, journal, live, failures, 
   const isDown = ({ id }: ProbeSpec): boolean => live.goodSinceMs(id, journal.nowMs()) === null;
   const startedMs = sampledMs();
   const hasTime = ({ everyMs, deadlineMs }: ProbeSpec): boolean =>
-    sampledMs() - startedMs < Math.max(PATIENCE_MS, LEAST_SHOTS * everyMs + deadlineMs);
+    sampledMs() - startedMs < Math.max(PATIENCE_MS, MIN_SAMPLES * everyMs + deadlineMs);
   let down = playbook.probes.filter(isDown);
   while (down.some(hasTime)) {
     await sleep(50, signal);

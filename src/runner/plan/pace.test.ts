@@ -58,13 +58,13 @@ test("all who look at such a cluster together look once a second, and nobody get
     began.push(performance.now());
     return { leader: String(began.length) } as ClusterView;
   };
-  const gentle = gentleLooks({ environment: "production", look } as unknown as Target);
-  const seen = [gentle.look(signal), gentle.look(signal)];
+  const gentle = gentleLooks({ environment: "production", readState: look } as unknown as Target);
+  const seen = [gentle.readState(signal), gentle.readState(signal)];
   await seen[0];
-  seen.push(gentle.look(signal), gentle.look(signal));
+  seen.push(gentle.readState(signal), gentle.readState(signal));
   expect((await Promise.all(seen)).map(({ leader }) => leader)).toEqual(["1", "1", "2", "2"]);
   expect((began[1] ?? 0) - (began[0] ?? 0)).toBeGreaterThan(990);
-  const disposable = { environment: "disposable", look } as unknown as Target;
+  const disposable = { environment: "disposable", readState: look } as unknown as Target;
   expect(gentleLooks(disposable)).toBe(disposable);
 });
 

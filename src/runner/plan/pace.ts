@@ -69,11 +69,11 @@ export function gentleLooks(target: Target): Target {
     await sleep(lastMs + GENTLE_LOOK_MS - monoMs(), never);
     next = null;
     lastMs = monoMs();
-    return target.look(never);
+    return target.readState(never);
   };
   return {
     ...target,
-    look: async (signal) => {
+    readState: async (signal) => {
       signal.throwIfAborted();
       next ??= lookInTurn();
       return unlessAborted(next, signal);

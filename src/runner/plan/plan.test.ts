@@ -41,11 +41,11 @@ test("a step gets time for a large database, and one that grows a little keeps t
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const target = memoryTarget();
   const planned = (dbSizeBytes: number): Promise<Plan> => {
-    const look: typeof target.look = async (inner) => {
-      const view = await target.look(inner);
+    const look: typeof target.readState = async (inner) => {
+      const view = await target.readState(inner);
       return { ...view, members: view.members.map((member) => ({ ...member, dbSizeBytes })) };
     };
-    return makePlan(parsed.playbook, registry, { ...target, look }, 1, signal);
+    return makePlan(parsed.playbook, registry, { ...target, readState: look }, 1, signal);
   };
   const [small, large, grown] = [await planned(20e6), await planned(1e9), await planned(1.01e9)];
   for (const [index, step] of large.steps.entries()) {

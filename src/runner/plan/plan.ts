@@ -1,4 +1,4 @@
-import { type BoundDrill, type Drill, type LookContext, type StepPlan, victimsOf } from "../../core/drill.ts";
+import { type BoundDrill, type Drill, type ReadContext, type StepPlan, victimsOf } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { electorateOf } from "../../core/etcd/voters.ts";
 import { KUBE_ROLES, type KubeRole } from "../../core/kube/client.ts";
@@ -41,14 +41,14 @@ export function stepIds(runId: string, index: number): StepIds {
 }
 
 /** What a drill gets to look with. Every step has a random sequence of its own, so that adding a step does not change the others' picks. */
-export function lookContext(
+export function readContext(
   target: Target,
   runId: string,
   index: number,
   seed: number,
   outputs: ReadonlyMap<string, Json>,
   signal: AbortSignal,
-): LookContext {
+): ReadContext {
   return {
     target,
     signal,
@@ -203,7 +203,7 @@ async function planStep(
     return { step: { ...base, with: step.expect.map((expectation) => expectation.assertion) }, ops: [], undoMs: 0 };
   const bound = bindStep(registry, step);
   const prepare = (patient: Target): Promise<Json> =>
-    bound.prepare({ ...lookContext(patient, PLANNING, index, seed, outputs, signal), watched });
+    bound.prepare({ ...readContext(patient, PLANNING, index, seed, outputs, signal), watched });
   const state = await lookUntilPicked(target, prepare, signal);
   const planned = bound.plan(state);
   if (step.heals === true) requireHealable(step, planned);

@@ -4,19 +4,19 @@ import { existsSync } from "node:fs";
 import { opsSchema } from "../../core/operations/index.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
-import { type DeadManState, damageIn, type Residue } from "../../core/target/target.ts";
+import { damageIn, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { firingTime } from "../../measure/fold/fired-timer.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { messageText } from "../../text/say.ts";
 import type { ActiveRun } from "../state.ts";
-import { deadManId, problemMessage, undoProblems } from "./undo.ts";
+import { problemMessage, undoProblems, undoTimerId } from "./undo.ts";
 
 export interface TargetState {
   readonly view: ClusterView;
   readonly residue: readonly Residue[];
-  readonly timers: readonly DeadManState[];
+  readonly timers: readonly UndoTimerState[];
 }
 
 export interface Aftermath {
@@ -46,7 +46,7 @@ export function assessDeadRun(run: ActiveRun, target: TargetState | null): After
     const [problem] = undoProblems(intent.undo, target.view, target.residue);
     if (problem !== undefined) return { state: "broken", detail: `${describeIntent(intent)}: ${messageText(problemMessage(problem))}` };
   }
-  const timers = open.map(({ step }) => target.timers.find(({ id }) => id === deadManId(run.run, step)));
+  const timers = open.map(({ step }) => target.timers.find(({ id }) => id === undoTimerId(run.run, step)));
   if (damage !== undefined || timers.some((timer) => timer?.state !== "fired"))
     return {
       state: "unknown",

@@ -35,7 +35,7 @@ test("machines that are silent without anybody saying why are looked at again, a
   const target = (second: readonly MachineView[]) => ({
     type: "kind",
     name: "lab",
-    look: async () => ({ machines: ++looks === 1 ? [machine("a", "silent")] : second }) as unknown as ClusterView,
+    readState: async () => ({ machines: ++looks === 1 ? [machine("a", "silent")] : second }) as unknown as ClusterView,
   });
   expect(await lostTarget(target([machine("a", "silent", AWAY)]))).toMatchObject({ gone: false });
   looks = 0;
@@ -46,7 +46,7 @@ test("a target that cannot be looked at at all says so", async () => {
   const look = async () => {
     throw errorOf("TARGET_UNREACHABLE", say`its supervisor does not answer`);
   };
-  expect(await lostTarget({ type: "local", name: "lab", look })).toEqual({
+  expect(await lostTarget({ type: "local", name: "lab", readState: look })).toEqual({
     gone: false,
     why: say`${say`${say`its supervisor does not answer`} (${"TARGET_UNREACHABLE"})`}; when it can be reached again: firedrill recover`,
   });

@@ -19,10 +19,10 @@ export interface LostTarget {
 }
 
 /** Looks until it is clear whether the whole target is out of reach, or gone; null when some of it can be asked. */
-export async function lostTarget(target: Pick<Target, "look" | "type" | "name">): Promise<LostTarget | null> {
+export async function lostTarget(target: Pick<Target, "readState" | "type" | "name">): Promise<LostTarget | null> {
   using budget = deadline(say`asking what is left of the target`, ASK_MS);
   try {
-    return await poll(async () => lostBy(await target.look(budget.signal), `${target.type}:${target.name}`), {
+    return await poll(async () => lostBy(await target.readState(budget.signal), `${target.type}:${target.name}`), {
       everyMs: ASK_EVERY_MS,
       signal: budget.signal,
     });

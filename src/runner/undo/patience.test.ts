@@ -22,10 +22,10 @@ async function resumed(
   const server = { name: "a", role: "apiserver", running: true, paused: false, pid: 1, startTime: "1", ready: true, restarts: 0, etcd: [] };
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
     const components = [{ ...server, ...seen(clock.nowMs) }];
-    return { ...(await memory.look(signal)), kube: { components } } as unknown as ClusterView;
+    return { ...(await memory.readState(signal)), kube: { components } } as unknown as ClusterView;
   };
   const context = {
-    target: { ...memory, look, perform: async () => null },
+    target: { ...memory, readState: look, perform: async () => null },
     journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal,
   };
   const { verified } = await undoStep(context, "run", intent("s1", "x", { undo: [{ op: "component.resume", component: "a" }] }));

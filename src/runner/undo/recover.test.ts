@@ -86,9 +86,9 @@ test("its marks on machines that were off are taken over once they are on, and a
 test("the timer of a step that had just ended is taken back, and that of another run is not", async () => {
   const active = deadRun({ type: "step.intent", data: intent("s1", "Replace") }, { type: "step.settled", data: { step: "s1" } });
   const [target, { signal }] = [memoryTarget(), new AbortController()];
-  for (const id of ["r1/s1", "r2/s1"]) await target.armDeadMan({ id, afterMs: 60_000, ops: [] }, signal);
+  for (const id of ["r1/s1", "r2/s1"]) await target.armUndoTimer({ id, afterMs: 60_000, ops: [] }, signal);
   await recoverRun(active, target, { ...OPTIONS, home });
-  expect((await target.deadMen(signal)).map(({ id }) => id)).toEqual(["r2/s1"]);
+  expect((await target.undoTimers(signal)).map(({ id }) => id)).toEqual(["r2/s1"]);
 });
 
 test("an undo with a password runs as it was planned, and never as the journal redacted it", async () => {
@@ -112,11 +112,11 @@ test("a timer is taken back although the target was out of reach at first", asyn
   const active = deadRun({ type: "step.intent", data: intent("s1", "Crash") });
   const target = memoryTarget();
   const refusals = [errorOf("TARGET_UNREACHABLE", say`no answer`)];
-  const disarmDeadMan: Target["disarmDeadMan"] = async (...args) => {
+  const disarmUndoTimer: Target["disarmUndoTimer"] = async (...args) => {
     const refusal = refusals.pop();
     if (refusal !== undefined) throw refusal;
-    return target.disarmDeadMan(...args);
+    return target.disarmUndoTimer(...args);
   };
-  await recoverRun(active, { ...target, disarmDeadMan }, { ...OPTIONS, home });
-  expect([refusals, await target.deadMen(new AbortController().signal)]).toEqual([[], []]);
+  await recoverRun(active, { ...target, disarmUndoTimer }, { ...OPTIONS, home });
+  expect([refusals, await target.undoTimers(new AbortController().signal)]).toEqual([[], []]);
 });

@@ -22,8 +22,8 @@ import { takeOver } from "../claim.ts";
 import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
 import { type ActiveRun, closeActive, lockCluster, thisProcess } from "../state.ts";
 import { exactIntent, undoByHand } from "./exact-undo.ts";
-import { lookForLeftovers, type Recovered, type RecoverOptions, sweepTarget } from "./sweep.ts";
-import { deadManId, disarm, type Undone, uncleanedIntents, undoStep } from "./undo.ts";
+import { findLeftovers, type Recovered, type RecoverOptions, sweepTarget } from "./sweep.ts";
+import { disarm, type Undone, uncleanedIntents, undoStep, undoTimerId } from "./undo.ts";
 
 /** A node that was off takes up to three minutes until it is ready. */
 const CLEANUP_BUDGET_MS = 300_000;
@@ -126,12 +126,12 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
     ],
     budget.signal,
   );
-  let residue = await lookForLeftovers(target);
+  let residue = await findLeftovers(target);
   if (residue.some(({ kind }) => kind === "claim")) {
     // Machines that were off when it was taken over have the dead runner's mark still.
     await claim?.[Symbol.asyncDispose]();
     claim = await takeOver(target, run.run, options.operator);
-    residue = await lookForLeftovers(target);
+    residue = await findLeftovers(target);
   }
   appendIfPossible(journal, { type: "residue.scanned", data: { found: residue } });
   left.push(...damageIn(residue).map(({ message, what }) => message ?? what));
@@ -152,8 +152,8 @@ async function disarmEnded(context: ActContext, run: string, events: readonly Ru
   const open = new Set(openIntents(events).map(({ step }) => step));
   const ended = events.flatMap((event) => (event.type === "step.intent" && !open.has(event.data.step) ? [event.data.step] : []));
   if (ended.length === 0) return;
-  const timers = new Set((await context.target.deadMen(signal).catch(() => [])).map(({ id }) => id));
-  for (const step of ended) if (timers.has(deadManId(run, step))) await disarm(context, run, step, false, signal);
+  const timers = new Set((await context.target.undoTimers(signal).catch(() => [])).map(({ id }) => id));
+  for (const step of ended) if (timers.has(undoTimerId(run, step))) await disarm(context, run, step, false, signal);
 }
 
 async function releaseExercise({ run }: ActiveRun, target: Target, options: RecoverOptions): Promise<Recovered> {

@@ -24,7 +24,7 @@ const options = () => ({ home, operator: "test", onEvent: () => undefined, onPro
 /** With a residue as real targets have it: processes that are down, and what the API shows when a server that is ready is asked. */
 function looking(memory: MemoryTarget): Target {
   const residue = async (): Promise<readonly Residue[]> => {
-    const { kube } = await memory.look(signal);
+    const { kube } = await memory.readState(signal);
     const components = kube?.components ?? [];
     const down = components
       .filter(({ running }) => !running)
@@ -49,7 +49,7 @@ const done = ({ performed }: MemoryTarget): readonly string[] => performed.slice
 test("API servers are started and waited for before a recorded undo that goes through them", async () => {
   const memory = await stranded();
   const undo = [{ op: "kube.cordon", node: "node-1", unschedulable: false, tag: "fd-ab12-1" } as const];
-  await memory.armDeadMan({ id: "ab12/1", afterMs: 60_000, ops: undo }, signal);
+  await memory.armUndoTimer({ id: "ab12/1", afterMs: 60_000, ops: undo }, signal);
   const swept = await sweepTarget(looking(memory), null, options());
   expect(swept.left).toEqual([]);
   expect(swept.restored.map((what) => messageText(what))).toEqual([...SERVERS.map((name) => `${name} is down`), "recorded undo of ab12/1"]);
@@ -77,8 +77,8 @@ test("and what the API shows is seen in the same sweep, also when a server takes
   const slow = new Set(SERVERS);
   const target: Target = {
     ...looking(memory),
-    look: async (within) => {
-      const view = await memory.look(within);
+    readState: async (within) => {
+      const view = await memory.readState(within);
       const components = (view.kube?.components ?? []).map((each) => (slow.has(each.name) ? { ...each, ready: false } : each));
       return { ...view, kube: view.kube === null ? null : { ...view.kube, components } };
     },

@@ -11,7 +11,7 @@ import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
 import { takeOver } from "../claim.ts";
 import { silentApiServers, untilApiReady } from "../measuring/api-servers.ts";
-import { lookForResidue } from "../recheck.ts";
+import { findResidue } from "../recheck.ts";
 import { type Lock, lockCluster, thisProcess } from "../state.ts";
 
 const LOOK_BUDGET_MS = 60_000;
@@ -49,34 +49,35 @@ export async function sweepTarget(target: Target, run: string | null, options: R
   using _lock = lockForSweep(target, run, options);
   await using _claim = await takeOver(target, run ?? "sweep", options.operator);
   using budget = deadline(say`sweeping`, SWEEP_BUDGET_MS);
-  const mending = startMending(target, options, budget.signal);
+  const repairs = startRepairs(target, options, budget.signal);
   // Before anything is put back through the API, in vain.
-  await mending.apiServers();
-  for (const deadMan of (await target.deadMen(budget.signal)).toReversed()) {
-    if (deadMan.state === "armed" && rewindsEtcd(deadMan.ops)) {
+  await repairs.apiServers();
+  for (const undoTimer of (await target.undoTimers(budget.signal)).toReversed()) {
+    if (undoTimer.state === "armed" && rewindsEtcd(undoTimer.ops)) {
       // Postponed, or the nodes could move etcd's data while this process does.
-      await target.armDeadMan({ id: deadMan.id, ops: deadMan.ops, afterMs: SWEEP_BUDGET_MS }, budget.signal).catch(() => undefined);
+      await target.armUndoTimer({ id: undoTimer.id, ops: undoTimer.ops, afterMs: SWEEP_BUDGET_MS }, budget.signal).catch(() => undefined);
     }
     // One that fires just now is waited for by taking it back; what it leaves undone is found by looking.
-    if (deadMan.state === "armed" || deadMan.state === "failed") await mending.perform(say`recorded undo of ${deadMan.id}`, deadMan.ops);
-    await target.disarmDeadMan(deadMan.id, budget.signal);
+    if (undoTimer.state === "armed" || undoTimer.state === "failed")
+      await repairs.perform(say`recorded undo of ${undoTimer.id}`, undoTimer.ops);
+    await target.disarmUndoTimer(undoTimer.id, budget.signal);
   }
   // What one fix leaves another may need: a second look finds what the first could not see (alarms of a member that was down).
   for (let round = 0; round < 3; round++) {
-    const found = await lookForResidue(target, budget.signal);
+    const found = await findResidue(target, budget.signal);
     const fixable = found.filter(({ fix }) => fix.length > 0);
     if (damageIn(found).length === 0 && (round > 0 || fixable.length === 0)) break;
-    for (const residue of fixable) await mending.perform(residue.message ?? residue.what, residue.fix);
-    await mending.untilApiReady();
+    for (const residue of fixable) await repairs.perform(residue.message ?? residue.what, residue.fix);
+    await repairs.untilApiReady();
   }
-  const found = await lookForLeftovers(target);
+  const found = await findLeftovers(target);
   for (const { message, what } of found.filter(({ harmless }) => harmless === true)) options.onProgress(message ?? what);
   const left = damageIn(found).map(({ message, what }) => message ?? what);
   return {
     run,
     target: `${target.type}:${target.name}`,
-    restored: mending.restored,
-    left: left.length === 0 ? [] : [...left, ...mending.problems],
+    restored: repairs.restored,
+    left: left.length === 0 ? [] : [...left, ...repairs.problems],
     dir: null,
   };
 }
@@ -89,9 +90,9 @@ export async function startApiServers(target: Target, options: RecoverOptions): 
   using _lock = lockForSweep(target, null, options);
   await using _claim = await takeOver(target, "sweep", options.operator);
   using budget = deadline(say`starting API servers`, API_BUDGET_MS);
-  const mending = startMending(target, options, budget.signal);
-  await mending.apiServers();
-  return mending.restored;
+  const repairs = startRepairs(target, options, budget.signal);
+  await repairs.apiServers();
+  return repairs.restored;
 }
 
 function lockForSweep(target: Target, run: string | null, { home }: RecoverOptions): Lock {
@@ -99,7 +100,7 @@ function lockForSweep(target: Target, run: string | null, { home }: RecoverOptio
   return lockCluster(home, target.fingerprint, holder);
 }
 
-interface Mending {
+interface Repair {
   /** Carries out what mends one thing; an operation that fails does not keep the others from being done. */
   readonly perform: (what: Text, ops: readonly Op[]) => Promise<void>;
   readonly apiServers: () => Promise<void>;
@@ -108,7 +109,7 @@ interface Mending {
   readonly problems: readonly Text[];
 }
 
-function startMending(target: Target, options: RecoverOptions, signal: AbortSignal): Mending {
+function startRepairs(target: Target, options: RecoverOptions, signal: AbortSignal): Repair {
   const restored: Text[] = [];
   const problems: Text[] = [];
   const perform = async (what: Text, ops: readonly Op[]): Promise<void> => {
@@ -144,10 +145,10 @@ function startMending(target: Target, options: RecoverOptions, signal: AbortSign
 }
 
 /** What of ours is on the target now. Throws TARGET_UNREACHABLE when nobody can say. */
-export async function lookForLeftovers(target: Target): Promise<readonly Residue[]> {
+export async function findLeftovers(target: Target): Promise<readonly Residue[]> {
   using budget = deadline(say`looking for leftovers`, LOOK_BUDGET_MS);
   try {
-    return await lookForResidue(target, budget.signal);
+    return await findResidue(target, budget.signal);
   } catch (error) {
     const unseen: Message = say`could not look at ${`${target.type}:${target.name}`}: ${errorText(error)}`;
     throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);

@@ -136,7 +136,7 @@ describe("what a journal says is still in", () => {
 
 test("an undo has the time that its drill says, else three minutes, and a timer behind it that is later", async () => {
   const armed: number[] = [];
-  const target = { ...memoryTarget(), armDeadMan: async ({ afterMs }: { readonly afterMs: number }) => void armed.push(afterMs) };
+  const target = { ...memoryTarget(), armUndoTimer: async ({ afterMs }: { readonly afterMs: number }) => void armed.push(afterMs) };
   const context = { target, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
   const recorded = intent("s1", "x", { undo: [] });
   await undoStep(context, "run", recorded);
@@ -146,9 +146,12 @@ test("an undo has the time that its drill says, else three minutes, and a timer 
 
 test("a timer that cannot be set anew takes none of the undo's time", async () => {
   vi.useFakeTimers();
-  const armDeadMan = async (_timer: unknown, signal: AbortSignal): Promise<void> =>
+  const armUndoTimer = async (_timer: unknown, signal: AbortSignal): Promise<void> =>
     new Promise((_resolve, reject) => signal.addEventListener("abort", () => reject(new Error("no answer"))));
-  const context = { target: { ...memoryTarget(), armDeadMan }, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
+  const context = {
+    target: { ...memoryTarget(), armUndoTimer },
+    journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal,
+  };
   const undone = undoStep(context, "run", intent("s1", "x", { undo: [] }));
   await vi.advanceTimersByTimeAsync(60_000);
   vi.useRealTimers();
@@ -161,8 +164,8 @@ test("a timer that fires just now is waited for before it is set anew, and the j
   const id = "run/s1";
   const target = {
     ...memoryTarget(),
-    deadMen: async () => [{ id, afterMs: 1, ops: [], state: states[looks++] ?? "fired", detail: "m1: done" }],
-    armDeadMan: async () => expect(looks).toBe(states.length),
+    undoTimers: async () => [{ id, afterMs: 1, ops: [], state: states[looks++] ?? "fired", detail: "m1: done" }],
+    armUndoTimer: async () => expect(looks).toBe(states.length),
   };
   const lines: EventBody[] = [];
   const context = { target, journal: { append: (body: EventBody) => void lines.push(body), nowMs: () => 0 } as unknown as Journal };
@@ -192,7 +195,7 @@ test.each([
 ] as const)("after a timer that %s, old etcd data is brought back %i more times", async (state, times) => {
   const undo: Op[] = [{ op: "data.bringBack", member: "m1", tag: "fd-a-1" }];
   const perform = vi.fn(async () => null);
-  const target = { ...memoryTarget(), perform, deadMen: async () => [{ id: "run/s1", afterMs: 1, ops: undo, state, detail: "" }] };
+  const target = { ...memoryTarget(), perform, undoTimers: async () => [{ id: "run/s1", afterMs: 1, ops: undo, state, detail: "" }] };
   const context = { target, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
   expect(await undoStep(context, "run", intent("s1", "x", { undo }))).toMatchObject({ verified: true });
   expect(perform).toHaveBeenCalledTimes(times);

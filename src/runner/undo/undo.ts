@@ -7,7 +7,7 @@ import { factsOf, type Op, rewindsEtcd, subjectOf } from "../../core/operations/
 import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../../core/operations/undone.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { type FromMessage, recorded } from "../../core/records/recorded.ts";
-import type { DeadManState, Residue } from "../../core/target/target.ts";
+import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -38,14 +38,14 @@ export interface Undone extends FromMessage {
 }
 
 /** The id of a step's dead-man timer on the target. */
-export function deadManId(run: string, step: string): string {
+export function undoTimerId(run: string, step: string): string {
   return `${run}/${step}`;
 }
 
 /** Undoes one step by its recorded operations, looks whether it worked, journals both, and takes the dead-man timer back. */
 export async function undoStep(context: ActContext, run: string, intent: StepIntent): Promise<Undone> {
   const startedAtMs = context.journal.nowMs();
-  const id = deadManId(run, intent.step);
+  const id = undoTimerId(run, intent.step);
   const withinMs = intent.undoWithinMs ?? UNDO_BUDGET_MS;
   const isHeld = (await context.heartbeats?.get(intent.step)?.()) ?? true;
   const { state, left } = await settleTimer(context, intent, id, withinMs);
@@ -102,24 +102,24 @@ async function settleTimer(
   { name, undo }: StepIntent,
   id: string,
   withinMs: number,
-): Promise<{ readonly state: DeadManState["state"] | null; readonly left: readonly Op[] }> {
+): Promise<{ readonly state: UndoTimerState["state"] | null; readonly left: readonly Op[] }> {
   using looking = deadline(say`the auto-undo timer of "${name}"`, withinMs);
   const state = await noteIfFired(context, name, id, looking.signal);
   // Repeating this undo would take a working control plane down a second time.
   if (state === "fired" && rewindsEtcd(undo) && (await verifyUndone(context, undo, VERIFY_BUDGET_MS, looking.signal)).length === 0)
     return { state, left: undo.filter((op) => factsOf(op).role === "offline") };
   using arming = deadline(say`arming the auto-undo timer of "${name}"`, ARM_MS);
-  await context.target.armDeadMan({ id, afterMs: withinMs + ARM_MS, ops: undo }, arming.signal).catch(() => undefined);
+  await context.target.armUndoTimer({ id, afterMs: withinMs + ARM_MS, ops: undo }, arming.signal).catch(() => undefined);
   return { state, left: undo };
 }
 
 /** Takes a step's timer back and journals whether it had fired, by now or (`firedBefore`) before it was armed anew. */
 export async function disarm(context: ActContext, run: string, step: string, firedBefore: boolean, signal: AbortSignal): Promise<void> {
-  const id = deadManId(run, step);
+  const id = undoTimerId(run, step);
   using patience = deadline(id, DISARM_MS, signal);
   for (;;) {
     try {
-      const takenBack = await context.target.disarmDeadMan(id, signal);
+      const takenBack = await context.target.disarmUndoTimer(id, signal);
       appendIfPossible(context.journal, { type: "deadman.disarmed", data: { step, id, hadFired: firedBefore || !takenBack } });
       return;
     } catch (error) {
@@ -133,9 +133,9 @@ export async function disarm(context: ActContext, run: string, step: string, fir
 }
 
 /** Nobody came in time and the target put itself back: journals what the timer did, which only the target knows. Waits for one that is at it. */
-async function noteIfFired(context: ActContext, name: string, id: string, signal: AbortSignal): Promise<DeadManState["state"] | null> {
-  const find = async (): Promise<DeadManState | undefined> =>
-    (await context.target.deadMen(signal).catch(() => [])).find((deadMan) => deadMan.id === id);
+async function noteIfFired(context: ActContext, name: string, id: string, signal: AbortSignal): Promise<UndoTimerState["state"] | null> {
+  const find = async (): Promise<UndoTimerState | undefined> =>
+    (await context.target.undoTimers(signal).catch(() => [])).find((undoTimer) => undoTimer.id === id);
   let fired = await find();
   while (fired?.state === "firing" && !signal.aborted) {
     await sleep(250, signal).catch(() => undefined);
@@ -175,7 +175,7 @@ async function lookForProblems(
 ): Promise<readonly UndoProblem[]> {
   using limit = deadline(say`looking at what was undone`, withinMs, signal);
   try {
-    const [view, residue] = await Promise.all([target.look(limit.signal), target.residue([], limit.signal)]);
+    const [view, residue] = await Promise.all([target.readState(limit.signal), target.residue([], limit.signal)]);
     return undoProblems(ops, view, residue);
   } catch (error) {
     return [{ pending: say`could not look: ${errorText(error)}` }];

@@ -13,7 +13,7 @@ import { deadline, every, sleep } from "../../util/clock.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { Watch } from "./watch.ts";
 
-const LOOK_EVERY_MS = 1000;
+const POLL_EVERY_MS = 1000;
 /** Views come from the run's own watch, so comparing them costs the cluster nothing. */
 const VIEW_EVERY_MS = 100;
 const API_LOOK_MS = 5000;
@@ -95,7 +95,7 @@ export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): Fau
       using _views = every(VIEW_EVERY_MS, () => record(faults, compare(lastLook())));
       const asking = (async () => {
         while (!done.signal.aborted) {
-          await sleep(LOOK_EVERY_MS, done.signal).then(
+          await sleep(POLL_EVERY_MS, done.signal).then(
             () => lookAtApi(faults, API_LOOK_MS, done.signal),
             () => undefined,
           );

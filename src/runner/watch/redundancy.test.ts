@@ -5,7 +5,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { type RedundancyWatch, watchRedundancy } from "./redundancy.ts";
 
-const whole = await memoryTarget({ kubernetes: "own" }).look(new AbortController().signal);
+const whole = await memoryTarget({ kubernetes: "own" }).readState(new AbortController().signal);
 const expectedComponents = (whole.kube?.components ?? []).map(({ name }) => name);
 const silent: ClusterView = { ...whole, members: whole.members.map((member) => ({ ...member, answers: member.name !== "m2" })) };
 const leases = (change: (lease: NonNullable<ClusterView["kube"]>["leases"][number]) => object | null): ClusterView => ({

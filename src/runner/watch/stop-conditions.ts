@@ -11,7 +11,7 @@ import type { Live } from "../live.ts";
 import { stopRequested } from "../state.ts";
 
 /** A stop request is honoured well within the second that is promised. */
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 const SLEPT_MS = 3000;
 
 export interface StopConditions extends Disposable {
@@ -70,7 +70,7 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
     }
     return undefined;
   };
-  const ticking = every(LOOK_EVERY_MS, look);
+  const ticking = every(POLL_EVERY_MS, look);
   return {
     signal: controller.signal,
     end,

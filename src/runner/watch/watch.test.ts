@@ -67,12 +67,12 @@ test("while the data is checked the cluster is looked at as before", async () =>
   };
   const look = async (signal: AbortSignal) => {
     looks += 1;
-    return memory.look(signal);
+    return memory.readState(signal);
   };
   const journal = createJournal(join(dir, "events.jsonl"), monoMs(), () => undefined);
   const sentinel = { prefix: "/firedrill/r/", everyMs: 50 };
   const options = { journal, runId: "r", expectedVoters: 3, expectedComponents: [], sentinel, writes: () => [] };
-  await using watch = watchCluster({ ...options, target: { ...memory, etcd, look } });
+  await using watch = watchCluster({ ...options, target: { ...memory, etcd, readState: look } });
   watch.injected();
   await poll(async () => checks > 0 || undefined, { everyMs: 5, signal: AbortSignal.timeout(10_000) });
   const before = looks;
@@ -90,7 +90,7 @@ test.each([
   const memory = memoryTarget();
   let silent = 0;
   const look = async (signal: AbortSignal) => {
-    const view = await memory.look(signal);
+    const view = await memory.readState(signal);
     if (silent === 0 || (silent > 1 && !stays)) return view;
     silent += 1;
     return { ...view, members: view.members.map((member) => ({ ...member, answers: member.name !== "m2" })) };
@@ -98,7 +98,7 @@ test.each([
   const journal = createJournal(join(dir, "events.jsonl"), monoMs(), () => undefined);
   const options = { journal, runId: "r", expectedVoters: 3, expectedComponents: [], sentinel: null, writes: () => [] };
   {
-    await using watch = watchCluster({ ...options, target: { ...memory, look } });
+    await using watch = watchCluster({ ...options, target: { ...memory, readState: look } });
     watch.injected();
     await poll(async () => watch.redundant() || undefined, { everyMs: 5, signal: AbortSignal.timeout(10_000) });
     silent = 1;

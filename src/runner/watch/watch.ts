@@ -20,7 +20,7 @@ import { machineOutages } from "./machines.ts";
 import { watchRedundancy } from "./redundancy.ts";
 
 /** Between two looks around a fault, while something is missing, and for some seconds after anything has changed. */
-const LOOK_EVERY_MS = 200;
+const POLL_EVERY_MS = 200;
 const CLOSE_FOR_MS = 5000;
 /** Between two looks while nothing happens: the probes tell of an election, and of whatever stops answering, at once. */
 const LOOK_CALMLY_MS = 2000;
@@ -83,7 +83,7 @@ export function watchCluster(options: WatchOptions): Watch {
   let stale = 0;
   let nextCheckMs = 0;
   let checking: Promise<void> | null = null;
-  let everyMs = LOOK_EVERY_MS;
+  let everyMs = POLL_EVERY_MS;
   let closeUntilMs = options.attention === undefined ? Number.POSITIVE_INFINITY : 0;
   let resting = new AbortController();
   const attend = (): void => {
@@ -93,14 +93,14 @@ export function watchCluster(options: WatchOptions): Watch {
   options.attention?.addEventListener("changed", attend);
   const rest = async (): Promise<void> => {
     const settled = !armed || (redundancy.whole() && (verified || hopeless !== null));
-    everyMs = settled && options.journal.nowMs() >= closeUntilMs ? LOOK_CALMLY_MS : LOOK_EVERY_MS;
+    everyMs = settled && options.journal.nowMs() >= closeUntilMs ? LOOK_CALMLY_MS : POLL_EVERY_MS;
     resting = new AbortController();
     await sleep(everyMs, AbortSignal.any([ending.signal, resting.signal])).catch(() => undefined);
   };
   const look = async (): Promise<void> => {
     const atMs = options.journal.nowMs();
     const begun = generation;
-    const view = await options.target.look(ending.signal);
+    const view = await options.target.readState(ending.signal);
     lastLook = { view, atMs };
     for (const node of options.expectedComponents.flatMap((name) => replacedNodeOf(view, name) ?? [])) options.onReplaced?.(node);
     outages.see(view, atMs);

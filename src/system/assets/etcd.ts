@@ -42,7 +42,7 @@ export async function findEtcd(options: FindOptions, signal: AbortSignal): Promi
   const tried: string[] = [];
   for (const place of places(options)) {
     signal.throwIfAborted();
-    const probed = await place.look(signal);
+    const probed = await place.readState(signal);
     if ("tools" in probed) return probed.tools;
     tried.push(`${place.name} ${probed.why}`);
     // Somebody meant this place: going on with another version must not be silent.
@@ -80,7 +80,7 @@ interface Place {
   readonly name: string;
   /** The user named it. */
   readonly meant: boolean;
-  readonly look: (signal: AbortSignal) => Promise<Probed>;
+  readonly readState: (signal: AbortSignal) => Promise<Probed>;
 }
 
 function places(options: FindOptions): readonly Place[] {
@@ -90,18 +90,18 @@ function places(options: FindOptions): readonly Place[] {
     .filter((dir) => dir !== "")
     .map((dir) => resolve(dir));
   const local: Place[] = [
-    { name: "PATH", meant: false, look: (signal) => probeTools(path, "PATH", signal) },
+    { name: "PATH", meant: false, readState: (signal) => probeTools(path, "PATH", signal) },
     {
       name: assets === "" ? "FIREDRILL_ASSETS" : `FIREDRILL_ASSETS "${assets}"`,
       meant: assets !== "",
-      look: async (signal) =>
+      readState: async (signal) =>
         assets === "" ? { why: "is not set" } : probeTools([resolve(assets), resolve(assets, "bin")], "FIREDRILL_ASSETS", signal),
     },
   ];
   const release = releaseFor(platform(), arch());
   if (release !== null) {
     const folder = releaseFolder(options.cacheDir, release);
-    local.push({ name: `the cache "${folder}"`, meant: false, look: (signal) => probeTools([folder], "cache", signal) });
+    local.push({ name: `the cache "${folder}"`, meant: false, readState: (signal) => probeTools([folder], "cache", signal) });
   }
   const debian = join(options.cacheDir, `etcd-debian-${arch()}`);
   const debianBin = join(debian, "usr", "bin");
@@ -109,7 +109,7 @@ function places(options: FindOptions): readonly Place[] {
   local.push({
     name: `the cache "${debian}"`,
     meant: false,
-    look: (signal) => probeTools([debianBin], "distribution package in the cache", signal),
+    readState: (signal) => probeTools([debianBin], "distribution package in the cache", signal),
   });
   const offline = (options.env["FIREDRILL_OFFLINE"] ?? "") === "1";
   return [
@@ -117,7 +117,7 @@ function places(options: FindOptions): readonly Place[] {
     {
       name: "the upstream release",
       meant: false,
-      look: async (signal) => {
+      readState: async (signal) => {
         if (offline) return { why: "was not asked for: FIREDRILL_OFFLINE is 1" };
         if (release === null) return { why: `is not pinned for ${platform()} on ${arch()}` };
         const mirror = options.env["FIREDRILL_ETCD_MIRROR"] ?? "";
@@ -131,7 +131,7 @@ function places(options: FindOptions): readonly Place[] {
     {
       name: "the distribution's packages",
       meant: false,
-      look: async (signal) => {
+      readState: async (signal) => {
         if (offline) return { why: "were not asked for: FIREDRILL_OFFLINE is 1" };
         if (!options.isRoot) return { why: "were not asked for: not running as root" };
         const aptGet = await findProgram(path, "apt-get");

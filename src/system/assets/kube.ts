@@ -97,13 +97,13 @@ interface Place<T> {
   readonly from: string;
   /** The user named it. */
   readonly meant: boolean;
-  readonly look: (signal: AbortSignal) => Promise<T | Why>;
+  readonly readState: (signal: AbortSignal) => Promise<T | Why>;
 }
 
 async function search<T extends object>(wanted: Wanted<T>, options: FindOptions, signal: AbortSignal): Promise<Search<T>> {
   const tried: string[] = [];
   for (const place of places(wanted, options)) {
-    const found = await lookAt(place, signal);
+    const found = await contextFor(place, signal);
     if (!("why" in found)) return { found, from: place.from };
     tried.push(`${place.name} ${found.why}`);
     // Somebody meant this place: going on with another version must not be silent.
@@ -117,10 +117,10 @@ async function search<T extends object>(wanted: Wanted<T>, options: FindOptions,
 }
 
 /** A place that cannot be reached is one reason among others; a file that is not what it should be ends the search. */
-async function lookAt<T extends object>(place: Place<T>, signal: AbortSignal): Promise<T | Why> {
+async function contextFor<T extends object>(place: Place<T>, signal: AbortSignal): Promise<T | Why> {
   try {
     signal.throwIfAborted();
-    return await place.look(signal);
+    return await place.readState(signal);
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof FiredrillError && error.code === "DOWNLOAD_FAILED") throw error;
@@ -134,20 +134,20 @@ function places<T extends object>(wanted: Wanted<T>, options: FindOptions): read
   const probe = (dirs: readonly string[]) => async (signal: AbortSignal) => wanted.probe(dirs, signal);
   const assets = assetsOf(options);
   const named = options.env["FIREDRILL_ASSETS"] ?? "";
-  const near: Place<T>[] = first === undefined ? [] : [{ name: `"${first}"`, from: "beside it", meant: false, look: probe([first]) }];
+  const near: Place<T>[] = first === undefined ? [] : [{ name: `"${first}"`, from: "beside it", meant: false, readState: probe([first]) }];
   const local: Place<T>[] = [
     ...near,
-    { name: "PATH", from: "PATH", meant: false, look: probe(pathOf(options)) },
+    { name: "PATH", from: "PATH", meant: false, readState: probe(pathOf(options)) },
     {
       name: named === "" ? "FIREDRILL_ASSETS" : `FIREDRILL_ASSETS "${named}"`,
       from: "FIREDRILL_ASSETS",
       meant: named !== "",
-      look: named === "" ? async () => ({ why: "is not set" }) : probe(assets),
+      readState: named === "" ? async () => ({ why: "is not set" }) : probe(assets),
     },
   ];
   if (release !== null) {
     const folder = join(options.cacheDir, release.folderName);
-    local.push({ name: `the cache "${folder}"`, from: "cache", meant: false, look: probe([folder]) });
+    local.push({ name: `the cache "${folder}"`, from: "cache", meant: false, readState: probe([folder]) });
   }
   const mirror = options.env[wanted.mirror] ?? "";
   const base = mirror !== "" || release === null ? mirror : KUBE_UPSTREAM[release.what];
@@ -157,7 +157,7 @@ function places<T extends object>(wanted: Wanted<T>, options: FindOptions): read
       name: "the upstream release",
       from: `fetched from ${base}`,
       meant: false,
-      look: async (signal) => {
+      readState: async (signal) => {
         if ((options.env["FIREDRILL_OFFLINE"] ?? "") === "1") return { why: "was not asked for: FIREDRILL_OFFLINE is 1" };
         if (release === null) return { why: `is not pinned for ${platform()} on ${arch()}` };
         const { cacheDir, onProgress } = options;

@@ -68,7 +68,7 @@ export interface ClusterContext extends Places {
   readonly kube: KubeClient | null;
   /** How members and API servers are reached. Keys by path only. */
   readonly connection: () => Connection;
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   /** Throws TARGET_UNREACHABLE when the machine cannot be asked. */
   readonly scan: (machine: NodeMachine, signal: AbortSignal) => Promise<NodeScan>;
   /** Makes the next look ask for the power of this node again. */

@@ -68,7 +68,7 @@ test("opens while etcd, the API servers and a node are down, and says what is do
   const worker = nodes[0];
   if (worker !== undefined) worker.power = "stopped";
   await using target = await open();
-  const view = await target.look(never);
+  const view = await target.readState(never);
   expect(view.members.map(({ name, running, answers }) => [name, running, answers])).toEqual([
     ["cp-1", false, false],
     ["cp-2", false, false],
@@ -97,7 +97,7 @@ test("a change of power by an operation is seen by the very next look", async ()
   await using target = await open();
   const worker = nodes[0];
   if (worker === undefined) throw new Error("no worker");
-  const power = async (): Promise<string | undefined> => (await target.look(never)).machines?.at(-1)?.power;
+  const power = async (): Promise<string | undefined> => (await target.readState(never)).machines?.at(-1)?.power;
   await target.perform({ op: "node.power", node: "w-1", how: "stop" }, never);
   expect(await power()).toBe("stopped");
   await target.perform({ op: "node.power", node: "w-1", how: "start" }, never);
@@ -128,14 +128,14 @@ test("without machines it is what the API can do; without an API and with hosts 
   await using api = await open({ type: "cluster", machines: [], kube });
   expect([...api.capabilities].toSorted()).toEqual(["command", "kube"]);
   expect([api.machines, api.fingerprint]).toEqual([null, withMachines.fingerprint]);
-  const { kube: seen, members } = await api.look(never);
+  const { kube: seen, members } = await api.readState(never);
   expect([members, seen?.components]).toMatchObject([[], [{ name: "apiserver", role: "apiserver", ready: false }]]);
 
   const store = fakeNode("s-1", { isNode: false, controlPlane: false, address: NOBODY });
   store.onScript = () => "b boot 1";
   const etcd = { endpoints: [`https://${NOBODY}:2379`], caFile: pki.caFile, certFile: pki.clientCertFile, keyFile: pki.clientKeyFile };
   await using alone = await open({ type: "cluster", machines: [store], kube: null, etcd });
-  const view = await alone.look(never);
+  const view = await alone.readState(never);
   expect([alone.kube, view.kube, view.machines?.map(({ name }) => name)]).toEqual([null, null, ["s-1"]]);
   await expect(open({ type: "cluster", machines: [], kube: null })).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
 });

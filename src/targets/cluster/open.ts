@@ -5,7 +5,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { loginOf } from "../../clients/etcd/auth.ts";
 import { connectEtcd } from "../../clients/etcd/client.ts";
-import { firstLook } from "../../clients/etcd/first-read.ts";
+import { firstRead } from "../../clients/etcd/first-read.ts";
 import { etcdReader } from "../../clients/etcd/reader.ts";
 import { etcdHas } from "../../clients/etcd/versions.ts";
 import { openKube } from "../../clients/kube/client.ts";
@@ -24,7 +24,7 @@ import type { EtcdWay } from "./connection/etcd-access.ts";
 import type { ClusterContext } from "./context.ts";
 import { credentialEnds } from "./credential-ends.ts";
 import { clusterFacts } from "./inspect/facts.ts";
-import { createClusterLook } from "./inspect/look.ts";
+import { createClusterReader } from "./inspect/look.ts";
 import { clusterMachineReader } from "./inspect/machine-reader.ts";
 import { clusterMetrics } from "./inspect/metrics.ts";
 import { scanNode, setupOf } from "./inspect/scan.ts";
@@ -34,7 +34,7 @@ import { clusterPrecautions } from "./precautions/precautions.ts";
 import { residueOfCluster } from "./residue.ts";
 import type { GuardianLaunch } from "./undo-timers/guardian.ts";
 import { type UndoPodSettings, undoPods } from "./undo-timers/in-pod.ts";
-import { clusterDeadMen } from "./undo-timers/undo-timers.ts";
+import { clusterUndoTimers } from "./undo-timers/undo-timers.ts";
 
 /** A cluster as its kind of target knows it. */
 export interface OpenClusterOptions {
@@ -81,7 +81,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
   const { connection, machines, members, all } = access;
   const clients = opening.use(connectEtcd(connection));
   const kube = connection.kube === null ? null : opening.use(openKube(connection.kube));
-  const looking = opening.use(createClusterLook({ layout, machines, members: all, clients, kube, workers }));
+  const looking = opening.use(createClusterReader({ layout, machines, members: all, clients, kube, workers }));
   const { capabilities, lacks, limits } = await capabilitiesOf(
     {
       machines,
@@ -98,7 +98,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
   const machineOf = machineOfContext({ type, name, machines });
   const askMachine = async (node: string, timeoutMs: number, within: AbortSignal): Promise<unknown> =>
     machineOf(node).wasSilent ?? machineOf(node).access.script(":", [], { timeoutMs }, within);
-  await firstLook({ look: looking.look, clients, kube, askMachine }, signal);
+  await firstRead({ readState: looking.readState, clients, kube, askMachine }, signal);
   const context: ClusterContext = {
     type,
     name,
@@ -111,7 +111,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     clients,
     kube,
     connection: () => connection,
-    look: looking.look,
+    readState: looking.readState,
     scan: (machine, within) => scanNode(machine, setupOf(machine, layout, members), within),
     forgetPower: looking.forget,
     dir,
@@ -121,7 +121,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
   };
   const operations = clusterOperations(context);
   const pods = kube === null || options.undoPods === undefined ? undefined : undoPods(kube, options.undoPods);
-  const deadMen = clusterDeadMen(context, operations, options.guardian, pods);
+  const undoTimers = clusterUndoTimers(context, operations, options.guardian, pods);
   const close = opening.keep();
   return {
     type,
@@ -143,7 +143,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
       ]);
       return { ...found, ...joinLimits(found, limitsOf(...unoffered)) };
     },
-    look: looking.look,
+    readState: looking.readState,
     etcd: etcdReader(clients),
     kube,
     machines: machines.length === 0 ? null : clusterMachineReader(context),
@@ -155,18 +155,18 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     ...(layout.etcd.reset !== undefined && { restoresByReset: true }),
     restoreRaises: async (signal) => {
       if (layout.etcd.reset !== undefined) return false;
-      const { members } = await looking.look(signal);
+      const { members } = await looking.readState(signal);
       return members.every(({ version }) => version === null || etcdHas(version, "bumpRevision"));
     },
     perform: operations.perform,
     describe: operations.describe,
     needs: operations.needs,
-    autoUndo: deadMen.who,
-    armDeadMan: deadMen.arm,
-    runnerWatch: deadMen.watch,
-    disarmDeadMan: deadMen.disarm,
-    deadMen: deadMen.list,
-    residue: (ignoreTags, signal) => residueOfCluster(context, operations.families, deadMen, ignoreTags, signal),
+    autoUndo: undoTimers.who,
+    armUndoTimer: undoTimers.arm,
+    runnerWatch: undoTimers.watch,
+    disarmUndoTimer: undoTimers.disarm,
+    undoTimers: undoTimers.list,
+    residue: (ignoreTags, signal) => residueOfCluster(context, operations.families, undoTimers, ignoreTags, signal),
     snapshotDir,
     [Symbol.asyncDispose]: close,
   };

@@ -5,7 +5,7 @@ import type { ClusterView, MachineView } from "../../core/target/view.ts";
 import { kubeadm } from "../../nodes/layouts/kubeadm/index.ts";
 import type { NodeScan } from "./context.ts";
 import type { NodeLeftovers } from "./operations/family.ts";
-import { lookForLeftovers, residueOf } from "./residue.ts";
+import { findLeftovers, residueOf } from "./residue.ts";
 
 const never = new AbortController().signal;
 const { families } = operationsOn([]);
@@ -40,7 +40,7 @@ const machine = (name: string, power: MachineView["power"]): MachineView => ({
 function residue(seen: { nodes?: readonly NodeLeftovers[]; machines?: readonly MachineView[]; ignoreTags?: readonly string[] }) {
   const { nodes = [on("cp-1")], machines = [], ignoreTags = [] } = seen;
   const view: ClusterView = { clusterId: "c", leader: "cp-1", members: [], links: [], kube: null, machines };
-  return residueOf({ families, view, nodes, deadMen: [], keys: [], kube: [], ignoreTags });
+  return residueOf({ families, view, nodes, undoTimers: [], keys: [], kube: [], ignoreTags });
 }
 
 test("a clean cluster has none; what a hurried look took for silent is not off when it answered", () => {
@@ -158,7 +158,7 @@ test("every node that can be asked is searched, and one that is off keeps nobody
     if (machineOf.name === "cp-2") await off.access.script("", [], {}, never);
     return scan();
   };
-  expect(await lookForLeftovers({ machines: [up, off], scan: looked, layout: kubeadm }, families, never)).toEqual([
+  expect(await findLeftovers({ machines: [up, off], scan: looked, layout: kubeadm }, families, never)).toEqual([
     on("cp-1", {}, { edited: ["etcd"], kept: ["/var/lib/firedrill/upgrade/fd-abc-1"] }),
   ]);
 });

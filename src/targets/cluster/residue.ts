@@ -3,27 +3,31 @@
 import { readdir } from "node:fs/promises";
 import { basename, dirname } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
-import type { DeadManState, Residue } from "../../core/target/target.ts";
+import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import { type ClusterView, membersOn } from "../../core/target/view.ts";
 import { entered } from "../../nodes/access/node-access.ts";
 import { CONTROL_PLANE_ROLES } from "../../nodes/layouts/processes.ts";
-import { deadMenResidue, ignoring, keysResidue, memberResidue, namespacesResidue } from "../../operations/etcd/residue.ts";
+import { ignoring, keysResidue, memberResidue, namespacesResidue, undoTimersResidue } from "../../operations/etcd/residue.ts";
 import { findRunKeys, type RunKeys } from "../../operations/etcd/run-keys.ts";
 import { throughReadyServer } from "../../operations/kube/residue/server.ts";
 import type { ClusterContext } from "./context.ts";
-import { type Family, type Leftovers, MENDING_ORDER, type NodeLeftovers } from "./operations/family.ts";
+import { type Family, type Leftovers, type NodeLeftovers, REPAIR_ORDER } from "./operations/family.ts";
 import { claimResidue } from "./precautions/claim.ts";
-import type { DeadMen } from "./undo-timers/undo-timers.ts";
+import type { UndoTimers } from "./undo-timers/undo-timers.ts";
 
 /** Everything of ours that is found by looking. What cannot be reached is not searched: that it is off is residue enough then. */
 export async function residueOfCluster(
   context: ClusterContext,
   families: readonly Family[],
-  deadMen: Pick<DeadMen, "list">,
+  undoTimers: Pick<UndoTimers, "list">,
   ignoreTags: readonly string[],
   signal: AbortSignal,
 ): Promise<readonly Residue[]> {
-  const [view, nodes, armed] = await Promise.all([context.look(signal), lookForLeftovers(context, families, signal), deadMen.list(signal)]);
+  const [view, nodes, armed] = await Promise.all([
+    context.readState(signal),
+    findLeftovers(context, families, signal),
+    undoTimers.list(signal),
+  ]);
   const answering = view.members.filter(({ answers, believesLeader }) => answers && believesLeader !== null).map(({ name }) => name);
   const kept = await readdir(context.snapshotDir).catch((): readonly string[] => []);
   const [keys, kube, claims] = await Promise.all([
@@ -33,7 +37,7 @@ export async function residueOfCluster(
   ]);
   return [
     ...claims,
-    ...residueOf({ families, view, nodes, deadMen: armed, keys, kube, ignoreTags }),
+    ...residueOf({ families, view, nodes, undoTimers: armed, keys, kube, ignoreTags }),
     ...namespacesResidue(context.snapshotDir, kept, ignoreTags),
   ];
 }
@@ -43,12 +47,12 @@ export function residueOf(seen: {
   readonly families: readonly Family[];
   readonly view: ClusterView;
   readonly nodes: readonly NodeLeftovers[];
-  readonly deadMen: readonly DeadManState[];
+  readonly undoTimers: readonly UndoTimerState[];
   readonly keys: readonly RunKeys[];
   readonly kube: readonly Residue[];
   readonly ignoreTags: readonly string[];
 }): readonly Residue[] {
-  const { families, view, nodes, deadMen, keys, kube, ignoreTags } = seen;
+  const { families, view, nodes, undoTimers, keys, kube, ignoreTags } = seen;
   const ignored = ignoring(ignoreTags);
   const found: Leftovers = {
     view,
@@ -59,8 +63,8 @@ export function residueOf(seen: {
     tagsIn: ({ kept }, folder) => kept.flatMap((path) => (dirname(path) === folder ? basename(path) : [])).filter((tag) => !ignored(tag)),
   };
   return [
-    ...deadMenResidue(deadMen, ignoreTags),
-    ...MENDING_ORDER.flatMap((stage) => families.flatMap(({ residue }) => residue?.[stage]?.(found) ?? [])),
+    ...undoTimersResidue(undoTimers, ignoreTags),
+    ...REPAIR_ORDER.flatMap((stage) => families.flatMap(({ residue }) => residue?.[stage]?.(found) ?? [])),
     ...memberResidue(view),
     ...keysResidue(keys, ignoreTags),
     ...kube,
@@ -76,7 +80,7 @@ true
 `;
 
 /** Looks at every node that can be asked. */
-export async function lookForLeftovers(
+export async function findLeftovers(
   context: Pick<ClusterContext, "layout" | "machines" | "scan">,
   families: readonly Family[],
   signal: AbortSignal,

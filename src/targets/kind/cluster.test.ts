@@ -87,11 +87,11 @@ test("containers are read: control planes first, the front is the load balancer'
   expect(frontOf(containers.filter(({ role }) => role !== "load-balancer"))).toBe("https://127.0.0.1:40002");
 });
 
-const mended: string[] = [];
+const repaired: string[] = [];
 async function machines(boxes: readonly Box[], repairs = false): Promise<readonly (readonly [string, string])[]> {
   withContainers(boxes);
   const containers = await kindContainers("lab", never);
-  const repair = repairs ? (what: string): void => void mended.push(what) : null;
+  const repair = repairs ? (what: string): void => void repaired.push(what) : null;
   const found = await kindMachines({ home, name: "lab", containers, repair }, never);
   return found.map(({ name, address }) => [name, address]);
 }
@@ -165,9 +165,9 @@ test("a control plane that is off while a worker has its address is put back, to
   await machines(HA);
   const robbed = at({ "lab-control-plane": "", "lab-worker": "172.18.0.3" });
   await expect(machines(robbed)).rejects.toMatchObject({ message: expect.stringContaining("lab-control-plane has none") });
-  mended.length = 0;
+  repaired.length = 0;
   await machines(robbed, true);
-  expect(mended).toEqual(["node lab-control-plane has its address 172.18.0.3 again"]);
+  expect(repaired).toEqual(["node lab-control-plane has its address 172.18.0.3 again"]);
   expect(fake.calls().filter((call) => /^docker (?:stop|start)/.test(call))).toEqual([
     "docker stop --time 30 lab-worker",
     "docker start lab-control-plane",

@@ -42,9 +42,9 @@ const CREATE_MS = 900_000;
 const KIND_WAIT = "5m";
 const READY_MS = 600_000;
 const UNDO_MS = 120_000;
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 const LATE_NODE_MS = 1000;
-const MOST_LINES = 4000;
+const MAX_LINES = 4000;
 
 /** Makes a cluster, marks it as disposable, and waits until its nodes and sample workloads are ready. What fails leaves nothing behind. */
 export async function createKind(options: CreateKindOptions, signal: AbortSignal): Promise<void> {
@@ -127,7 +127,7 @@ async function runKind(
 ): Promise<void> {
   const said: string[] = [];
   const onLine = (line: string): void => {
-    if (said.length < MOST_LINES) said.push(line);
+    if (said.length < MAX_LINES) said.push(line);
     const step = /^\s*✓\s*(.*)$/u.exec(line)?.[1];
     if (step !== undefined) onProgress(`kind: ${withoutPictures(step)}`);
   };
@@ -184,7 +184,7 @@ async function furnish(
   );
   for (const manifest of workloads) await createObject(kube, manifest, budget.signal);
   try {
-    await untilNodesReady(kube, machines.length, LOOK_EVERY_MS, budget.signal, onStage);
+    await untilNodesReady(kube, machines.length, POLL_EVERY_MS, budget.signal, onStage);
   } catch (error) {
     if (network === null || !budget.expired()) throw error;
     throw errorOf(

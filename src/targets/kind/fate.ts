@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { errorAndCure, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
-import type { Fate, TargetOfRun } from "../../core/target/target-type.ts";
+import type { TargetExistence, TargetOfRun } from "../../core/target/target-type.ts";
 import { docker, dockerDone } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
@@ -18,7 +18,7 @@ const whereSchema = z.strictObject({
 type Where = z.output<typeof whereSchema>["clusters"][number];
 
 /** Clusters of one name that are remembered. */
-const MOST = 10;
+const MAX_COUNT = 10;
 const CHOOSE = "choose that one (docker context use, or DOCKER_HOST)";
 
 /** Notes on which docker daemon a cluster's containers are, while they are there. */
@@ -35,7 +35,7 @@ export async function noteDaemon(
   const { exitCode, stdout } = await docker(["info", "--format", "{{.ID}}"], {}, signal);
   const daemon = stdout.trim();
   if (exitCode !== 0 || daemon === "") return;
-  const others = known.filter((each) => each !== before).slice(1 - MOST);
+  const others = known.filter((each) => each !== before).slice(1 - MAX_COUNT);
   const containers = [...new Set([...(before?.daemon === daemon ? before.containers : []), ...ids])];
   mkdirSync(kindDir(home, name), { recursive: true, mode: 0o700 });
   writeFileAtomic(
@@ -58,7 +58,7 @@ export async function requireOwnDaemon(home: string, name: string, signal: Abort
 }
 
 /** Gone: the daemon that had its containers answers, and knows none of them. */
-export async function kindFate(home: string, { name, fingerprint }: TargetOfRun, signal: AbortSignal): Promise<Fate> {
+export async function kindExistence(home: string, { name, fingerprint }: TargetOfRun, signal: AbortSignal): Promise<TargetExistence> {
   const where = readWhere(home, name).find((each) => each.fingerprint === fingerprint);
   if (where === undefined) return { gone: false, why: say`nothing tells which docker daemon its containers were on` };
   try {

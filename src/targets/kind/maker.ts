@@ -13,9 +13,9 @@ const LARGER_FIRST: readonly string[] = ["ha", "single", "ci-small"];
 export const kindMaker: TargetMaker = {
   flags: ["config", "image", "kubeconfig"],
   instead: "a kind cluster's size is its layout: --config ha",
-  specFor: (asked, wishes) => {
+  specFor: (asked, overrides) => {
     const spec = kindSpec(asked);
-    return { ...spec, config: wishes.config ?? spec.config, image: wishes.image ?? spec.image };
+    return { ...spec, config: overrides.config ?? spec.config, image: overrides.image ?? spec.image };
   },
   shared: (asked, specs) => {
     const spec = kindSpec(asked);
@@ -49,7 +49,7 @@ async function start(host: TargetHost, request: StartRequest, signal: AbortSigna
   await using target = await openKind({ home: host.home, name, env: host.env }, signal);
   const own = kindKubeconfig(host.home, name);
   const { members, kube } = target.connection();
-  const nodes = ((await target.look(signal)).machines ?? []).map((machine) => machine.name);
+  const nodes = ((await target.readState(signal)).machines ?? []).map((machine) => machine.name);
   const { versions } = await target.facts(signal);
   const version = versions["kubernetes"] === undefined ? "" : ` ${versions["kubernetes"]}`;
   return {

@@ -23,7 +23,7 @@ export async function kindMachines(
     readonly home: string;
     readonly name: string;
     readonly containers: readonly KindContainer[];
-    readonly repair: ((mended: string) => void) | null;
+    readonly repair: ((repaired: string) => void) | null;
   },
   signal: AbortSignal,
 ): Promise<readonly NodeMachine[]> {

@@ -24,7 +24,7 @@ export interface OpenKindOptions {
   /** The environment to look for programs by (PATH, FIREDRILL_OFFLINE and the like). */
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** With it, nodes that docker gave other addresses are put back to those they had, and it is told which; without it they are an error. */
-  readonly repair?: (mended: string) => void;
+  readonly repair?: (repaired: string) => void;
   readonly inAnyState?: boolean;
 }
 

@@ -45,8 +45,8 @@ export const kindType: TargetType = {
     return { name, about: "kind cluster not made from this home", throwAway: false, there: true, info: {} };
   },
   fate: async ({ home }, run, signal) => {
-    const { kindFate } = await import("./fate.ts");
-    return kindFate(home, run, signal);
+    const { kindExistence } = await import("./fate.ts");
+    return kindExistence(home, run, signal);
   },
   contextName: (name) => `kind-${name}`,
 };

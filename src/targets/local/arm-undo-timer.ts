@@ -1,25 +1,25 @@
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { RunnerWatch } from "../../core/target/heartbeat.ts";
-import type { DeadMan } from "../../core/target/target.ts";
+import type { UndoTimer } from "../../core/target/target.ts";
 import { type CommandAccess, surroundedArgv } from "../../system/command-surroundings.ts";
 import { say } from "../../text/say.ts";
 import type { Control } from "./supervision/control-client.ts";
 
 /** Arms a timer at the supervisor, also at one that was started by version 0.1 and takes commands without surroundings only. */
-export async function armDeadMan(
+export async function armUndoTimer(
   control: Pick<Control, "arm">,
-  deadMan: DeadMan,
+  undoTimer: UndoTimer,
   access: CommandAccess,
   signal: AbortSignal,
 ): Promise<void> {
   try {
-    await control.arm(deadMan, signal);
+    await control.arm(undoTimer, signal);
   } catch (error) {
-    const ops = deadMan.ops.map((op) => plainCommand(op, access));
+    const ops = undoTimer.ops.map((op) => plainCommand(op, access));
     const isRefused = error instanceof FiredrillError && error.code === "USAGE";
-    if (!isRefused || ops.every((op, index) => op === deadMan.ops[index])) throw error;
-    await control.arm({ ...deadMan, ops }, signal);
+    if (!isRefused || ops.every((op, index) => op === undoTimer.ops[index])) throw error;
+    await control.arm({ ...undoTimer, ops }, signal);
   }
 }
 

@@ -19,7 +19,7 @@ import { type Control, connectControl } from "./supervision/control-client.ts";
 import { logTail } from "./supervision/log-tail.ts";
 import { spawnSupervisor } from "./supervision/spawn-supervisor.ts";
 import { type TargetFile, type TargetPaths, targetDir, targetPaths, writeTarget } from "./target-file.ts";
-import { lookAt } from "./view.ts";
+import { contextFor } from "./view.ts";
 
 /** How often other ports are tried when somebody took one between looking and listening. */
 const TRIES = 3;
@@ -186,7 +186,7 @@ async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: Abor
         const processes = await control.status(budget.signal);
         const ended = processes.members.find((member) => !member.running);
         if (ended !== undefined) throw failedToStart(`${ended.name} ended by itself`, paths, ended.name);
-        const view = await lookAt(target, processes, clients);
+        const view = await contextFor(target, processes, clients);
         missing = view.members.filter((member) => member.believesLeader === null).map(({ name }) => name);
         return missing.length === 0 && view.leader !== null ? true : undefined;
       },

@@ -1,14 +1,14 @@
 // Whether a local target that is not found was taken away, or is on another machine that shares this home.
 import { existsSync } from "node:fs";
 import { hostname } from "node:os";
-import type { Fate, TargetOfRun } from "../../core/target/target-type.ts";
+import type { TargetExistence, TargetOfRun } from "../../core/target/target-type.ts";
 import { say, type Text } from "../../text/say.ts";
 import { bootId } from "../../util/process-identity.ts";
 import { processesOf } from "./destroy.ts";
 import { targetDir } from "./target-file.ts";
 
 /** Gone: its folder is, and so are its processes, which can only be told where they ran. */
-export function localFate(home: string, run: TargetOfRun): Fate {
+export function localExistence(home: string, run: TargetOfRun): TargetExistence {
   const dir = targetDir(home, run.name);
   if (existsSync(dir))
     return { gone: false, why: say`its folder "${dir}" is there: take it down with ${`firedrill down local:${run.name}`}` };

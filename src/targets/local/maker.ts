@@ -34,10 +34,10 @@ export const localMaker: TargetMaker = {
     "scheduler-arg",
     "base-port",
   ],
-  specFor: (asked, wishes, needsKubernetes) => {
+  specFor: (asked, overrides, needsKubernetes) => {
     const spec = asked?.type === "local" ? asked : DEFAULT_LOCAL;
-    const kubernetes = spec.kubernetes ?? (wishes.withKubernetes || needsKubernetes ? DEFAULT_KUBERNETES : null);
-    return { ...spec, kubernetes, members: wishes.members ?? spec.members };
+    const kubernetes = spec.kubernetes ?? (overrides.withKubernetes || needsKubernetes ? DEFAULT_KUBERNETES : null);
+    return { ...spec, kubernetes, members: overrides.members ?? spec.members };
   },
   shared: null,
   forRun,

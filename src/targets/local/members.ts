@@ -18,7 +18,7 @@ const ETCD: ProcessKind = {
   niceness: 0,
   keptUp: false,
   listenBudgetMs: 20_000,
-  lookEveryMs: 10,
+  pollEveryMs: 10,
   settleMs: 100,
   stopBudgetMs: STOP_BUDGET_MS,
 };

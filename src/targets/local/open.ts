@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { loginOf } from "../../clients/etcd/auth.ts";
 import { connectEtcd } from "../../clients/etcd/client.ts";
-import { firstLook } from "../../clients/etcd/first-read.ts";
+import { firstRead } from "../../clients/etcd/first-read.ts";
 import { etcdReader } from "../../clients/etcd/reader.ts";
 import { openKube } from "../../clients/kube/client.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -10,7 +10,7 @@ import type { Capability, Target } from "../../core/target/target.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import { armDeadMan, supervisorWatch } from "./arm-undo-timer.ts";
+import { armUndoTimer, supervisorWatch } from "./arm-undo-timer.ts";
 import { localFacts } from "./facts.ts";
 import { localMetrics } from "./metrics.ts";
 import type { LocalContext } from "./operations/op-table.ts";
@@ -64,7 +64,7 @@ export async function openLocal(
     prompt: options.onPrompt ?? null,
     rehearsal: options.rehearsal ?? null,
   });
-  await firstLook({ look: performer.look, clients, kube }, signal);
+  await firstRead({ readState: performer.readState, clients, kube }, signal);
   // Local API servers show etcd the certificate of a member.
   const apiServers = target.kubernetes === null ? [] : target.members.map((member) => member.name);
   return {
@@ -76,7 +76,7 @@ export async function openLocal(
     fingerprint: sha256(new X509Certificate(readFileSync(connection.tls?.caFile ?? "")).raw),
     capabilities: capabilitiesOf(target, options.onPrompt !== undefined),
     facts: async (signal) => localFacts(target, await control.status(signal)),
-    look: performer.look,
+    readState: performer.readState,
     etcd: etcdReader(clients),
     kube,
     machines: null,
@@ -87,10 +87,10 @@ export async function openLocal(
     perform: performer.perform,
     describe: performer.describe,
     needs: performer.needs,
-    armDeadMan: (deadMan, signal) => armDeadMan(control, deadMan, { connection: () => connection, dir: paths.dir }, signal),
+    armUndoTimer: (undoTimer, signal) => armUndoTimer(control, undoTimer, { connection: () => connection, dir: paths.dir }, signal),
     runnerWatch: supervisorWatch(control),
-    disarmDeadMan: control.disarm,
-    deadMen: async (signal) => (await control.status(signal)).deadMen,
+    disarmUndoTimer: control.disarm,
+    undoTimers: async (signal) => (await control.status(signal)).deadMen,
     residue: (ignoreTags, signal) =>
       findResidue({ target, control, performer, clients, kube, snapshotDir: paths.snapshotDir }, ignoreTags, signal),
     snapshotDir: paths.snapshotDir,

@@ -58,7 +58,7 @@ export interface TargetPaths {
   readonly targetFile: string;
   readonly stateFile: string;
   readonly supervisorLock: string;
-  readonly deadMenFile: string;
+  readonly undoTimersFile: string;
   readonly pkiDir: string;
   readonly snapshotDir: string;
   readonly scratchDir: string;
@@ -76,7 +76,7 @@ export function targetPaths(dir: string): TargetPaths {
     targetFile: join(dir, "target.json"),
     supervisorLock: join(dir, "supervisor.lock"),
     stateFile: join(dir, "state.json"),
-    deadMenFile: join(dir, "deadmen.json"),
+    undoTimersFile: join(dir, "deadmen.json"),
     pkiDir: join(dir, "pki"),
     snapshotDir: join(dir, "snapshots"),
     scratchDir: join(dir, "scratch"),

@@ -42,8 +42,8 @@ export const localType: TargetType = {
   },
   find: null,
   fate: async ({ home }, run) => {
-    const { localFate } = await import("./existence.ts");
-    return localFate(home, run);
+    const { localExistence } = await import("./existence.ts");
+    return localExistence(home, run);
   },
   contextName: (name) => `firedrill-${name}`,
 };

@@ -7,7 +7,7 @@ import type { SupervisorStatus } from "./supervision/control-protocol.ts";
 import { clientUrl, peerUrl, type TargetFile } from "./target-file.ts";
 
 /** The etcd part of a view. Asks every member at once. A member that is down, paused or silent is data, never an error. */
-export async function lookAt(target: TargetFile, processes: SupervisorStatus, clients: EtcdClients): Promise<ClusterView> {
+export async function contextFor(target: TargetFile, processes: SupervisorStatus, clients: EtcdClients): Promise<ClusterView> {
   const answers = new Map<string, Said>();
   await Promise.all(
     processes.members.map(async (process) => {

@@ -4,15 +4,15 @@ import { openKube } from "../../clients/kube/client.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Workers } from "../../nodes/access/node-access.ts";
 import { openWorkers } from "../../nodes/access/pod/workers.ts";
-import { DEAD_MEN } from "../../nodes/layouts/own-paths.ts";
+import { UNDO_TIMERS_DIR } from "../../nodes/layouts/own-paths.ts";
 import { say } from "../../text/say.ts";
-import type { FirstLook } from "./look.ts";
+import type { FirstRead } from "./look.ts";
 import type { Profile } from "./profile.ts";
 
 /** Undefined where the profile has no pods. Throws MACHINES_UNREACHABLE while the API is away, since it is the only way in. */
 export async function workersOf(
   { nodes: settings, kube: way, power }: Profile,
-  { api, apiProblem, front }: FirstLook,
+  { api, apiProblem, front }: FirstRead,
   signal: AbortSignal,
 ): Promise<Workers | undefined> {
   if (settings === undefined || way === null) return undefined;
@@ -22,7 +22,7 @@ export async function workersOf(
     controlPlane || object === undefined ? [] : [{ object, address }],
   );
   try {
-    return await openWorkers({ kube, settings: { ...settings, timers: DEAD_MEN }, nodes, power }, signal);
+    return await openWorkers({ kube, settings: { ...settings, timers: UNDO_TIMERS_DIR }, nodes, power }, signal);
   } catch (error) {
     kube[Symbol.dispose]();
     throw outOfReach(error);

@@ -9,7 +9,7 @@ import type { Profile } from "./profile.ts";
 type Way = Pick<NonNullable<Profile["ssh"]>, "user" | "options">;
 
 /** More entries than one person writes; each takes a few milliseconds. */
-const MOST = 1000;
+const MAX_COUNT = 1000;
 
 /**
  * Node to host, for nodes whose own name ssh does not know: an entry of the configuration for the node's address, else the address itself. `home`: of the
@@ -25,7 +25,7 @@ export async function findHosts(
   const strangers = nodes.filter(({ name }) => !entries.includes(name));
   if (strangers.length === 0) return {};
   const byAddress = new Map<string, string>();
-  for (const host of entries.slice(0, MOST)) {
+  for (const host of entries.slice(0, MAX_COUNT)) {
     const { hostname } = await sshSettings({ ...way, host }, signal);
     if (!byAddress.has(hostname)) byAddress.set(hostname, host);
   }

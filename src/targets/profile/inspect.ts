@@ -13,7 +13,7 @@ import { groupBy } from "../../util/group-by.ts";
 import { opened } from "../../util/opened.ts";
 import { chooseProfile } from "./choose.ts";
 import { layoutOfCluster } from "./layout.ts";
-import { type FirstLook, lookAtProfile } from "./look.ts";
+import { type FirstRead, lookAtProfile } from "./look.ts";
 import { allMemories, clusterDir } from "./memory.ts";
 import { openLooked } from "./open.ts";
 import type { Profile } from "./profile.ts";
@@ -85,7 +85,7 @@ export async function inspectProfile(host: TargetHost, request: OpenRequest, sig
   await using opening = opened();
   try {
     const asked = { ...request, inAnyState: true, onPrompt: async () => "" };
-    const target = opening.use(await openLooked(host, { chosen, look, request: asked }, signal));
+    const target = opening.use(await openLooked(host, { chosen, readState: look, request: asked }, signal));
     const [view, facts] = [await settledView(target, signal), await target.facts(signal)];
     const distribution = target.kube === null ? null : await distributionOf(target.kube, signal).catch(() => null);
     return {
@@ -110,7 +110,7 @@ export async function inspectProfile(host: TargetHost, request: OpenRequest, sig
   }
 }
 
-function withoutPod({ api }: FirstLook): NonNullable<Inspection["withoutPod"]> {
+function withoutPod({ api }: FirstRead): NonNullable<Inspection["withoutPod"]> {
   const reasons = groupBy(api?.nodes ?? [], ({ controlPlane, object }) =>
     controlPlane ? WORKERS_ONLY : messageText((object && unsupported(object)) ?? ""),
   );
@@ -118,9 +118,9 @@ function withoutPod({ api }: FirstLook): NonNullable<Inspection["withoutPod"]> {
 }
 
 /** What does not answer the first time may only be slow. */
-async function settledView(target: Pick<Target, "look">, signal: AbortSignal): Promise<ClusterView> {
+async function settledView(target: Pick<Target, "readState">, signal: AbortSignal): Promise<ClusterView> {
   for (let look = 1; ; look++) {
-    const view = await target.look(signal);
+    const view = await target.readState(signal);
     const isWhole = view.members.every(({ answers }) => answers) && (view.kube?.components ?? []).every(({ ready }) => ready !== false);
     if (isWhole || look === LOOKS) return view;
     await sleep(LOOK_AGAIN_MS, signal);

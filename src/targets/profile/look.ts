@@ -8,7 +8,7 @@ import { compareIdentity } from "./identity.ts";
 import { expectedMachines, type Proved, proveMachines } from "./machines.ts";
 import type { Profile } from "./profile.ts";
 
-export interface FirstLook {
+export interface FirstRead {
   /** Null without Kubernetes, and where neither a kubeconfig nor this home knows it. */
   readonly front: string | null;
   readonly api: ApiLook | null;
@@ -19,7 +19,7 @@ export interface FirstLook {
 }
 
 /** Never throws because something does not answer. */
-export async function lookAtProfile({ name, profile, memory }: Chosen, signal: AbortSignal): Promise<FirstLook> {
+export async function lookAtProfile({ name, profile, memory }: Chosen, signal: AbortSignal): Promise<FirstRead> {
   let front = memory?.front ?? null;
   let api: ApiLook | null = null;
   let apiProblem: FiredrillError | null = null;

@@ -16,7 +16,7 @@ import { type Chosen, chooseProfile } from "./choose.ts";
 import { freezeWindows } from "./freeze.ts";
 import { compareIdentity } from "./identity.ts";
 import { layoutOfCluster } from "./layout.ts";
-import { type FirstLook, lookAtProfile } from "./look.ts";
+import { type FirstRead, lookAtProfile } from "./look.ts";
 import type { Proved } from "./machines.ts";
 import { allMemories, clusterDir, type KnownNode, remember } from "./memory.ts";
 import { hostsRunner } from "./own-cluster.ts";
@@ -30,13 +30,17 @@ import { rulesOf } from "./rules.ts";
 export async function openProfile(host: TargetHost, request: OpenRequest, signal: AbortSignal): Promise<Target> {
   const chosen = chooseProfile(host, request);
   const look = await lookAtProfile(chosen, signal);
-  return openLooked(host, { chosen, look, request }, signal);
+  return openLooked(host, { chosen, readState: look, request }, signal);
 }
 
 /** Opens what was looked at. The accesses in `look` are the target's from here on. */
 export async function openLooked(
   host: TargetHost,
-  { chosen, look, request }: { readonly chosen: Chosen; readonly look: FirstLook; readonly request: Omit<OpenRequest, "name"> },
+  {
+    chosen,
+    readState: look,
+    request,
+  }: { readonly chosen: Chosen; readonly readState: FirstRead; readonly request: Omit<OpenRequest, "name"> },
   signal: AbortSignal,
 ): Promise<Target> {
   const { name, key, profile } = chosen;
@@ -116,7 +120,7 @@ export async function openLooked(
 /** Pure: throws for what a drill must not begin with. */
 export function refuseTrouble(
   { name, file }: Pick<Chosen, "name" | "file">,
-  { apiProblem, machines }: Pick<FirstLook, "apiProblem" | "machines">,
+  { apiProblem, machines }: Pick<FirstRead, "apiProblem" | "machines">,
 ): void {
   if (apiProblem?.code === "KUBE_FORBIDDEN") {
     // Without its nodes nothing else can be asked for: whoever may not list them needs the roles first.
@@ -161,7 +165,7 @@ async function requireMachines(name: string, machines: readonly Proved[], signal
 const OWN_KUBECONFIG = { kubeconfig: null, context: null };
 
 /** Whether the user's kubeconfig leads to this cluster, though its API may be down. */
-function isUsable({ apiProblem, machines }: FirstLook): boolean {
+function isUsable({ apiProblem, machines }: FirstRead): boolean {
   return apiProblem === null || apiProblem.code === "KUBE_UNREACHABLE" || machines.length === 0;
 }
 
@@ -169,7 +173,7 @@ function isOther({ problem }: Proved): boolean {
   return problem?.reached === true;
 }
 
-function nodesOf({ api, machines }: FirstLook): readonly KnownNode[] {
+function nodesOf({ api, machines }: FirstRead): readonly KnownNode[] {
   const reached = machines.map(({ machine, host, machineId }): KnownNode => {
     const { name, isNode, controlPlane, address } = machine;
     return { name, isNode, controlPlane, address, host, machineId };

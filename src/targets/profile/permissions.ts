@@ -15,7 +15,7 @@ import { undoPodPermissions } from "../cluster/undo-timers/in-pod.ts";
 import { API_PERMISSIONS } from "./api.ts";
 
 /** To open and look at one. In no order: who prints them sorts them. */
-export const LOOK_PERMISSIONS: readonly Permission[] = [
+export const READ_PERMISSIONS: readonly Permission[] = [
   ...API_PERMISSIONS,
   ...STANDING_PERMISSIONS,
   ...ROLLOUT_PERMISSIONS,
@@ -23,7 +23,7 @@ export const LOOK_PERMISSIONS: readonly Permission[] = [
   DISTRIBUTION_PERMISSION,
 ];
 
-export const PROFILE_PERMISSIONS: readonly Permission[] = [...LOOK_PERMISSIONS, ...CLAIM_PERMISSIONS, ...RESIDUE_PERMISSIONS];
+export const PROFILE_PERMISSIONS: readonly Permission[] = [...READ_PERMISSIONS, ...CLAIM_PERMISSIONS, ...RESIDUE_PERMISSIONS];
 
 /** Of an open target, for its runs to ask for. */
 export function targetPermissions(kube: KubeClient, podNamespace?: string, undoNamespace?: string): TargetPermissions {

@@ -19,8 +19,8 @@ export const clusterType: TargetType = {
       .slice(-40)
       .replaceAll(/^-+|-+$/g, "") || "context",
   permissions: async (purpose) => {
-    const { LOOK_PERMISSIONS, PROFILE_PERMISSIONS } = await import("./permissions.ts");
-    return purpose === "run" ? PROFILE_PERMISSIONS : LOOK_PERMISSIONS;
+    const { READ_PERMISSIONS, PROFILE_PERMISSIONS } = await import("./permissions.ts");
+    return purpose === "run" ? PROFILE_PERMISSIONS : READ_PERMISSIONS;
   },
   open: async (host, request, signal) => {
     const { openProfile } = await import("./open.ts");

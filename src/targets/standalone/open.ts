@@ -6,7 +6,7 @@ import type { Op } from "../../core/operations/index.ts";
 import type { Capability, Connection, EtcdReader, Target } from "../../core/target/target.ts";
 import { CAPABILITIES } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
-import { hatchOps } from "../../operations/custom-ops.ts";
+import { customOps } from "../../operations/custom-ops.ts";
 import { RESTORE_TOOL } from "../../operations/etcd/snapshot/needs.ts";
 import { findNeeds } from "../../operations/need-checks.ts";
 import { type OpEntry, type OpTable, wholeFamily } from "../../operations/op-table.ts";
@@ -33,7 +33,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   const lookUp = programs(host);
   const table: Partial<OpTable> = {
-    ...hatchOps({ connection: () => CONNECTION, dir, prompt: onPrompt }),
+    ...customOps({ connection: () => CONNECTION, dir, prompt: onPrompt }),
     ...wholeFamily(backupOperations, backupEntry({ ...lookUp, scratchDir: join(dir, "scratch") })),
   };
   // The table's type says that the entry under an operation's name takes that very operation.
@@ -54,7 +54,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
     ...(webhooks === undefined ? {} : { webhooks }),
     ...(freeze === undefined ? {} : { freeze: freezeWindows(freeze) }),
     facts: async () => ({ versions: {}, constants: {}, sources: {}, limits: [] }),
-    look: async () => ({ clusterId: null, leader: null, members: [], links: [], kube: null }),
+    readState: async () => ({ clusterId: null, leader: null, members: [], links: [], kube: null }),
     etcd: NO_ETCD,
     kube: null,
     machines: null,
@@ -71,9 +71,9 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
       return findNeeds(checks, signal);
     },
     autoUndo: async (ops) => ({ nodes: [], guardian: [...new Set(ops.map(({ op }) => op))] }),
-    armDeadMan: (deadMan, signal) => armGuardian(dir, guardianLaunch(host.home, { type: "standalone", name }), deadMan, signal),
-    disarmDeadMan: async (id, signal) => (await disarmGuardian(dir, id, signal)) ?? true,
-    deadMen: async () => listGuardians(dir),
+    armUndoTimer: (undoTimer, signal) => armGuardian(dir, guardianLaunch(host.home, { type: "standalone", name }), undoTimer, signal),
+    disarmUndoTimer: async (id, signal) => (await disarmGuardian(dir, id, signal)) ?? true,
+    undoTimers: async () => listGuardians(dir),
     residue: async () => [],
     snapshotDir: join(dir, "snapshots"),
     [Symbol.asyncDispose]: async () => undefined,

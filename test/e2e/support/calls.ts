@@ -1,7 +1,7 @@
 // Requests that were answered, ours out of a journal and an independent prober's, and how far two of them are apart.
 
-import { SHOT } from "../../../src/core/probe.ts";
-import type { ProbeRow, RunEvent, Shot } from "../../../src/core/records/event.ts";
+import { SAMPLE } from "../../../src/core/probe.ts";
+import type { ProbeRow, RunEvent, Sample } from "../../../src/core/records/event.ts";
 
 /** One request that was answered, monotonic ms. */
 export interface Call {
@@ -39,7 +39,7 @@ export function rowsOf(
   events: readonly RunEvent[],
   probe: string,
   endpoint?: string,
-): readonly { readonly row: ProbeRow; readonly shots: readonly Shot[] }[] {
+): readonly { readonly row: ProbeRow; readonly shots: readonly Sample[] }[] {
   const rows = events
     .flatMap((event) => (event.type === "probes.started" ? event.data.rows : []))
     .filter((each) => each.probe === probe && (endpoint === undefined || each.endpoint === endpoint));
@@ -52,10 +52,11 @@ export function rowsOf(
 
 /** The shot that was answered at a moment of the run, ms. `anchorMs`: monotonic time at which the run began. */
 export function callAnsweredAt(events: readonly RunEvent[], probe: string, ackMs: number, anchorMs: number, endpoint?: string): Call {
-  for (const { row, shots } of rowsOf(events, probe, endpoint)) {
-    for (const [n, code, latencyMs] of shots) {
+  for (const { row, shots: samples } of rowsOf(events, probe, endpoint)) {
+    for (const [n, code, latencyMs] of samples) {
       const dueMs = row.t0Ms + n * row.everyMs;
-      if (code === SHOT.ok && Math.abs(dueMs + latencyMs - ackMs) < 0.5) return { sentMs: anchorMs + dueMs, answeredMs: anchorMs + ackMs };
+      if (code === SAMPLE.ok && Math.abs(dueMs + latencyMs - ackMs) < 0.5)
+        return { sentMs: anchorMs + dueMs, answeredMs: anchorMs + ackMs };
     }
   }
   throw new Error(`no shot of ${probe} was answered at ${ackMs} ms`);

@@ -1,5 +1,5 @@
 // Runs probes in a process of its own, so that a test can stop that process with SIGSTOP. Prints one JSON line for each event.
-import { SHOT } from "../../../src/core/probe.ts";
+import { SAMPLE } from "../../../src/core/probe.ts";
 import type { Connection } from "../../../src/core/target/target.ts";
 import { startProbes } from "../../../src/probes/client.ts";
 import { monoMs } from "../../../src/util/clock.ts";
@@ -18,7 +18,8 @@ const run = await startProbes(
     batchEveryMs: 100,
   },
   {
-    onSamples: (row, shots) => say({ row, shots, notSampled: shots.filter((shot) => shot[1] === SHOT.notSampled).length }),
+    onSamples: (row, samples) =>
+      say({ row, shots: samples, notSampled: samples.filter((sample) => sample[1] === SAMPLE.notSampled).length }),
     onSentinel: (writes) => say({ writes }),
     onStall: (fromMs, toMs) => say({ stall: toMs - fromMs }),
     onError: (line) => say({ error: line }),

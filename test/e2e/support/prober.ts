@@ -27,7 +27,7 @@ export function startProber(target: ProberTarget): Prober {
   const agents = new Map(target.members.map(({ name }) => [name, new Agent({ keepAlive: true, maxSockets: 100, ...tls })]));
   const calls: Call[] = [];
   const body = JSON.stringify({ key: Buffer.from("/independent/probe").toString("base64"), value: Buffer.from("x").toString("base64") });
-  const shoot = (name: string, url: string): void => {
+  const takeSample = (name: string, url: string): void => {
     const sentMs = nowMs();
     const call = request(
       `${url}/v3/kv/put`,
@@ -58,7 +58,7 @@ export function startProber(target: ProberTarget): Prober {
     ticks.push(nowMs());
     for (; t0 + n * turnMs <= nowMs(); n++) {
       const member = target.members[n % target.members.length];
-      if (member !== undefined) shoot(member.name, member.clientUrl);
+      if (member !== undefined) takeSample(member.name, member.clientUrl);
     }
   }, TICK_MS);
   return {

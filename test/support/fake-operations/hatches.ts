@@ -1,9 +1,9 @@
 import { errorOf } from "../../../src/core/errors.ts";
-import type { hatchOperations } from "../../../src/core/operations/custom.ts";
+import type { customOperations } from "../../../src/core/operations/custom.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Fakes } from "./world.ts";
 
-export const hatchFakes: Fakes<typeof hatchOperations> = {
+export const customFakes: Fakes<typeof customOperations> = {
   "command.run": (op, { cluster }) => {
     const [verb = "", name = ""] = op.argv;
     if (verb === "set") cluster.switches.add(name);

@@ -11,7 +11,7 @@ import { dataFakes, resetFakes } from "./data.ts";
 import { dependencyFakes } from "./dependencies.ts";
 import { etcdFakes } from "./etcd.ts";
 import { floodFakes } from "./flood.ts";
-import { hatchFakes } from "./hatches.ts";
+import { customFakes } from "./hatches.ts";
 import { namespaceFakes } from "./namespaces.ts";
 import { networkFakes } from "./network.ts";
 import { nodeFakes } from "./nodes.ts";
@@ -44,7 +44,7 @@ const FAKES: Fakes<typeof OPERATIONS> = {
   ...namespaceFakes,
   ...webhookFakes,
   ...floodFakes,
-  ...hatchFakes,
+  ...customFakes,
 };
 
 export function performFake(op: Op, cluster: FakeCluster, plane: FakeControlPlane | null, site: FakeSite | null): Json {

@@ -1,7 +1,7 @@
 // Lists all that deleting namespaces reaches, and refuses what lies outside them.
 import { z } from "zod";
 import type { PersistentVolume } from "../../../core/data/persistent-volume.ts";
-import type { LookContext } from "../../../core/drill.ts";
+import type { ReadContext } from "../../../core/drill.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { objectName } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
@@ -22,7 +22,7 @@ export const acceptField: z.ZodOptional<z.ZodArray<z.ZodString>> = z
   .describe("Objects through which the drill may act outside the namespace, as the refusal names them. Firedrill doesn't undo that.");
 
 /** Gives the plan's notes. Volumes are only named here, since each drill has its own rule for them. */
-export async function checkReach(context: LookContext, deleted: Deleted, accept: readonly string[] = []): Promise<readonly string[]> {
+export async function checkReach(context: ReadContext, deleted: Deleted, accept: readonly string[] = []): Promise<readonly string[]> {
   const counts = new Map<string, number>();
   const beyond: { readonly name: string; readonly why: Text }[] = [];
   const volumes: string[] = [];

@@ -1,4 +1,4 @@
-import type { LookContext } from "../../../core/drill.ts";
+import type { ReadContext } from "../../../core/drill.ts";
 import { errorOf } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { isNodePod } from "../../../core/kube/node-pods.ts";
@@ -12,7 +12,7 @@ import { readsAnywhere } from "./kube-anywhere.ts";
 export const LIST_WITHIN_MS = 30_000;
 
 /** The target's client of the Kubernetes API, which reads from whichever server answers; an error where there is none. */
-export function kubeOf({ target }: LookContext): KubeClient {
+export function kubeOf({ target }: ReadContext): KubeClient {
   if (target.kube !== null) return readsAnywhere(target.kube);
   throw errorOf(
     "TARGET_LACKS_CAPABILITY",
@@ -25,13 +25,13 @@ export function kubeOf({ target }: LookContext): KubeClient {
 export const PODS_ON_NODE: Permission = { verbs: ["list"], on: "pods", purpose: say`see the pods of a node` };
 
 /** The pods that are bound to a node, without those that Firedrill reaches it by or probes from. */
-export async function podsOn(context: LookContext, node: string): Promise<readonly Pod[]> {
+export async function podsOn(context: ReadContext, node: string): Promise<readonly Pod[]> {
   const { items } = await kubeOf(context).list<Pod>("pods", { fieldSelector: `spec.nodeName=${node}` }, context.signal);
   return items.filter((pod) => !isNodePod(pod.metadata.name) && !isProbingPod(pod));
 }
 
 /** Which DaemonSets there are. Pods whose own is gone are orphans. */
-export async function daemonSetsThere(context: LookContext): Promise<(namespace: string, name: string) => boolean> {
+export async function daemonSetsThere(context: ReadContext): Promise<(namespace: string, name: string) => boolean> {
   const { items } = await kubeOf(context).list("daemonsets", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   const there = new Set(items.map(({ metadata }) => `${metadata.namespace ?? ""}/${metadata.name}`));
   return (namespace, name) => there.has(`${namespace}/${name}`);

@@ -1,4 +1,4 @@
-import type { LookContext } from "../../../core/drill.ts";
+import type { ReadContext } from "../../../core/drill.ts";
 import { errorOf } from "../../../core/errors.ts";
 import type { Namespace } from "../../../core/kube/objects.ts";
 import { say } from "../../../text/say.ts";
@@ -8,7 +8,7 @@ import { kubeOf } from "./kube.ts";
 const NEEDED: ReadonlySet<string> = new Set(["default", "kube-system", "kube-public", "kube-node-lease"]);
 
 /** Throws for one that doesn't exist, or that the cluster needs. */
-export async function findDeletable(context: LookContext, name: string): Promise<Namespace> {
+export async function findDeletable(context: ReadContext, name: string): Promise<Namespace> {
   if (NEEDED.has(name)) throw errorOf("GUARD_REFUSED", say`the cluster can't do without namespace "${name}"`, say`name one of your own`);
   const found = await kubeOf(context).get<Namespace>("namespaces", name, {}, context.signal);
   if (found !== null) return found;

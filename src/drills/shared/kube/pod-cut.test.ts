@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bound, kill, kubernetes, perform, plane, why } from "../../../../test/support/drill-steps.ts";
 import { pod } from "../../../../test/support/fake-components.ts";
-import { lookAt } from "../../../../test/support/memory-target.ts";
+import { contextFor } from "../../../../test/support/memory-target.ts";
 import type { Proof } from "../../../core/drill.ts";
 import { errorOf } from "../../../core/errors.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
@@ -22,7 +22,9 @@ async function proveCut(dials: Trouble): Promise<Proof> {
     for (const each of items) plane(target).kube.put("pods", { ...each, metadata: { ...each.metadata, annotations } });
   }
   const lookWith = (reachesPods: Dial | undefined) =>
-    lookAt(reachesPods === undefined || target.machines === null ? target : { ...target, machines: { ...target.machines, reachesPods } });
+    contextFor(
+      reachesPods === undefined || target.machines === null ? target : { ...target, machines: { ...target.machines, reachesPods } },
+    );
   const drill = bound("node-offline", { node: "w-1", how: "cut" });
   const state = await drill.prepare(lookWith(dials.before));
   const before = await drill.fingerprint(lookWith(dials.before), state);

@@ -1,6 +1,6 @@
 // Proof that a cut parts pods too: their packets may take a way that the node's packet filter never sees. Connections start on the cut node, which
 // Firedrill has entered anyway.
-import type { LookContext, Proof } from "../../../core/drill.ts";
+import type { Proof, ReadContext } from "../../../core/drill.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import { isMeshed } from "../../../core/kube/mesh.ts";
 import { HIDDEN_CONTROL_PLANE } from "../../../core/kube/node-pods.ts";
@@ -31,7 +31,7 @@ const ANY_PORT = 80;
 
 /** By cut node: which of its pods reach pods on the peers now. */
 export async function findPodPaths(
-  context: LookContext,
+  context: ReadContext,
   nodes: readonly string[],
   peers: readonly string[],
 ): Promise<{ readonly [node: string]: PodPaths }> {
@@ -44,7 +44,7 @@ export async function findPodPaths(
 }
 
 export async function tryAllPodPaths(
-  context: LookContext,
+  context: ReadContext,
   paths: { readonly [node: string]: PodPaths },
 ): Promise<{ readonly [node: string]: PodsTried | null }> {
   const tries = Object.entries(paths).map(async ([node, own]) => [node, await tryPodPaths(context, node, own)] as const);
@@ -52,7 +52,7 @@ export async function tryAllPodPaths(
 }
 
 /** Tries the first path whose pod still runs. Null when there is none. */
-async function tryPodPaths(context: LookContext, node: string, paths: PodPaths): Promise<PodsTried | null> {
+async function tryPodPaths(context: ReadContext, node: string, paths: PodPaths): Promise<PodsTried | null> {
   for (const { from, to } of typeof paths === "string" ? [] : paths) {
     let answering = await dial(context, node, from, to);
     // One silence may be a busy machine's.
@@ -89,7 +89,7 @@ function findUncutPods(nodes: readonly string[], evidence: readonly Json[]): Pro
   return null;
 }
 
-async function pathsFrom(context: LookContext, node: string, targets: readonly PodEnd[]): Promise<PodPaths> {
+async function pathsFrom(context: ReadContext, node: string, targets: readonly PodEnd[]): Promise<PodPaths> {
   const pods = await networkedPods(context, node);
   if (!pods.some(isPodHealthy)) return "noPod";
   // A mesh's proxy accepts every connection inside the pod, whether the other end is reachable or not.
@@ -110,7 +110,7 @@ async function pathsFrom(context: LookContext, node: string, targets: readonly P
 }
 
 /** The pods that answer. Null when the pod doesn't even reach itself: it has ended, and silence shows nothing. */
-async function dial(context: LookContext, node: string, from: PodEnd, to: readonly PodEnd[]): Promise<readonly PodEnd[] | null> {
+async function dial(context: ReadContext, node: string, from: PodEnd, to: readonly PodEnd[]): Promise<readonly PodEnd[] | null> {
   const reached = await machinesOf(context).reachesPods({ ...from, node }, [from, ...to], DIAL_MS, context.signal);
   return reached.includes(from.address) ? to.filter(({ address }) => reached.includes(address)) : null;
 }
@@ -123,7 +123,7 @@ function whyUntried(node: string, reason: Extract<PodPaths, string>): Message {
 }
 
 /** Ready pods come first. The others answer too, and their status lags after an earlier fault. */
-async function networkedPods(context: LookContext, node: string): Promise<readonly Pod[]> {
+async function networkedPods(context: ReadContext, node: string): Promise<readonly Pod[]> {
   return (await podsOn(context, node))
     .filter(({ metadata, status }) => status?.phase === "Running" && metadata.deletionTimestamp === undefined)
     .filter(({ spec, status }) => spec?.hostNetwork !== true && status?.podIP !== undefined)

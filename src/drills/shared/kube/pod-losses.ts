@@ -1,12 +1,12 @@
 import { controllerOf } from "../../../core/kube/drain-filter.ts";
 import { isMirrorPod, objectName, type Pod } from "../../../core/kube/objects.ts";
 
-const MOST_NAMED = 10;
+const MAX_NAMED = 10;
 
 /** For a plan: what no undo brings back when these pods go. */
 export function podLosses(pods: readonly Pod[]): readonly string[] {
   const all = pods.flatMap((pod) => lossesOf(pod).map((loss) => `${objectName(pod)} ${loss}`));
-  return all.length <= MOST_NAMED ? all : [...all.slice(0, MOST_NAMED), `and ${all.length - MOST_NAMED} more like these`];
+  return all.length <= MAX_NAMED ? all : [...all.slice(0, MAX_NAMED), `and ${all.length - MAX_NAMED} more like these`];
 }
 
 function lossesOf(pod: Pod): readonly string[] {

@@ -1,11 +1,11 @@
-import type { LookContext } from "../../../core/drill.ts";
+import type { ReadContext } from "../../../core/drill.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 import { isWatchedBy, isWorkloadPod, ownerKind } from "../../../core/records/reach.ts";
 import { kubeOf, LIST_WITHIN_MS } from "./kube.ts";
 
 /** Nodes with pods that the playbook watches. DaemonSets don't count, because they run everywhere. */
-export async function findWatchedNodes(context: LookContext): Promise<ReadonlySet<string>> {
+export async function findWatchedNodes(context: ReadContext): Promise<ReadonlySet<string>> {
   const { watched = [], signal } = context;
   if (watched.length === 0) return new Set();
   try {

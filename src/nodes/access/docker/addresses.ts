@@ -11,8 +11,8 @@ import { docker, dockerDone } from "./command.ts";
 export const HOLD_LABEL = "dev.firedrill.hold";
 const HOLD_SECONDS = 120;
 const START_MS = 90_000;
-const MOST_TRIES = 3;
-const MOST_HELD = 64;
+const MAX_TRIES = 3;
+const MAX_HELD = 64;
 
 /** A container's network and address; the address is empty while it is stopped. */
 export interface Attachment {
@@ -54,7 +54,7 @@ async function startAlone(node: string, wanted: string | null, signal: AbortSign
   }
   const held: string[] = [];
   try {
-    for (let tries = 0; tries < MOST_TRIES; tries += 1) {
+    for (let tries = 0; tries < MAX_TRIES; tries += 1) {
       await occupyBelow({ node, network, image, wanted, held }, signal);
       await dockerDone(["start", node], { timeoutMs: START_MS }, signal);
       const { address } = await attachmentOf(node, signal);
@@ -81,7 +81,7 @@ interface Occupation {
 }
 
 async function occupyBelow({ node, network, image, wanted, held }: Occupation, signal: AbortSignal): Promise<void> {
-  while (held.length < MOST_HELD) {
+  while (held.length < MAX_HELD) {
     const state = await networkState(network, signal);
     const owner = state.owners.get(wanted);
     if (owner !== undefined && owner !== node) {

@@ -63,7 +63,7 @@ export function serviceKeeper(flavour: Flavour, machine: NodeMachine, role: Role
         ...(outlives ? [`${via} kill -${how === "kill" ? "KILL" : "TERM"} PID-OF-${role}`] : []),
       ].join(" && "),
     describeStart: () => `${via} systemctl start --no-block ${unit}`,
-    deadMan: { stop: (how) => ["dm_stop", role, how], start: ["release_service"], wait: ["dm_await", role] },
+    undoTimer: { stop: (how) => ["dm_stop", role, how], start: ["release_service"], wait: ["dm_await", role] },
   };
 }
 

@@ -9,7 +9,7 @@ import { bringBackPki, certificateProcedures } from "./certificates.ts";
 import type { Flavour } from "./flavour.ts";
 import { etcdKeeper, serviceKeeper } from "./keeper.ts";
 import { resetProcedures } from "./reset.ts";
-import { deadManFunctions, listEdited, listProcesses, printEtcdArguments } from "./shell.ts";
+import { listEdited, listProcesses, printEtcdArguments, undoTimerFunctions } from "./shell.ts";
 
 interface OwnParts {
   readonly kubectl: string;
@@ -64,7 +64,7 @@ export function rancherLayout(flavour: Flavour, { kubectl, shell, lacks }: OwnPa
       ...shell,
       processes: listProcesses(flavour),
       edited: listEdited(flavour),
-      deadMan: `${deadManFunctions(flavour)}\n${bringBackPki(flavour)}`,
+      undoTimer: `${undoTimerFunctions(flavour)}\n${bringBackPki(flavour)}`,
     },
     certificates: certificateProcedures(flavour),
     upgrade: null,

@@ -78,7 +78,7 @@ keep_running() {
 }
 
 /** A dead-man's functions, but for `bring_back_pki`. */
-export function deadManFunctions(flavour: Flavour): string {
+export function undoTimerFunctions(flavour: Flavour): string {
   return `${serviceFunctions(flavour)}
 dm_stop() {
   stop_service "$2" || return 1

@@ -65,7 +65,7 @@ export const PRINT_ARGUMENTS = `while [ $# -gt 1 ]; do
   shift 2
 done`;
 
-export const DEAD_MAN_FUNCTIONS: string = `${MANIFEST_FUNCTIONS}
+export const UNDO_TIMER_FUNCTIONS: string = `${MANIFEST_FUNCTIONS}
 ${SERVICE_FUNCTIONS}
 ${START_POD_WITH}
 ${START_UNIT_WITH}

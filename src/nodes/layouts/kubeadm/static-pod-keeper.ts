@@ -49,7 +49,7 @@ export function staticPodKeeper(machine: NodeMachine, role: ControlPlaneRole): K
       return how === "kill" ? `${away} && ${via} kill -KILL PID-OF-${role}` : `${away} (the kubelet ends its container)`;
     },
     describeStart: () => `${via} mv ${HELD}/${manifest} ${MANIFESTS}/${manifest} (the kubelet starts its container)`,
-    deadMan: {
+    undoTimer: {
       stop: (how) => ["dm_stop", manifest, role, how],
       start: ["release_manifest", manifest],
       wait: ["dm_await", role],

@@ -36,7 +36,7 @@ const STOP_BUDGET_MS = 75_000;
 const START_BUDGET_MS = 120_000;
 /** A kubelet may be between two starts of it (systemd waits up to 10 s), or its node may be booting. */
 const KUBELET_AWAY_MS = 15_000;
-const LOOK_EVERY_MS = 150;
+const POLL_EVERY_MS = 150;
 /** A kubelet that is stuck ends nothing: after this long its SIGTERM is ours to send. */
 const TERM_AFTER_MS = 5_000;
 /** A process must stay away, or be there, this long: the kubelet may start it once more while it is being told that its manifest is gone. */
@@ -88,7 +88,7 @@ async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner,
         }
         return undefined;
       },
-      { everyMs: LOOK_EVERY_MS, signal: budget.signal },
+      { everyMs: POLL_EVERY_MS, signal: budget.signal },
     );
   } catch (error) {
     if (!budget.expired()) throw error;
@@ -191,7 +191,7 @@ async function untilThere(
         if (since?.identity !== found) since = { identity: found, at: monoMs() };
         return !mayEnd || monoMs() - since.at >= SETTLE_MS ? { identity: found, nudged } : undefined;
       },
-      { everyMs: LOOK_EVERY_MS, signal: budget.signal },
+      { everyMs: POLL_EVERY_MS, signal: budget.signal },
     );
   } catch (error) {
     if (!budget.expired()) throw error;

@@ -22,7 +22,7 @@ export function kubeletKeeper(machine: NodeMachine): Keeper {
   return {
     ...unitKeeper({ machine, role: "kubelet", unit: "kubelet" }),
     needs: [needsPrograms(machine, ["systemctl"], say`stop and start the kubelet`)],
-    deadMan: { stop: () => null, start: ["dm_start_kubelet"], wait: null },
+    undoTimer: { stop: () => null, start: ["dm_start_kubelet"], wait: null },
   };
 }
 
@@ -34,7 +34,7 @@ export function etcdUnitKeeper(machine: NodeMachine, unit: string, program: stri
     ...keeper,
     needs: [needsPrograms(machine, ["systemctl"], say`stop and start etcd`)],
     describeStop: (how) => `${keeper.describeStop(how)} (and keep it from being started)`,
-    deadMan: {
+    undoTimer: {
       stop: (how) => ["stop_unit", unit, how],
       start: ["release_unit", unit],
       wait: ["dm_await", "etcd"],
@@ -53,7 +53,7 @@ export function etcdUnitKeeper(machine: NodeMachine, unit: string, program: stri
   };
 }
 
-function unitKeeper(on: Unit): Omit<Keeper, "needs" | "deadMan"> {
+function unitKeeper(on: Unit): Omit<Keeper, "needs" | "undoTimer"> {
   const { machine, role, unit } = on;
   const { via } = machine.access;
   return {

@@ -20,7 +20,7 @@ export interface Unit extends Component {
 const SYSTEMCTL_MS = 120_000;
 const ASK_MS = 30_000;
 const BUDGET_MS = 60_000;
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 
 /** Stops it for good: systemd leaves a unit down that it was told to stop. `kill`: SIGKILL first, so that it can say goodbye to nobody. */
 export async function stopUnit(on: Unit, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<Json> {
@@ -101,7 +101,7 @@ export async function untilUnit(
   using budget = deadline(say`${role} on ${machine.name}`, withinMs, signal);
   try {
     await poll(async (within) => ((await processesOf(on, context, within)).length > 0 === running ? true : undefined), {
-      everyMs: LOOK_EVERY_MS,
+      everyMs: POLL_EVERY_MS,
       signal: budget.signal,
     });
   } catch (error) {

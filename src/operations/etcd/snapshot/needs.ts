@@ -12,7 +12,7 @@ import type { SnapshotOp } from "./snapshot.ts";
 
 export interface SnapshotNeeds {
   readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   readonly scratchDir: string;
 }
 
@@ -23,7 +23,11 @@ export const RESTORE_TOOL = say`etcd's restore tool`;
 export const SCRATCH_LOG_BYTES: number = 128 * 1024 * 1024;
 
 /** What the operation needs. */
-export function snapshotNeeds(op: SnapshotOp, before: readonly Op[], { tools, look, scratchDir }: SnapshotNeeds): readonly NeedCheck[] {
+export function snapshotNeeds(
+  op: SnapshotOp,
+  before: readonly Op[],
+  { tools, readState: look, scratchDir }: SnapshotNeeds,
+): readonly NeedCheck[] {
   const size = (signal: AbortSignal): Promise<number> => snapshotBytes("snapshot" in op ? op.snapshot : op.file, before, look, signal);
   switch (op.op) {
     case "snapshot.save":
@@ -49,7 +53,7 @@ export function snapshotNeeds(op: SnapshotOp, before: readonly Op[], { tools, lo
 export async function snapshotBytes(
   file: string,
   before: readonly Op[],
-  look: SnapshotNeeds["look"],
+  look: SnapshotNeeds["readState"],
   signal: AbortSignal,
 ): Promise<number> {
   const maker = before.findLast((op) => (op.op === "snapshot.unpack" || op.op === "snapshot.raise") && op.file === file);

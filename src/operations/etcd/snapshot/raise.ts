@@ -26,7 +26,7 @@ export type RaiseOp = OpOf<"snapshot.raise">;
  * More than any etcd writes: its guide has a three-member cluster "complete more than 30,000 requests per second under heavy load". Raising costs the same
  * however far it goes, so nothing is won by being close.
  */
-const MOST_WRITES_PER_SECOND = 1_000_000;
+const MAX_WRITES_PER_SECOND = 1_000_000;
 /** A restored folder and the member's next segment of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
 const HEADROOM_BYTES = 128 * 1024 * 1024;
 
@@ -69,7 +69,7 @@ export async function raiseSnapshot(
     because:
       op.lastSeen === null
         ? `no revision of the old cluster is known: bumpRevision (${op.bumpRevision}) was added to that of the snapshot`
-        : `the old cluster was last seen at revision ${op.lastSeen.revision}, and no etcd writes ${MOST_WRITES_PER_SECOND} times a second`,
+        : `the old cluster was last seen at revision ${op.lastSeen.revision}, and no etcd writes ${MAX_WRITES_PER_SECOND} times a second`,
   };
 }
 
@@ -99,14 +99,14 @@ export function describeRaise(op: RaiseOp): string {
   const past =
     op.lastSeen === null
       ? `by ${op.bumpRevision}`
-      : `past every revision that the old cluster can have handed out (its last one known, and ${MOST_WRITES_PER_SECOND} for each second since)`;
+      : `past every revision that the old cluster can have handed out (its last one known, and ${MAX_WRITES_PER_SECOND} for each second since)`;
   return `${printArgv(["cp", op.snapshot, op.file])}; raise the revision of the copy ${past} and mark all before as compacted, since this etcd has no --bump-revision`;
 }
 
 function pastEverything(seen: { readonly revision: number; readonly atMonoMs: number }, own: number): number {
   // The clock starts again with the machine.
   const seconds = Math.ceil(Math.max(0, monoMs() - seen.atMonoMs) / 1000) + 1;
-  return Math.max(seen.revision, own) + seconds * MOST_WRITES_PER_SECOND;
+  return Math.max(seen.revision, own) + seconds * MAX_WRITES_PER_SECOND;
 }
 
 /** Only a database that was compacted once has a place for that revision: a throw-away member does it, and saves what it has then to `part`. */

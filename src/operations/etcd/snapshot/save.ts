@@ -20,7 +20,7 @@ type SaveOp = OpOf<"snapshot.save">;
 /** Without asking first, a member that is down would hold the save until its limit: `snapshot save` waits for a connection for ever. */
 const STATUS_MS = 15_000;
 const PIECE_BYTES = 1 << 20;
-const LOOK_EVERY_MS = 20;
+const POLL_EVERY_MS = 20;
 
 /** The command line that does the same, for a plan. */
 export function describeSave({ member, file }: SaveOp, context: SnapshotContext): string {
@@ -80,7 +80,7 @@ export async function readAsWritten(growing: string, whole: string, writing: Pro
       handle ??= await open(growing, "r").catch(() => null);
       if (handle !== null) await readOn(handle, piece, tally.add);
       if (isWritten) break;
-      isWritten = await Promise.race([writing.then(() => true), sleep(LOOK_EVERY_MS, signal).then(() => false)]);
+      isWritten = await Promise.race([writing.then(() => true), sleep(POLL_EVERY_MS, signal).then(() => false)]);
     }
     return (await isSameFile(handle, whole)) ? tally.end() : await readTrailer(whole, signal);
   } finally {

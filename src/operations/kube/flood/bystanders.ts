@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { openTransport } from "../../../clients/kube/transport.ts";
 import { bystanderGroup, type FloodWindow } from "../../../core/kube/flood.ts";
 import { monoMs } from "../../../util/clock.ts";
-import { RENEWAL_MS, type Shot, servedOf } from "./rise.ts";
+import { RENEWAL_MS, type Sample, servedOf } from "./rise.ts";
 import type { FloodSettings } from "./settings.ts";
 
 const LEASE = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler";
@@ -14,7 +14,7 @@ interface Bystander {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly deadlineMs: number;
-  readonly shots: Shot[];
+  readonly shots: Sample[];
 }
 
 export interface Bystanders {
@@ -42,11 +42,11 @@ export function openBystanders({ connection, tag }: FloodSettings, onRefused: ()
     return (await transport.send(request, deadlineMs, new AbortController().signal)).status;
   };
   const fire = async (who: Bystander, server: string | null): Promise<void> => {
-    const shot: Shot = { startedMs: monoMs(), tookMs: null, outcome: null };
-    who.shots.push(shot);
+    const sample: Sample = { startedMs: monoMs(), tookMs: null, outcome: null };
+    who.shots.push(sample);
     const status = await ask(who, server).catch(() => 0);
-    shot.tookMs = monoMs() - shot.startedMs;
-    shot.outcome = status === 200 ? "ok" : status === 429 ? "rejected" : "failed";
+    sample.tookMs = monoMs() - sample.startedMs;
+    sample.outcome = status === 200 ? "ok" : status === 429 ? "rejected" : "failed";
     if (status === 403 && who === ordinary) onRefused();
   };
   return {
@@ -65,11 +65,11 @@ export function openBystanders({ connection, tag }: FloodSettings, onRefused: ()
     watch: async (forMs) => {
       const startedMs = monoMs();
       for (const who of [ordinary, leader]) who.shots.splice(0, who.shots.length, ...who.shots.filter(({ tookMs }) => tookMs === null));
-      for (let shot = 0; monoMs() - startedMs < forMs; shot++) {
-        const server = servers[shot % servers.length] ?? null;
+      for (let sample = 0; monoMs() - startedMs < forMs; sample++) {
+        const server = servers[sample % servers.length] ?? null;
         void fire(ordinary, server);
         void fire(leader, server);
-        await sleep(Math.max(0, startedMs + (shot + 1) * EVERY_MS - monoMs()));
+        await sleep(Math.max(0, startedMs + (sample + 1) * EVERY_MS - monoMs()));
       }
       const nowMs = monoMs();
       return { ordinary: servedOf(ordinary.shots, nowMs), leader: servedOf(leader.shots, nowMs) };

@@ -18,7 +18,7 @@ const ASKED = [
 ] as const;
 const GIVE_UP_MS = 30_000;
 const YIELDING = 10;
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 /** After a failure, and after a 429, whose Retry-After is a second. */
 const PAUSE_MS = 1000;
 
@@ -55,7 +55,7 @@ export async function runClients({ connection, tag }: FloodSettings, counters: I
   let clients = 0;
   for (;;) {
     while (clients < Atomics.load(counters, COUNTERS.wanted)) void client(clients++);
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_EVERY_MS);
   }
 }
 

@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { type Asked, type FakeApiServer, fakeApiServer, reply, type TestPki, testPki } from "../../../../test/support/fake-apiserver.ts";
 import { programFile } from "../../../util/files/package-files.ts";
 import { endFlood, startFlood } from "./process.ts";
-import { isFelt, isLeaderStarved, type Shot, servedOf } from "./rise.ts";
+import { isFelt, isLeaderStarved, type Sample, servedOf } from "./rise.ts";
 import type { FloodSettings } from "./settings.ts";
 
 const never = new AbortController().signal;
@@ -112,8 +112,8 @@ test("tells why it could not begin", async () => {
 });
 
 test("a request that still waits has waited until now, and slow is slower than before", () => {
-  const shot = (tookMs: number | null, outcome: Shot["outcome"]): Shot => ({ startedMs: 0, tookMs, outcome });
-  const served = servedOf([shot(5, "ok"), shot(7, "rejected"), shot(null, null)], 6000);
+  const sample = (tookMs: number | null, outcome: Sample["outcome"]): Sample => ({ startedMs: 0, tookMs, outcome });
+  const served = servedOf([sample(5, "ok"), sample(7, "rejected"), sample(null, null)], 6000);
   expect(served).toEqual({ p99Ms: 6000, requests: 3, rejected: 1, failed: 0 });
   const window = (p99Ms: number, rejected = 0) => {
     const one = { p99Ms, requests: 30, rejected, failed: 0 };

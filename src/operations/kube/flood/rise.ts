@@ -20,19 +20,19 @@ export function isLeaderStarved({ leader }: FloodWindow): boolean {
 }
 
 /** One request: when it began, how long it took, and what became of it. */
-export interface Shot {
+export interface Sample {
   readonly startedMs: number;
   tookMs: number | null;
   outcome: "ok" | "rejected" | "failed" | null;
 }
 
 /** What these requests say. One that waits still has waited until now. */
-export function servedOf(shots: readonly Shot[], nowMs: number): Served {
-  const times = shots.map(({ startedMs, tookMs }) => tookMs ?? nowMs - startedMs).toSorted((a, b) => a - b);
-  const count = (outcome: Shot["outcome"]): number => shots.filter((shot) => shot.outcome === outcome).length;
+export function servedOf(samples: readonly Sample[], nowMs: number): Served {
+  const times = samples.map(({ startedMs, tookMs }) => tookMs ?? nowMs - startedMs).toSorted((a, b) => a - b);
+  const count = (outcome: Sample["outcome"]): number => samples.filter((sample) => sample.outcome === outcome).length;
   return {
     p99Ms: Math.round(times[Math.ceil(times.length * 0.99) - 1] ?? 0),
-    requests: shots.length,
+    requests: samples.length,
     rejected: count("rejected"),
     failed: count("failed"),
   };

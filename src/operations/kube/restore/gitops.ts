@@ -11,7 +11,7 @@ import { say } from "../../../text/say.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { objectsIn, readKept } from "./kept-objects.ts";
 
-const LOOK_EVERY_MS = 1000;
+const POLL_EVERY_MS = 1000;
 /** One that failed may have needed another to go first. */
 const ASK_AGAIN_MS = 15_000;
 
@@ -38,7 +38,7 @@ export async function rebuildFromGit(op: OpOf<"kube.rebuildFromGit">, kube: Kube
   };
   let seen = await retryingCall(say`rebuilding from git`, signal, round);
   while (seen.waiting.length > 0 && monoMs() - startedMs < op.timeoutMs) {
-    await sleep(LOOK_EVERY_MS, signal);
+    await sleep(POLL_EVERY_MS, signal);
     seen = await retryingCall(say`rebuilding from git`, signal, round);
   }
   const about = {

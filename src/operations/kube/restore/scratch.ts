@@ -16,7 +16,7 @@ type Copy = OpOf<"kube.restoreVelero">;
 const CANARY_STARTS_MS = 120_000;
 /** A network plugin takes some seconds to apply a policy. */
 const POLICY_MS = 30_000;
-const LOOK_EVERY_MS = 1000;
+const POLL_EVERY_MS = 1000;
 const REACH = 'nc -w 2 "$KUBERNETES_SERVICE_HOST" "$KUBERNETES_SERVICE_PORT" </dev/null >/dev/null 2>&1 && echo open || echo shut';
 
 /** Velero creates an object unmodified when a modifier fails, so what must never happen is also forbidden here. */
@@ -59,7 +59,7 @@ async function proveFence(
   const spec = { ...rest, terminationGracePeriodSeconds: 0, containers: [{ ...containers[0], command: ["sleep", "600"] }] };
   using starting = deadline(say`starting ${name}{@wait}`, CANARY_STARTS_MS, signal);
   let pod: Pod | null = null;
-  for (; pod === null || !isPodHealthy(pod); await sleep(LOOK_EVERY_MS, signal)) {
+  for (; pod === null || !isPodHealthy(pod); await sleep(POLL_EVERY_MS, signal)) {
     if (starting.expired())
       throw errorOf(
         "CANARY_REFUSED",
@@ -81,7 +81,7 @@ async function proveFence(
     throw errorOf("GUARD_REFUSED", say`the copy's isolation can't be proved: a pod reaches no API server even without it`, cure);
   await fence();
   using applying = deadline(say`the network policy`, POLICY_MS, signal);
-  for (let shut = 0; shut < 2; await sleep(LOOK_EVERY_MS, signal)) {
+  for (let shut = 0; shut < 2; await sleep(POLL_EVERY_MS, signal)) {
     if (applying.expired())
       throw errorOf("GUARD_REFUSED", say`this cluster doesn't enforce network policies, so the copy could reach live systems`, cure);
     shut = (await isOpen()) ? 0 : shut + 1;

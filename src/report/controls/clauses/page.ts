@@ -18,7 +18,7 @@ import { type ClausesModel, type Found, SCENARIO_IDS, type Source } from "./mode
 import type { Standing } from "./standing.ts";
 
 /** As many as fit on A4; earlier quarters share the first column. */
-const MOST_QUARTERS = 6;
+const MAX_QUARTERS = 6;
 
 export function renderClauses(model: ClausesModel, language: Language = ENGLISH): string {
   const title = say`Recovery testing by clause, ${model.period.name}`;
@@ -77,7 +77,7 @@ function disposableNote(sources: readonly Source[]): Markup | false {
 
 function scenariosSection({ period, asOf, evidence }: ClausesModel): Markup {
   const all = quartersBetween(period.from, asOf);
-  const quarters = all.slice(-MOST_QUARTERS);
+  const quarters = all.slice(-MAX_QUARTERS);
   const columnOf = ({ startedAt }: Source): number => Math.max(0, quarters.indexOf(quarterOf(startedAt)));
   const titles = quarters.map((quarter, index) => (index === 0 && all[0] !== quarter ? `${all[0]}–${quarter}` : quarter));
   const row = ({ title, sources, lastBefore }: Found): readonly Cell[] => {

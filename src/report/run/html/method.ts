@@ -31,7 +31,7 @@ const LONGEST_EVIDENCE = 240;
 /** Longest command shown without unfolding. */
 const LONGEST_COMMAND = 140;
 /** Commands of one step; run.json has all. */
-const MOST_SHOWN = 200;
+const MAX_SHOWN = 200;
 
 export function methodPart({ steps }: RunRecord): Part | null {
   // An undo's commands stand with the fault that they take back.
@@ -64,7 +64,7 @@ function proofs(step: StepResult): readonly (Markup | false)[] {
 }
 
 function actsTable(step: StepResult): Markup {
-  const shown = step.acts.slice(0, MOST_SHOWN);
+  const shown = step.acts.slice(0, MAX_SHOWN);
   const more = step.acts.length - shown.length;
   return markup`${table({
     caption: say`Commands and calls of “${step.name}”`,

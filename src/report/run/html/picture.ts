@@ -22,7 +22,7 @@ import { faultBands, isUnconfirmed, momentsOf, phasesOf, runSpan } from "../phas
 /** An outage below this share of the run is drawn a second time, larger. */
 const CLOSE_UP_BELOW = 0.15;
 /** More marks than this are thinned to faults, repairs and alarms; the table of steps has all. */
-const MOST_MARKS = 20;
+const MAX_MARKS = 20;
 
 export function pictureSection(record: RunRecord): Markup | null {
   const rows = drawnRows(record);
@@ -57,10 +57,10 @@ function endpointsFigure(record: RunRecord, span: Span, { rows, left }: ReturnTy
 }
 
 function caption(record: RunRecord, rows: number): Text {
-  const shots = record.probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
+  const samples = record.probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
   const all =
     rows === record.probes.length ? say`Each row is one probe.` : say`A row sums up all members; each member has its own row below.`;
-  return say`Time since the start of the run. ${all} Every failure among ${counted(shots, "sample")} is drawn.`;
+  return say`Time since the start of the run. ${all} Every failure among ${counted(samples, "sample")} is drawn.`;
 }
 
 function closeUpFigure(record: RunRecord, closeUp: CloseUp, marks: readonly NumberedMoment[]): Markup {
@@ -107,7 +107,7 @@ function closeUpSpan(record: RunRecord, span: Span): CloseUp | null {
 
 function numbered(record: RunRecord): readonly NumberedMoment[] {
   const all = momentsOf(record);
-  const kept = all.length <= MOST_MARKS ? all : all.filter(({ kind }) => kind === "fault" || kind === "repaired" || kind === "alarm");
+  const kept = all.length <= MAX_MARKS ? all : all.filter(({ kind }) => kind === "fault" || kind === "repaired" || kind === "alarm");
   return kept.map((moment, index) => ({ ...moment, number: index + 1 }));
 }
 

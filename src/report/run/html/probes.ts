@@ -12,16 +12,16 @@ import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
 import { type Cell, code, type Part, paragraph, table, withNote } from "../../html/parts.ts";
 
 /** Rows of probes listed. */
-const MOST_ROWS = 48;
+const MAX_ROWS = 48;
 
 export function probesPart(record: RunRecord): Part | null {
   const { probes, stalls } = record;
   if (probes.length === 0) return null;
-  const shots = probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
+  const samples = probes.reduce((sum, row) => sum + (row.endpoint === "any" ? 0 : row.shots), 0);
   return {
     id: "probes",
     title: say`Probes`,
-    finding: say`${counted(shots, "request")} from ${counted(new Set(probes.map(({ probe }) => probe)).size, "probe")}`,
+    finding: say`${counted(samples, "request")} from ${counted(new Set(probes.map(({ probe }) => probe)).size, "probe")}`,
     body: [probeTable(record), stalls.length > 0 && paragraph(stallNote(record))],
   };
 }
@@ -29,10 +29,10 @@ export function probesPart(record: RunRecord): Part | null {
 function probeTable(record: RunRecord): Markup {
   // Where not all rows fit, those that have something to tell go first.
   const rows =
-    record.probes.length <= MOST_ROWS
+    record.probes.length <= MAX_ROWS
       ? record.probes
       : record.probes.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled);
-  const more = rows.length - MOST_ROWS;
+  const more = rows.length - MAX_ROWS;
   return markup`${table({
     caption: say`Requests go out on schedule whatever became of the last one, and are timed from when they were due. Availability is succeeded ÷ (succeeded + failed).`,
     columns: [
@@ -45,7 +45,7 @@ function probeTable(record: RunRecord): Markup {
       { title: say`Availability`, numeric: true },
       { title: say`p50 / p99 / max`, numeric: true },
     ],
-    rows: rows.slice(0, MOST_ROWS).map((probe) => probeRow(probe, record)),
+    rows: rows.slice(0, MAX_ROWS).map((probe) => probeRow(probe, record)),
   })}${more > 0 && paragraph(sayMarkup`${counted(more, "more row")} with fewer failures ${oneOrMany(more, "is", "are")} in ${code("run.json")}.`)}`;
 }
 

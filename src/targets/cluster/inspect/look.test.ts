@@ -9,7 +9,7 @@ import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { say } from "../../../text/say.ts";
 import { deferred } from "../../../util/deferred.ts";
 import { memberAt } from "../places.ts";
-import { type ClusterLook, createClusterLook, leaseHolder } from "./look.ts";
+import { type ClusterReader, createClusterReader, leaseHolder } from "./look.ts";
 
 const never = new AbortController().signal;
 const NODES = ["cp-1", "cp-2", "cp-3"];
@@ -25,7 +25,7 @@ const CONTROL_PLANE = [
 let nodes: FakeNode[];
 let kube: FakeKube;
 let asked: string[];
-let looking: ClusterLook;
+let looking: ClusterReader;
 
 /** Every member that is asked answers, and follows cp-1. */
 const clients = {
@@ -63,7 +63,7 @@ beforeEach(() => {
   for (const node of nodes) says(node.name, node.controlPlane ? CONTROL_PLANE : [BOOT, "p kubelet 5 50 S"]);
   kube = fakeKube(NODES.map((name) => `apiserver-${name}`));
   const members = nodes.filter(({ controlPlane }) => controlPlane).map((node) => memberAt(node, kubeadm));
-  looking = createClusterLook({ layout: kubeadm, machines: nodes, members, clients, kube });
+  looking = createClusterReader({ layout: kubeadm, machines: nodes, members, clients, kube });
 });
 afterEach(() => looking[Symbol.dispose]());
 
@@ -72,7 +72,7 @@ const says = (name: string, lines: readonly string[]): void => {
   nodeOf(name).onScript = () => lines.join("\n");
 };
 const without = (role: string): readonly string[] => CONTROL_PLANE.filter((line) => !line.startsWith(`p ${role} `));
-const look = () => looking.look(never);
+const look = () => looking.readState(never);
 
 test("a healthy cluster: members and components are named by their nodes", async () => {
   const view = await look();
@@ -255,7 +255,7 @@ test("host names and the etcd of each API server are those that the nodes tell",
     ...nodeOf(`cp-${at + 1}`),
     settings: { hostName: `vm${at}`, apiPort: null, etcdServers },
   }));
-  using own = createClusterLook({ layout: kubeadm, machines, members: machines.map((node) => memberAt(node, kubeadm)), clients, kube });
-  expect((await own.look(never)).kube?.components.slice(0, 3).map(({ etcd }) => etcd)).toEqual([["cp-1"], ["cp-1", "cp-2"], NODES]);
+  using own = createClusterReader({ layout: kubeadm, machines, members: machines.map((node) => memberAt(node, kubeadm)), clients, kube });
+  expect((await own.readState(never)).kube?.components.slice(0, 3).map(({ etcd }) => etcd)).toEqual([["cp-1"], ["cp-1", "cp-2"], NODES]);
   expect(leaseHolder("scheduler", "VM1_6d1f", machines)).toBe("scheduler-cp-2");
 });

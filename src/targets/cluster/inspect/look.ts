@@ -4,7 +4,7 @@
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { askMember, askStrays, combine, type Said, type SeenProcess } from "../../../clients/etcd/view.ts";
-import { askStanding, type Standing, type StandingOptions } from "../../../clients/kube/control-plane-status.ts";
+import { askStanding, type Standing, type StatusOptions } from "../../../clients/kube/control-plane-status.ts";
 import type { KubeClient, KubeComponentView, KubeRole, KubeView, LeaseView } from "../../../core/kube/client.ts";
 import type { ClusterView, LinkView } from "../../../core/target/view.ts";
 import { type NodeMachine, presenceOn, type Workers } from "../../../nodes/access/node-access.ts";
@@ -17,7 +17,7 @@ import { apiUrl } from "../places.ts";
 import { type MachineWatch, type SeenMachine, watchMachine } from "./machines.ts";
 import { setupOf } from "./scan.ts";
 
-export interface LookOptions {
+export interface ReadOptions {
   readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
   readonly members: readonly LookedMember[];
@@ -28,9 +28,9 @@ export interface LookOptions {
 }
 
 /** Looks again and again; remembers what it saw last on each machine. */
-export interface ClusterLook extends Disposable {
+export interface ClusterReader extends Disposable {
   /** Throws nothing but the signal's reason. */
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   /** Somebody just changed the power of this node. */
   readonly forget: (node: string) => void;
 }
@@ -38,17 +38,17 @@ export interface ClusterLook extends Disposable {
 const CONTROL_PLANE: readonly Exclude<KubeRole, "kubelet">[] = ["apiserver", "controller-manager", "scheduler"];
 
 /** Nothing is asked before the first look. */
-export function createClusterLook({ layout, machines, members, clients, kube, workers }: LookOptions): ClusterLook {
+export function createClusterReader({ layout, machines, members, clients, kube, workers }: ReadOptions): ClusterReader {
   const watches = machines.map((machine) => ({ machine, watch: watchMachine(machine, setupOf(machine, layout, members)) }));
   const planes = watches.filter(({ machine }) => machine.controlPlane);
 
-  const holders: StandingOptions["holders"] =
+  const holders: StatusOptions["holders"] =
     ({ role }) =>
     (identity) =>
       leaseHolder(role, identity, machines);
 
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
-    const seen = new Map(watches.map(({ machine, watch }) => [machine.name, { watch, now: watch.look(signal) }]));
+    const seen = new Map(watches.map(({ machine, watch }) => [machine.name, { watch, now: watch.readState(signal) }]));
     /** Whether to ask a server: at once when it was up before, else when the look at its machine has found it up. */
     const isUp = (node: string, role: Role): boolean | Promise<boolean> => {
       const found = seen.get(node);
@@ -62,7 +62,7 @@ export function createClusterLook({ layout, machines, members, clients, kube, wo
       );
     };
     /** Where no machine is known to run one, the front stands for them all, and whether it answers is all that can be seen. */
-    const serversOf = ({ servers }: KubeClient): StandingOptions["servers"] =>
+    const serversOf = ({ servers }: KubeClient): StatusOptions["servers"] =>
       planes.length === 0
         ? servers.map((name) => ({ name, up: true }))
         : planes.map(({ machine }) => ({ name: componentName("apiserver", machine.name), up: isUp(machine.name, "apiserver") }));
@@ -94,7 +94,7 @@ export function createClusterLook({ layout, machines, members, clients, kube, wo
     return layout.stopsTogether.length === 0 ? whole : { ...whole, stopsTogether: layout.stopsTogether };
   };
   return {
-    look,
+    readState: look,
     forget: (node) => watches.find(({ machine }) => machine.name === node)?.watch.forget(),
     [Symbol.dispose]: () => together(watches.map(({ watch }) => watch))[Symbol.dispose](),
   };

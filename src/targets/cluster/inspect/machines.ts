@@ -36,7 +36,7 @@ export interface SeenMachine {
 
 /** Looks at one machine. */
 export interface MachineWatch extends Disposable {
-  readonly look: (signal: AbortSignal) => Promise<SeenMachine>;
+  readonly readState: (signal: AbortSignal) => Promise<SeenMachine>;
   /** What the look before found: null when the machine did not answer it. "off" when it is known not to run. */
   readonly before: () => NodeScan | "off" | null;
   /** Somebody just changed its power: the next look asks. */
@@ -134,7 +134,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
     return seen(power === null || power === "running" ? "silent" : power, null);
   };
   return {
-    look,
+    readState: look,
     before: () => (isOff() ? "off" : answered ? last : null),
     forget,
     [Symbol.dispose]: () => own.abort(new Error("the target was let go of")),

@@ -17,17 +17,17 @@ export type Perform = (op: Op, signal: AbortSignal) => Promise<Json>;
 
 export interface Family<K extends Op["op"] = never> {
   readonly operations: { readonly [Name in K]: ClusterEntry<OpOf<Name>> };
-  /** Defines the shell functions that its `deadMan` entries call. */
+  /** Defines the shell functions that its `undoTimer` entries call. */
   readonly shell?: string;
   /** Folders on nodes in which it keeps something for each tag; `Leftovers.tagsIn` lists them. */
   readonly folders?: readonly string[];
   /** What it leaves behind, with the operations that mend it, by when they have to run. */
-  readonly residue?: { readonly [Stage in (typeof MENDING_ORDER)[number]]?: (found: Leftovers) => readonly Residue[] };
+  readonly residue?: { readonly [Stage in (typeof REPAIR_ORDER)[number]]?: (found: Leftovers) => readonly Residue[] };
 }
 
 export interface ClusterEntry<O extends Op> extends OpEntry<O> {
   /** What nodes do for it without the runner. Null when it takes power, the runner's files or another node. */
-  readonly deadMan: (op: O) => NodeWork | null;
+  readonly undoTimer: (op: O) => NodeWork | null;
 }
 
 /** A shell function and its arguments, with what it is for in words. */
@@ -68,7 +68,7 @@ export function skipped(): NodeWork {
 }
 
 /** A machine has to run and be reachable, its kubelet has to run and its files have to be back before anything on it starts. */
-export const MENDING_ORDER = ["power", "network", "peerLinks", "processes", "files", "starts", "byHand"] as const;
+export const REPAIR_ORDER = ["power", "network", "peerLinks", "processes", "files", "starts", "byHand"] as const;
 
 /** What a search without a journal found. */
 export interface Leftovers {

@@ -3,14 +3,14 @@
 
 import { errorOf } from "../../../core/errors.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
-import { DEAD_MEN, FORCED_MARK } from "../../../nodes/layouts/own-paths.ts";
+import { FORCED_MARK, UNDO_TIMERS_DIR } from "../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../text/say.ts";
 import type { ClusterContext } from "../context.ts";
 import type { Perform } from "./family.ts";
 
 const MARK_MS = 60_000;
 /** $1 is a member's mark, which lies beside its old data and goes with it. Other machines keep theirs with their timers. */
-const EACH_MARK = `[ $# -gt 0 ] || set -- $(for dir in ${DEAD_MEN}/*/; do [ ! -d "$dir" ] || echo "$dir"${FORCED_MARK}; done)\nfor mark in "$@"; do`;
+const EACH_MARK = `[ $# -gt 0 ] || set -- $(for dir in ${UNDO_TIMERS_DIR}/*/; do [ ! -d "$dir" ] || echo "$dir"${FORCED_MARK}; done)\nfor mark in "$@"; do`;
 const MARK = `${EACH_MARK} : > "$mark" && { sync "\${mark%/*}" 2>/dev/null || sync; } || exit 1; done`;
 const UNMARK = `${EACH_MARK} rm -f "$mark" && { sync "\${mark%/*}" 2>/dev/null || sync; } || exit 1; done`;
 

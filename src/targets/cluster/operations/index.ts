@@ -23,7 +23,7 @@ export interface ClusterOperations {
   readonly perform: Perform;
   readonly describe: (op: Op) => string;
   readonly needs: (ops: readonly Op[], signal: AbortSignal) => Promise<readonly Need[]>;
-  readonly deadMan: (op: Op) => NodeWork | null;
+  readonly undoTimer: (op: Op) => NodeWork | null;
   /** Defines the shell functions of all families, for a dead-man's script. */
   readonly shell: string;
 }
@@ -59,7 +59,7 @@ export function clusterOperations(context: ClusterContext): ClusterOperations {
     perform,
     describe: (op) => entryOf(op).describe(op),
     needs: (ops, signal) => needsOf(table, ops, signal),
-    deadMan: (op) => entryOf(op).deadMan(op),
+    undoTimer: (op) => entryOf(op).undoTimer(op),
     shell: families.flatMap(({ shell }) => shell ?? []).join("\n"),
   };
 }

@@ -50,7 +50,7 @@ async function needsOf(...ops: readonly Op[]): Promise<readonly Need[]> {
     dir: root,
     clients: {},
     connection: () => ({ members: [], tls: null, kube: null }),
-    look: async () => ({ members: [{ dbSizeBytes: GIB }] }),
+    readState: async () => ({ members: [{ dbSizeBytes: GIB }] }),
     tools: async () => Promise.reject(errorOf("TOOL_MISSING", say`the runner has no etcd`)),
   } as unknown as ClusterContext;
   return clusterOperations(context).needs(ops, signal);

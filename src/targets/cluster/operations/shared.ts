@@ -5,7 +5,7 @@ import { floodName } from "../../../core/kube/flood.ts";
 import { deadWebhookName } from "../../../core/kube/webhooks.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
 import { factsOf, type Op, type OpOf } from "../../../core/operations/index.ts";
-import { hatchOps } from "../../../operations/custom-ops.ts";
+import { customOps } from "../../../operations/custom-ops.ts";
 import { etcdOps } from "../../../operations/etcd/ops.ts";
 import { FLOOD_RESOURCES } from "../../../operations/kube/flood/ops.ts";
 import { kubeOps } from "../../../operations/kube/ops.ts";
@@ -25,11 +25,11 @@ const elsewhere: OpEntry<Op> = {
 };
 
 export function sharedOperations(context: ClusterContext, perform: Perform) {
-  const { clients, look, memberOf } = context;
+  const { clients, readState: look, memberOf } = context;
   return offNode(context, {
-    ...etcdOps(() => ({ clients, look, peerUrl: (member) => memberOf(member).peerUrl, perform })),
+    ...etcdOps(() => ({ clients, readState: look, peerUrl: (member) => memberOf(member).peerUrl, perform })),
     ...kubeOps(() => ({ kube: kubeOf(context), connection: context.connection().kube })),
-    ...hatchOps(context),
+    ...customOps(context),
     ...wholeFamily(backupOperations, elsewhere),
   });
 }
@@ -50,11 +50,11 @@ const BY_KUBECTL: { readonly [Name in Op["op"]]?: ShellCall<OpOf<Name>> } = {
 };
 
 function offNode<Name extends Op["op"]>(context: ClusterContext, table: Pick<OpTable, Name>): Family<Name>["operations"] {
-  const deadMan = (op: Op): NodeWork | null => {
+  const undoTimer = (op: Op): NodeWork | null => {
     if (factsOf(op).role === "wait") return skipped();
     const argv = (BY_KUBECTL[op.op] as ShellCall<Op> | undefined)?.(op) ?? null;
     return argv === null ? etcdWork(op, context) : byControlPlane(context, op, argv);
   };
-  const entries = Object.entries<object>(table).map(([name, entry]) => [name, { ...entry, deadMan }]);
+  const entries = Object.entries<object>(table).map(([name, entry]) => [name, { ...entry, undoTimer }]);
   return Object.fromEntries(entries) as Family<Name>["operations"];
 }

@@ -38,7 +38,7 @@ export function throughEtcd(works: readonly NodeWork[], nodes: readonly string[]
 function reinstate({ member: name, oldId, tag }: OpOf<"etcd.reinstate">, { layout, memberOf }: Places): NodeWork | null {
   const member = memberOf(name);
   const { peerUrl, machine } = member;
-  const { stop, start, wait, startWith } = layout.etcd.keeper(member).deadMan;
+  const { stop, start, wait, startWith } = layout.etcd.keeper(member).undoTimer;
   const kill = stop("kill");
   if (kill === null || startWith === undefined) return null;
   const all = "old-data own-data join";

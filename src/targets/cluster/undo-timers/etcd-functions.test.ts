@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { commandOf } from "../../../nodes/layouts/kubeadm/static-pod-args.ts";
-import { deadManFunctions } from "./functions.ts";
+import { undoTimerFunctions } from "./functions.ts";
 
 const OLD_ID = "fedcba9876543210";
 const OLD = `"ID":"${BigInt(`0x${OLD_ID}`)}"`;
@@ -15,7 +15,7 @@ function run(script: string, folders: readonly string[] = []): string {
   const cwd = mkdtempSync(join(tmpdir(), "firedrill-etcd-undo-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   for (const folder of folders) mkdirSync(join(cwd, folder), { recursive: true });
-  const functions = deadManFunctions(kubeadm, "").replace(/\/etc\/(kubernetes|systemd\/system)/g, ".");
+  const functions = undoTimerFunctions(kubeadm, "").replace(/\/etc\/(kubernetes|systemd\/system)/g, ".");
   return spawnSync("sh", ["-c", `fd_dir=. fd_data=. fd_others=b\n${functions}\n${script}`], { cwd, encoding: "utf8" }).stdout.trim();
 }
 

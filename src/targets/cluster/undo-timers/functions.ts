@@ -33,7 +33,7 @@ drop_unit() {
  * `firedAt` when. Each of these names is taken by one rename, so that firing and disarming cannot both win. `families` is the shell that the
  * families of operations bring.
  */
-export function deadManFunctions(layout: Layout, families: string): string {
+export function undoTimerFunctions(layout: Layout, families: string): string {
   return `
 ${SET_PATH}
 umask 077
@@ -72,5 +72,5 @@ dm_processes() {
     if [ "$kind" = p ] && [ "$role" = "$1" ]; then echo "$pid $start $state"; fi
   done
 }
-${layout.shell.deadMan}`;
+${layout.shell.undoTimer}`;
 }

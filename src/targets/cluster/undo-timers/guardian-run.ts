@@ -82,7 +82,9 @@ async function fire(
 async function afterNodes(target: Target, id: string): Promise<void> {
   using budget = deadline(id, ROLL_BACK_BUDGET_MS);
   const isOver = async (signal: AbortSignal): Promise<true | undefined> =>
-    (await target.deadMen(signal)).some((each) => each.id === id && (each.state === "armed" || each.state === "firing")) ? undefined : true;
+    (await target.undoTimers(signal)).some((each) => each.id === id && (each.state === "armed" || each.state === "firing"))
+      ? undefined
+      : true;
   await poll(isOver, { everyMs: OPEN_AGAIN_MS, signal: budget.signal }).catch(() => undefined);
 }
 

@@ -7,7 +7,7 @@ import { execPath } from "node:process";
 import { z } from "zod";
 import { errorOf } from "../../../core/errors.ts";
 import { opsSchema } from "../../../core/operations/index.ts";
-import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { deadline, wallNow } from "../../../util/clock.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
@@ -69,11 +69,11 @@ function fileOf(dir: string, id: string): string {
 }
 
 /** Starts a guardian in a session of its own; done when it holds its record. Replaces one of the same id. */
-export async function armGuardian(dir: string, launch: GuardianLaunch, deadMan: DeadMan, signal: AbortSignal): Promise<void> {
-  await disarmGuardian(dir, deadMan.id, signal);
-  const file = fileOf(dir, deadMan.id);
+export async function armGuardian(dir: string, launch: GuardianLaunch, undoTimer: UndoTimer, signal: AbortSignal): Promise<void> {
+  await disarmGuardian(dir, undoTimer.id, signal);
+  const file = fileOf(dir, undoTimer.id);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-  const { id, afterMs, ops } = deadMan;
+  const { id, afterMs, ops } = undoTimer;
   writeGuardian(file, {
     id,
     afterMs,
@@ -169,8 +169,8 @@ function recordsIn(dir: string): readonly string[] {
 }
 
 /** Every guardian's record; one whose process is gone without having fired is told as failed: nobody will do what it holds. */
-export function listGuardians(dir: string): readonly DeadManState[] {
-  return recordsIn(dir).flatMap((file): readonly DeadManState[] => {
+export function listGuardians(dir: string): readonly UndoTimerState[] {
+  return recordsIn(dir).flatMap((file): readonly UndoTimerState[] => {
     const record = readGuardian(file);
     // A guardian that asks wants to hear of the others.
     if (record === null || (record.holder?.pid === process.pid && isAlive(process.pid, record.holder.startTime))) return [];

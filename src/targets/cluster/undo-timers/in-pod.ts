@@ -5,7 +5,7 @@ import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
 import type { KubeObject, Pod } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
 import { kubeStatusOf } from "../../../core/kube/status.ts";
-import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
@@ -30,10 +30,10 @@ export interface UndoPods {
   /** A dry run. Throws TARGET_LACKS_CAPABILITY with the cluster's refusal. */
   readonly tryOut: (signal: AbortSignal) => Promise<void>;
   /** Keeps one of the same id: under the fault a new pod may not start, and what the old one does is harmless beside the runner's undo. */
-  readonly arm: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
+  readonly arm: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   /** Null when there is none, false when it had fired. */
   readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean | null>;
-  readonly list: (signal: AbortSignal) => Promise<readonly DeadManState[]>;
+  readonly list: (signal: AbortSignal) => Promise<readonly UndoTimerState[]>;
 }
 
 export function undoPodPermissions(namespace: string): readonly Permission[] {
@@ -46,8 +46,8 @@ export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods 
   const find = (id: string, signal: AbortSignal): Promise<Pod | null> => kube.get<Pod>("pods", nameOf(id), place, signal);
   const remove = (id: string, signal: AbortSignal): Promise<boolean> =>
     kube.remove("pods", nameOf(id), { ...place, gracePeriodSeconds: 0 }, signal);
-  const create = async (deadMan: DeadMan, how: { readonly dryRun?: true }, signal: AbortSignal): Promise<void> => {
-    await kube.create("pods", podOf(deadMan, settings), { ...place, ...how }, signal).catch((error: unknown) => {
+  const create = async (undoTimer: UndoTimer, how: { readonly dryRun?: true }, signal: AbortSignal): Promise<void> => {
+    await kube.create("pods", podOf(undoTimer, settings), { ...place, ...how }, signal).catch((error: unknown) => {
       const status = kubeStatusOf(error);
       throw status === undefined || status.code === 0 ? error : unusable(namespace, status.message);
     });
@@ -70,12 +70,12 @@ export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods 
   return {
     namespace,
     tryOut: (signal) => create({ id: "dry-run", afterMs: 0, ops: [] }, { dryRun: true }, signal),
-    arm: async (deadMan, signal) => {
-      if ((await find(deadMan.id, signal)) !== null) return;
-      await create(deadMan, {}, signal);
-      await untilArmed(deadMan.id, signal).catch(async (error: unknown) => {
-        using cleaning = deadline(deadMan.id, place.deadlineMs);
-        await remove(deadMan.id, cleaning.signal).catch(() => undefined);
+    arm: async (undoTimer, signal) => {
+      if ((await find(undoTimer.id, signal)) !== null) return;
+      await create(undoTimer, {}, signal);
+      await untilArmed(undoTimer.id, signal).catch(async (error: unknown) => {
+        using cleaning = deadline(undoTimer.id, place.deadlineMs);
+        await remove(undoTimer.id, cleaning.signal).catch(() => undefined);
         throw error;
       });
     },
@@ -99,7 +99,7 @@ function nameOf(id: string): string {
   return `${NODE_POD_PREFIX}undo-${sha256(id).slice(0, 10)}`;
 }
 
-function stateOf({ status }: Pod): DeadManState["state"] {
+function stateOf({ status }: Pod): UndoTimerState["state"] {
   return status?.phase === "Succeeded" ? "fired" : status?.phase === "Failed" ? "failed" : "armed";
 }
 
@@ -122,7 +122,7 @@ function unusable(namespace: string, why: string): FiredrillError {
 
 /** It meets restricted Pod Security. */
 function podOf(
-  { id, afterMs, ops }: DeadMan,
+  { id, afterMs, ops }: UndoTimer,
   { serviceAccount, image, pullSecret }: UndoPodSettings,
 ): KubeObject & { readonly spec: object } {
   const annotations = {

@@ -1,7 +1,7 @@
 // The runner's heartbeat on a node: a small shell there starts the timer's service when the beats stop. Losing that shell leaves the deadline.
 import { MAX_SILENCE_MS } from "../../../core/target/heartbeat.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
-import { DEAD_MEN } from "../../../nodes/layouts/own-paths.ts";
+import { UNDO_TIMERS_DIR } from "../../../nodes/layouts/own-paths.ts";
 import { callOnNode, unitOf } from "./on-node.ts";
 
 const TICK_S = 2;
@@ -35,5 +35,5 @@ fi
 /** False when the node's timer is no longer armed. */
 export async function beatOnNode(machine: NodeMachine, id: string, signal: AbortSignal): Promise<boolean> {
   const unit = unitOf(id);
-  return (await callOnNode(machine, BEAT_SCRIPT, [`${DEAD_MEN}/${unit}`, unit], BEAT_MS, signal)) === "armed";
+  return (await callOnNode(machine, BEAT_SCRIPT, [`${UNDO_TIMERS_DIR}/${unit}`, unit], BEAT_MS, signal)) === "armed";
 }

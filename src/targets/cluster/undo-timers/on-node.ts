@@ -4,16 +4,16 @@
 import { z } from "zod";
 import { errorOf } from "../../../core/errors.ts";
 import { opsSchema } from "../../../core/operations/index.ts";
-import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { lastLine } from "../../../nodes/access/run-script.ts";
-import { DEAD_MEN } from "../../../nodes/layouts/own-paths.ts";
+import { UNDO_TIMERS_DIR } from "../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { parseJson } from "../../../util/json.ts";
 import { UNIT_FUNCTIONS, UNITS } from "./functions.ts";
-import { deadManScript, type NodeScript } from "./script.ts";
+import { type NodeScript, undoTimerScript } from "./script.ts";
 
 const recordSchema = z.strictObject({ id: z.string().min(1), afterMs: z.number(), ops: opsSchema, armedAt: z.string() });
 /** One that fires just now is waited for: its own waits are bounded by 100 s for each process. */
@@ -63,7 +63,7 @@ echo "$took"
 
 /** One line a fact: `u UNIT STATE`, `t FIRED-AT`, `l LOG-LINE`, `j OPS`. */
 const LIST_SCRIPT = `
-for dir in ${DEAD_MEN}/*/; do
+for dir in ${UNDO_TIMERS_DIR}/*/; do
   dir=\${dir%/}
   [ -e "$dir/ops.json" ] || continue
   state=failed
@@ -81,14 +81,14 @@ true
 `;
 
 /** Arms it on one node that has none of the same id. On the node's disk when it returns. */
-export async function armOnNode(machine: NodeMachine, deadMan: DeadMan, script: NodeScript, signal: AbortSignal): Promise<void> {
+export async function armOnNode(machine: NodeMachine, undoTimer: UndoTimer, script: NodeScript, signal: AbortSignal): Promise<void> {
   const { access } = machine;
-  const unit = unitOf(deadMan.id);
-  const dir = `${DEAD_MEN}/${unit}`;
+  const unit = unitOf(undoTimer.id);
+  const dir = `${UNDO_TIMERS_DIR}/${unit}`;
   const { systemd } = await access.tools(signal);
   await callOnNode(machine, 'umask 077; mkdir -p "$1"', [dir], ARM_MS, signal);
-  const { id, afterMs, ops } = deadMan;
-  await access.writeFile(`${dir}/run.sh`, deadManScript(dir, unit, script), 0o700, signal);
+  const { id, afterMs, ops } = undoTimer;
+  await access.writeFile(`${dir}/run.sh`, undoTimerScript(dir, unit, script), 0o700, signal);
   await access.writeFile(`${dir}/ops.json`, `${JSON.stringify({ id, afterMs, ops, armedAt: wallNow().toISOString() })}\n`, 0o600, signal);
   if (systemd) {
     await access.writeFile(`${UNITS}/${unit}.service`, serviceUnit(dir), 0o644, signal);
@@ -100,17 +100,17 @@ export async function armOnNode(machine: NodeMachine, deadMan: DeadMan, script: 
 /** Takes it back on one node; null when there is none, false when it had fired there. */
 export async function disarmOnNode(machine: NodeMachine, id: string, signal: AbortSignal): Promise<boolean | null> {
   const unit = unitOf(id);
-  const took = await callOnNode(machine, DISARM_SCRIPT, [`${DEAD_MEN}/${unit}`, unit], DISARM_MS, signal);
+  const took = await callOnNode(machine, DISARM_SCRIPT, [`${UNDO_TIMERS_DIR}/${unit}`, unit], DISARM_MS, signal);
   return took === "none" ? null : took === "yes";
 }
 
 /** Every dead-man there is on one node. */
-export async function listOnNode(machine: NodeMachine, signal: AbortSignal): Promise<readonly DeadManState[]> {
-  return parseDeadMen(machine.name, await callOnNode(machine, LIST_SCRIPT, [], ARM_MS, signal));
+export async function listOnNode(machine: NodeMachine, signal: AbortSignal): Promise<readonly UndoTimerState[]> {
+  return parseUndoTimers(machine.name, await callOnNode(machine, LIST_SCRIPT, [], ARM_MS, signal));
 }
 
 /** Pure: what LIST_SCRIPT printed. One whose record cannot be read is told as failed, without operations. */
-export function parseDeadMen(node: string, text: string): readonly DeadManState[] {
+export function parseUndoTimers(node: string, text: string): readonly UndoTimerState[] {
   const found: { unit: string; state: string; at: string; log: string[]; json: string }[] = [];
   for (const line of text.split("\n")) {
     const rest = line.slice(2);

@@ -8,8 +8,8 @@ import { fakeNode } from "../../../../test/support/fake-node.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import type { NodeCall } from "../operations/family.ts";
-import { deadManFunctions } from "./functions.ts";
-import { compileOps, deadManScript } from "./script.ts";
+import { undoTimerFunctions } from "./functions.ts";
+import { compileOps, undoTimerScript } from "./script.ts";
 
 const machines = [fakeNode("cp-1"), fakeNode("cp-2"), fakeNode("w-1", { controlPlane: false })];
 const compile = (...ops: readonly Op[]) => {
@@ -82,9 +82,9 @@ test("old data comes back on several nodes only after each has waited for the ot
 
 test("nothing but names gets into a script", () => {
   const call = (word: string): readonly NodeCall[] => [{ node: "cp-1", what: "x", argv: ["heal_rules", word] }];
-  expect(deadManScript("/d", "u", nodeScript(call("firedrill:link:cp-1")))).toContain("'firedrill:link:cp-1'");
+  expect(undoTimerScript("/d", "u", nodeScript(call("firedrill:link:cp-1")))).toContain("'firedrill:link:cp-1'");
   for (const word of ["a'b", "$(x)", "a;b", "a\nb", ""])
-    expect(() => deadManScript("/d", "u", nodeScript(call(word))), word).toThrow("cannot be part");
+    expect(() => undoTimerScript("/d", "u", nodeScript(call(word))), word).toThrow("cannot be part");
 });
 
 let root: string;
@@ -95,7 +95,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 function fire(calls: readonly NodeCall[]): void {
-  const script = deadManScript(join(root, "own"), "firedrill-test", nodeScript(calls))
+  const script = undoTimerScript(join(root, "own"), "firedrill-test", nodeScript(calls))
     .replaceAll("/etc/kubernetes", join(root, "etc"))
     .replaceAll("/etc/systemd/system", join(root, "own"))
     .replaceAll("/var/lib/etcd", join(root, "etcd"));
@@ -153,7 +153,7 @@ test("a dead-man starts a kubelet anew that starts nothing: when the container r
       "sh",
       [
         "-c",
-        `${deadManFunctions(kubeadm, operationsOn([]).shell)}
+        `${undoTimerFunctions(kubeadm, operationsOn([]).shell)}
 up=0
 busy=${busyFor}
 dm_processes() { [ "$up" = 1 ] && echo 1; }

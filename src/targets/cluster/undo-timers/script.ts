@@ -8,7 +8,7 @@ import { movesOf } from "../operations/data/scripts.ts";
 import type { NodeCall, NodeWork } from "../operations/family.ts";
 import type { ClusterOperations } from "../operations/index.ts";
 import { throughEtcd } from "./etcd-calls.ts";
-import { deadManFunctions } from "./functions.ts";
+import { undoTimerFunctions } from "./functions.ts";
 
 /**
  * What each node would do. Null when a node cannot do it by itself: it needs power or another node, or depends on an order between nodes,
@@ -16,9 +16,9 @@ import { deadManFunctions } from "./functions.ts";
  */
 export function compileOps(
   ops: readonly Op[],
-  operations: Pick<ClusterOperations, "deadMan">,
+  operations: Pick<ClusterOperations, "undoTimer">,
 ): ReadonlyMap<string, readonly NodeCall[]> | null {
-  const works = ops.map(operations.deadMan);
+  const works = ops.map(operations.undoTimer);
   if (!works.every((work) => work !== null)) return null;
   const nodes = [...new Set(works.flatMap(({ calls }) => calls.map(({ node }) => node)))];
   const calls = orderCalls(works, nodes);
@@ -73,7 +73,7 @@ export interface NodeScript {
 }
 
 /** The script of one node. `dir` is the dead-man's folder there, `unit` the name of its systemd units. */
-export function deadManScript(dir: string, unit: string, { calls, shell, setup }: NodeScript): string {
+export function undoTimerScript(dir: string, unit: string, { calls, shell, setup }: NodeScript): string {
   const { layout, service, dataDir } = setup;
   const lines = calls.map(({ what, argv }) => `dm_did ${[what, ...argv].map(quoted).join(" ")}`);
   return `#!/bin/sh
@@ -82,7 +82,7 @@ fd_dir=${quoted(dir)}
 fd_unit=${quoted(unit)}
 fd_service=${service === "" ? "" : quoted(service)}
 fd_data=${quoted(dataDir)}
-${movesOf(layout)}${deadManFunctions(layout, shell)}
+${movesOf(layout)}${undoTimerFunctions(layout, shell)}
 dm_begin
 ${lines.join("\n")}
 dm_end

@@ -29,7 +29,7 @@ const ASK_MS = 30_000;
 export async function shareUndo(
   ops: readonly Op[],
   { layout, machineOf, members }: Places & Pick<ClusterContext, "members">,
-  operations: Pick<ClusterOperations, "deadMan">,
+  operations: Pick<ClusterOperations, "undoTimer">,
   { tryApi }: { readonly tryApi: boolean },
   signal: AbortSignal,
 ): Promise<Shares> {
@@ -48,7 +48,7 @@ export async function shareUndo(
     return new Map([...scripts].filter((_script, index) => answers[index]));
   };
 
-  const byApi = ops.filter((op) => operations.deadMan(op)?.anyNode === true);
+  const byApi = ops.filter((op) => operations.undoTimer(op)?.anyNode === true);
   if (byApi.length > 0) {
     // A machine that stays off gets no pods, but one that is half upgraded must stay cordoned.
     const rest = ops.filter((op) => !byApi.includes(op)).map(factsOf);
@@ -71,7 +71,7 @@ export async function shareUndo(
   if (scripts.size > 1 && rewindsEtcd(ops) && (await whereItWorks(scripts, "timeout 20 bash -c :")).size < scripts.size)
     return { ...guardianAlone, lacks: "to be reachable, and to have bash and timeout" };
   // The guardian must not restart members beside the nodes, so they get this only after a call that worked.
-  const callsEtcd = ops.some((op) => operations.deadMan(op)?.etcdApi !== undefined);
+  const callsEtcd = ops.some((op) => operations.undoTimer(op)?.etcdApi !== undefined);
   if (callsEtcd && (await whereItWorks(scripts, `${ETCD_FUNCTIONS}\ndm_etcd_works`)).size < scripts.size)
     return { ...guardianAlone, lacks: "curl, and access to the other members' JSON gateway with etcd's server certificate" };
   return { scripts, onNodes: ops, guardian: ops.filter(isOffline), anyNode: false };

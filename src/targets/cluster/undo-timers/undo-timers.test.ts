@@ -12,8 +12,8 @@ import { deadline } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
 import { type GuardianLaunch, readGuardian } from "./guardian.ts";
-import { parseDeadMen, unitOf } from "./on-node.ts";
-import { clusterDeadMen, merged, withGuardians } from "./undo-timers.ts";
+import { parseUndoTimers, unitOf } from "./on-node.ts";
+import { clusterUndoTimers, merged, withGuardians } from "./undo-timers.ts";
 
 const never = new AbortController().signal;
 const START: readonly Op[] = [{ op: "component.start", component: "scheduler-cp-1" }];
@@ -50,12 +50,12 @@ await runGuardian(process.argv[3], async () => ({ perform, [Symbol.asyncDispose]
   );
   return { entry, args: [join(dir, "performed")] };
 }
-const deadMen = () => clusterDeadMen({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), launch());
+const undoTimers = () => clusterUndoTimers({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), launch());
 const fileOf = (id: string): string => join(dir, "dead-men", `${unitOf(id)}.json`);
 const holderOf = (id: string) => readGuardian(fileOf(id))?.holder ?? { pid: 0, startTime: "" };
 
 test("what a node can undo lies on the node, whole, before it is armed", async () => {
-  await deadMen().arm({ id: "run/1", afterMs: 1500, ops: START }, never);
+  await undoTimers().arm({ id: "run/1", afterMs: 1500, ops: START }, never);
   const files = [...node.files.keys()];
   expect(files.map((file) => file.split("/").at(-1))).toEqual([
     "run.sh",
@@ -70,23 +70,25 @@ test("what a node can undo lies on the node, whole, before it is armed", async (
 
 test("a node that cannot be asked leaves it to the guardian; without one, arming fails and nothing may be broken", async () => {
   node.power = "stopped";
-  const men = deadMen();
+  const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 600_000, ops: START }, never);
   expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "armed" }]);
   expect(await men.disarm("run/1", never)).toBe(true);
-  const alone = clusterDeadMen({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), null);
+  const alone = clusterUndoTimers({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), null);
   await expect(alone.arm({ id: "run/2", afterMs: 1, ops: START }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   await expect(alone.arm({ id: "run/2", afterMs: 1, ops: POWER }, never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
 });
 
 test("for a node that is gone there is no guardian: nobody will bring it back", async () => {
   node.power = "gone";
-  await expect(deadMen().arm({ id: "run/1", afterMs: 600_000, ops: START }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
+  await expect(undoTimers().arm({ id: "run/1", afterMs: 600_000, ops: START }, never)).rejects.toMatchObject({
+    code: "TARGET_UNREACHABLE",
+  });
   expect(existsSync(join(dir, "dead-men"))).toBe(false);
 });
 
 test("a guardian that is taken back ends, and did nothing", async () => {
-  const men = deadMen();
+  const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   const { pid, startTime } = holderOf("run/1");
   expect(isAlive(pid, startTime)).toBe(true);
@@ -97,7 +99,7 @@ test("a guardian that is taken back ends, and did nothing", async () => {
 });
 
 test("a guardian that fires does all of it in order, also after a failure, and says so until it is taken back", async () => {
-  const men = deadMen();
+  const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 1, ops: POWER }, never);
   using limit = deadline(say`the guardian's end`, 20_000);
   await poll(async () => (readGuardian(fileOf("run/1"))?.state === "failed" ? true : undefined), { everyMs: 20, signal: limit.signal });
@@ -109,7 +111,7 @@ test("a guardian that fires does all of it in order, also after a failure, and s
 });
 
 test("a guardian that was killed is told as failed: nobody will do what it holds", async () => {
-  const men = deadMen();
+  const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   const { pid, startTime } = holderOf("run/1");
   signalExactly(pid, startTime, "SIGKILL");
@@ -119,7 +121,7 @@ test("a guardian that was killed is told as failed: nobody will do what it holds
 });
 
 test("a guardian fires when the runner that it is tied to has ended", async () => {
-  const men = deadMen();
+  const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   expect(await men.watch.start("run/1", never)).toEqual([]);
   const tie = `${fileOf("run/1")}.runner`;
@@ -131,7 +133,7 @@ test("a guardian fires when the runner that it is tied to has ended", async () =
 
 test("timers by pod, in a pod or without systemd keep their deadline", async () => {
   const covers = (machine: NodeMachine, podIn = {}) =>
-    clusterDeadMen({ ...kubeadmPlaces([machine]), dir }, operationsOn([node]), null).watch.covers(
+    clusterUndoTimers({ ...kubeadmPlaces([machine]), dir }, operationsOn([node]), null).watch.covers(
       { nodes: ["cp-1"], guardian: [], ...podIn },
       never,
     );
@@ -149,30 +151,30 @@ test("a guardian's failure counts only for what the nodes did not hold", () => {
 
 test("a control plane node that cannot be asked is not promised to undo anything", async () => {
   const ops: readonly Op[] = [{ op: "kube.cordon", node: "w-1", unschedulable: false, tag: "fd-a-1" }];
-  expect(await deadMen().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
+  expect(await undoTimers().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
   node.power = "stopped";
-  expect(await deadMen().who(ops, never)).toEqual({ nodes: [], guardian: ["kube.cordon"], lacks: expect.stringContaining("kubectl") });
+  expect(await undoTimers().who(ops, never)).toEqual({ nodes: [], guardian: ["kube.cordon"], lacks: expect.stringContaining("kubectl") });
 });
 
 test("a member that cannot call etcd leaves its undo to the guardian", async () => {
   const ops: readonly Op[] = [{ op: "etcd.defrag", member: "cp-1" }];
-  expect(await deadMen().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
+  expect(await undoTimers().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
   node.onScript = () => ({ exitCode: 1, stdout: "", stderr: "", tookMs: 1 });
-  expect(await deadMen().who(ops, never)).toEqual({ nodes: [], guardian: ["etcd.defrag"], lacks: expect.stringContaining("curl") });
+  expect(await undoTimers().who(ops, never)).toEqual({ nodes: [], guardian: ["etcd.defrag"], lacks: expect.stringContaining("curl") });
 });
 
 test("what a node says of its dead-men; one that lies on several nodes is one", () => {
   const record = (id: string): string => `j ${JSON.stringify({ id, afterMs: 5, ops: START, armedAt: "x" })}`;
   const on = (state: string): string => `u firedrill-a ${state}\nt T\nl one\nl two\n${record("run/1")}\n`;
-  const [fired] = parseDeadMen("cp-1", on("fired"));
+  const [fired] = parseUndoTimers("cp-1", on("fired"));
   expect(fired).toMatchObject({ id: "run/1", ops: START, state: "fired", detail: "cp-1 at T: one; two" });
-  expect(parseDeadMen("cp-1", `${on("ended")}u firedrill-b armed\n${record("run/2")}`).map(({ id, state }) => [id, state])).toEqual([
+  expect(parseUndoTimers("cp-1", `${on("ended")}u firedrill-b armed\n${record("run/2")}`).map(({ id, state }) => [id, state])).toEqual([
     ["run/1", "failed"],
     ["run/2", "armed"],
   ]);
-  expect(parseDeadMen("cp-1", "u firedrill-x fired\nj nonsense\n")).toMatchObject([{ state: "failed", ops: [] }]);
-  const both = merged([...parseDeadMen("cp-1", on("fired")), ...parseDeadMen("cp-2", on("failed"))]);
+  expect(parseUndoTimers("cp-1", "u firedrill-x fired\nj nonsense\n")).toMatchObject([{ state: "failed", ops: [] }]);
+  const both = merged([...parseUndoTimers("cp-1", on("fired")), ...parseUndoTimers("cp-2", on("failed"))]);
   expect(both).toMatchObject([{ state: "failed", detail: "cp-1 at T: one; two; cp-2 at T: one; two" }]);
-  expect(parseDeadMen("cp-1", on("firing"))).toMatchObject([{ state: "firing" }]);
-  expect(merged([...parseDeadMen("cp-1", on("failed")), ...parseDeadMen("cp-2", on("firing"))])).toMatchObject([{ state: "firing" }]);
+  expect(parseUndoTimers("cp-1", on("firing"))).toMatchObject([{ state: "firing" }]);
+  expect(merged([...parseUndoTimers("cp-1", on("failed")), ...parseUndoTimers("cp-2", on("firing"))])).toMatchObject([{ state: "firing" }]);
 });

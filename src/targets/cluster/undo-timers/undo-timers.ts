@@ -5,7 +5,7 @@ import { kubeStatusOf } from "../../../core/kube/status.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import type { AutoUndo } from "../../../core/plan.ts";
 import type { RunnerWatch } from "../../../core/target/heartbeat.ts";
-import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { entered, type NodeMachine } from "../../../nodes/access/node-access.ts";
 import { say } from "../../../text/say.ts";
 import type { ClusterContext, Places } from "../context.ts";
@@ -18,50 +18,50 @@ import { beatOnNode } from "./node-heartbeat.ts";
 import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
 import { type Shares, shareUndo, whoUndoes } from "./shares.ts";
 
-export interface DeadMen {
+export interface UndoTimers {
   readonly who: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
   /** Set when it returns. Replaces one of the same id. */
-  readonly arm: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
+  readonly arm: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   readonly watch: RunnerWatch;
   /** Takes it back; false when it had fired. One that is firing just now is waited for. */
   readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean>;
-  readonly list: (signal: AbortSignal) => Promise<readonly DeadManState[]>;
+  readonly list: (signal: AbortSignal) => Promise<readonly UndoTimerState[]>;
 }
 
 /** The dead-men of a cluster. Without a `guardian` only what nodes can undo by themselves can be armed. */
-export function clusterDeadMen(
+export function clusterUndoTimers(
   context: Pick<ClusterContext, "machines" | "members" | "dir" | keyof Places>,
-  operations: Pick<ClusterOperations, "deadMan" | "shell">,
+  operations: Pick<ClusterOperations, "undoTimer" | "shell">,
   guardian: GuardianLaunch | null,
   pods?: UndoPods,
-): DeadMen {
+): UndoTimers {
   const { layout, machines, members, dir, machineOf } = context;
 
   const byPod = machines.some(({ access }) => access.onDemand !== undefined);
   /** By timer: the nodes on which this process has armed it. */
   const holders = new Map<string, readonly NodeMachine[]>();
-  const onNodes = async (deadMan: DeadMan, { scripts, anyNode }: Shares, signal: AbortSignal): Promise<boolean> => {
+  const onNodes = async (undoTimer: UndoTimer, { scripts, anyNode }: Shares, signal: AbortSignal): Promise<boolean> => {
     const nodes = [...scripts.keys()].map(machineOf);
     const results = await Promise.allSettled(
       nodes.map((machine) => {
         const shell = `${operations.shell}\n${etcdClientShell(machine.name, members, layout)}`;
         const script = { calls: scripts.get(machine.name) ?? [], shell, setup: setupOf(machine, layout, members) };
-        return armOnNode(machine, deadMan, script, signal);
+        return armOnNode(machine, undoTimer, script, signal);
       }),
     );
     const failure = results.find((result) => result.status === "rejected");
     const armed = nodes.filter((_machine, index) => results[index]?.status === "fulfilled");
-    if (failure === undefined || anyNode) holders.set(deadMan.id, armed);
+    if (failure === undefined || anyNode) holders.set(undoTimer.id, armed);
     if (failure === undefined) return true;
     const failed = nodes.filter((_machine, index) => results[index]?.status === "rejected");
     // Unless one is enough, all of them or none: half a dead-man would put back half a fault.
-    await Promise.allSettled((anyNode ? failed : nodes).map((machine) => disarmOnNode(machine, deadMan.id, signal)));
+    await Promise.allSettled((anyNode ? failed : nodes).map((machine) => disarmOnNode(machine, undoTimer.id, signal)));
     if (anyNode && failed.length < nodes.length) return true;
     // A guardian waits for nodes that cannot be asked just now, not for what nobody will bring back.
     if (guardian === null || byPod || !isUnreachable(failure.reason) || (await anyGone(nodes, signal))) throw failure.reason;
     return false;
   };
-  const listOnNodes = async (signal: AbortSignal): Promise<readonly DeadManState[]> =>
+  const listOnNodes = async (signal: AbortSignal): Promise<readonly UndoTimerState[]> =>
     (await Promise.all(entered(machines).map((machine) => whereReached(machine, (each) => listOnNode(each, signal), [], signal)))).flat();
   const disarm = (id: string, signal: AbortSignal): Promise<readonly (boolean | null)[]> =>
     Promise.all([
@@ -74,24 +74,24 @@ export function clusterDeadMen(
       if (shares.inPod !== undefined) await pods?.tryOut(signal);
       return whoUndoes(shares, pods?.namespace);
     },
-    arm: async (deadMan, signal) => {
+    arm: async (undoTimer, signal) => {
       // Setting it again leaves a moment without one, in which the API may go away. On a worker it does no harm if it fires during the undo.
-      if (byPod && (await listOnNodes(signal)).some(({ id, state, detail }) => id === deadMan.id && state === "armed" && detail === ""))
+      if (byPod && (await listOnNodes(signal)).some(({ id, state, detail }) => id === undoTimer.id && state === "armed" && detail === ""))
         return;
-      holders.delete(deadMan.id);
-      await disarm(deadMan.id, signal);
-      const shares = await shareUndo(deadMan.ops, context, operations, { tryApi: false }, signal);
-      const ops = (await onNodes({ ...deadMan, ops: shares.onNodes }, shares, signal)) ? shares.guardian : deadMan.ops;
+      holders.delete(undoTimer.id);
+      await disarm(undoTimer.id, signal);
+      const shares = await shareUndo(undoTimer.ops, context, operations, { tryApi: false }, signal);
+      const ops = (await onNodes({ ...undoTimer, ops: shares.onNodes }, shares, signal)) ? shares.guardian : undoTimer.ops;
       if (ops.length === 0) return;
       if (guardian === null) {
         throw errorOf(
           "TARGET_LACKS_CAPABILITY",
-          say`no node can undo "${deadMan.id}" by itself, and there is no guardian that could`,
+          say`no node can undo "${undoTimer.id}" by itself, and there is no guardian that could`,
           say`this is a fault of the target's: nothing was broken`,
         );
       }
-      await armGuardian(dir, guardian, { ...deadMan, ops }, signal);
-      if (shares.inPod !== undefined) await pods?.arm({ ...deadMan, ops: shares.inPod }, signal);
+      await armGuardian(dir, guardian, { ...undoTimer, ops }, signal);
+      if (shares.inPod !== undefined) await pods?.arm({ ...undoTimer, ops: shares.inPod }, signal);
     },
     watch: {
       covers: async (who, signal) =>
@@ -122,8 +122,8 @@ function unlessApiIsDown(error: unknown): null {
 }
 
 /** Pure: a guardian that died or found no way in is no failure where the nodes hold all that it held. */
-export function withGuardians(onNodes: readonly DeadManState[], guardians: readonly DeadManState[]): readonly DeadManState[] {
-  const isCovered = ({ id, ops }: DeadManState): boolean => onNodes.some((each) => each.id === id && each.ops.length >= ops.length);
+export function withGuardians(onNodes: readonly UndoTimerState[], guardians: readonly UndoTimerState[]): readonly UndoTimerState[] {
+  const isCovered = ({ id, ops }: UndoTimerState): boolean => onNodes.some((each) => each.id === id && each.ops.length >= ops.length);
   const named = guardians.map((each) => ({ ...each, detail: each.detail && `guardian on the runner's machine: ${each.detail}` }));
   // The first of an id gives the operations, so it is the one that holds more.
   return merged([
@@ -134,8 +134,8 @@ export function withGuardians(onNodes: readonly DeadManState[], guardians: reado
 }
 
 /** Pure: one dead-man that lies on several nodes is one: it fires while one of them does, failed where one of them did, and is armed while one of them is. */
-export function merged(found: readonly DeadManState[]): readonly DeadManState[] {
-  const byId = new Map<string, DeadManState>();
+export function merged(found: readonly UndoTimerState[]): readonly UndoTimerState[] {
+  const byId = new Map<string, UndoTimerState>();
   for (const each of found) {
     const other = byId.get(each.id);
     if (other === undefined) byId.set(each.id, each);

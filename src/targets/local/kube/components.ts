@@ -21,7 +21,7 @@ const GRACE_MS = 30_000;
 const COMMON = {
   niceness: 5,
   keptUp: true,
-  lookEveryMs: 100,
+  pollEveryMs: 100,
   listenBudgetMs: 30_000,
   stopBudgetMs: GRACE_MS,
 } as const;

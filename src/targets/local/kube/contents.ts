@@ -8,7 +8,7 @@ import { nodeManifest, SAMPLE_WORKLOADS } from "./sample-workloads.ts";
 
 const CALL_MS = 10_000;
 const AT_ONCE = 50;
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 /** Lists of many nodes are work for the server that is to make them ready. */
 const LOOK_EVERY_MANY_MS = 500;
 const MANY_NODES = 50;
@@ -62,7 +62,7 @@ export async function createContents({ kubernetes, kube, onProgress }: Filling, 
 /** Until the kubelets say of every node that it is ready. */
 export async function untilOwnNodesReady({ kube, kubernetes }: Filling, signal: AbortSignal, onStage: OnStage): Promise<void> {
   if (kubernetes.nodes === 0) return;
-  await untilNodesReady(kube, kubernetes.nodes, kubernetes.nodes > MANY_NODES ? LOOK_EVERY_MANY_MS : LOOK_EVERY_MS, signal, onStage);
+  await untilNodesReady(kube, kubernetes.nodes, kubernetes.nodes > MANY_NODES ? LOOK_EVERY_MANY_MS : POLL_EVERY_MS, signal, onStage);
 }
 
 /** Until all pods of the sample workloads are available. */

@@ -13,13 +13,13 @@ import { logTail } from "../supervision/log-tail.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
 import { type ComponentSpec, componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";
 import { createContents, createServiceAccounts, type Filling, untilOwnNodesReady, untilSampleAvailable } from "./contents.ts";
-import { createKubeLook } from "./view.ts";
+import { createKubeReader } from "./view.ts";
 
 /** From processes running to everything there, on a busy machine. */
 const UP_BUDGET_MS = 180_000;
 /** A DaemonSet's pod a node, at a controller manager's 20 requests a second, is 50 ms by itself. */
 const UP_BUDGET_MS_A_NODE = 200;
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 /** Once or twice is a race with the API server's own start. */
 const TOO_MANY_RESTARTS = 3;
 const LOOPING_LOOK_MS = 250;
@@ -160,12 +160,12 @@ async function untilReady({ kube }: Bringing, server: string, signal: AbortSigna
       return undefined;
     }
   };
-  await poll(ready, { everyMs: LOOK_EVERY_MS, signal });
+  await poll(ready, { everyMs: POLL_EVERY_MS, signal });
 }
 
 async function untilLed(bringing: Bringing, signal: AbortSignal, onStage: OnStage): Promise<void> {
   const { control } = bringing;
-  const look = createKubeLook(bringing);
+  const look = createKubeReader(bringing);
   await poll(
     async () => {
       const { leases } = await look(await control.status(signal), signal);
@@ -174,7 +174,7 @@ async function untilLed(bringing: Bringing, signal: AbortSignal, onStage: OnStag
       onStage(`electing ${held.includes("kube-scheduler") ? "a controller manager" : "a scheduler"}`);
       return undefined;
     },
-    { everyMs: LOOK_EVERY_MS, signal },
+    { everyMs: POLL_EVERY_MS, signal },
   );
 }
 

@@ -8,7 +8,7 @@ import type { SupervisorStatus } from "../supervision/control-protocol.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
 import { targetPaths } from "../target-file.ts";
 import type { TargetKubernetes } from "../target-kubernetes.ts";
-import { createKubeLook } from "./view.ts";
+import { createKubeReader } from "./view.ts";
 
 const never = new AbortController().signal;
 const SERVERS = ["apiserver-1", "apiserver-2"];
@@ -45,7 +45,7 @@ beforeEach(() => {
     deadMen: [],
     components: [...states.values()],
   });
-  const looker = createKubeLook({ kubernetes, paths, kube });
+  const looker = createKubeReader({ kubernetes, paths, kube });
   look = () => looker(status(), never);
 });
 afterEach(() => rmSync(folder, { recursive: true }));

@@ -8,14 +8,14 @@ import type { TargetPaths } from "../target-file.ts";
 import { type ComponentSpec, componentSpecs, localUrl, type TargetKubernetes } from "../target-kubernetes.ts";
 import { type Candidate, createLeaseHolders } from "./lease-holder.ts";
 
-export interface KubeLookOptions {
+export interface KubeReadOptions {
   readonly kubernetes: TargetKubernetes;
   readonly paths: TargetPaths;
   readonly kube: KubeClient;
 }
 
 /** Looks again and again; remembers how far it has read the logs. */
-export function createKubeLook(options: KubeLookOptions): (processes: SupervisorStatus, signal: AbortSignal) => Promise<KubeView> {
+export function createKubeReader(options: KubeReadOptions): (processes: SupervisorStatus, signal: AbortSignal) => Promise<KubeView> {
   const { kubernetes, paths, kube } = options;
   const specs = componentSpecs(kubernetes);
   const holders = createLeaseHolders();

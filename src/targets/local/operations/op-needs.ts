@@ -16,10 +16,10 @@ import { restoreBytes } from "./data-restore.ts";
 export interface LocalNeeds {
   readonly target: TargetFile;
   readonly paths: TargetPaths;
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
 }
 
-export function dataNeeds(op: DataOp, before: readonly Op[], { target, paths, look }: LocalNeeds): readonly NeedCheck[] {
+export function dataNeeds(op: DataOp, before: readonly Op[], { target, paths, readState: look }: LocalNeeds): readonly NeedCheck[] {
   const folder = paths.dir;
   if (op.op === "data.copyAside") {
     const data = paths.dataDir(op.member);

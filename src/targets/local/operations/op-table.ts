@@ -7,7 +7,7 @@ import { backupOperations } from "../../../core/operations/backups.ts";
 import { dataOperations } from "../../../core/operations/data.ts";
 import { OPERATIONS, type Op, type OpOf } from "../../../core/operations/index.ts";
 import { snapshotOperations } from "../../../core/operations/snapshots.ts";
-import { hatchOps } from "../../../operations/custom-ops.ts";
+import { customOps } from "../../../operations/custom-ops.ts";
 import type { EtcdOpContext } from "../../../operations/etcd/context.ts";
 import { etcdOps } from "../../../operations/etcd/ops.ts";
 import { snapshotNeeds } from "../../../operations/etcd/snapshot/needs.ts";
@@ -59,7 +59,7 @@ export interface LocalParts {
 export function localOps(context: LocalContext, parts: LocalParts): OpTable {
   const { target, paths, supervision, kube } = context;
   const act = (op: Exclude<MemberOp, OpOf<"member.start">> | ComponentOp | Links, signal: AbortSignal) => supervision.act(op, null, signal);
-  const has: LocalNeeds = { target, paths, look: parts.etcd.look };
+  const has: LocalNeeds = { target, paths, readState: parts.etcd.readState };
   const component: OpEntry<ComponentOp> = {
     perform: act,
     describe: (op) => describeComponentOp(op, target, paths),
@@ -74,7 +74,7 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
     perform: (op, signal) => performSnapshotOp(op, parts.snapshots, signal),
     describe: (op) => describeSnapshotOp(op, parts.snapshots),
     needs: (op, before) =>
-      snapshotNeeds(op, before, { tools: async () => target.tools, look: parts.etcd.look, scratchDir: paths.scratchDir }),
+      snapshotNeeds(op, before, { tools: async () => target.tools, readState: parts.etcd.readState, scratchDir: paths.scratchDir }),
   };
   const backup = backupEntry({ tools: async () => target.tools, scratchDir: paths.scratchDir, rehearsal: context.rehearsal });
   return {
@@ -104,7 +104,7 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
       if (kube === null) throw noKubernetes(target);
       return { kube, connection: parts.snapshots.connection.kube };
     }),
-    ...hatchOps({ prompt: context.prompt, connection: () => parts.snapshots.connection, dir: paths.dir }),
+    ...customOps({ prompt: context.prompt, connection: () => parts.snapshots.connection, dir: paths.dir }),
   };
 }
 

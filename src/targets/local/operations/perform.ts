@@ -11,11 +11,11 @@ import { entryFor, needsOf } from "../../../operations/op-table.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
-import { createKubeLook } from "../kube/view.ts";
+import { createKubeReader } from "../kube/view.ts";
 import { pkiAt } from "../pki.ts";
 import { clientUrl, peerUrl, type TargetFile, type TargetPaths } from "../target-file.ts";
 import { ADMIN, localUrl } from "../target-kubernetes.ts";
-import { lookAt } from "../view.ts";
+import { contextFor } from "../view.ts";
 import type { DataContext } from "./data-ops.ts";
 import { type LocalContext, localOps } from "./op-table.ts";
 
@@ -23,7 +23,7 @@ export interface LocalPerformer {
   readonly perform: (op: Op, signal: AbortSignal) => Promise<Json>;
   readonly describe: (op: Op) => string;
   readonly needs: (ops: readonly Op[], signal: AbortSignal) => Promise<readonly Need[]>;
-  readonly look: (signal: AbortSignal) => Promise<ClusterView>;
+  readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   readonly dataContext: DataContext;
 }
 
@@ -49,10 +49,10 @@ export function connectionOf(target: TargetFile, paths: TargetPaths): Connection
 /** Carries out and describes every kind of operation on one target. */
 export function localPerformer(context: LocalContext): LocalPerformer {
   const { target, paths, supervision, clients, kube } = context;
-  const lookAtKube = target.kubernetes === null || kube === null ? null : createKubeLook({ kubernetes: target.kubernetes, paths, kube });
+  const lookAtKube = target.kubernetes === null || kube === null ? null : createKubeReader({ kubernetes: target.kubernetes, paths, kube });
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
     const processes = await supervision.status(signal);
-    const [view, kubeView] = await Promise.all([lookAt(target, processes, clients), lookAtKube?.(processes, signal) ?? null]);
+    const [view, kubeView] = await Promise.all([contextFor(target, processes, clients), lookAtKube?.(processes, signal) ?? null]);
     return { ...view, kube: kubeView };
   };
   const peerOf = (name: string): string => {
@@ -85,14 +85,14 @@ export function localPerformer(context: LocalContext): LocalPerformer {
   const table = localOps(context, {
     data: dataContext,
     snapshots: { tools: target.tools, connection: connectionOf(target, paths), clients, scratchDir: paths.scratchDir },
-    etcd: { clients, look, peerUrl: peerOf, perform },
+    etcd: { clients, readState: look, peerUrl: peerOf, perform },
     clusterOf,
   });
   return {
     perform,
     describe: (op) => entryFor(table, op).describe(op),
     needs: (ops, signal) => needsOf(table, ops, signal),
-    look,
+    readState: look,
     dataContext,
   };
 }

@@ -27,7 +27,7 @@ function scan(kube: ReturnType<typeof fakeKube>, ready: readonly boolean[]) {
   const view: ClusterView = { clusterId: null, leader: null, members: [], links: [], kube: { components, leases: [] } };
   const processes: SupervisorStatus = { pid: 1, startTime: "1", members: [], components: [], links: [], deadMen: [] };
   const dataContext = {} as never;
-  const performer = { look: async () => view, dataContext };
+  const performer = { readState: async () => view, dataContext };
   const where = {
     target: { members: [] } as unknown as TargetFile,
     control: { status: async () => processes },

@@ -17,7 +17,7 @@ export async function findResidue(
   where: {
     readonly target: TargetFile;
     readonly control: Pick<Supervision, "status">;
-    readonly performer: Pick<LocalPerformer, "look" | "dataContext">;
+    readonly performer: Pick<LocalPerformer, "readState" | "dataContext">;
     readonly clients: EtcdClients;
     readonly kube: KubeClient | null;
     readonly snapshotDir: string;
@@ -29,7 +29,7 @@ export async function findResidue(
   const members = target.members.map(({ name }) => name);
   const [processes, view, asides, kept] = await Promise.all([
     control.status(signal),
-    performer.look(signal),
+    performer.readState(signal),
     findAsides(performer.dataContext, members),
     readdir(where.snapshotDir).catch((): readonly string[] => []),
   ]);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { corruptedMember, corruptedMemberOf, markerKey } from "../../../core/etcd/corrupted-member.ts";
-import type { DeadManState } from "../../../core/target/target.ts";
+import type { UndoTimerState } from "../../../core/target/target.ts";
 import type { ClusterView, LinkView, MemberView } from "../../../core/target/view.ts";
 import type { RunKeys } from "../../../operations/etcd/run-keys.ts";
 import type { SupervisorStatus } from "../supervision/control-protocol.ts";
@@ -47,7 +47,7 @@ function residue(seen: {
   members?: readonly (MemberView & ProcessState)[];
   components?: readonly ProcessState[];
   links?: readonly LinkView[];
-  deadMen?: readonly DeadManState[];
+  undoTimers?: readonly UndoTimerState[];
   asides?: readonly { member: string; tag: string; path: string }[];
   keys?: readonly RunKeys[];
   ignoreTags?: readonly string[];
@@ -56,16 +56,16 @@ function residue(seen: {
     members = [member("m1"), member("m2")],
     components = [],
     links = [],
-    deadMen = [],
+    undoTimers = [],
     asides = [],
     keys = [],
     ignoreTags = [],
   } = seen;
   const view: ClusterView = { clusterId: "c", leader: "m1", members, links, kube: null };
-  const processes: SupervisorStatus = { pid: 1, startTime: "1", members, components, links, deadMen };
+  const processes: SupervisorStatus = { pid: 1, startTime: "1", members, components, links, deadMen: undoTimers };
   return residueOf({ view, processes, asides, keys, ignoreTags });
 }
-const deadMan = (state: DeadManState["state"]): DeadManState => ({
+const undoTimer = (state: UndoTimerState["state"]): UndoTimerState => ({
   id: "abc/2-kill",
   afterMs: 1,
   ops: [{ op: "member.start", member: "m1" }],
@@ -115,7 +115,7 @@ test("what a run in progress still needs is left out: its step's data, timer and
       { member: "m1", tag: "fd-abc-2-kill-x", path: "/b" },
       { member: "m1", tag: "fd-other-1", path: "/c" },
     ],
-    deadMen: [deadMan("armed")],
+    undoTimers: [undoTimer("armed")],
     keys: [
       { prefix: "/firedrill/abc/", count: 2, corrupted: null },
       { prefix: "/firedrill/ab/", count: 1, corrupted: null },
@@ -144,8 +144,8 @@ test("keys that name a member whose database was changed are not just deleted: t
 });
 
 test("a timer that is armed or failed is left over; one that put everything back is not", () => {
-  expect(residue({ deadMen: [deadMan("fired")] })).toEqual([]);
-  expect(residue({ deadMen: [deadMan("armed"), deadMan("failed")] })).toMatchObject([
+  expect(residue({ undoTimers: [undoTimer("fired")] })).toEqual([]);
+  expect(residue({ undoTimers: [undoTimer("armed"), undoTimer("failed")] })).toMatchObject([
     { kind: "dead-man", fix: [{ op: "member.start" }] },
     { kind: "dead-man", fix: [{ op: "member.start" }] },
   ]);

@@ -6,11 +6,11 @@ import type { ClusterView } from "../../../core/target/view.ts";
 import {
   type AsideFound,
   asidesResidue,
-  deadMenResidue,
   keysResidue,
   linkResidue,
   memberResidue,
-  mendProcess,
+  repairProcess,
+  undoTimersResidue,
 } from "../../../operations/etcd/residue.ts";
 import type { RunKeys } from "../../../operations/etcd/run-keys.ts";
 import { say } from "../../../text/say.ts";
@@ -29,7 +29,7 @@ export function residueOf(seen: {
 }): readonly Residue[] {
   const { view, processes, asides, keys, ignoreTags } = seen;
   return [
-    ...deadMenResidue(processes.deadMen, ignoreTags),
+    ...undoTimersResidue(processes.undoTimers, ignoreTags),
     ...asidesResidue(asides, (name) => view.members.some((each) => each.name === name && each.running), ignoreTags),
     ...processResidue("member", processes.members),
     ...processResidue("component", processes.components),
@@ -43,11 +43,11 @@ export function residueOf(seen: {
 function processResidue(what: "member" | "component", processes: readonly ProcessState[]): readonly Residue[] {
   return processes.flatMap(({ name, running, paused, exit, desired }): readonly Residue[] => {
     if (paused)
-      return [{ kind: `${what}-paused`, ...recorded("what", say`${name} is paused{@leftover}`), fix: mendProcess(what, name, "resume") }];
+      return [{ kind: `${what}-paused`, ...recorded("what", say`${name} is paused{@leftover}`), fix: repairProcess(what, name, "resume") }];
     if (running) return [];
     const down = say`${name} is down`;
     const how = exit?.signal ?? say`exit code ${String(exit?.code ?? "?")}`;
     const crashed = desired === "up" && exit !== null ? [say`it ended by itself (${how}) at ${exit.at}`] : [];
-    return [{ kind: `${what}-down`, ...recorded("what", inOne(down, ...crashed)), fix: mendProcess(what, name, "start") }];
+    return [{ kind: `${what}-down`, ...recorded("what", inOne(down, ...crashed)), fix: repairProcess(what, name, "start") }];
   });
 }

@@ -44,7 +44,7 @@ export interface ScratchApi extends AsyncDisposable {
 
 /** An API server reads what it caches first: every object of the busiest kinds. */
 const READY_MS = 300_000;
-const LOOK_EVERY_MS = 200;
+const POLL_EVERY_MS = 200;
 const NAME = "apiserver";
 
 /** `why` when it does not serve the backup. */
@@ -92,7 +92,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
         if (hasEnded(child)) throw errorOf("TARGET_FAILED_TO_START", say`it ended by itself`);
         return (await isReady(kube, inner)) ? true : undefined;
       },
-      { everyMs: LOOK_EVERY_MS, signal: limit.signal },
+      { everyMs: POLL_EVERY_MS, signal: limit.signal },
     );
     return { kube, isolation: sandbox.isolation(), readyAtMs: monoMs(), [Symbol.asyncDispose]: stop };
   } catch (error) {

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { connect } from "node:net";
 import { ERROR_CODES, type ErrorCode, errorOf, FiredrillError } from "../../../core/errors.ts";
-import type { DeadMan } from "../../../core/target/target.ts";
+import type { UndoTimer } from "../../../core/target/target.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { storedMessage } from "../../../text/stored.ts";
 import { deadline } from "../../../util/clock.ts";
@@ -17,7 +17,7 @@ const SLOW_MS = 60_000;
 
 /** A supervisor in another process. */
 export interface Control extends Supervision {
-  readonly arm: (deadMan: DeadMan, signal: AbortSignal) => Promise<void>;
+  readonly arm: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   /** False when the supervisor can't watch this process for that timer. */
   readonly watch: (id: string, signal: AbortSignal) => Promise<boolean>;
   readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean>;

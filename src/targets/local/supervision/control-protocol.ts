@@ -2,12 +2,12 @@
 
 import { z } from "zod";
 import { type Op, type OpOf, opSchema } from "../../../core/operations/index.ts";
-import type { DeadManState } from "../../../core/target/target.ts";
+import type { UndoTimerState } from "../../../core/target/target.ts";
 import type { LinkView } from "../../../core/target/view.ts";
 import type { Message, Text } from "../../../text/say.ts";
 import type { Json } from "../../../util/json.ts";
 import type { ProcessState } from "./supervised-process.ts";
-import { deadManSchema } from "./undo-timers.ts";
+import { undoTimerSchema } from "./undo-timers.ts";
 
 export type MemberOp = OpOf<"member.start" | "member.stop" | "member.pause" | "member.resume">;
 export type ComponentOp = OpOf<"component.start" | "component.stop" | "component.pause" | "component.resume">;
@@ -17,7 +17,7 @@ export type ProcessOp = MemberOp | ComponentOp | OpOf<"links.set">;
 export const requestSchema = z.discriminatedUnion("method", [
   z.strictObject({ method: z.literal("status") }),
   z.strictObject({ method: z.literal("act"), op: opSchema, initialCluster: z.string().nullable() }),
-  z.strictObject({ method: z.literal("deadman.arm"), deadMan: deadManSchema }),
+  z.strictObject({ method: z.literal("deadman.arm"), deadMan: undoTimerSchema }),
   z.strictObject({ method: z.literal("deadman.watch"), id: z.string(), pid: z.number().int().positive(), startTime: z.string() }),
   z.strictObject({ method: z.literal("deadman.disarm"), id: z.string() }),
   /** Ends members, relays and the supervisor; `remove` takes the target's folder away, too. */
@@ -33,7 +33,8 @@ export interface SupervisorStatus {
   /** Processes of the Kubernetes layer; empty where there is none. */
   readonly components: readonly ProcessState[];
   readonly links: readonly LinkView[];
-  readonly deadMen: readonly DeadManState[];
+  /** Undo timers. The key keeps its spelling, since a supervisor of an earlier release may answer. */
+  readonly deadMen: readonly UndoTimerState[];
 }
 
 export type Reply =

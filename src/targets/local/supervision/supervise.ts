@@ -24,7 +24,7 @@ import { serveControl } from "./control-server.ts";
 import { watchFolder } from "./folder-watch.ts";
 import { removeSocket } from "./socket-path.ts";
 import type { ProcessState } from "./supervised-process.ts";
-import { openDeadMen } from "./undo-timers.ts";
+import { openUndoTimers } from "./undo-timers.ts";
 
 /** How often a throw-away target looks whether its owner still lives, ms. */
 const OWNER_LOOK_MS = 1_000;
@@ -94,11 +94,11 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
     members: members.states(),
     components: components.states(),
     links: links.views(),
-    deadMen: deadMen.list(),
+    deadMen: undoTimers.list(),
   });
   const supervision: Supervision = { status: async () => status(), act };
-  const deadMen = openDeadMen({
-    file: paths.deadMenFile,
+  const undoTimers = openUndoTimers({
+    file: paths.undoTimersFile,
     perform: (op, signal) => options.perform(op, target, supervision, signal),
     log,
   });
@@ -107,7 +107,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
     log(`going down${remove ? "; the folder is removed" : ""}`);
     // Processes first: a dead-man that fires just now must not start what is being ended.
     const stopped = (await Promise.all([members.end(), components.end()])).flat();
-    await deadMen[Symbol.asyncDispose]();
+    await undoTimers[Symbol.asyncDispose]();
     await front?.[Symbol.asyncDispose]();
     await Promise.all(relays.map((relay) => relay[Symbol.asyncDispose]()));
     if (remove) rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
@@ -132,12 +132,12 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
         if (!isProcessOp(request.op)) throw errorOf("USAGE", say`the supervisor does not carry out "${request.op.op}" by request`);
         return act(request.op, request.initialCluster);
       case "deadman.arm":
-        await deadMen.arm(request.deadMan);
+        await undoTimers.arm(request.deadMan);
         return null;
       case "deadman.watch":
-        return deadMen.watch(request.id, request);
+        return undoTimers.watch(request.id, request);
       case "deadman.disarm":
-        return deadMen.disarm(request.id);
+        return undoTimers.disarm(request.id);
       case "down":
         return [...(await down(request.remove))];
     }
@@ -154,7 +154,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
       return downQuietly(false);
     }
     if (!target.throwAway) return;
-    const alone = !isAlive(target.owner.pid, target.owner.startTime) && !deadMen.pending();
+    const alone = !isAlive(target.owner.pid, target.owner.startTime) && !undoTimers.pending();
     aloneSinceMs = alone ? (aloneSinceMs ?? monoMs()) : null;
     if (aloneSinceMs === null || monoMs() - aloneSinceMs < target.graceMs) return;
     log(`its owner, pid ${target.owner.pid}, is gone`);

@@ -17,7 +17,7 @@ const kept: ProcessKind = {
   niceness: 0,
   keptUp: true,
   listenBudgetMs: 5_000,
-  lookEveryMs: 10,
+  pollEveryMs: 10,
   settleMs: 50,
   stopBudgetMs: 300,
 };

@@ -66,7 +66,7 @@ export interface ProcessKind {
   /** Longest time from start to listening on its port, ms. */
   readonly listenBudgetMs: number;
   /** Pause between two looks at its port, ms. */
-  readonly lookEveryMs: number;
+  readonly pollEveryMs: number;
   /** It listens before it has checked all of its settings, or on no port at all: it must outlive this, too, ms. */
   readonly settleMs: number;
   /** Longest time from SIGTERM to its end, ms. */
@@ -168,7 +168,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     const ended = (): boolean => current !== running;
     if (port !== null) {
       const isUp = async (): Promise<true | undefined> => (ended() || (await isListening(port)) ? true : undefined);
-      await poll(isUp, { everyMs: kind.lookEveryMs, signal: budget.signal });
+      await poll(isUp, { everyMs: kind.pollEveryMs, signal: budget.signal });
     }
     await Promise.race([sleep(kind.settleMs, signal), running.exited]);
     if (!ended()) return { started: true, ended: null };

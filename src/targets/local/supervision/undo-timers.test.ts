@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import type { Op } from "../../../core/operations/index.ts";
 import { poll } from "../../../util/poll.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
-import { type DeadMen, openDeadMen } from "./undo-timers.ts";
+import { openUndoTimers, type UndoTimers } from "./undo-timers.ts";
 
 const HOUR_MS = 3_600_000;
 const start = (member: string): Op => ({ op: "member.start", member });
@@ -14,21 +14,21 @@ const signal = AbortSignal.timeout(30_000);
 let folder: string;
 let file: string;
 let done: string[];
-let deadMen: DeadMen;
+let undoTimers: UndoTimers;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "firedrill-test-"));
   file = join(folder, "deadmen.json");
   done = [];
-  deadMen = open();
+  undoTimers = open();
 });
 afterEach(async () => {
-  await deadMen[Symbol.asyncDispose]();
+  await undoTimers[Symbol.asyncDispose]();
   rmSync(folder, { recursive: true });
 });
 
-function open(): DeadMen {
-  return openDeadMen({
+function open(): UndoTimers {
+  return openUndoTimers({
     file,
     log: () => undefined,
     perform: async (op) => {
@@ -40,49 +40,49 @@ function open(): DeadMen {
   });
 }
 const settled = (id: string) =>
-  poll(async () => deadMen.list().find((each) => each.id === id && each.state !== "armed" && each.state !== "firing"), {
+  poll(async () => undoTimers.list().find((each) => each.id === id && each.state !== "armed" && each.state !== "firing"), {
     everyMs: 5,
     signal,
   });
 
 test("it is on disk when arming returns", async () => {
-  await deadMen.arm({ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")] });
+  await undoTimers.arm({ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")] });
   expect(readFileSync(file, "utf8")).toContain('"member.start"');
-  expect(deadMen.list()).toEqual([{ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")], state: "armed", detail: "" }]);
-  expect(deadMen.pending()).toBe(true);
+  expect(undoTimers.list()).toEqual([{ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")], state: "armed", detail: "" }]);
+  expect(undoTimers.pending()).toBe(true);
 });
 
 test("when nobody comes it carries out its operations in order and says so on disk", async () => {
-  await deadMen.arm({ id: "r/s", afterMs: 1, ops: [start("m1"), start("m2")] });
+  await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("m1"), start("m2")] });
   expect((await settled("r/s")).state).toBe("fired");
   expect(done).toEqual(["m1", "m2"]);
   expect(readFileSync(file, "utf8")).toContain('"fired"');
-  expect(deadMen.pending()).toBe(false);
+  expect(undoTimers.pending()).toBe(false);
 });
 
 test("it goes on past an operation that fails, and is failed", async () => {
-  await deadMen.arm({ id: "r/s", afterMs: 1, ops: [start("broken"), start("m2")] });
+  await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("broken"), start("m2")] });
   const state = await settled("r/s");
   expect(done).toEqual(["broken", "m2"]);
   expect(state).toMatchObject({ state: "failed", detail: expect.stringContaining("it does not start") as string });
 });
 
 test("disarming one that waits gives true and it never fires; one that fired gives false; both are forgotten", async () => {
-  await deadMen.arm({ id: "waits", afterMs: HOUR_MS, ops: [start("m1")] });
-  expect(await deadMen.disarm("waits")).toBe(true);
-  await deadMen.arm({ id: "fires", afterMs: 1, ops: [start("m2")] });
+  await undoTimers.arm({ id: "waits", afterMs: HOUR_MS, ops: [start("m1")] });
+  expect(await undoTimers.disarm("waits")).toBe(true);
+  await undoTimers.arm({ id: "fires", afterMs: 1, ops: [start("m2")] });
   await settled("fires");
-  expect(await deadMen.disarm("fires")).toBe(false);
-  expect(deadMen.list()).toEqual([]);
+  expect(await undoTimers.disarm("fires")).toBe(false);
+  expect(undoTimers.list()).toEqual([]);
   expect(done).toEqual(["m2"]);
 });
 
 test("arming again replaces the timer and what it would do", async () => {
-  await deadMen.arm({ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")] });
-  await deadMen.arm({ id: "r/s", afterMs: 1, ops: [start("m2")] });
+  await undoTimers.arm({ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")] });
+  await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("m2")] });
   await settled("r/s");
   expect(done).toEqual(["m2"]);
-  expect(deadMen.list()).toHaveLength(1);
+  expect(undoTimers.list()).toHaveLength(1);
 });
 
 test("the end of a watched runner fires it; a paused runner, a hidden pid and a timer that was armed again do not", async () => {
@@ -92,12 +92,12 @@ test("the end of a watched runner fires it; a paused runner, a hidden pid and a 
     return { child, id: { pid: child.pid ?? 0, startTime: processStartTime(child.pid ?? 0) ?? "" } };
   };
   const [killed, paused] = [startRunner(), startRunner()];
-  const arm = (id: string) => deadMen.arm({ id, afterMs: HOUR_MS, ops: [start(id)] });
+  const arm = (id: string) => undoTimers.arm({ id, afterMs: HOUR_MS, ops: [start(id)] });
   for (const id of ["paused", "hidden", "again"]) await arm(id);
-  expect(deadMen.watch("hidden", { ...killed.id, startTime: "1" })).toBe(false);
-  expect([deadMen.watch("paused", paused.id), deadMen.watch("again", killed.id)]).toEqual([true, true]);
+  expect(undoTimers.watch("hidden", { ...killed.id, startTime: "1" })).toBe(false);
+  expect([undoTimers.watch("paused", paused.id), undoTimers.watch("again", killed.id)]).toEqual([true, true]);
   for (const id of ["again", "killed"]) await arm(id);
-  deadMen.watch("killed", killed.id);
+  undoTimers.watch("killed", killed.id);
   paused.child.kill("SIGSTOP");
   killed.child.kill("SIGKILL");
   await settled("killed");
@@ -105,9 +105,9 @@ test("the end of a watched runner fires it; a paused runner, a hidden pid and a 
 });
 
 test("what fired is still known to the next supervisor", async () => {
-  await deadMen.arm({ id: "r/s", afterMs: 1, ops: [start("m1")] });
+  await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("m1")] });
   await settled("r/s");
-  await deadMen[Symbol.asyncDispose]();
-  deadMen = open();
-  expect(deadMen.list()).toMatchObject([{ id: "r/s", state: "fired" }]);
+  await undoTimers[Symbol.asyncDispose]();
+  undoTimers = open();
+  expect(undoTimers.list()).toMatchObject([{ id: "r/s", state: "fired" }]);
 });

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { errorLine } from "../../../core/errors.ts";
 import { type Op, opsSchema } from "../../../core/operations/index.ts";
-import type { DeadMan, DeadManState } from "../../../core/target/target.ts";
+import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { deadline, wallNow } from "../../../util/clock.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { type Json, parseJson } from "../../../util/json.ts";
@@ -13,7 +13,7 @@ import { isAlive } from "../../../util/process-identity.ts";
 /** Longest time one operation of a dead-man may take, ms: a member that never stops must not keep the others from being put back. */
 const OP_BUDGET_MS = 120_000;
 
-export const deadManSchema = z.strictObject({
+export const undoTimerSchema = z.strictObject({
   id: z.string().min(1),
   afterMs: z
     .number()
@@ -21,23 +21,23 @@ export const deadManSchema = z.strictObject({
     .max(2 ** 31 - 1),
   ops: opsSchema,
 });
-const recordSchema = deadManSchema.extend({
+const recordSchema = undoTimerSchema.extend({
   state: z.enum(["armed", "fired", "failed"]),
   detail: z.string(),
   /** Wall clock, ISO 8601, for people. */
   armedAt: z.string(),
   firedAt: z.string().nullable(),
 });
-type DeadManRecord = z.output<typeof recordSchema>;
+type UndoTimerRecord = z.output<typeof recordSchema>;
 
-export interface DeadMen extends AsyncDisposable {
+export interface UndoTimers extends AsyncDisposable {
   /** On disk when it returns. Replaces one of the same id. */
-  readonly arm: (deadMan: DeadMan) => Promise<void>;
+  readonly arm: (undoTimer: UndoTimer) => Promise<void>;
   /** Has it fire as soon as this process ends. False when it is not armed, or the process is in a container that hides its pid. */
   readonly watch: (id: string, runner: ProcessId) => boolean;
   /** Forgets it; false when it had already fired. One that is firing just now is waited for. */
   readonly disarm: (id: string) => Promise<boolean>;
-  readonly list: () => readonly DeadManState[];
+  readonly list: () => readonly UndoTimerState[];
   /** Armed, or firing just now. */
   readonly pending: () => boolean;
 }
@@ -48,19 +48,19 @@ interface Live {
 }
 
 /** Opens the timers kept in `file`. `perform` carries out one operation as the runner would. */
-export function openDeadMen(options: {
+export function openUndoTimers(options: {
   readonly file: string;
   readonly perform: (op: Op, signal: AbortSignal) => Promise<Json>;
   readonly log: (line: string) => void;
-}): DeadMen {
-  const records = new Map<string, DeadManRecord>(readRecords(options.file).map((record) => [record.id, record]));
+}): UndoTimers {
+  const records = new Map<string, UndoTimerRecord>(readRecords(options.file).map((record) => [record.id, record]));
   const live = new Map<string, Live>();
   const runners = new Map<string, ProcessId>();
   const firing = new Set<string>();
   const closing = new AbortController();
   const persist = (): void => writeFileAtomic(options.file, `${JSON.stringify([...records.values()])}\n`);
 
-  const fire = async (record: DeadManRecord, why: string): Promise<void> => {
+  const fire = async (record: UndoTimerRecord, why: string): Promise<void> => {
     options.log(`auto-undo timer ${record.id} fires: ${why}`);
     const firedAt = wallNow().toISOString();
     const done: string[] = [];
@@ -74,7 +74,7 @@ export function openDeadMen(options: {
     records.set(record.id, { ...record, state: failed ? "failed" : "fired", detail: `${firedAt}: ${done.join("; ")}`, firedAt });
     persist();
   };
-  const run = async (record: DeadManRecord, timer: AbortController): Promise<void> => {
+  const run = async (record: UndoTimerRecord, timer: AbortController): Promise<void> => {
     const isOrphaned = await sleepWhileAlive(record.afterMs, () => runners.get(record.id) ?? null, timer.signal).catch(() => null);
     if (isOrphaned === null || timer.signal.aborted) return;
     firing.add(record.id);
@@ -95,20 +95,20 @@ export function openDeadMen(options: {
     if (live.get(id) === running) live.delete(id);
   };
   return {
-    arm: async (deadMan) => {
-      await halt(deadMan.id);
-      const record: DeadManRecord = {
-        ...deadMan,
-        ops: [...deadMan.ops],
+    arm: async (undoTimer) => {
+      await halt(undoTimer.id);
+      const record: UndoTimerRecord = {
+        ...undoTimer,
+        ops: [...undoTimer.ops],
         state: "armed",
         detail: "",
         armedAt: wallNow().toISOString(),
         firedAt: null,
       };
-      records.set(deadMan.id, record);
+      records.set(undoTimer.id, record);
       persist();
       const timer = new AbortController();
-      live.set(deadMan.id, { timer, done: run(record, timer) });
+      live.set(undoTimer.id, { timer, done: run(record, timer) });
     },
     watch: (id, runner) => {
       const isWatchable = live.has(id) && records.get(id)?.state === "armed" && isAlive(runner.pid, runner.startTime);
@@ -152,7 +152,7 @@ async function fireOne(
   }
 }
 
-function readRecords(file: string): readonly DeadManRecord[] {
+function readRecords(file: string): readonly UndoTimerRecord[] {
   if (!existsSync(file)) return [];
   const parsed = z.array(recordSchema).safeParse(parseJson(readFileSync(file, "utf8")));
   return parsed.success ? parsed.data : [];

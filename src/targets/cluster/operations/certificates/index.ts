@@ -39,13 +39,13 @@ export function certificateFamily({ layout, machineOf, members = [] }: Places): 
         },
         describe: (op) => copyAside.describe(op, machineOf(op.node)),
         needs: (op) => copyAside.needs(op, machineOf(op.node)),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "pki.renew": {
         perform: (op, signal) => renewAndCompare(op, machineOf(op.node), layout, signal),
         describe: (op) => renew.describe(op, machineOf(op.node)),
         needs: (op) => renew.needs(op, machineOf(op.node)),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "pki.expire": {
         perform: (op, signal) => expireCertificate(op, machineOf(op.node), layout, signal),
@@ -55,7 +55,7 @@ export function certificateFamily({ layout, machineOf, members = [] }: Places): 
             `openssl dgst -sign ${authority}.key; write ${apiServer}.crt with the same names and key, serial ${serial}, valid until yesterday`,
           ),
         needs: ({ node }) => [needsPrograms(machineOf(node), ["openssl", "base64"], say`sign an expired certificate`)],
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "pki.bringBack": {
         perform: async (op, signal) => {
@@ -64,20 +64,22 @@ export function certificateFamily({ layout, machineOf, members = [] }: Places): 
         },
         describe: (op) => bringBack.describe(op, machineOf(op.node)),
         needs: (op) => bringBack.needs(op, machineOf(op.node)),
-        deadMan: ({ op, node, tag }) => ({ calls: [{ node: machineOf(node).name, what: `${op} ${tag}`, argv: ["bring_back_pki", tag] }] }),
+        undoTimer: ({ op, node, tag }) => ({
+          calls: [{ node: machineOf(node).name, what: `${op} ${tag}`, argv: ["bring_back_pki", tag] }],
+        }),
       },
       "pki.discardAside": {
         perform: async (op, signal) => ({ node: op.node, did: await discardAside.perform(op, machineOf(op.node), signal) }),
         describe: (op) => discardAside.describe(op, machineOf(op.node)),
         needs: (op) => discardAside.needs(op, machineOf(op.node)),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "wait.served": {
         perform: ({ node, certificates }, signal) => waitServed(machineOf(node), { layout, members }, certificates, signal),
         describe: ({ node, certificates }) =>
           `wait until ${machineOf(node).access.node} presents ${certificates.map(({ name, serial }) => `${name} with serial ${serial}`).join(", ")}`,
         needs: needsNothing,
-        deadMan: skipped,
+        undoTimer: skipped,
       },
     },
     residue: {

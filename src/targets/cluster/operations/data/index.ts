@@ -54,7 +54,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
         perform: async ({ member, tag }, signal) => setAside(await stopped(member, signal), tag, signal),
         describe: (op) => commands(op, (data, aside) => [["mv", data, `${aside}/member`]]),
         needs: ({ member }) => [needsData(memberOf(member), context, liveFolder)],
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "data.copyAside": {
         perform: async ({ member, tag }, signal) => copyAside(await stopped(member, signal), tag, signal),
@@ -63,7 +63,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
           const { machine, dataDir } = memberOf(member);
           return [needsNodeSpace(machine, dataDir, say`copy etcd's data`, (size) => size + HEADROOM_KIB * 1024, [`${dataDir}/member`])];
         },
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "data.bringBack": {
         perform: async ({ member, tag }, signal) => bringBack(await stopped(member, signal), tag, signal),
@@ -73,27 +73,27 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
             ["mv", `${aside}/member`, data],
           ]),
         needs: needsNothing,
-        deadMan: (op) => ({ ...onNode(op, "dm_bring_back"), rewinds: memberOf(op.member) }),
+        undoTimer: (op) => ({ ...onNode(op, "dm_bring_back"), rewinds: memberOf(op.member) }),
       },
       "data.discardAside": {
         // It doesn't touch the folder in use, and is done when the drill is over and members run again.
         perform: ({ member, tag }, signal) => discardAside({ ...memberOf(member), layout }, tag, signal),
         describe: (op) => commands(op, (_data, aside) => [["rm", "-rf", aside]]),
         needs: needsNothing,
-        deadMan: (op) => onNode(op, "discard_data_aside"),
+        undoTimer: (op) => onNode(op, "discard_data_aside"),
       },
       "data.flip": {
         perform: async ({ member, marker }, signal) => flip(await stoppedMember(member, context, signal), marker, signal),
         describe: ({ member, marker }) =>
           `${memberOf(member).machine.access.via}: flip one bit in each "${marker}" in ${databaseOf(memberOf(member))}`,
         needs: ({ member }) => [needsByteSearch(memberOf(member).machine)],
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "data.restore": {
         perform: async (op, signal) => restoreData(op, await stoppedMember(op.member, context, signal), context, signal),
         describe: (op) => describeRestore(op, context),
         needs: ({ member, snapshot }, before) => restoreNeeds(memberOf(member), snapshot, before, context),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       ...resetEntries(context, stopped),
     },

@@ -17,7 +17,7 @@ import { needsRestoreSpace, SNAPSHOT, withSnapshotOn } from "./restore.ts";
 const RESET_MS = 300_000;
 /** After five minutes without progress, the servers remove a learner themselves. */
 const JOIN_MS = 300_000;
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 
 /** `stopped` gives a member only while it is held down. */
 export function resetEntries(
@@ -50,7 +50,7 @@ export function resetEntries(
         needsPrograms(memberOf(member).machine, ["journalctl"], say`restore a snapshot`),
         needsRestoreSpace(memberOf(member), snapshot, before, context),
       ],
-      deadMan: byGuardian,
+      undoTimer: byGuardian,
     },
     "data.rejoin": {
       perform: async ({ member, first }, signal) => {
@@ -64,12 +64,12 @@ export function resetEntries(
       describe: ({ member, first }) =>
         `${procedures().describeJoin(memberOf(member).machine, memberOf(first).machine)}; wait until it votes`,
       needs: needsNothing,
-      deadMan: byGuardian,
+      undoTimer: byGuardian,
     },
   };
 }
 
-async function untilVoter(name: string, { look }: ClusterContext, log: string, signal: AbortSignal): Promise<void> {
+async function untilVoter(name: string, { readState: look }: ClusterContext, log: string, signal: AbortSignal): Promise<void> {
   using budget = deadline(say`${name} joining`, JOIN_MS, signal);
   const votes = async (within: AbortSignal): Promise<true | undefined> => {
     const view = await look(within);
@@ -84,7 +84,7 @@ async function untilVoter(name: string, { look }: ClusterContext, log: string, s
       : undefined;
   };
   try {
-    await poll(votes, { everyMs: LOOK_EVERY_MS, signal: budget.signal });
+    await poll(votes, { everyMs: POLL_EVERY_MS, signal: budget.signal });
   } catch (error) {
     if (!budget.expired()) throw error;
     throw errorOf(

@@ -161,7 +161,7 @@ export function restoreNeeds(
 
 export function needsRestoreSpace(member: ClusterMember, snapshot: string, before: readonly Op[], context: ClusterContext): NeedCheck {
   const needed = async (_measured: number, signal: AbortSignal): Promise<number> =>
-    restoreBytes(await snapshotBytes(snapshot, before, context.look, signal));
+    restoreBytes(await snapshotBytes(snapshot, before, context.readState, signal));
   return needsNodeSpace(member.machine, member.dataDir, say`restore a snapshot`, needed);
 }
 

@@ -41,7 +41,7 @@ export function dependencyFamily(places: Places): Family<NamesOf<typeof dependen
           needsPrograms(machineOf(node), ["nsenter", "stat"], say`enter the network of a pod`),
           ...(how === "slow" ? [needsHolding(machineOf(node))] : []),
         ],
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "dependency.restore": {
         perform: async ({ node, tag }, signal) => {
@@ -51,7 +51,7 @@ export function dependencyFamily(places: Places): Family<NamesOf<typeof dependen
         describe: ({ node, tag }) =>
           `${machineOf(node).access.via}: remove the rules with comment ${ruleComment(tag)} from the node and its pods`,
         needs: ({ node }) => [needsPacketFilter(machineOf(node))],
-        deadMan: ({ op, node, tag }) => ({ calls: [{ node, what: `${op} ${tag}`, argv: ["restore_dependency", tag] }] }),
+        undoTimer: ({ op, node, tag }) => ({ calls: [{ node, what: `${op} ${tag}`, argv: ["restore_dependency", tag] }] }),
       },
     },
     shell: OUTAGE_FUNCTIONS,

@@ -15,7 +15,7 @@ import { kubeadm } from "../../../../nodes/layouts/kubeadm/index.ts";
 import type { Json } from "../../../../util/json.ts";
 import { parseScan } from "../../inspect/scan.ts";
 import { scanScript } from "../../inspect/scan-script.ts";
-import { deadManScript } from "../../undo-timers/script.ts";
+import { undoTimerScript } from "../../undo-timers/script.ts";
 
 const signal = new AbortController().signal;
 const NODES = [
@@ -203,7 +203,7 @@ test("a dead-man on the node clears cuts and delays of a link by the same functi
   const dir = join(root, "own");
   const calls = ["cp-1", "cp-12"].map((from) => ({ node: "cp-3", what: `links.set ${from} to cp-3`, argv: ["clear_link", from] }));
   run("cp-3", `mkdir ${dir}; : > ${dir}/armed`);
-  run("cp-3", deadManScript(dir, "firedrill-test", nodeScript(calls)).replaceAll("/etc/systemd/system", dir));
+  run("cp-3", undoTimerScript(dir, "firedrill-test", nodeScript(calls)).replaceAll("/etc/systemd/system", dir));
   expect(linesOf(join(dir, "log"))).toEqual(["links.set cp-1 to cp-3: done", "links.set cp-12 to cp-3: done"]);
   expect([held("cp-3"), cut("cp-3"), alive(), existsSync(delays("cp-3"))]).toEqual([[], [], [], false]);
 });

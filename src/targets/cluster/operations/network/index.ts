@@ -33,7 +33,7 @@ export function networkFamily(context: ClusterContext): Family<NamesOf<typeof ne
             .map((link) => `${hostOf(link.to).access.via}: ${describeLink(link, endOf(link.from).address, endOf(link.to).port)}`)
             .join("; "),
         needs: ({ links }) => links.map(({ to }) => needsPacketFilter(hostOf(to))),
-        deadMan: ({ links }) => {
+        undoTimer: ({ links }) => {
           if (links.some((link) => link.cut || isSlow(link))) return null;
           return {
             calls: links.map(({ from, to }) => ({ node: hostOf(to).name, what: `links.set ${from} to ${to}`, argv: ["clear_link", from] })),
@@ -54,14 +54,14 @@ export function networkFamily(context: ClusterContext): Family<NamesOf<typeof ne
             })
             .join("; "),
         needs: ({ cuts }) => cuts.map(({ node }) => needsPacketFilter(machineOf(node))),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "network.heal": {
         perform: (op, signal) => healNetwork(op, machineOf, signal),
         describe: ({ nodes, tag }) =>
           nodes.map((node) => `${machineOf(node).access.via}: remove the rules with comment ${ruleComment(tag)}`).join("; "),
         needs: ({ nodes }) => nodes.map((node) => needsPacketFilter(machineOf(node))),
-        deadMan: ({ op, nodes, tag }) => ({
+        undoTimer: ({ op, nodes, tag }) => ({
           calls: nodes.map((node) => ({ node: machineOf(node).name, what: `${op} ${tag}`, argv: ["heal_rules", ruleComment(tag)] })),
         }),
       },

@@ -21,7 +21,7 @@ type FenceOp = OpOf<"node.fence" | "node.unfence">;
 const OFF_MS = 60_000;
 /** A machine that was just started becomes ready in less. One that does not must not keep the taint either, since it runs. */
 const READY_MS = 90_000;
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 
 /** A taint of somebody else's stays theirs. */
 export function nodeFamily(context: ClusterContext): Family<NamesOf<typeof nodeOperations>> {
@@ -31,13 +31,13 @@ export function nodeFamily(context: ClusterContext): Family<NamesOf<typeof nodeO
         perform: (op, signal) => fence(op, kubeOf(context), context.machineOf, signal),
         describe: ({ node, tag }) => `PATCH nodes/${node} once its machine is proved to be off: taint ${OUT_OF_SERVICE}=${tag}:NoExecute`,
         needs: needsNothing,
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "node.unfence": {
         perform: (op, signal) => unfence(op, kubeOf(context), signal),
         describe: ({ node, tag }) => `PATCH nodes/${node} once it is ready: taint ${OUT_OF_SERVICE}=${tag}:NoExecute removed`,
         needs: needsNothing,
-        deadMan: (op) => byControlPlane(context, op, ["dm_unfence", op.node, op.tag]),
+        undoTimer: (op) => byControlPlane(context, op, ["dm_unfence", op.node, op.tag]),
       },
     },
   };
@@ -72,7 +72,7 @@ async function untilOff(node: string, machineOf: MachineOf, signal: AbortSignal)
   if (isOff === null) throw refusal;
   using budget = deadline(say`node "${node}" to be ${"off"}`, OFF_MS, signal);
   try {
-    await poll(async (within) => ((await isOff(within)) ? true : undefined), { everyMs: LOOK_EVERY_MS, signal: budget.signal });
+    await poll(async (within) => ((await isOff(within)) ? true : undefined), { everyMs: POLL_EVERY_MS, signal: budget.signal });
   } catch (error) {
     if (budget.expired()) throw refusal;
     throw error;
@@ -95,7 +95,7 @@ async function unfence({ node, tag }: FenceOp, kube: KubeClient, signal: AbortSi
       return { node, ready };
     });
     if (done !== null) return done;
-    await sleep(LOOK_EVERY_MS, signal);
+    await sleep(POLL_EVERY_MS, signal);
   }
 }
 

@@ -53,20 +53,20 @@ export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powe
           return docker ? how.map((each) => `docker ${each} ${op.node}`).join(" && ") : `${how.join(", then ")} the machine of ${op.node}`;
         },
         needs: needsNothing,
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "wait.nodesReady": {
         perform: (op, signal) => waitNodesReady(op, context, machineOf, signal),
         describe: (op) => `wait until the kubelets of ${op.nodes.join(", ")} run and the API says that their nodes are ready`,
         needs: needsNothing,
-        deadMan: skipped,
+        undoTimer: skipped,
       },
       "wait.returned": {
         perform: (op, signal) => waitReturned(op, context, machineOf, signal),
         describe: (op) =>
           `wait until etcd, the API servers, ${op.nodes.join(", ")} and the pods of ${op.workloads.length} workloads are back, at most ${formatDuration(op.timeoutMs)}`,
         needs: needsNothing,
-        deadMan: skipped,
+        undoTimer: skipped,
       },
     },
     residue: {

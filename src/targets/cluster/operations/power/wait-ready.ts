@@ -18,7 +18,7 @@ interface NodeLease extends KubeObject {
 
 /** A machine boots, its containers start, and its kubelet tells; many nodes on one machine take their time. */
 const BUDGET_MS = 180_000;
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 const CALL_MS = 2_000;
 /** The kubelet's own default (nodeLeaseDurationSeconds). */
 const LEASE_S = 40;
@@ -53,7 +53,7 @@ export async function waitNodesReady(
         }
         return waiting.size === 0 ? true : undefined;
       },
-      { everyMs: LOOK_EVERY_MS, signal: budget.signal },
+      { everyMs: POLL_EVERY_MS, signal: budget.signal },
     );
   } catch (error) {
     if (!budget.expired()) throw error;

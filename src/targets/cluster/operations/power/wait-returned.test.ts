@@ -7,8 +7,8 @@ import { waitReturned } from "./wait-returned.ts";
 
 test("a target that was opened without etcd's keys says so, instead of waiting for an etcd that it can't see", async () => {
   const { signal } = new AbortController();
-  const { look, kube } = memoryTarget({ kubernetes: "kubeadm" });
-  const context = { kube, look: async () => ({ ...(await look(signal)), leader: null, members: [] }) } as unknown as ClusterContext;
+  const { readState: look, kube } = memoryTarget({ kubernetes: "kubeadm" });
+  const context = { kube, readState: async () => ({ ...(await look(signal)), leader: null, members: [] }) } as unknown as ClusterContext;
   const op: OpOf<"wait.returned"> = { op: "wait.returned", nodes: [], workloads: [], webhooks: [], timeoutMs: 1000 };
   await expect(waitReturned(op, context, (name) => fakeNode(name), signal)).rejects.toThrow("no access to etcd");
 });

@@ -19,7 +19,7 @@ import { clockOn, notReady } from "./wait-ready.ts";
 type ReturnedOp = OpOf<"wait.returned">;
 type Back = { readonly what: "etcd" | "apiservers" | "node" | "workload"; readonly name: string; readonly afterMs: number };
 
-const LOOK_EVERY_MS = 1000;
+const POLL_EVERY_MS = 1000;
 const LIST_MS = 5000;
 const FIRST_PROCESS = 1;
 
@@ -34,7 +34,7 @@ export async function waitReturned(op: ReturnedOp, context: ClusterContext, mach
     if (!isBack(what, name)) order.push({ what, name, afterMs: Math.round(monoMs() - startedMs) });
   };
   for (;;) {
-    const view = await context.look(limit.signal).catch(() => null);
+    const view = await context.readState(limit.signal).catch(() => null);
     if (view !== null && etcdServes(view)) note("etcd", "etcd");
     if (view !== null && serversReady(view.kube)) {
       note("apiservers", "apiservers");
@@ -59,7 +59,7 @@ export async function waitReturned(op: ReturnedOp, context: ClusterContext, mach
         say`everything else is back, but Firedrill has no access to etcd to check it`,
         say`see: firedrill status`,
       );
-    await sleep(LOOK_EVERY_MS, limit.signal).catch(() => undefined);
+    await sleep(POLL_EVERY_MS, limit.signal).catch(() => undefined);
     signal.throwIfAborted();
     if (limit.expired()) throw await notBack(missing, op, context, boots.earliestMs, signal);
   }

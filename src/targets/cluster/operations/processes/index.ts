@@ -42,8 +42,8 @@ export function processFamily(context: ClusterContext): Family<NamesOf<typeof pr
     perform: (op, signal) => keeperOf(op).stop(op.how, context, signal),
     describe: (op) => keeperOf(op).describeStop(op.how),
     needs: faultNeeds,
-    deadMan: (op) => {
-      const argv = keeperOf(op).deadMan.stop(op.how);
+    undoTimer: (op) => {
+      const argv = keeperOf(op).undoTimer.stop(op.how);
       return argv === null ? null : { calls: [call(op, argv)], ordered: true };
     },
   };
@@ -51,23 +51,23 @@ export function processFamily(context: ClusterContext): Family<NamesOf<typeof pr
     perform: (op, signal) => keeperOf(op).start(context, signal),
     describe: (op) => keeperOf(op).describeStart(),
     needs,
-    deadMan: (op) => {
-      const { machine, role, deadMan } = keeperOf(op);
-      const waits = deadMan.wait === null ? [] : [{ node: machine.name, what: `${role} runs`, argv: deadMan.wait }];
-      return { calls: [call(op, deadMan.start)], waits };
+    undoTimer: (op) => {
+      const { machine, role, undoTimer } = keeperOf(op);
+      const waits = undoTimer.wait === null ? [] : [{ node: machine.name, what: `${role} runs`, argv: undoTimer.wait }];
+      return { calls: [call(op, undoTimer.start)], waits };
     },
   };
   const pause: ClusterEntry<ProcessOp> = {
     perform: (op, signal) => pauseProcess(keeperOf(op), context, signal),
     describe: (op) => describeSignal(keeperOf(op), "STOP"),
     needs: faultNeeds,
-    deadMan: byGuardian,
+    undoTimer: byGuardian,
   };
   const resume: ClusterEntry<ProcessOp> = {
     perform: (op, signal) => resumeProcess(keeperOf(op), context, signal),
     describe: (op) => describeSignal(keeperOf(op), "CONT"),
     needs,
-    deadMan: (op) => ({ calls: [call(op, ["dm_resume", keeperOf(op).role])] }),
+    undoTimer: (op) => ({ calls: [call(op, ["dm_resume", keeperOf(op).role])] }),
   };
 
   return {
@@ -86,7 +86,7 @@ export function processFamily(context: ClusterContext): Family<NamesOf<typeof pr
           return memberKeeper(member, context).describeStartWith(args, joining);
         },
         needs: (op) => [...needs(op), ...(isEdited(op) ? needsStartWith(memberKeeper(op.member, context)) : [])],
-        deadMan: (op) => (isEdited(op) ? null : start.deadMan(op)),
+        undoTimer: (op) => (isEdited(op) ? null : start.undoTimer(op)),
       },
       "member.pause": pause,
       "member.resume": resume,
@@ -99,7 +99,7 @@ export function processFamily(context: ClusterContext): Family<NamesOf<typeof pr
         describe: ({ node, pid, container, namespace, pod }) =>
           `${machineOf(node).access.via} kill -KILL ${pid} (container ${container} of ${namespace}/${pod})`,
         needs: needsNothing,
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
     },
     shell: RESUME_FUNCTION,

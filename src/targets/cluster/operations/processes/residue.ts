@@ -4,7 +4,7 @@ import type { Op } from "../../../../core/operations/index.ts";
 import { recorded } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import { componentName, isRunning, type Role } from "../../../../nodes/layouts/processes.ts";
-import { mendProcess } from "../../../../operations/etcd/residue.ts";
+import { repairProcess } from "../../../../operations/etcd/residue.ts";
 import { say } from "../../../../text/say.ts";
 import type { Leftovers, NodeLeftovers } from "../family.ts";
 
@@ -17,7 +17,7 @@ export function stalledResidue({ view, nodes, memberOn }: Leftovers): readonly R
 function kubeletResidue({ node, scan }: NodeLeftovers): readonly Residue[] {
   if (isRunning(scan, "kubelet")) return [];
   const name = componentName("kubelet", node);
-  return [{ kind: "component-down", ...recorded("what", say`${name} is down`), fix: mendProcess("component", name, "start") }];
+  return [{ kind: "component-down", ...recorded("what", say`${name} is down`), fix: repairProcess("component", name, "start") }];
 }
 
 function pausedResidue({ node, scan }: NodeLeftovers, memberOn: Leftovers["memberOn"]): readonly Residue[] {
@@ -26,7 +26,7 @@ function pausedResidue({ node, scan }: NodeLeftovers, memberOn: Leftovers["membe
     .map(({ role }) => ({
       kind: `${kindOf(role)}-paused`,
       ...recorded("what", say`${nameOf(role, node, memberOn)} is paused{@leftover}`),
-      fix: mend(role, node, "resume", memberOn),
+      fix: repair(role, node, "resume", memberOn),
     }));
 }
 
@@ -36,14 +36,14 @@ export function heldResidue({ node, scan, edited }: NodeLeftovers, memberOn: Lef
     ...edited.map((role) => ({
       kind: "manifest-edited",
       ...recorded("what", say`${nameOf(role, node, memberOn)} was started with other settings than its own, which are kept`),
-      fix: mend(role, node, "start", memberOn),
+      fix: repair(role, node, "start", memberOn),
     })),
     ...scan.held
       .filter((role) => !edited.includes(role))
       .map((role) => ({
         kind: `${kindOf(role)}-down`,
         ...recorded("what", say`${nameOf(role, node, memberOn)} is stopped: it is held back on ${node}`),
-        fix: mend(role, node, "start", memberOn),
+        fix: repair(role, node, "start", memberOn),
       })),
   ];
 }
@@ -56,6 +56,6 @@ function nameOf(role: Role, node: string, memberOn: Leftovers["memberOn"]): stri
   return role === "etcd" ? memberOn(node) : componentName(role, node);
 }
 
-function mend(role: Role, node: string, how: "start" | "resume", memberOn: Leftovers["memberOn"]): readonly Op[] {
-  return mendProcess(kindOf(role), nameOf(role, node, memberOn), how);
+function repair(role: Role, node: string, how: "start" | "resume", memberOn: Leftovers["memberOn"]): readonly Op[] {
+  return repairProcess(kindOf(role), nameOf(role, node, memberOn), how);
 }

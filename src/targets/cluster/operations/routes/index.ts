@@ -22,7 +22,7 @@ import { ROUTE_FUNCTIONS } from "./scripts.ts";
 /** ifupdown takes every interface down and asks for its addresses again. */
 const SERVICE_MS = 90_000;
 const ROUTES_MS = 30_000;
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 const DIAL_MS = 1_000;
 
 export function routeFamily(places: Places): Family<NamesOf<typeof routeOperations>> {
@@ -42,7 +42,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
         },
         describe: ({ node, tag }) => `${via(node)} ip route show table all; ip rule show (written to ${KEPT_ROUTES}/${tag})`,
         needs: needsIp,
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "routes.drop": {
         perform: async ({ node }, signal) => {
@@ -53,7 +53,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
         describe: ({ node }) =>
           `${via(node)} ip route del (each route through a gateway but the default, unless the kernel or a network service made it)`,
         needs: needsIp,
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "routes.bringBack": {
         perform: async ({ node, tag }, signal) => {
@@ -62,7 +62,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
         },
         describe: ({ node, tag }) => `${via(node)} ip route add, ip rule add (what is missing of ${KEPT_ROUTES}/${tag})`,
         needs: needsIp,
-        deadMan: ({ op, node, tag }) => ({
+        undoTimer: ({ op, node, tag }) => ({
           calls: [{ node: machineOf(node).name, what: `${op} ${tag}`, argv: ["bring_back_routes", tag] }],
         }),
       },
@@ -70,7 +70,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
         perform: ({ node, service }, signal) => restartNetwork(machineOf(node), service, signal),
         describe: ({ node, service }) => `${via(node)} systemctl restart ${service}`,
         needs: ({ node }) => [needsPrograms(machineOf(node), ["systemctl"], say`restart the network service`)],
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "wait.podsReached": {
         perform: (op, signal) => waitPodsReached(op, places, signal),
@@ -79,7 +79,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
           `wait until pods on ${machineOf(node).name} are reached from pods on other nodes, ${timeoutMs / 1000} s at most`,
         needs: ({ observers }) =>
           observers.map(({ node }) => needsPrograms(machineOf(node), ["nsenter", "bash", "timeout"], say`reach pods from a pod`)),
-        deadMan: skipped,
+        undoTimer: skipped,
       },
     },
     shell: ROUTE_FUNCTIONS,
@@ -116,7 +116,7 @@ async function restartNetwork(machine: NodeMachine, service: string, signal: Abo
         const now = await unlessUnreachable(() => readNetworkService(machine, within), null, within);
         return now !== null && now.name === service && now.start !== before?.start ? true : undefined;
       },
-      { everyMs: LOOK_EVERY_MS, signal: budget.signal },
+      { everyMs: POLL_EVERY_MS, signal: budget.signal },
     );
   } catch (error) {
     if (!budget.expired()) throw error;
@@ -157,7 +157,7 @@ async function waitPodsReached(
           waiting = waiting.filter((pod) => there.some((each) => each.namespace === pod.namespace && each.pod === pod.pod));
         return waiting.length === 0 ? true : undefined;
       },
-      { everyMs: LOOK_EVERY_MS, signal: budget.signal },
+      { everyMs: POLL_EVERY_MS, signal: budget.signal },
     );
   } catch (error) {
     if (!budget.expired()) throw error;

@@ -49,7 +49,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
     }
   };
   const snapshotNeedsOf = (op: SnapshotOp, before: readonly Op[]) =>
-    snapshotNeeds(op, before, { tools: programs, look: context.look, scratchDir: join(context.dir, "scratch") });
+    snapshotNeeds(op, before, { tools: programs, readState: context.readState, scratchDir: join(context.dir, "scratch") });
   const snapshot: ClusterEntry<SnapshotOp> = {
     perform: async (op, signal) => performSnapshotOp(op, snapshots(await programs(signal)), signal),
     describe: (op) => {
@@ -57,7 +57,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
       return describeSnapshotOp(op, { ...rest, connection: withoutFolders(connection) });
     },
     needs: snapshotNeedsOf,
-    deadMan: byGuardian,
+    undoTimer: byGuardian,
   };
   return {
     operations: {
@@ -70,7 +70,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
         perform: (op, signal) => raiseSnapshot(op, join(context.dir, "scratch"), (inner) => clusterTools(context, inner), signal),
         describe: describeRaise,
         needs: snapshotNeedsOf,
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
     },
   };

@@ -38,7 +38,7 @@ function contextOf(world: World): ClusterContext {
     kube: { components: [component("apiserver", true), component("controller-manager", true), component("scheduler", world.scheduler)] },
   };
   const kube = { get: async () => node, raw: async () => ({ status: 200, body: JSON.stringify({ gitVersion: world.server }) }) };
-  return { kube, look: async () => view } as unknown as ClusterContext;
+  return { kube, readState: async () => view } as unknown as ClusterContext;
 }
 
 const machine = (controlPlane: boolean) => ({ name: "cp-1", controlPlane }) as NodeMachine;

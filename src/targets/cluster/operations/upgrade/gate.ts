@@ -18,7 +18,7 @@ import { type ClusterContext, kubeOf } from "../../context.ts";
 
 type GateOp = OpOf<"upgrade.gate">;
 
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 const CALL_MS = 3000;
 /** What the user's own gate may take each time it is asked. */
 const COMMAND_MS = 60_000;
@@ -67,7 +67,7 @@ export async function passGate(op: GateOp, machine: NodeMachine, context: Cluste
         say`the upgrade stops here and is rolled back`,
       );
     }
-    await sleep(LOOK_EVERY_MS, signal);
+    await sleep(POLL_EVERY_MS, signal);
   }
 }
 
@@ -96,7 +96,7 @@ async function saidBy(argv: readonly string[], op: GateOp, context: ClusterConte
 async function missingOfControlPlane(op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
   const missing: Text[] = [];
   const server = componentName("apiserver", op.node);
-  const view = await context.look(signal);
+  const view = await context.readState(signal);
   for (const role of ["apiserver", "controller-manager", "scheduler"] as const) {
     const component = componentOf(view.kube, componentName(role, op.node));
     if (component === undefined || !component.running) missing.push(say`${role} of ${op.node} is down`);

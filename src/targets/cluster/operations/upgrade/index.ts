@@ -27,13 +27,13 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
         perform: (op, signal) => upgrade.plan.perform(op, machineOf(op.node), signal),
         describe: (op) => upgrade.plan.describe(op, machineOf(op.node)),
         needs: (op) => upgrade.plan.needs(op, machineOf(op.node)),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "upgrade.copyAside": {
         perform: (op, signal) => upgrade.copyAside.perform(op, machineOf(op.node), signal),
         describe: (op) => upgrade.copyAside.describe(op, machineOf(op.node)),
         needs: (op) => upgrade.copyAside.needs(op, machineOf(op.node)),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "upgrade.node": {
         perform: async (op, signal) => {
@@ -46,7 +46,7 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
           ...upgrade.node.needs(op, machineOf(op.node)),
           ...members.flatMap(({ machine, dataDir }) => (machine.name === op.node ? upgrade.etcdNeeds(machine, dataDir) : [])),
         ],
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "upgrade.gate": {
         perform: (op, signal) => passGate(op, machineOf(op.node), context, signal),
@@ -57,7 +57,7 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
             command === undefined ? "" : `, and ${printArgv([...command, node])} ends with exit code 0`,
           ].join(""),
         needs: ({ command, surroundings }) => (command === undefined ? [] : [needsCommand(command, surroundings)]),
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "upgrade.rollBack": {
         perform: (op, signal) => rollBack(op, { ...context, upgrade }, signal, perform),
@@ -67,13 +67,13 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
           ...controlPlanes.flatMap((node) => upgrade.rollBackNeeds(machineOf(node))),
           ...members.flatMap((member) => restoreNeeds(member, snapshot, before, context)),
         ],
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
       "upgrade.discardAside": {
         perform: async ({ node, tag }, signal) => ({ node, did: await upgrade.discard(machineOf(node), tag, signal) }),
         describe: ({ node, tag }) => commandOn(machineOf(node), `rm -rf ${printArgv([upgradeAside(tag)])}`),
         needs: needsNothing,
-        deadMan: byGuardian,
+        undoTimer: byGuardian,
       },
     },
     folders: [UPGRADE_ASIDES],
@@ -88,7 +88,7 @@ function unsupported(): Family<NamesOf<typeof upgradeOperations>>["operations"] 
     perform: () => Promise.reject(errorOf("TARGET_LACKS_CAPABILITY", say`Firedrill rehearses upgrades with kubeadm only`)),
     describe: ({ op }) => op,
     needs: needsNothing,
-    deadMan: byGuardian,
+    undoTimer: byGuardian,
   };
   return Object.fromEntries(upgradeOperations.map(({ name }) => [name, entry])) as Record<NamesOf<typeof upgradeOperations>, typeof entry>;
 }
