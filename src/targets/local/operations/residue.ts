@@ -29,7 +29,7 @@ export function residueOf(seen: {
 }): readonly Residue[] {
   const { view, processes, asides, keys, ignoreTags } = seen;
   return [
-    ...undoTimersResidue(processes.undoTimers, ignoreTags),
+    ...undoTimersResidue(processes.deadMen, ignoreTags),
     ...asidesResidue(asides, (name) => view.members.some((each) => each.name === name && each.running), ignoreTags),
     ...processResidue("member", processes.members),
     ...processResidue("component", processes.components),
