@@ -1,4 +1,4 @@
-// Probes whose way leads through the API: what fails while the API is out says nothing about the application behind it.
+// Probes routed through the API server: their failures during an API outage don't reflect on the application.
 import { SAMPLE } from "../core/probe.ts";
 import { layerOf } from "./layers.ts";
 import type { FaultWindow } from "./recovery.ts";
@@ -6,7 +6,7 @@ import { type Series, SPARED } from "./series.ts";
 import { mergeSpans, overlapMs, type Span } from "./spans.ts";
 import type { Timeline } from "./timeline.ts";
 
-/** When the API's own probes failed. Without such a probe, all the time that belongs to a fault on an API server. */
+/** Spans in which the API probes failed. Without an API probe, the full window of each fault on an API server. */
 export function findApiOutages(timelines: readonly Timeline[], windows: readonly FaultWindow[]): readonly Span[] {
   const api = timelines.filter(({ series }) => layerOf(series.type) === "api");
   if (api.length > 0)
@@ -17,13 +17,13 @@ export function findApiOutages(timelines: readonly Timeline[], windows: readonly
   return mergeSpans(onServers.map(({ faultAtMs, untilMs }) => ({ fromMs: faultAtMs, toMs: untilMs })));
 }
 
-/** The row with "not sampled" for each failure that the API may have caused. */
+/** Marks each failure that the API may have caused as "not sampled". */
 export function discardApiFailures(series: Series, apiOutages: readonly Span[]): Series {
   const { type, t0Ms, everyMs, deadlineMs } = series;
   let lostToApi = 0;
   const codes = series.codes.map((code, n) => {
     if (code === SAMPLE.ok || code === SAMPLE.notSampled || code === SPARED) return code;
-    // The proxy answers 503 for a pod that refuses, so a refused connection is the API server's own.
+    // The proxy returns 503 when a pod refuses, so a refused connection comes from the API server itself.
     const isOwn = type === "pod-network" && (code === SAMPLE.refused || code === SAMPLE.noLeader);
     const dueMs = t0Ms + n * everyMs;
     if (!isOwn && overlapMs(apiOutages, dueMs, dueMs + deadlineMs) === 0) return code;

@@ -3,9 +3,9 @@ import type { Timeline } from "./timeline.ts";
 
 export interface AvailabilityFinding {
   readonly series: Series;
-  /** ok / sampled; null when nothing was. */
+  /** ok / sampled; null if nothing was sampled. */
   readonly share: number | null;
-  /** Had everything that is not known failed, or succeeded. */
+  /** Bounds of the share, assuming that all unknown requests failed (low) or succeeded (high). */
   readonly lowShare: number;
   readonly highShare: number;
   readonly failed: number;
@@ -19,13 +19,13 @@ export interface AvailabilityFinding {
 interface Tally {
   readonly ok: number;
   readonly failed: number;
-  /** Answered, but only the slowest of their interval was timed. */
+  /** Answered requests of unknown latency: only the slowest in their interval was timed. */
   readonly untimed: number;
   readonly notSampled: number;
   readonly lostMs: number;
 }
 
-/** Requests due in [fromMs, untilMs). An answer that took longer than `withinMs` counts as a failure. */
+/** Counts requests due in [fromMs, untilMs). A response slower than `withinMs` counts as a failure. */
 export function tallyRequests(series: Series, fromMs: number, untilMs: number, withinMs = Number.POSITIVE_INFINITY): Tally {
   const { answeredInMs = series.latenciesMs } = series;
   const sum = { ok: 0, failed: 0, untimed: 0, notSampled: 0, lostMs: 0 };
@@ -42,7 +42,7 @@ export function tallyRequests(series: Series, fromMs: number, untilMs: number, w
   return sum;
 }
 
-/** Share of requests due in [fromMs, untilMs) that succeeded, of each probe, the worst first. */
+/** Each probe's success rate for requests due in [fromMs, untilMs), worst first. */
 export function judgeAvailability(
   timelines: readonly Timeline[],
   fromMs: number,
@@ -52,7 +52,7 @@ export function judgeAvailability(
   const findings = timelines.map(({ series }): AvailabilityFinding => {
     const { ok, failed, untimed, notSampled, lostMs } = tallyRequests(series, fromMs, untilMs, withinMs);
     const { clockErrorMs = 0 } = series;
-    // By another clock, a failure near either end may belong to this time or not.
+    // With clock skew, a failure near either edge may fall inside or outside the range.
     const failedWithin = (marginMs: number): number =>
       marginMs === 0 ? failed : tallyRequests(series, fromMs - marginMs, untilMs + marginMs, withinMs).failed;
     const [minFailed, outerFailed] = [failedWithin(-clockErrorMs), failedWithin(clockErrorMs)];
@@ -74,13 +74,13 @@ export function judgeAvailability(
   return findings.toSorted((a, b) => a.lowShare - b.lowShare);
 }
 
-/** With fewer requests a single one weighs more than the objective allows to fail: 20 for 95 %. 100 % only asks that none fails. */
+/** Fewest requests at which one failure still meets the objective: 20 for 95 %. A 100 % objective only requires that none fails. */
 export function requestsNeeded(atLeast: number): number {
   // 1 / (1 - 0.9) is a little more than 10 in floating point.
   return atLeast >= 1 ? 1 : Math.ceil(Number((1 / (1 - atLeast)).toPrecision(8)));
 }
 
-/** Nearest rank among all sampled requests; null where that rank falls on one that failed. */
+/** Nearest-rank latency percentile of all sampled requests; null if that rank falls on a failed request. */
 export function latencyAt(series: Series, fromMs: number, untilMs: number, share: number): number | null {
   const { answeredInMs = series.latenciesMs } = series;
   const { ok, failed } = tallyRequests(series, fromMs, untilMs);

@@ -24,11 +24,11 @@ const fold = (options: CrashOptions) => printedRun(crashRun(options), { head: ""
 const rto = (limitMs: number): ObjectiveSpec => ({ ...RTO_5S, promise: { kind: "rto", limitMs, of: "serviceRestored" } });
 const share = (atLeast: number): ObjectiveSpec => ({ ...RTO_5S, promise: { kind: "availability", atLeast } });
 
-test("a share needs as many requests as let one of them fail", () => {
+test("an availability objective needs enough requests to tolerate one failure", () => {
   expect([0.9, 0.95, 0.97, 0.99, 0.9999, 1].map(requestsNeeded)).toEqual([10, 20, 34, 100, 10_000, 1]);
 });
 
-test("too few requests are inconclusive; a stored run keeps its outcome and says so", () => {
+test("too few requests are inconclusive; a stored run keeps its outcome and gets a caveat", () => {
   const rows = [{ row: row({ everyMs: 1000 }), behave: () => 2 }];
   const rules = { ...runStarted().rules, enoughRequests: true } as const;
   const why = `30 requests of "etcd-write" can't show 99 % availability: that takes at least 100.`;
@@ -57,7 +57,7 @@ function twoFaults(breaks: readonly Op[], firstLimitMs: number): CrashOptions {
   };
 }
 
-test("a loss is told with the fault that caused it, or with all of them", () => {
+test("data loss is attributed to the fault that caused it, or else to all faults", () => {
   const destroy: Op = { op: "data.setAside", member: "m2", tag: "fd-abc123-2" };
   const { verdict, objectives } = fold(twoFaults([destroy], 5000));
   expect(verdict).toMatch(
@@ -78,7 +78,7 @@ test.each([
   { of: "etcd", next: "m2", outageMs: 6500, cause: null },
   { of: "etcd", next: "m1", outageMs: 2000, cause: null },
   { of: "etcd", next: "m1", outageMs: 18_000, cause: null },
-])("$of led by $next after $outageMs ms: cause $cause", ({ of, next, outageMs, cause }) => {
+])("$of leadership moves to $next after $outageMs ms: likely cause $cause", ({ of, next, outageMs, cause }) => {
   const constants = { "etcd election timeout": "5000 ms (each member waits 1 to 2 times that)", "scheduler lease duration": "10 s" };
   const more: More = [
     [2, { type: "target.facts", data: { versions: {}, sources: {}, limits: [], constants } }],
@@ -102,7 +102,7 @@ test("a probe that never worked is in the headline", () => {
   expect(fold({ rows }).verdict).toContain('Probe "shop" never succeeded');
 });
 
-test("a recovery that only the probes saw is told", () => {
+test("a recovery that only the probes saw is reported", () => {
   const rows = [{ row: row({ probe: "voters", type: "etcd-redundancy" }), behave: down(10_000, 26_000) }];
   const more: More = [
     [39_000, { type: "observed", data: { what: "redundancyLost", ok: false, detail: "m2 is down", resolutionMs: 200, atMs: 39_000 } }],

@@ -36,7 +36,7 @@ function everyReport(record: RunRecord): readonly string[] {
   return [renderSummary(record, { color: false, width: 400 }), renderMarkdown(record), renderHtml(record, {}).replaceAll("\u00a0", " ")];
 }
 
-test("customers lead the headline though no objective binds them, and every report names the gap to Kubernetes", () => {
+test("failed application requests lead the headline without an objective, and every report shows how late Kubernetes noticed", () => {
   const record = run([REPLICAS, web(partial)], [goal(RTO, "workloads")]);
   expect(record.verdict).toMatch(
     /^Passed: 25.6 % of requests to shop\/web failed for 12.1 s after .* \(timed out ×25, HTTP 503 ×6; on new connections\)\. Replicas were missing for 6.1 s/,
@@ -53,7 +53,7 @@ test("the report names the requests that were sent, and claims nothing about oth
   expect(run([web(healthy)], []).notShown[0]).toMatch(/sent only TCP web.shop.svc:80\. A request that needs more/);
 });
 
-test("successes that come by chance don't cut a partial outage into short ones, except in stored runs", () => {
+test("chance successes don't split a partial outage, except in stored runs", () => {
   const failing = new Set([10_100, 11_000, 12_000, 13_000, 18_500, 19_500, 20_500]);
   const rows = [
     {
@@ -77,14 +77,14 @@ test("failed requests are reported even when the fault was not confirmed", () =>
   expect([outcome, verdict]).toEqual(["inconclusive", expect.stringContaining("25.6 % of requests to shop/web failed")]);
 });
 
-test("the headline names the probe when two ask the same Service", () => {
+test("the headline names the probe when two target the same Service", () => {
   const other = placedOn("w1").map(([ms, event]) => [ms, { ...event, data: { ...event.data, probe: "cart" } }]) as never as Events;
   expect(run([web(healthy), ["cart", "service", partial]], [], [...placedOn("w1"), ...other]).verdict).toContain(
     'to shop/web (probe "cart") failed',
   );
 });
 
-test("pod status alone is never called service or clients, and the run says that nothing was asked", () => {
+test("pod status is never called service or clients, and the report notes that no request was sent", () => {
   const record = run([REPLICAS], [goal(RTO), goal({ kind: "availability", atLeast: 0.5 }, "workloads")], []);
   expect(record.outcome).toBe("passed");
   for (const report of everyReport(record)) {
@@ -93,7 +93,7 @@ test("pod status alone is never called service or clients, and the run says that
   }
 });
 
-test("only the application's own time is called service", () => {
+test("only application probes are reported as service recovery", () => {
   const api: Probe = ["api", "api-read", down(10_000, 13_000)];
   const { objectives } = run(
     [web(partial), REPLICAS, api],
@@ -112,12 +112,12 @@ test("an optional objective is left out only when its probe was skipped", () => 
   expect(run([REPLICAS], [goal(RTO, "customers")], SKIPPED).outcome).toBe("inconclusive");
 });
 
-test("every row of a declared probe must hold", () => {
+test("every row of a declared probe must meet the objective", () => {
   const rows: readonly Probe[] = [["customers@shop/cart", "service", healthy], web(partial)];
   expect(run(rows, [goal({ kind: "availability", atLeast: 0.95 }, "customers")]).outcome).toBe("failed");
 });
 
-test("the runner's stall costs a pod no samples, and a pod's gap is not the runner's", () => {
+test("a runner stall loses no pod samples, and a pod's gap is not blamed on the runner", () => {
   const quick = goal({ ...RTO, limitMs: 2000 }, "customers");
   expect(run([web(healthy)], [quick], [[30_000, { type: "stalled", data: { fromMs: 9000, toMs: 30_000 } }]]).outcome).toBe("passed");
   const { outcome, reasons } = run([web((ms) => (ms >= 12_000 && ms < 30_000 ? NOT_SAMPLED : 2))], [quick]);
@@ -126,20 +126,20 @@ test("the runner's stall costs a pod no samples, and a pod's gap is not the runn
   expect(reasons.join()).not.toContain("busy");
 });
 
-test("a probe on a victim shows neither an outage nor a pass", () => {
+test("a probe on a victim node shows neither an outage nor a pass", () => {
   for (const behave of [healthy, down(10_000, 40_000)]) {
     const record = run([web(behave)], [goal(RTO, "customers")], placedOn("m2"));
     expect(record).toMatchObject({ outcome: "inconclusive", probes: [{ failed: 0 }] });
   }
 });
 
-test("the clock's error widens the bounds", () => {
+test("clock error widens the bounds", () => {
   const tight = [goal({ ...RTO, limitMs: 12_500 }, "customers")];
   expect(run([web(partial)], tight).outcome).toBe("passed");
   expect(run([web(partial)], tight, [[3, { type: "probe.clock", data: { probe: WEB, errorMs: 600 } }]]).outcome).toBe("inconclusive");
 });
 
-test("samples that stand for several requests weigh as many", () => {
+test("aggregated samples are weighted by their request count", () => {
   const samples = Array.from({ length: 400 }, (_, n): Sample => (n === 150 ? [n, 53, 5, [40, 60, 0]] : [n, 0, 5, [10, 0, 0]]));
   const more: Events = [[40_001, { type: "samples", data: { row: 0, shots: samples } }]];
   const record = run([["k6", "command", healthy]], [goal({ kind: "failed-requests", limit: 20 })], more);
@@ -147,7 +147,7 @@ test("samples that stand for several requests weigh as many", () => {
   expect(record.verdict).toContain('60 % of requests to "k6" failed');
 });
 
-test("a latency that only the slowest request of each interval misses is open, and the report gives the cure", () => {
+test("latency is inconclusive if only each interval's slowest request misses it, and the report suggests a fix", () => {
   const samples = Array.from({ length: 400 }, (_, n): Sample => [n, 0, n < 100 ? 5 : 450, [10, 0, 0]]);
   const more: Events = [[40_001, { type: "samples", data: { row: 0, shots: samples } }]];
   const [result] = run([["k6", "command", healthy]], [goal({ kind: "latency", limitMs: 300, percentile: 50 })], more).objectives;
@@ -203,7 +203,7 @@ test.each([
   [{ kind: "latency", limitMs: 300, percentile: 99 }, partial, "missed", null],
   [{ kind: "latency", limitMs: 300, percentile: 99 }, gap, "inconclusive", 2],
   [{ kind: "latency", limitMs: 300, percentile: 99.9 }, healthy, "inconclusive", 2],
-] as const)("%j, case %#", (promise, behave, verdict, measuredValue) => {
+] as const)("verdict of request objective %j, case %#", (promise, behave, verdict, measuredValue) => {
   expect(run([web(behave), REPLICAS], [goal(promise)]).objectives).toMatchObject([{ verdict, measuredValue }]);
 });
 

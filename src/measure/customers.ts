@@ -1,4 +1,4 @@
-// What customers saw: for each probe that asks the application, the share of requests that failed, when, and why.
+// Customer impact: for each application probe, the share of requests that failed, when and why.
 
 import { SAMPLE } from "../core/probe.ts";
 import type { ProbePlaced } from "../core/records/customers.ts";
@@ -19,9 +19,9 @@ import { outageThresholdMs } from "./threshold.ts";
 import { type Timeline, tidy } from "./timeline.ts";
 
 const MAX_BUCKETS = 120;
-/** A share of fewer requests jumps between none and all. */
+/** With fewer samples, a bucket's failure rate jumps between 0 and 100 %. */
 const MIN_BUCKET_SAMPLES = 10;
-/** Where a third of the requests fail, so many succeed in a row only once in 3,000 times. */
+/** At a failure rate of one third, this many successes in a row have a chance of 1 in 3,000. */
 const MIN_QUIET_SAMPLES = 20;
 const MAX_SENTENCES = 3;
 
@@ -37,14 +37,14 @@ export function viewCustomers(evidence: Evidence): readonly CustomerView<Text>[]
       ...(placed && { subject: placed.subject, request: placed.request, connection: placed.connection }),
       bucketMs,
       buckets: bucketsOf(timeline, bucketMs),
-      // Failed requests are a fact, also after a fault that was not confirmed.
+      // Failed requests count even if the fault was not confirmed.
       outages: evidence.windows.filter(({ isFault }) => isFault).flatMap((window) => findOutage(timeline, window, evidence, placed) ?? []),
     };
   });
 }
 
 export interface CustomerNews {
-  /** The worst first; empty where nothing was sampled after a confirmed fault. */
+  /** Worst first; empty if nothing was sampled after a confirmed fault. */
   readonly sentences: readonly Text[];
   readonly hasFailures: boolean;
 }
@@ -63,7 +63,7 @@ export function noticedText(afterMs: number | null): Text {
     : say`Kubernetes noticed ${formatDuration(afterMs)} after the first failed request`;
 }
 
-/** Time of a full outage that would fail as many requests, so that probes with different rates compare. */
+/** Duration of a full outage that would fail as many requests, which makes probes with different rates comparable. */
 export function harm({ failed, sampled, fromMs, toMs }: CustomerOutage<unknown>): number {
   return (failed / sampled) * (toMs - fromMs);
 }
@@ -82,7 +82,7 @@ function bucketsOf({ series, untilMs }: Timeline, bucketMs: number): readonly Re
   });
 }
 
-/** A request that a fault cuts was sent just before it. */
+/** Starts early, because a request interrupted by a fault was sent just before it. */
 function blamedSpan({ everyMs, clockErrorMs = 0 }: Series, { faultAtMs, untilMs }: FaultWindow): Span {
   return { fromMs: faultAtMs - everyMs - clockErrorMs, toMs: untilMs - everyMs - clockErrorMs };
 }
@@ -114,7 +114,7 @@ function findOutage(timeline: Timeline, window: FaultWindow, evidence: Evidence,
   const failuresBy = countFailures(series, ...edges);
   const { bounds, status, longest } = findRecovery("serviceRestored", window, [series.probe], evidence);
   const lastedMs = stretch.toMs - stretch.fromMs;
-  // One outage has one number: the recovery time, where that describes the same stretch.
+  // Reuse the recovery time if it covers the same stretch, so that one outage has one duration.
   const isSame = bounds !== null && Math.abs(bounds.valueMs - lastedMs) <= outageThresholdMs(series.everyMs);
   const lasted = formatDuration(isSame ? bounds.valueMs : lastedMs);
   const isUnknownAfter = tallyRequests(series, edges[1], edges[1] + series.everyMs).notSampled > 0;
@@ -143,7 +143,7 @@ function findOutage(timeline: Timeline, window: FaultWindow, evidence: Evidence,
   };
 }
 
-/** Several probes may ask one Service, for other pages or from other zones. */
+/** Several probes may target one Service, with different paths or from different zones. */
 function nameSubject(probe: string, { placed }: Evidence): Text {
   const subject = placed.find((each) => each.probe === probe)?.subject;
   if (subject === undefined) return say`"${probe}"`;

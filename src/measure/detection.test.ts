@@ -9,7 +9,7 @@ import { CHINESE } from "../text/languages.ts";
 
 const WHOLE = { head: "h".repeat(64), problem: null };
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
-/** Seconds since the run's start; the fault goes in at 10 s, and its undo begins at 25 s. */
+/** Seconds since the run started; the fault is injected at 10 s and its undo begins at 25 s. */
 type Sight = readonly [second: number, stage: AlarmSeen["stage"], more?: Partial<AlarmSeen>];
 
 function told(limitMs: number, of: Promised["of"] = "received"): ObjectiveSpec {
@@ -147,7 +147,7 @@ test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; ve
   expect(judged?.because).toContain(says);
 });
 
-test("an alarm that reached nobody fails a drill that recovered in time", () => {
+test("an undelivered alarm fails a drill that recovered in time", () => {
   const record = fold(told(60_000), [
     [5, "noRule"],
     [40, "noRule"],
@@ -157,7 +157,7 @@ test("an alarm that reached nobody fails a drill that recovered in time", () => 
   expect(record.verdict).toBe('Failed: no alarm was raised: Prometheus has no alerting rule "EtcdDown".');
 });
 
-test("without a proved fault nothing is said of its alarm", () => {
+test("the alarm objective is inconclusive if the fault was not confirmed", () => {
   const record = fold(
     told(60_000),
     [
@@ -169,7 +169,7 @@ test("without a proved fault nothing is said of its alarm", () => {
   expect(record.objectives[1]).toMatchObject({ verdict: "inconclusive" });
 });
 
-test("says it in Chinese", () => {
+test("the detection verdict is translated into Chinese", () => {
   const events = crashRun({
     started: { objectives: [told(10_000)] },
     more: [[18_000, { type: "alarm.seen", data: { alert: "EtcdDown", stage: "received", atMs: 18_000, resolutionMs: 0 } }]],

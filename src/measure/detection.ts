@@ -1,4 +1,4 @@
-// Whether an alarm got as far as it should, and how long after the fault.
+// Judges whether an alarm reached the required stage, and how long after the fault.
 
 import type { ObjectiveSpec } from "../core/objective.ts";
 import { ALARM_STAGES, type AlarmSeen, type AlarmSight, type AlarmStage } from "../core/records/alarm.ts";
@@ -33,12 +33,12 @@ const MISSING_TEXT = {
 
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
 
-/** The alarm's own stages in order; -1 for what is none. */
+/** Position in the order of alarm stages; -1 for any other state. */
 function rank(stage: AlarmSight): number {
   return (ALARM_STAGES as readonly AlarmSight[]).indexOf(stage);
 }
 
-/** Leaves out what Alertmanager sent late about an alarm that was over: Prometheus saw none, neither before nor after. */
+/** Drops late Alertmanager notifications for a resolved alarm: Prometheus showed it firing neither before nor after. */
 function withoutOld(seen: readonly AlarmSeen[]): readonly AlarmSeen[] {
   const isRule = ({ stage }: AlarmSeen): boolean => rank(stage) < rank("received");
   const isUp = (look: AlarmSeen | undefined): boolean => look === undefined || look.stage === "firing" || look.stage === "unread";
@@ -47,7 +47,7 @@ function withoutOld(seen: readonly AlarmSeen[]): readonly AlarmSeen[] {
   );
 }
 
-/** One verdict. Missed is an alarm that had all the time it was promised, and one that no rule could have raised. */
+/** Judges a detection objective. It is missed if the alarm had its full time limit, or if no rule could have raised it. */
 export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWindow, evidence: Evidence): Judged {
   const alarm = say`"${alert}"`;
   const open = (because: Text): Judged => ({
@@ -70,7 +70,7 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
   const after = seen.filter(({ atMs }) => atMs > window.faultAtMs && atMs < window.untilMs);
   const reached = after.find(({ stage }) => rank(stage) >= rank(of));
   const atLimit = after.findLast(({ atMs }) => atMs <= window.faultAtMs + limitMs);
-  // Neither a late message nor a later quiet look shows when the rule fired.
+  // Neither a late notification nor a later quiet poll shows when the rule fired.
   const isUnseen = reached === undefined || (rank(reached.stage) >= rank("received") && reached.atMs > window.faultAtMs + limitMs);
   if (atLimit?.stage === "unread" && rank(of) < rank("received") && isUnseen) return unread(atLimit);
   if (reached !== undefined)
@@ -95,7 +95,7 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
   const watchedMs = Math.min(last.atMs, window.untilMs) - window.faultAtMs;
   if (watchedMs < limitMs)
     return open(say`${missing} in the ${formatDuration(watchedMs)} that were watched after ${fault} (${say`limit ${limit}`})`);
-  // Whoever was told has to answer, whether the fault is still in or not.
+  // A delivered alarm must be acknowledged even if the fault has already been undone.
   const wasTold = furthest !== undefined && rank(furthest.stage) >= rank("received");
   const heldMs = (window.repairsAtMs[0] ?? Number.POSITIVE_INFINITY) - window.faultAtMs;
   if (!wasTold && heldMs < limitMs)
@@ -123,7 +123,7 @@ function timed({ atMs, resolutionMs }: AlarmSeen, faultAtMs: number, limitMs: nu
   };
 }
 
-/** The first sight of the last stage that was reached. */
+/** First observation of the furthest stage reached. */
 function furthestOf(seen: readonly AlarmSeen[]): (AlarmSeen & { readonly stage: AlarmStage }) | undefined {
   const stages = seen.filter((one): one is AlarmSeen & { readonly stage: AlarmStage } => rank(one.stage) >= 0);
   const most = Math.max(...stages.map(({ stage }) => rank(stage)));

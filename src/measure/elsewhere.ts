@@ -1,4 +1,4 @@
-// Samples that a pod or a program took: which of them count, and what to say of those that never came.
+// Samples taken by a pod or an external program: decides which count, and reports missing ones.
 
 import { SAMPLE } from "../core/probe.ts";
 import { SERVICE_PROBE, samplesElsewhere } from "../core/records/customers.ts";
@@ -9,10 +9,10 @@ import type { Evidence, FaultWindow } from "./recovery.ts";
 import type { Series } from "./series.ts";
 import { lostTime, type Timeline } from "./timeline.ts";
 
-/** Rows stop a sample or two after each other. */
+/** Rows may stop a sample or two apart. */
 const MAX_UNREPORTED_SAMPLES = 2;
 
-/** The row with its clock's error, and "not sampled" wherever it can't speak for the application. */
+/** Adds the clock error to a row and marks samples that don't reflect the application as "not sampled". */
 export function trustedSeries(series: Series, { placed, clocks }: Collected, windows: readonly FaultWindow[]): Series {
   const clockErrorMs = clocks.reduce((most, { probe, errorMs }) => (probe === series.probe && errorMs > most ? errorMs : most), 0);
   const whole = samplesElsewhere(series.type) ? beginBy(series, windows[0]?.faultAtMs ?? series.t0Ms) : series;
@@ -24,7 +24,7 @@ function faultOnNode(node: string | undefined, windows: readonly FaultWindow[]):
   return node === undefined ? undefined : windows.find(({ isFault, victims }) => isFault && victims.includes(node));
 }
 
-/** A row whose first samples were lost would otherwise hide the start of the fault. */
+/** Pads the row back to `atMs`; lost first samples would otherwise hide the start of the fault. */
 function beginBy(series: Series, atMs: number): Series {
   const missing = Math.ceil((series.t0Ms - atMs) / series.everyMs);
   if (missing <= 0) return series;
@@ -44,7 +44,7 @@ function discardFrom(series: Series, atMs: number): Series {
   return { ...series, codes: series.codes.map((code, n) => (isLate(n) ? SAMPLE.notSampled : code)), ...(requests && { requests }) };
 }
 
-/** Rows whose gaps are the runner's fault. */
+/** Rows whose gaps are caused by the runner. */
 export function sampledHere(timelines: readonly Timeline[]): readonly Timeline[] {
   return timelines.filter(({ series }) => !samplesElsewhere(series.type) && series.lostToApi === undefined);
 }

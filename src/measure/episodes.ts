@@ -1,12 +1,13 @@
-// Interruptions of service after a fault, joined to episodes: outages with no whole hold window between them are one.
+// Groups outages after a fault into episodes: outages less than a full hold window apart are one episode.
 import { countBetween, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 import type { Timeline } from "./timeline.ts";
 
 /**
- * What counts for time that was not sampled. `seen`: neither up nor down, so that an outage is one in what is left. `best`: as `seen`, but service may have
- * held for a whole window in a long stretch. `worst`: as down; a stretch shorter than an interruption can hide none, though, and is as if the probe had asked
- * less often.
+ * Interpretation of unsampled time.
+ * `seen`: neither up nor down; outages are judged on the sampled time only.
+ * `best`: like `seen`, but service may have held for a full window during a long gap.
+ * `worst`: down, except for gaps too short to hide an outage, which count as a lower sampling rate.
  */
 export type Reading = "best" | "seen" | "worst";
 
@@ -14,25 +15,25 @@ export interface Outage {
   readonly fromMs: number;
   /** null: no success until the end. */
   readonly toMs: number | null;
-  /** Of the probe that came back last. */
+  /** Interval of the probe that recovered last. */
   readonly everyMs: number;
 }
 
 export interface Episode extends Outage {
-  /** The fault, or the loss when service had held for a whole window first. */
+  /** Time of the fault, or of the outage's start if service first held for a full window. */
   readonly lostAtMs: number;
 }
 
 export interface EpisodeQuestion {
-  /** One a probe; all must hold. */
+  /** One per probe; all must be up. */
   readonly timelines: readonly Timeline[];
   readonly faultAtMs: number;
-  /** End of what was measured. */
+  /** End of the measurement. */
   readonly endMs: number;
   /** The next fault; Infinity when there is none. */
   readonly untilMs: number;
   readonly holdMs: number;
-  /** Outages that lie closer together are one, though service held between them. */
+  /** Outages closer together than this are merged, even if service held between them. */
   readonly joinMs?: number;
   /** See `rules` of `run.started`. */
   readonly requestTime?: true | undefined;
@@ -40,24 +41,27 @@ export interface EpisodeQuestion {
 
 export interface Course {
   readonly episodes: readonly Episode[];
-  /** `held`: good for a whole hold window, from the fault on or from the first return; `open`: down at the end; `short`: good at the end, but not for long enough. */
+  /**
+   * `held`: up for a full hold window, from the fault or the first recovery; `open`: down at the end; `short`: up at the end, but not for long
+   * enough.
+   */
   readonly ending: "held" | "open" | "short";
 }
 
-/** How service went after a fault, by one reading of what was not sampled. */
+/** Traces service after a fault, under one interpretation of unsampled time. */
 export function courseOf(question: EpisodeQuestion, reading: Reading): Course {
   const { timelines, faultAtMs, endMs, holdMs } = question;
   const episodes = toEpisodes(joinOutages(timelines.flatMap((timeline) => outagesWithin(timeline, question, reading))), question);
   if (episodes.at(-1)?.toMs === null) return { episodes, ending: "open" };
-  // Sampling stops within a period of the moment the runner saw the window full.
+  // Sampling stops within one interval of the runner seeing a full hold window.
   const coarsestMs = Math.max(...timelines.map(({ series }) => series.everyMs));
   const first = episodes[0];
-  // One that came only after a whole good window needs no second one.
+  // An outage that began after a full healthy window needs no second window.
   const backAtMs = first?.lostAtMs === faultAtMs ? (first.toMs ?? endMs) : faultAtMs;
   return { episodes, ending: backAtMs + holdMs > endMs + coarsestMs ? "short" : "held" };
 }
 
-/** What of a probe's outages belongs to this fault: after it, and not just because the next fault cut requests in flight. */
+/** A probe's outages that belong to this fault: they follow it and aren't just in-flight requests hit by the next fault. */
 function outagesWithin(timeline: Timeline, question: EpisodeQuestion, reading: Reading): readonly Outage[] {
   const { faultAtMs, endMs, untilMs: nextFaultMs, holdMs } = question;
   const { unsampled, series, failedDueMs } = timeline;
@@ -72,14 +76,14 @@ function outagesWithin(timeline: Timeline, question: EpisodeQuestion, reading: R
     const fromMs = Math.max(piece.fromMs, faultAtMs - series.everyMs);
     const upToMs = Math.min(piece.toMs, endMs);
     const silentMs = upToMs - fromMs - (reading === "worst" ? 0 : overlapMs(unsampled, fromMs, upToMs));
-    // Requests fly for a while: those that fail just around a fault were sent just before it.
+    // Requests that fail right around a fault were already in flight.
     const failures = countBetween(failedDueMs, Math.max(piece.fromMs, faultAtMs - limitMs), Math.min(piece.toMs, nextFaultMs - limitMs));
     if (silentMs <= limitMs && failures === 0) return [];
     return [{ fromMs, toMs: piece.toMs > endMs ? null : piece.toMs, everyMs: series.everyMs }];
   });
 }
 
-/** The parts of a gap that are left without what was not sampled at its beginning, and without stretches of at least `longMs`. */
+/** Splits a gap by removing its unsampled start and unsampled stretches of at least `longMs`. */
 function splitAt(gap: Span, { unsampled, series: { everyMs } }: Timeline, longMs: number): readonly Span[] {
   const pieces: Span[] = [];
   let { fromMs } = gap;
@@ -108,7 +112,7 @@ function toEpisodes(outages: readonly Outage[], { faultAtMs, holdMs, joinMs = 0 
   for (const outage of outages) {
     const last = episodes.at(-1);
     if (last === undefined) {
-      // Counted from the fault, unless service held for a whole window first: then from the loss.
+      // Counted from the fault, or from the outage's start if service first held for a full window.
       episodes.push({ ...outage, lostAtMs: outage.fromMs <= faultAtMs + holdMs ? faultAtMs : outage.fromMs });
     } else if (last.toMs === null || outage.fromMs < last.toMs + Math.max(holdMs, joinMs)) {
       episodes[episodes.length - 1] = { ...later(last, outage), fromMs: last.fromMs, lostAtMs: last.lostAtMs };

@@ -1,4 +1,4 @@
-// Why requests failed, by the names of the journal's codes.
+// Reasons for failed requests, keyed by the names of the journal's sample codes.
 
 import { SAMPLE } from "../core/probe.ts";
 import { REPLICAS_PROBE } from "../core/records/customers.ts";
@@ -54,7 +54,7 @@ export function listReasons(failuresBy: FailuresBy): Text {
   return listNames(reasons.toSorted(([, a], [, b]) => b - a).map(([reason, count]) => say`${reasonText(reason)} ×${formatCount(count)}`));
 }
 
-/** Why a probe's samples failed. Pod status has reasons of its own. */
+/** Failure reasons of a probe's samples. Pod status has its own reasons. */
 export function probeReasons({ type, failed, failuresBy }: ProbeSummary): Text {
   if (type !== REPLICAS_PROBE) return listReasons(failuresBy);
   const { other = 0 } = failuresBy;

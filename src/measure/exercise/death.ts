@@ -1,4 +1,4 @@
-// What a run's journal says about its runner's death: the last sign of life, and how long each fault stayed in place.
+// Reads a runner's death from the run's journal: the last sign of life, and how long each fault stayed in place.
 
 import type { RunEvent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
@@ -10,7 +10,7 @@ import { undoneByTimerAt } from "../fold/fired-timer.ts";
 import { changesCluster } from "../fold/steps.ts";
 
 export interface OrphanedFault {
-  /** Its step, with the victims. */
+  /** The fault's step and victims. */
   readonly what: Text;
   readonly since: string;
   readonly plannedMs: number;
@@ -23,7 +23,7 @@ export interface Death {
   readonly faults: readonly OrphanedFault[];
 }
 
-/** By the id of their run. */
+/** Keyed by run id. */
 export type Deaths = ReadonlyMap<string, Death>;
 
 /** Null where the runner finished the run, or no other process has taken it over yet. */
@@ -37,7 +37,7 @@ export function findDeath(events: readonly RunEvent[]): Death | null {
   const faults = openIntents(before)
     .filter(({ breaks, recovers, victims }) => changesCluster([...breaks, ...recovers], victims))
     .map(({ step, name, victims }): OrphanedFault => {
-      // The fault begins right after the later of these two.
+      // The fault begins right after the later of these two events.
       const began = before.findLast(({ type, data }) => (type === "step.intent" || type === "deadman.armed") && data.step === step);
       const verified = after.find(({ type, data }) => type === "step.undone" && data.step === step && data.verified);
       const firedAt = undoneByTimerAt(notes, name);
@@ -54,7 +54,7 @@ export function findDeath(events: readonly RunEvent[]): Death | null {
   return { lastSeenAt: last.ts, faults };
 }
 
-/** How long the fault degraded the cluster, and what ended that. */
+/** Describes how long the fault degraded the cluster and what ended it. */
 export function describeFault({ what, since, plannedMs, undone }: OrphanedFault): Text {
   if (undone === null) return say`${what} was not undone`;
   const lasted = formatDuration(Math.max(1, Math.round((Date.parse(undone.at) - Date.parse(since)) / 1000)) * 1000);

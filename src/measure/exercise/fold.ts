@@ -1,4 +1,4 @@
-// An exercise's journal and the records of its runs, folded to one record. A drill that did not run is never a pass.
+// Folds an exercise's journal and its run records into one record. A drill that did not run never counts as passed.
 import { lostWrites } from "../../core/data/data-ledger.ts";
 import { isExampleSource } from "../../core/example-source.ts";
 import { exitCode, type Outcome } from "../../core/outcome.ts";
@@ -13,7 +13,7 @@ import { type Deaths, describeFault } from "./death.ts";
 import { proposalsOf } from "./proposals.ts";
 import { STATUS_TEXT, timelineOf } from "./timeline.ts";
 
-/** By id, each as far as the exercise's journal pins it. */
+/** Run records by id, each up to the point pinned in the exercise's journal. */
 export type Runs = ReadonlyMap<string, RunRecord>;
 
 export function foldExercise(events: ExerciseEvents, journalHead: string, runs: Runs, deaths: Deaths = new Map()): FoldedExercise {
@@ -106,7 +106,7 @@ function drillOf({ drill, planned, state, runs: ids }: DrillProgress, runs: Runs
   };
 }
 
-/** Skipping is a decision that people made and the report shows; it fails nothing. */
+/** A skipped drill is an operator's decision, shown in the report, and doesn't fail the exercise. */
 function outcomeOf(drills: readonly DrillRecord<Text>[], cause: PauseCause | null): Outcome {
   if (cause !== null) return cause === "broken" ? "failed" : cause === "error" ? "error" : "aborted";
   const statuses = drills.map(({ status }) => status).filter((status) => status !== "skipped");

@@ -1,4 +1,4 @@
-// Findings that the measurements suggest. People decide which of them count.
+// Findings proposed from the measurements. Reviewers decide which to accept.
 
 import type { ExerciseEvents } from "../../core/records/exercise.ts";
 import type { DrillRecord, FoldedExercise, Proposal } from "../../core/records/exercise-record.ts";
@@ -11,16 +11,16 @@ import { formatDuration } from "../../util/duration.ts";
 import { proposeSpreading } from "../reach.ts";
 import { type Deaths, describeFault } from "./death.ts";
 
-/** From this share of its limit, a recovery is one bad day away from missing it. */
+/** A recovery that takes this share of its limit is at risk of missing it. */
 const NEAR_LIMIT = 0.8;
 /** Elections and lease takeovers vary by several seconds from run to run. */
 const SLOWER = { times: 2, byMs: 10_000 };
-/** For redundancy that no objective limits, counted from the start of the repair. */
+/** Threshold for restoring redundancy when no objective limits it, counted from the start of the repair. */
 const LATE_MS = 60_000;
 
 type Found = readonly [severity: Proposal["severity"], what: Text];
 
-/** The gravest first. */
+/** Most severe first. */
 export function proposalsOf(
   { drills, leftOut, brief }: Pick<FoldedExercise, "drills" | "leftOut" | "brief">,
   events: ExerciseEvents,

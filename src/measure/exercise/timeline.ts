@@ -1,4 +1,4 @@
-// The evening in order: sessions, drills, answers, notes and decisions.
+// Chronology of an exercise: sessions, drills, answers, notes and decisions.
 import type { Answer, DrillResult, ExerciseEvent, ExerciseEvents } from "../../core/records/exercise.ts";
 import type { TimelineEntry } from "../../core/records/exercise-record.ts";
 import type { RunRecord } from "../../core/records/record.ts";

@@ -1,4 +1,4 @@
-// Why a recovery took too long, where a setting of the cluster explains it. A setting is named only if the measured time fits it.
+// Finds cluster settings that explain a slow recovery. A setting is named only if the measured time fits it.
 import { partOf } from "../../core/operations/index.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -7,17 +7,17 @@ import { windowOf } from "../objectives.ts";
 import type { FaultWindow } from "../recovery.ts";
 import type { Collected } from "./collect.ts";
 
-/** A time that the cluster waits on purpose before it reacts. */
+/** A deliberate delay before the cluster reacts. */
 interface Wait {
   readonly leastMs: number;
   readonly mostMs: number;
   readonly cause: Text;
 }
 
-/** A timer runs from the last heartbeat, which came before the fault, and work follows its end. */
+/** Tolerance: a timer starts at the last heartbeat before the fault, and more work follows its expiry. */
 const FIT = { below: 0.75, above: 1.5 };
 
-/** A cause with its cure for each missed RTO that has one. */
+/** The likely cause and fix of each missed RTO, where one is known. */
 export function likelyCauses(
   collected: Collected,
   objectives: readonly ObjectiveResult<Text>[],
@@ -28,7 +28,7 @@ export function likelyCauses(
     const window = windowOf(spec, windows);
     if (verdict !== "missed" || promise.kind !== "rto" || promise.of !== "serviceRestored" || tookMs === null || window === undefined)
       return [];
-    // What came back only after the repair may have waited for the repair.
+    // A recovery after the repair began may have been waiting for the repair.
     if (window.repairsAtMs.some((atMs) => atMs < window.faultAtMs + tookMs)) return [];
     const fits = ({ leastMs, mostMs }: Wait): boolean =>
       promise.limitMs < mostMs && tookMs >= leastMs * FIT.below && tookMs <= mostMs * FIT.above;
@@ -69,7 +69,7 @@ function leaderChanged({ sightings }: Collected, role: string, { faultAtMs, unti
   return before !== undefined && seen.some(({ holder, atMs }) => atMs > faultAtMs && holder !== before.holder);
 }
 
-/** Settings are journaled as words: "1000 ms (each member …)", "1 min 30 s". */
+/** Settings are journaled as text: "1000 ms (each member …)", "1 min 30 s". */
 function settingMs({ facts }: Collected, name: string): number | undefined {
   const words = facts?.constants[name];
   return words === undefined ? undefined : parseDuration(words.replace(/\(.*| /g, "").replace("min", "m"));

@@ -1,4 +1,4 @@
-// What weakens a verdict without changing it: a stored run keeps the outcome that its ledger and its attestation hold.
+// Caveats weaken a verdict without changing it, because a stored run must keep the outcome in its ledger and attestation.
 
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
@@ -29,7 +29,7 @@ function unaskedApplication(evidence: Evidence): readonly Text[] {
   return timelinesOf(evidence, "replicas").length > 0 ? [say`No request was sent to your application.`] : [];
 }
 
-/** Probes and the runner reach a cluster by different ways, so the picture can show a recovery that the runner never saw. */
+/** Probes and the runner reach the cluster by different routes, so the chart can show a recovery that the runner never saw. */
 export function unconfirmedReturn({ observed, timelines, windows, recoveredForMs }: Evidence): readonly Text[] {
   const lastLook = observed.findLast(({ what }) => what === "redundancyLost" || what === "redundancyRestored");
   const fault = windows.findLast(({ isFault }) => isFault);

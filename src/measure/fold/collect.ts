@@ -1,4 +1,4 @@
-// One pass over a journal's events: what happened, sorted by subject. No judgement here.
+// Groups a journal's events by subject in one pass, without judging them.
 
 import { readVerdict } from "../../core/backup/verdict.ts";
 import type { LedgerCheck } from "../../core/data/data-ledger.ts";
@@ -17,7 +17,7 @@ import { rewordedEffect, rewordedGuard } from "./reworded.ts";
 
 type Data<T extends EventBody["type"]> = Extract<EventBody, { type: T }>["data"];
 
-/** All that the journal says about one step. */
+/** Everything the journal records about one step. */
 export interface StepFacts {
   readonly id: string;
   readonly started: (Data<"step.started"> & { readonly atMs: number }) | null;
@@ -27,7 +27,7 @@ export interface StepFacts {
   readonly recoverStartedAtMs: number | null;
   readonly undone: (Data<"step.undone"> & { readonly atMs: number }) | null;
   readonly settledAtMs: number | null;
-  /** When the playbook began to undo what had been settled. */
+  /** Time at which the playbook began to undo a settled step. */
   readonly reopenedAtMs: number | null;
   readonly endedEarly?: Data<"fault.ended">;
   readonly timerLapsed?: true;
@@ -49,7 +49,7 @@ export interface Collected {
   readonly guards: readonly Data<"guard.checked">[];
   readonly approval: Data<"approval.used"> | null;
   readonly assertions: readonly Data<"assertion.checked">[];
-  /** Without the optional ones whose probes were all skipped. */
+  /** Excludes optional objectives whose probes were all skipped. */
   readonly objectives: readonly ObjectiveSpec[];
   readonly placed: readonly ProbePlaced[];
   readonly clocks: readonly ProbeClock[];
@@ -58,16 +58,16 @@ export interface Collected {
   readonly series: readonly Series[];
   readonly sightings: readonly Sighting[];
   readonly alarms: readonly AlarmSeen[];
-  /** The writer whose writes are looked for afterwards; null without one. */
+  /** The writer whose writes are verified afterwards, or null. */
   readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
   readonly stalls: readonly Span[];
   readonly steps: readonly StepFacts[];
   readonly observed: readonly Observed[];
   readonly data: SentinelCheck | null;
-  /** When that was known, ms since the run's start. */
+  /** Time of the data check, ms since the run's start. */
   readonly dataAtMs: number;
   readonly ledgers: readonly LedgerCheck[];
-  /** Of the last scan; null when there was none. */
+  /** Result of the last scan; null if there was none. */
   readonly residue: readonly Residue[] | null;
   readonly aborted: Data<"aborted"> | null;
   readonly recoverStarted: Data<"recover.started"> | null;
@@ -83,7 +83,7 @@ interface DraftStep extends Draft<Omit<StepFacts, "acts">> {
   readonly acts: Act[];
 }
 
-/** Sorts a journal's events. Tolerant of whatever is missing but its first line; throws JOURNAL_DAMAGED without that. */
+/** Groups a journal's events. Tolerates any missing event except the first; throws JOURNAL_DAMAGED without it. */
 export function collect(events: Iterable<RunEvent>): Collected {
   const iterator = events[Symbol.iterator]();
   const first = iterator.next();
@@ -150,7 +150,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
     if (isStepEvent(event)) {
       noteStep(stepOf(steps, event.data.step), event);
       if (event.type === "step.undone" && single.recoverStarted !== null) single.undoneLater = true;
-      // Data that was whole before a fault says nothing about the time after it.
+      // A clean data check from before a fault proves nothing about the data after it.
       if (event.type === "act" && event.data.phase === "break" && single.data?.lost === 0) single.data = null;
       continue;
     }
@@ -202,7 +202,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
         single.residue = event.data.found;
         break;
       case "aborted":
-        // The first reason is the cause; what follows comes of it.
+        // The first reason is the cause; later ones are its consequences.
         single.aborted ??= event.data;
         break;
       case "note":
@@ -250,7 +250,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
     alarms,
     ledgers,
     stalls,
-    // What is done for the run as a whole (taking the sentinel's keys away) is journaled under a step that never began.
+    // Run-wide work (deleting the sentinel's keys) is journaled under a step that never started.
     steps: [...steps.values()].filter(({ started, intent }) => started !== null || intent !== null),
     observed,
     notes,

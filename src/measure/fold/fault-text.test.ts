@@ -51,7 +51,7 @@ test.each<{ breaks: readonly Op[]; victims?: readonly string[]; says: string }>(
     breaks: [{ op: "kube.deletePods", namespace: "shop", pods: [{ name: "web-1", uid: "u" }], gracePeriodSeconds: 0 }],
     says: "1 pod in shop was deleted",
   },
-  // A procedure, and what has no words here, go by the step's name.
+  // Procedures and operations with no description fall back to the step's name.
   { breaks: [kill("m1"), { op: "member.start", member: "m1" }], victims: ["m1"], says: 'step "Do it" (m1)' },
   { breaks: [{ op: "command.run", argv: ["true"], timeoutMs: 1 }], says: 'step "Do it"' },
 ])("$says", ({ breaks, victims = [], says }) => {

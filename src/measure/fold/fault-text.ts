@@ -1,4 +1,4 @@
-// What happened to the cluster, in the words of whoever was woken by it: "etcd leader m1 was killed". Read off the operations, which are in the journal.
+// Describes a fault in on-call terms ("etcd leader m1 was killed"), based on the journaled operations.
 
 import { type CutPath, HARMS, type Hit } from "../../core/operations/harms.ts";
 import { factsOf, type Op } from "../../core/operations/index.ts";
@@ -12,13 +12,13 @@ export interface Fault {
   readonly stepName: string;
   readonly victims: readonly string[];
   readonly breaks: readonly Op[];
-  /** Who led etcd just before. */
+  /** The etcd leader just before the fault. */
   readonly leader: string | null;
-  /** Voting members that the cluster had; 0 when nobody looked. */
+  /** Number of voting members; 0 if not checked. */
   readonly members: number;
 }
 
-/** The fault, to stand after "after". A step whose operations have no words for it is called by its name. */
+/** The fault as a clause to follow "after". Falls back to the step's name if its operations have no description. */
 export function faultText(fault: Fault): Message {
   const { stepName } = fault;
   const victims = withoutComponents(fault.victims);
@@ -33,7 +33,7 @@ function withoutComponents(victims: readonly string[]): readonly string[] {
   return [...new Set(victims)].filter((name) => !victims.includes(COMPONENT.exec(name)?.[1] ?? ""));
 }
 
-/** What happened to whom, a sentence without its end; null when the operations have no words for it. */
+/** The fault and its victims as a clause without a full stop; null if the operations have no description. */
 export function faultInWords(fault: Fault): Message | null {
   const described = describe(fault);
   const hits = described.filter((each) => "harm" in each);
@@ -51,7 +51,7 @@ export function destroysAllData(fault: Fault): boolean {
   return names.length > 0 && new Set(names).size === fault.members;
 }
 
-/** Null unless every cut is between the same two. */
+/** Null unless every cut is between the same two endpoints. */
 function cutBetweenTwo(cuts: readonly CutPath[]): Message | null {
   const [first] = cuts;
   if (first === undefined) return null;

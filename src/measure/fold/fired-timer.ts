@@ -1,9 +1,9 @@
-// When an auto-undo timer undid a fault. Every holder of a timer reports that time in its words, and the undo journals them as a note.
+// Finds when an auto-undo timer undid a fault. Each timer reports that time in free text, which the undo journals as a note.
 import type { RunEvent } from "../../core/records/event.ts";
 
 type Note = Extract<RunEvent, { type: "note" }>["data"];
 
-/** The latest time in a timer's detail, because one timer can lie on several nodes. */
+/** The latest time in a timer's detail, because one timer can be armed on several nodes. */
 export function firingTime(detail: string): string | null {
   const times = (detail.match(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g) ?? []).map(Date.parse).filter(Number.isFinite);
   return times.length === 0 ? null : new Date(Math.max(...times)).toISOString();
