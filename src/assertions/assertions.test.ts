@@ -45,7 +45,7 @@ test("ids are unique and sorted, every parameter is described", () => {
   }
 });
 
-test("etcd-healthy: all voters, one leader, no alarm, a write", async () => {
+test("etcd-healthy requires all voters, one leader, no alarm and a successful write", async () => {
   expect(await look(memoryTarget(), "etcd-healthy")).toMatchObject({
     ok: true,
     observed: "3 voting members follow m1, no alarms, a write took 2 ms",
@@ -73,7 +73,7 @@ test("etcd-members counts healthy, voting and learning members", async () => {
   expect(await look(learning, "etcd-members", { healthy: 2 })).toMatchObject({ ok: false });
 });
 
-test("etcd-leader-stable sees a change of leader", async () => {
+test("etcd-leader-stable detects a leader change", async () => {
   const target = memoryTarget();
   expect(await look(target, "etcd-leader-stable", { for: "300ms" })).toMatchObject({ ok: true });
   const views = [await target.readState(new AbortController().signal)];
@@ -90,7 +90,7 @@ test("etcd-leader-stable sees a change of leader", async () => {
   });
 });
 
-test("etcd-leader-stable: a look that nobody answered in time says nothing of the leader", async () => {
+test("etcd-leader-stable ignores a poll that no member answered in time", async () => {
   const target = memoryTarget();
   let looks = 0;
   const busy: MemoryTarget = {
@@ -117,7 +117,7 @@ test("etcd-consistent compares every voter at one revision", async () => {
   expect((await look(await after(m3Down), "etcd-consistent")).observed).toBe("cannot be compared, because it does not answer: m3");
 });
 
-test("etcd-consistent takes another revision when the one it compares is compacted away", async () => {
+test("etcd-consistent picks a new revision when the compared one is compacted", async () => {
   const target = memoryTarget();
   let asked = 0;
   const etcd = {
@@ -131,7 +131,7 @@ test("etcd-consistent takes another revision when the one it compares is compact
   expect(await look({ ...target, etcd }, "etcd-consistent")).toMatchObject({ ok: true });
 });
 
-test("etcd-writable: acknowledged, and in time", async () => {
+test("etcd-writable requires a write acknowledged within the limit", async () => {
   expect(await look(memoryTarget(), "etcd-writable", { under: "2ms" })).toMatchObject({ ok: true });
   expect(await look(memoryTarget(), "etcd-writable", { under: "1ms" })).toMatchObject({
     ok: false,
@@ -141,7 +141,7 @@ test("etcd-writable: acknowledged, and in time", async () => {
   expect(await look(lost, "etcd-writable")).toMatchObject({ ok: false });
 });
 
-test("keyspace-intact counts, and compares with what was remembered; our own keys do not count", async () => {
+test("keyspace-intact counts keys and compares them with the baseline, ignoring Firedrill's own", async () => {
   const target = memoryTarget();
   const expectation = { assertion: "keyspace-intact", params: { prefix: "/app/", unchanged: true } };
   const context = { target, signal: new AbortController().signal, runId: "r", baseline: null, output: () => undefined };
@@ -160,7 +160,7 @@ test("keyspace-intact counts, and compares with what was remembered; our own key
   expect(await look(target, "keyspace-intact", { unchanged: true }, { baseline })).toMatchObject({ ok: false });
 });
 
-test("keyspace-intact does not expect Kubernetes to stand still", async () => {
+test("keyspace-intact ignores changes to Kubernetes' own keys", async () => {
   const target = memoryTarget({ kubernetes: "own" });
   const params = { unchanged: true };
   const context = { target, signal: new AbortController().signal, runId: "r", baseline: null, output: () => undefined };
@@ -173,7 +173,7 @@ test("keyspace-intact does not expect Kubernetes to stand still", async () => {
   expect(await after("/app/new")).toMatchObject({ ok: false });
 });
 
-test("snapshot-fresh counts from when it was taken, without the time that its proof took", async () => {
+test("snapshot-fresh measures age from when the snapshot was taken, excluding verification time", async () => {
   const saved = { takenAtMonoMs: monoMs() - 60_000 };
   const taken = {
     Save: { file: "/s/a.db", evidence: [saved] },
@@ -193,7 +193,7 @@ test("snapshot-fresh counts from when it was taken, without the time that its pr
     expect(await fresh(name, "2m")).toMatchObject({ ok: false, observed: `step "${name}" has taken no snapshot` });
 });
 
-test("http compares the status, and says when nobody answers", async () => {
+test("http compares the status and reports an unreachable server", async () => {
   const server = createServer((_request, response) => response.writeHead(503, { connection: "close" }).end());
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;

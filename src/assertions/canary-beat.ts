@@ -1,4 +1,4 @@
-// A ConfigMap that is written once a second through a run, and a watch on every API server that was open from its start.
+// Writes a ConfigMap once a second during a run, and watches it on every API server from the start.
 import { z } from "zod";
 import type { Following } from "../core/assertion.ts";
 import { FiredrillError } from "../core/errors.ts";
@@ -20,24 +20,24 @@ const REMOVE_BUDGET_MS = 3000;
 
 type Beat = KubeObject & { readonly data?: Readonly<Record<string, string>> };
 
-/** What was seen of the canary; plain data. */
+/** Observations of the canary, as plain data. */
 export const beatSeen = z.strictObject({
   /** Writes that were acknowledged. */
   written: z.int(),
-  /** Since the last acknowledged write; null without one. */
+  /** Time since the last acknowledged write; null if there was none. */
   lastWrittenMs: z.number().nullable(),
-  /** By server: how long it has owed its watch a write, 0 when it owes none; null when no watch was ever open. */
+  /** Per server, the age of the oldest write its watch has not delivered; 0 if up to date, null if the watch never opened. */
   behindMs: z.record(z.string(), z.number().nullable()),
 });
 export type BeatSeen = z.output<typeof beatSeen>;
 
-/** Starts writing and watching; ends when it is disposed, and not before: aborting the run does not stop it. */
+/** Writes and watches the canary until disposed. Aborting the run does not stop it. */
 export async function followCanary(kube: KubeClient, runId: string, signal: AbortSignal): Promise<Following> {
   const namespace = canaryNamespace(kube, runId);
   const ending = new AbortController();
   const opened = new Set<string>();
   const reached = new Map<string, number>();
-  // Acknowledged writes that some server still owes its watch, oldest first.
+  // Acknowledged writes that some server's watch has not delivered yet, oldest first.
   let owed: { readonly beat: number; readonly atMs: number }[] = [];
   let beat = 0;
   let written = 0;
@@ -51,7 +51,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
       await kube.patch<Beat>("configmaps", NAME, { data }, call, limit.signal);
     } catch (error) {
       if (kubeStatusOf(error)?.code !== 404) throw error;
-      // At the start, and after a restore to a time before the run.
+      // The ConfigMap is missing at the start, and after a restore to a point before the run.
       await ensureNamespace(kube, runId, limit.signal);
       await kube.create<Beat>("configmaps", { metadata: canaryMeta(kube, NAME, runId), data }, call, limit.signal);
     }
@@ -60,7 +60,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
     const oldest = Math.min(...kube.servers.map((server) => reached.get(server) ?? 0));
     owed = [...owed.filter((one) => one.beat > oldest), { beat, atMs: lastMs }];
   };
-  // A watch's own list is no delivery, so only events count.
+  // Only events count as delivery, not the watch's initial list.
   const open = (server: string): Disposable =>
     kube.watch<Beat>(
       "configmaps",
@@ -84,7 +84,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
       try {
         await write();
       } catch (error) {
-        // A write that fails is what drills do; only our own faults are thrown, when this is disposed.
+        // Failed writes are expected during a drill. Only internal errors are thrown, on disposal.
         if (!ending.signal.aborted && !(error instanceof FiredrillError) && !(error instanceof Error && error.name === "DeadlineError"))
           throw error;
       }

@@ -12,11 +12,11 @@ const DAY_MS = 86_400_000;
 
 interface Held extends NodeCertificate {
   readonly node: string;
-  /** Days until it, or the older one that is still served in its place, runs out; negative when it has. */
+  /** Days until it expires, or until an older certificate still served in its place does; negative if expired. */
   readonly daysLeft: number;
 }
 
-/** kubeadm's certificates are good for long enough. */
+/** Asserts that kubeadm's certificates remain valid for long enough. */
 export const certificatesValid = defineAssertion({
   id: "certificates-valid",
   title: "Certificates are valid for long enough",
@@ -66,7 +66,7 @@ function judge(held: readonly Held[], neededDays: number, authorities: boolean, 
   const byAge = held.toSorted((a, b) => a.daysLeft - b.daysLeft);
   const worst = byAge.find(({ authority }) => !authority);
   if (worst === undefined) return { ok: false, ...recorded("observed", say`no certificate was found on ${nodes} control plane nodes`) };
-  // A date that cannot be read is no proof of validity.
+  // An unparsable date counts as invalid.
   const short = byAge.filter((each) => (authorities || !each.authority) && !(each.daysLeft >= neededDays));
   const oldest = byAge.filter(({ authority }) => authority);
   const seen: Message =

@@ -28,7 +28,7 @@ function expiring(name: string, days: number): MemoryTarget {
   return target;
 }
 
-test("names the first to run out, and lists authorities apart", async () => {
+test("certificates-valid names the first certificate to expire and lists authorities separately", async () => {
   const fine = await look(kubernetes("kubeadm"));
   expect(fine.ok).toBe(true);
   expect(fine.observed).toMatch(
@@ -40,7 +40,7 @@ test("names the first to run out, and lists authorities apart", async () => {
   });
 });
 
-test("one that runs out too early is named with its days; the limit is a parameter", async () => {
+test("a certificate that expires before the configured limit is named with its days left", async () => {
   const target = expiring("scheduler.conf", 20);
   expect(await look(target)).toMatchObject({
     ok: false,
@@ -55,7 +55,7 @@ test("one that runs out too early is named with its days; the limit is a paramet
   });
 });
 
-test("authorities count unless they are told not to", async () => {
+test("authorities are checked unless disabled", async () => {
   const target = expiring("etcd-ca", 5);
   expect(await look(target)).toMatchObject({ ok: false, observed: expect.stringContaining("etcd-ca of cp-2 (5 days)") });
   expect(await look(target, { authorities: false })).toMatchObject({
@@ -64,9 +64,9 @@ test("authorities count unless they are told not to", async () => {
   });
 });
 
-test("one that was renewed and is still served as before is as old as what is served", async () => {
+test("a renewed certificate is judged by the old one while that is still served", async () => {
   const target = expiring("apiserver", 10);
-  // Started with the old one; the new one lies in its file.
+  // The server started with the old certificate; the new one is only on disk.
   await perform(target, [
     { op: "component.stop", component: "apiserver-cp-2", how: "term" },
     { op: "component.start", component: "apiserver-cp-2" },
@@ -83,7 +83,7 @@ test("one that was renewed and is still served as before is as old as what is se
   expect(await look(target)).toMatchObject({ ok: true });
 });
 
-test("a machine that cannot be asked, and a target without machines, are findings", async () => {
+test("an unreachable machine or a target without machines yields a finding", async () => {
   const off = kubernetes("kubeadm");
   await perform(off, [{ op: "node.power", node: "cp-3", how: "stop" }]);
   expect(await look(off)).toMatchObject({

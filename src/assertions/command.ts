@@ -6,7 +6,7 @@ import { recorded } from "../core/records/recorded.ts";
 import { inherited, inheritKubeconfig } from "../core/target/surroundings.ts";
 import { type Message, say } from "../text/say.ts";
 
-/** A check of your own. */
+/** Runs a user-supplied command as a check. */
 export const command = defineAssertion({
   id: "command",
   title: "A command of yours agrees",

@@ -20,7 +20,7 @@ interface Filter {
   readonly namespace?: string | undefined;
 }
 
-/** What the cluster said of itself during the run. */
+/** Asserts on the Kubernetes events emitted during the run. */
 export const events = defineAssertion({
   id: ID,
   title: "Events since the run began",
@@ -85,7 +85,7 @@ async function listEvents(kube: KubeClient, filter: Filter, signal: AbortSignal)
   return items.filter((event) => filter.namespace !== undefined || !isOurs(event));
 }
 
-/** How often it happened: old events count in `count`, those of events.k8s.io in `series`, and one that happened once in neither. */
+/** Number of occurrences. Legacy events use `count`, events.k8s.io uses `series`, and a one-off event has neither. */
 function timesOf(event: KubeEvent): number {
   return Math.max(1, event.count ?? 0, event.series?.count ?? 0);
 }

@@ -6,15 +6,15 @@ import { together } from "../util/together.ts";
 import type { BudgetTracker, Feed } from "./budget/tracker.ts";
 import { type WatchedTime, watchedTime } from "./watched-time.ts";
 
-/** Longest to wait for the first lists, ms; a cluster that does not give them yet is followed all the same. */
+/** Maximum wait for the initial lists. Watching continues even if they have not arrived by then. */
 const SYNC_BUDGET_MS = 10_000;
 
 export interface FollowedFeeds extends Disposable {
-  /** For how long pods or budgets could not be watched, ms. */
+  /** Time during which pods or budgets could not be watched, in ms. */
   readonly blindMs: (atMs: number) => number;
 }
 
-/** Feeds a tracker from watches until disposed; comes back once they were listed. */
+/** Feeds a tracker from watches until disposed. Resolves after the initial lists. */
 export async function followFeeds(
   kube: KubeClient,
   tracker: BudgetTracker,
@@ -48,7 +48,7 @@ export async function followFeeds(
     return time;
   };
   const watches = together([
-    // Owners first: they only say what is meant to be, and nothing is judged before pods and budgets are there.
+    // Owners come first. They only supply the expected counts, and nothing is evaluated until pods and budgets are listed.
     open<Workload>("replicasets", tracker.owners(), watchedTime()),
     open<Workload>("statefulsets", tracker.owners(), watchedTime()),
     open<PodDisruptionBudget>("poddisruptionbudgets", tracker.budgets, judged()),
@@ -61,7 +61,7 @@ export async function followFeeds(
     throw error;
   }
   return {
-    // They are lost together, with the API server they go through.
+    // The watches share an API server, so their outages overlap.
     blindMs: (atMs) => Math.max(0, ...times.map((time) => time.blindMs(atMs))),
     [Symbol.dispose]: () => watches[Symbol.dispose](),
   };

@@ -1,4 +1,4 @@
-// What is followed through a run: disruption budgets, and watches that were open from its start.
+// Assertions that watch throughout a run: disruption budgets and watch freshness.
 import { expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../test/support/fake-kube.ts";
 import { memoryTarget } from "../../test/support/memory-target.ts";
@@ -52,7 +52,7 @@ function sixPods(spec: Readonly<Record<string, unknown>> = { maxUnavailable: 1 }
   return kube;
 }
 
-test("pdb-respected: exactly at the budget is kept", async () => {
+test("pdb-respected passes when healthy pods are exactly at the budget", async () => {
   const kube = sixPods();
   await using following = await follow(kube, "pdb-respected");
   kube.drop("pods", "demo", "web-1");
@@ -65,7 +65,7 @@ test("pdb-respected: exactly at the budget is kept", async () => {
   });
 });
 
-test("pdb-respected: a dip that is over when it is asked for is told, with its pods", async () => {
+test("pdb-respected reports a dip that is already over, with its pods", async () => {
   const kube = sixPods();
   await using following = await follow(kube, "pdb-respected");
   kube.drop("pods", "demo", "web-1");
@@ -78,11 +78,11 @@ test("pdb-respected: a dip that is over when it is asked for is told, with its p
   expect(finding.observed).toMatch(
     /^demo\/web: down to 4 of 6 healthy, 5 needed; below once for \d+(\.\d+)? m?s in all; deleted or terminating then: demo\/web-1, demo\/web-2$/,
   );
-  // Outside a run it looks once, and now all is well.
+  // Outside a run it checks once, and the budget is met by now.
   expect(await check(kube, "pdb-respected")).toMatchObject({ ok: true, observed: "demo/web: 6 of 6 healthy now, 5 needed" });
 });
 
-test("pdb-respected: what is below from the start is said to be so, and no budget is no proof", async () => {
+test("pdb-respected flags a budget violated from the start, and fails when there is no budget", async () => {
   const kube = sixPods({ minAvailable: "100%" });
   kube.put("pods", pod(3, false));
   await using following = await follow(kube, "pdb-respected");
@@ -97,7 +97,7 @@ test("pdb-respected: what is below from the start is said to be so, and no budge
   expect(await check(kube, "pdb-respected", other, { namespace: "prod", ifAny: true })).toMatchObject({ ok: true });
 });
 
-test("pdb-respected: what could not be watched is not shown", async () => {
+test("pdb-respected does not count unwatched time as verified", async () => {
   const kube = sixPods();
   const states: KubeWatchHandlers<KubeObject>[] = [];
   const told: KubeClient = {
@@ -118,19 +118,19 @@ test("pdb-respected: what could not be watched is not shown", async () => {
     ok: false,
     observed: expect.stringMatching(/5 needed; could not be watched for 2.1 s, so that it is not shown$/) as string,
   });
-  // Resumed where it was: nothing was missed after all.
+  // The watch resumed where it left off, so nothing was missed.
   states[0]?.onState?.("connected", "again");
   expect(seen()["blindMs"]).toBe(0);
 });
 
-test("time is blind only when history was lost and something changed", () => {
+test("a watch gap counts as blind time only if history was lost and something changed", () => {
   const resumed = watchedTime();
   resumed.lost(100);
   expect(resumed.blindMs(150)).toBe(50);
   resumed.connected();
   resumed.event();
   expect(resumed.blindMs(900)).toBe(0);
-  // History lost much later is no reason to doubt what was told since.
+  // Losing history much later does not invalidate the events received so far.
   resumed.synced(950, true);
   expect(resumed.blindMs(960)).toBe(0);
   resumed.lost(1000);
@@ -140,7 +140,7 @@ test("time is blind only when history was lost and something changed", () => {
   expect(resumed.blindMs(9000)).toBe(500);
   resumed.lost(10_000);
   resumed.synced(20_000, false);
-  // The list came, but the stream after it did not.
+  // The list arrived, but the stream that follows it did not open.
   expect(resumed.blindMs(20_200)).toBe(700);
   resumed.connected();
   expect(resumed.blindMs(30_000)).toBe(500);
@@ -152,7 +152,7 @@ test("time is blind only when history was lost and something changed", () => {
   expect(resumed.blindMs(60_000)).toBe(600);
 });
 
-test("watch-fresh: what watches saw since the start decides, whatever the caches hold now", async () => {
+test("watch-fresh judges by what the watches received since the start, not by the current caches", async () => {
   const of = (seen: Partial<BeatSeen>): Promise<Finding> => {
     const followed = { written: 3, lastWrittenMs: 200, behindMs: { "apiserver-1": 0, "apiserver-2": 900 }, ...seen };
     return check(fakeKube(), "watch-fresh", { seen: () => followed, [Symbol.asyncDispose]: async () => undefined });
@@ -172,11 +172,11 @@ test("watch-fresh: what watches saw since the start decides, whatever the caches
   });
 });
 
-test("watch-fresh: a write is owed to the watch that was not told of it, until it is told of a later one", async () => {
+test("watch-fresh treats a missed write as pending until the watch receives a later one", async () => {
   const kube = fakeKube();
   await using following = await follow(kube, "watch-fresh");
   const seen = (): BeatSeen => beatSeen.parse(following.seen());
-  /** Until so many more writes were acknowledged. */
+  /** Waits until this many more writes are acknowledged. */
   const writes = async (more: number): Promise<void> => {
     const before = seen().written;
     await poll(async () => seen().written >= before + more || undefined, { everyMs: 5, signal });
@@ -188,7 +188,7 @@ test("watch-fresh: a write is owed to the watch that was not told of it, until i
   await writes(1);
   expect(owing()).toEqual(["apiserver-3"]);
   kube.deaf.clear();
-  // Gone in a restore to a time before the run: made anew.
+  // A restore to a point before the run removes the canary, so it is recreated.
   kube.drop("configmaps", "firedrill-ab12", "firedrill-watch-beat");
   kube.drop("namespaces", undefined, "firedrill-ab12");
   await writes(1);
@@ -199,7 +199,7 @@ test("watch-fresh: a write is owed to the watch that was not told of it, until i
   expect(seen().written).toBe(written);
 });
 
-test("watch-fresh takes its canary away at the end", async () => {
+test("watch-fresh deletes its canary at the end", async () => {
   const kube = fakeKube();
   const following = await follow(kube, "watch-fresh");
   await poll(async () => kube.all("configmaps").length === 1 || undefined, { everyMs: 5, signal });
@@ -208,7 +208,7 @@ test("watch-fresh takes its canary away at the end", async () => {
   expect(kube.all("configmaps")).toEqual([]);
 });
 
-test("watch-fresh: a stale cache is red", async () => {
+test("watch-fresh fails on a stale cache", async () => {
   const kube = fakeKube();
   kube.stale.set("apiserver-2/pods", [pod(1)]);
   expect(await check(kube, "watch-fresh")).toMatchObject({

@@ -6,7 +6,7 @@ import { type Message, say } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 
-/** A service answers as it should. */
+/** Asserts that a URL returns the expected status. */
 export const http = defineAssertion({
   id: "http",
   title: "A URL answers",
@@ -59,7 +59,7 @@ function serviceOf(url: string): { readonly namespace: string; readonly path: st
   return { namespace, path: `/api/v1/namespaces/${namespace}/services/${service}/proxy${pathname}${search}` };
 }
 
-/** fetch says "fetch failed" and keeps the reason as the cause. */
+/** fetch only reports "fetch failed" and puts the real reason in `cause`. */
 function reason(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return error.cause instanceof Error ? error.cause.message : error.message;

@@ -1,4 +1,4 @@
-// THE registration point: one import and one line an assertion, sorted by id.
+// The assertion registry: one import and one line per assertion, sorted by id.
 import type { Assertion } from "../core/assertion.ts";
 import { apiErrorRate } from "./api/error-rate.ts";
 import { apiLatency } from "./api/latency.ts";

@@ -44,19 +44,15 @@ const REQUIRED: Record<string, Record<string, unknown>> = {
   "single-primary": PODS,
 };
 
-test.each(KUBE_IDS)(
-  "%s: an API that does not answer is a finding, and so is a target without Kubernetes",
-  { timeout: 30_000 },
-  async (id) => {
-    const kube = fakeKube();
-    for (const server of kube.servers) kube.down.add(server);
-    const finding = await look(kube, id, REQUIRED[id]);
-    expect(finding.ok).toBe(false);
-    // Times of GETs that all failed are the one thing that says it in another way.
-    expect(finding.observed).toMatch(/does not answer|100 failed/);
-    expect(await look(null, id, REQUIRED[id])).toMatchObject({ ok: false, observed: 'target "memory" has no Kubernetes' });
-  },
-);
+test.each(KUBE_IDS)("%s: an unreachable API or a target without Kubernetes yields a finding", { timeout: 30_000 }, async (id) => {
+  const kube = fakeKube();
+  for (const server of kube.servers) kube.down.add(server);
+  const finding = await look(kube, id, REQUIRED[id]);
+  expect(finding.ok).toBe(false);
+  // Only the latency check words it differently, as a count of failed GETs.
+  expect(finding.observed).toMatch(/does not answer|100 failed/);
+  expect(await look(null, id, REQUIRED[id])).toMatchObject({ ok: false, observed: 'target "memory" has no Kubernetes' });
+});
 
 test("api-ready asks every server and names the checks that fail", async () => {
   const kube = fakeKube();
@@ -79,7 +75,7 @@ test("api-ready asks every server and names the checks that fail", async () => {
   );
 });
 
-test("api-latency judges quantiles, and a failed GET took for ever", { timeout: 20_000 }, async () => {
+test("api-latency checks quantiles and counts a failed GET as infinitely slow", { timeout: 20_000 }, async () => {
   const kube = fakeKube();
   kube.put("namespaces", { metadata: { name: "default" } });
   const samples = { shots: 10 };
@@ -116,7 +112,7 @@ test("api-latency judges quantiles, and a failed GET took for ever", { timeout: 
   });
 });
 
-test("api-latency fires on time even when an answer does not come", async () => {
+test("api-latency sends on schedule even when a response hangs", async () => {
   const kube = fakeKube();
   const begun: number[] = [];
   const stuck: KubeClient = {
@@ -128,7 +124,7 @@ test("api-latency fires on time even when an answer does not come", async () => 
     },
   };
   const finding = await look(stuck, "api-latency", { shots: 5, p50: "200ms" });
-  // One after the other the late one would have made all the others late.
+  // If the requests were sequential, the slow one would have delayed all the others.
   expect(finding).toMatchObject({ ok: true });
 });
 
@@ -160,7 +156,7 @@ test("api-error-rate counts 5xx since the run began; a restarted server counts f
   });
   const baseline = await start(client, "api-error-rate", {});
   texts["a"] = metrics(1000.5, 900, 51);
-  // More than before, and yet not the difference: it is another process.
+  // The counter is higher than before, but it belongs to a new process, so nothing is subtracted.
   texts["b"] = metrics(2000, 599, 0);
   expect(await look(client, "api-error-rate", {}, { baseline })).toMatchObject({
     ok: true,
@@ -176,7 +172,7 @@ test("api-error-rate counts 5xx since the run began; a restarted server counts f
   expect(await look(client, "api-error-rate", {}, { baseline: {} })).toMatchObject({ ok: false });
 });
 
-test("api-error-rate by shots counts our own GETs", { timeout: 20_000 }, async () => {
+test("api-error-rate with from: shots counts Firedrill's own GETs", { timeout: 20_000 }, async () => {
   const kube = fakeKube();
   let calls = 0;
   const flaky: KubeClient = {
@@ -200,7 +196,7 @@ const node = (n: number, status: "True" | "False" | "Unknown", change: Partial<N
   status: { conditions: [{ type: "Ready", status, lastTransitionTime: "2026-11-21T10:00:00Z" }] },
 });
 
-test("nodes-ready names who is not, since when, with which taints", async () => {
+test("nodes-ready names unready nodes with their transition time and taints", async () => {
   const kube = fakeKube();
   expect(await look(kube, "nodes-ready")).toMatchObject({ ok: false, observed: "there is no node" });
   kube.put("nodes", node(1, "True", { unschedulable: true }));
@@ -226,7 +222,7 @@ const web = (availableReplicas: number, namespace = "demo"): Workload => ({
   status: { observedGeneration: 3, availableReplicas },
 });
 
-test("workloads-available wants what is desired, observed; picking nothing does not hold", async () => {
+test("workloads-available requires the desired replicas at the observed generation, and fails if nothing matches", async () => {
   const kube = fakeKube();
   expect(await look(kube, "workloads-available")).toMatchObject({
     ok: false,
@@ -271,7 +267,7 @@ const pod = (
   },
 });
 
-test("pods-ready leaves out what has ended, is leaving, or is ours", async () => {
+test("pods-ready ignores completed, terminating and Firedrill's own pods", async () => {
   const kube = fakeKube();
   const web = { namespace: "demo", selector: "app=web" };
   expect(await look(kube, "pods-ready", web)).toMatchObject({ ok: false, observed: 'there are no pods in namespace "demo" with app=web' });
@@ -294,7 +290,7 @@ const lease = (name: string, renewTime: string, holderIdentity = "host_uuid"): L
   spec: { holderIdentity, leaseDurationSeconds: 1, renewTime },
 });
 
-test("lease-held: held, renewed while we look, and by whom", { timeout: 20_000 }, async () => {
+test("lease-held requires a renewal during the check and names the holder", { timeout: 20_000 }, async () => {
   const kube = fakeKube();
   const scheduler = { lease: "kube-scheduler" };
   expect(await look(kube, "lease-held", scheduler)).toMatchObject({ ok: false, observed: "there is no lease kube-system/kube-scheduler" });
@@ -328,7 +324,7 @@ test("lease-held: held, renewed while we look, and by whom", { timeout: 20_000 }
   );
 });
 
-test("lease-held: unchanged means the holder of the run's beginning, also when another renews it by now", async () => {
+test("lease-held with unchanged requires the original holder, even if another now renews the lease", async () => {
   const kube = fakeKube();
   const params = { lease: "kube-scheduler", unchanged: true };
   kube.put("leases", lease("kube-scheduler", "1"));
@@ -340,7 +336,7 @@ test("lease-held: unchanged means the holder of the run's beginning, also when a
   });
 });
 
-test("pod-schedulable: a node is assigned, and the canary is taken away", { timeout: 30_000 }, async () => {
+test("pod-schedulable passes once a node is assigned, and deletes its canary", { timeout: 30_000 }, async () => {
   const kube = fakeKube();
   kube.onChange = (type, resource, object) => {
     if (type === "ADDED" && resource === "namespaces")

@@ -4,7 +4,7 @@ import type { KubeClient } from "../core/kube/client.ts";
 import { recorded } from "../core/records/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 
-/** Looks at Kubernetes; an API that is not there or refuses is a finding, not an error. */
+/** Runs a check against Kubernetes. An unreachable API or a refused request yields a finding, not an error. */
 export async function withKube(
   { target, signal }: Pick<CheckContext, "target" | "signal">,
   look: (kube: KubeClient) => Promise<Finding>,
@@ -14,13 +14,13 @@ export async function withKube(
     return await look(target.kube);
   } catch (error) {
     signal.throwIfAborted();
-    // The cluster's rules say nothing of its health.
+    // A canary refused by cluster policy is not a health problem.
     if (!(error instanceof FiredrillError) || error.code === "CANARY_REFUSED") throw error;
     return { ok: false, ...recorded("observed", say`could not be seen: ${errorText(error)}`) };
   }
 }
 
-/** Names of API servers that `through` means: "front" is null, "servers" all of them, else one by its name. */
+/** Resolves `through` to API server names: "front" gives null, "servers" gives all, anything else names one. */
 export function serversFor(kube: KubeClient, through: string): readonly (string | null)[] | { readonly unknown: Message } {
   if (through === "front") return [null];
   if (through === "servers") return kube.servers;

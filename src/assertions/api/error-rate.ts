@@ -18,7 +18,7 @@ const SAMPLES = 100;
 const EVERY_MS = 20;
 const countsByServer = z.record(z.string(), requestCounts);
 
-/** Few enough calls fail. */
+/** Asserts that the API error rate is within its limit. */
 export const apiErrorRate = defineAssertion({
   id: ID,
   title: "Few API calls fail",

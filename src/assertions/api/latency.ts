@@ -11,10 +11,10 @@ import { serversFor, withKube } from "../kube-read.ts";
 import { quantile, sendSamples } from "../samples.ts";
 
 const EVERY_MS = 20;
-/** Kubernetes' own objective: 99 of 100 calls for one object within 1 s (sig-scalability, API call latency). */
+/** The Kubernetes SLO for single-object calls: p99 within 1 s (sig-scalability, API call latency). */
 const DEFAULT_P99_MS = 1000;
 
-/** The API answers quickly enough. */
+/** Asserts that API latency is within its limits. */
 export const apiLatency = defineAssertion({
   id: "api-latency",
   title: "The API answers in time",
@@ -57,10 +57,10 @@ export const apiLatency = defineAssertion({
     }),
 });
 
-/** What `getOne` takes. */
+/** The permission that `getOne` needs. */
 export const READ_ONE: Permission = { verbs: ["get"], on: "namespaces", name: "default", purpose: say`time reads of the API` };
 
-/** One small object that is always there. */
+/** Reads one small object that always exists. */
 export function getOne(kube: KubeClient, server: string | null, verb: "read" | "cached-read", signal: AbortSignal): Promise<unknown> {
   const to = server === null ? {} : { server };
   return kube.get("namespaces", "default", { ...to, cached: verb === "cached-read" }, signal);

@@ -1,4 +1,4 @@
-// The API server's own count of what it answered (apiserver_request_total), and how much of it was new between two looks.
+// Reads the API server's request counter (apiserver_request_total) and its increase between two reads.
 
 import { z } from "zod";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -8,7 +8,7 @@ import { PROCESS_START, parseMetrics, valueOf } from "../../util/metrics/text.ts
 
 /** Two counters of one API server process. */
 export const requestCounts = z.strictObject({
-  /** process_start_time_seconds: another one is another process. */
+  /** process_start_time_seconds; a different value means a different process. */
   startedAt: z.number(),
   /** Unix time of the read. */
   readAt: z.number(),
@@ -21,7 +21,7 @@ export type RequestCounts = z.output<typeof requestCounts>;
 const DEADLINE_MS = 5000;
 const REQUESTS = "apiserver_request_total";
 
-/** Reads the counters of one API server; null when its /metrics is not what it should be. */
+/** Reads the counters of one API server; null if /metrics does not provide them. */
 export async function readCounts(kube: KubeClient, server: string, signal: AbortSignal): Promise<RequestCounts | null> {
   const { status, body } = await kube.raw("/metrics", { server, deadlineMs: DEADLINE_MS }, signal);
   return status === 200 ? parseCounts(body) : null;
@@ -37,7 +37,7 @@ function parseCounts(text: string): RequestCounts | null {
   return { startedAt, readAt: wallNow().getTime() / 1000, total: sumOf(samples), failed: sumOf(failed) };
 }
 
-/** What was counted since `before`; a process that was started since counts from 0. */
+/** The increase since `before`. A process that restarted in between counts from 0. */
 export function countedSince(before: RequestCounts | undefined, now: RequestCounts): Pick<RequestCounts, "total" | "failed"> {
   const same = before !== undefined && before.startedAt === now.startedAt && before.total <= now.total && before.failed <= now.failed;
   return same ? { total: now.total - before.total, failed: now.failed - before.failed } : { total: now.total, failed: now.failed };

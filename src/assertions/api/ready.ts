@@ -6,10 +6,10 @@ import { inOne, recorded } from "../../core/records/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { withKube } from "../kube-read.ts";
 
-/** Longest that /readyz may take, ms: etcd's own check in it gives up after 2 s (healthcheck-timeout). */
+/** Timeout for /readyz. Its etcd check gives up after 2 s (healthcheck-timeout). */
 const READYZ_DEADLINE_MS = 2500;
 
-/** The API servers say that they are ready. */
+/** Asserts that the API servers report ready. */
 export const apiReady = defineAssertion({
   id: "api-ready",
   title: "API servers are ready",
@@ -44,7 +44,7 @@ async function readyProblem(kube: KubeClient, server: string, signal: AbortSigna
   try {
     const { status, body } = await kube.raw("/readyz?verbose", { server, deadlineMs: READYZ_DEADLINE_MS }, signal);
     if (status === 200) return null;
-    // "[-]etcd failed: reason withheld", one line a check.
+    // One line per check: "[-]etcd failed: reason withheld".
     const failed = [...body.matchAll(/^\[-\](\S+)/gm)].map((match) => match[1]);
     return failed.length === 0
       ? say`${server} answers /readyz with ${String(status)}`

@@ -13,7 +13,7 @@ import { type FollowedFeeds, followFeeds } from "../followed-feeds.ts";
 import { withKube } from "../kube-read.ts";
 import { type BudgetSeen, type BudgetTracker, budgetSeen, trackBudgets } from "./tracker.ts";
 
-/** Time not watched beyond which nothing is shown, ms. */
+/** The assertion fails if the watches were down for longer than this in total. */
 const MAX_BLIND_MS = 2000;
 
 interface Picked {
@@ -24,7 +24,7 @@ interface Picked {
 
 const followedSeen = z.strictObject({ synced: z.boolean(), blindMs: z.number(), forMs: z.number(), budgets: z.array(budgetSeen) });
 
-/** Disruption budgets were kept at every moment. */
+/** Asserts that disruption budgets were respected throughout the run. */
 export const pdbRespected = defineAssertion({
   id: "pdb-respected",
   title: "Disruption budgets were kept",

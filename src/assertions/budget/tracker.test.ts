@@ -44,7 +44,7 @@ function six(spec: NonNullable<PodDisruptionBudget["spec"]> = { maxUnavailable: 
   return tracker;
 }
 
-test("nothing is judged before both pods and budgets are listed", () => {
+test("budgets are not evaluated until both pods and budgets are listed", () => {
   const tracker = trackBudgets(() => true);
   tracker.budgets.sync({ items: [budget({ maxUnavailable: 1 })], resourceVersion: "1" }, 0);
   expect(tracker.synced()).toBe(false);
@@ -53,7 +53,7 @@ test("nothing is judged before both pods and budgets are listed", () => {
   expect(tracker.seen(1)).toMatchObject([{ budget: "demo/web", healthy: 6, expected: 6, needed: 5, dips: 0 }]);
 });
 
-test("exactly at the budget is kept, one at a time, again and again", () => {
+test("replacing pods one at a time, exactly at the limit, respects the budget", () => {
   const tracker = six();
   for (let n = 1; n <= 6; n += 1) {
     tracker.pods.event("MODIFIED", pod(n, { leaving: true }), n * 10);
@@ -64,7 +64,7 @@ test("exactly at the budget is kept, one at a time, again and again", () => {
   expect(tracker.seen(100)).toMatchObject([{ healthy: 5, needed: 5, dips: 0, belowMs: 0, gone: [] }]);
 });
 
-test("a dip between two events is seen, counted, timed and explained", () => {
+test("a dip between two events is recorded with its count, duration and pods", () => {
   const tracker = six();
   tracker.pods.event("DELETED", pod(1), 10);
   tracker.pods.event("MODIFIED", pod(2, { leaving: true }), 20);
@@ -89,21 +89,21 @@ test("a dip between two events is seen, counted, timed and explained", () => {
   ]);
 });
 
-test("a pod that is there again but not ready yet is not healthy", () => {
+test("a recreated pod is unhealthy until it is ready", () => {
   const tracker = six({ minAvailable: 6 });
   tracker.pods.event("DELETED", pod(1), 10);
   tracker.pods.event("ADDED", pod(7, { ready: false }), 11);
   expect(tracker.seen(20)).toMatchObject([{ healthy: 5, needed: 6, belowNow: true }]);
 });
 
-test("when every pod is gone, what is meant to be is what their owner wants", () => {
+test("with all pods gone, the expected count comes from the owner's replicas", () => {
   const tracker = six();
   tracker.budgets.event("MODIFIED", budget({ maxUnavailable: 1 }, 0), 5);
   for (let n = 1; n <= 6; n += 1) tracker.pods.event("DELETED", pod(n), 10);
   expect(tracker.seen(20)).toMatchObject([{ healthy: 0, expected: 6, needed: 5 }]);
 });
 
-test("scaled to nothing on purpose needs nothing", () => {
+test("a workload scaled to zero does not violate its budget", () => {
   const tracker = trackBudgets(() => true);
   const owners = tracker.owners();
   const scaled = (replicas: number): Workload => ({ metadata: { name: "web", namespace: "demo", uid: RS }, spec: { replicas } });
@@ -115,14 +115,14 @@ test("scaled to nothing on purpose needs nothing", () => {
   expect(tracker.seen(3)).toMatchObject([{ dips: 0 }]);
 });
 
-test("below at the first look is said to be so", () => {
+test("a budget that is already violated at the first read is flagged", () => {
   const tracker = trackBudgets(() => true);
   tracker.pods.sync({ items: [pod(1)], resourceVersion: "1" }, 0);
   tracker.budgets.sync({ items: [budget({ maxUnavailable: 1 })], resourceVersion: "1" }, 1);
   expect(tracker.seen(3)).toMatchObject([{ belowAtStart: true, healthy: 1, needed: 5, dips: 1, gone: [] }]);
 });
 
-test("pods of another label, another namespace and unpicked budgets do not count", () => {
+test("pods with other labels or namespaces, and unselected budgets, are ignored", () => {
   const tracker = trackBudgets(({ metadata }) => metadata.name === "web");
   const other: PodDisruptionBudget = { ...budget({ minAvailable: 9 }), metadata: { name: "other", namespace: "demo" } };
   tracker.budgets.sync({ items: [budget({ maxUnavailable: 1 }, 1), other], resourceVersion: "1" }, 0);
@@ -131,7 +131,7 @@ test("pods of another label, another namespace and unpicked budgets do not count
   expect(tracker.seen(0)).toMatchObject([{ budget: "demo/web", healthy: 1, expected: 1, needed: 0 }]);
 });
 
-test("what went while nobody watched is named; a deleted budget is judged no more", () => {
+test("pods deleted during a watch gap are named, and a deleted budget is no longer evaluated", () => {
   const tracker = six();
   tracker.pods.sync({ items: [pod(1), pod(2), pod(3), pod(4)], resourceVersion: "9" }, 10);
   expect(tracker.seen(10)).toMatchObject([{ healthy: 4, gone: ["demo/web-5", "demo/web-6"], belowNow: true }]);
@@ -140,7 +140,7 @@ test("what went while nobody watched is named; a deleted budget is judged no mor
   expect(tracker.seen(40)).toMatchObject([{ healthy: 4, belowMs: 10, belowNow: false }]);
 });
 
-test("a changed selector or limit is reckoned with at once", () => {
+test("a changed selector or limit takes effect immediately", () => {
   const tracker = six();
   tracker.budgets.event("MODIFIED", { ...budget({ minAvailable: 7 }), metadata: { name: "web", namespace: "demo", generation: 1 } }, 10);
   expect(tracker.seen(15)).toMatchObject([{ healthy: 6, needed: 7, belowMs: 5 }]);

@@ -1,4 +1,4 @@
-// PodDisruptionBudgets over time: fed with what watches tell, it reckons anew at every event. Pure: times come with the events.
+// Tracks PodDisruptionBudgets over time, recomputing on every watch event. Pure: timestamps come with the events.
 
 import { z } from "zod";
 import { budgetNeed, expectedByStatus, type Need } from "../../core/kube/budgets.ts";
@@ -14,28 +14,28 @@ import {
 } from "../../core/kube/objects.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
 
-/** What was seen of one budget; plain data. */
+/** Observations of one budget, as plain data. */
 export const budgetSeen = z.strictObject({
   /** namespace/name */
   budget: z.string(),
-  /** At the moment when the budget was nearest to, or furthest below, what it needs. */
+  /** Counts at the worst moment, when the budget had its smallest margin or largest shortfall. */
   healthy: z.int(),
   expected: z.int(),
   needed: z.int(),
-  /** Times it went below. */
+  /** Number of times the budget was violated. */
   dips: z.int(),
   belowMs: z.number(),
   belowNow: z.boolean(),
-  /** Below at the first look, before anything was seen to happen. */
+  /** Whether the budget was already violated at the first read. */
   belowAtStart: z.boolean(),
-  /** Pods that were deleted or terminating while it was below for the first time. */
+  /** Pods that were deleted or terminating during the first violation. */
   gone: z.array(z.string()),
   goneCount: z.int(),
 });
 export type BudgetSeen = z.output<typeof budgetSeen>;
 
 type Change = "ADDED" | "MODIFIED" | "DELETED";
-/** What a watch tells about one kind of object. */
+/** Receives the watch updates for one kind of object. */
 export interface Feed<T> {
   readonly sync: (list: KubeList<T>, atMs: number) => void;
   readonly event: (type: Change, object: T, atMs: number) => void;
@@ -44,14 +44,14 @@ export interface Feed<T> {
 export interface BudgetTracker {
   readonly pods: Feed<Pod>;
   readonly budgets: Feed<PodDisruptionBudget>;
-  /** ReplicaSets and StatefulSets, one feed each: their replicas count when no pod is left to tell what is meant to be. */
+  /** Creates one feed each for ReplicaSets and StatefulSets. Their replicas give the expected count when no pod is left. */
   readonly owners: () => Feed<Workload>;
   /** True once pods and budgets were listed. */
   readonly synced: () => boolean;
   readonly seen: (atMs: number) => readonly BudgetSeen[];
 }
 
-/** Names kept as examples. */
+/** Maximum number of pod names kept as examples. */
 const MAX_NAMES = 20;
 
 interface Seat {
@@ -61,13 +61,13 @@ interface Seat {
 
 interface Tracked {
   budget: PodDisruptionBudget;
-  /** Deleted budgets are kept for what was seen of them, and judged no more. */
+  /** False once the budget is deleted. Its history is kept, but it is no longer evaluated. */
   there: boolean;
   readonly seats: Map<string, Seat>;
   healthy: number;
-  /** Uids of controllers that pods of it had. */
+  /** UIDs of the controllers that have owned its pods. */
   readonly owners: Set<string>;
-  /** Pods deleted or terminating since it was last whole, by uid. */
+  /** Pods deleted or terminating since all expected pods were last healthy, by UID. */
   readonly gone: Map<string, string>;
   belowSinceMs: number | null;
   worst: (Need & { readonly healthy: number }) | null;
@@ -77,7 +77,7 @@ interface Tracked {
   first: { readonly gone: readonly string[]; readonly count: number } | null;
 }
 
-/** Follows the budgets that `wanted` picks. */
+/** Tracks the budgets that `wanted` selects. */
 export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): BudgetTracker {
   const tracked = new Map<string, Tracked>();
   const podsByNamespace = new Map<string, Map<string, Pod>>();
@@ -169,7 +169,7 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
         for (const one of tracked.values()) {
           const before = new Map(one.seats);
           refill(one);
-          // Went while nobody watched.
+          // These pods disappeared while the watch was down.
           for (const [uid, { name }] of before) if (!one.seats.has(uid)) one.gone.set(uid, name);
         }
         podsSynced = true;
@@ -262,7 +262,7 @@ function seenOf(budget: string, one: Tracked, atMs: number): BudgetSeen | null {
   };
 }
 
-/** What is kept of a pod: there may be tens of thousands. */
+/** Keeps only the fields we need, since there may be tens of thousands of pods. */
 function slim({ metadata, status }: Pod): Pod {
   const { name, namespace, uid, labels, ownerReferences, deletionTimestamp } = metadata;
   const ready = status?.conditions?.filter(({ type }) => type === "Ready") ?? [];

@@ -8,13 +8,13 @@ import { DeadlineError, deadline, sleep } from "../../util/clock.ts";
 import { slowestPassMs } from "../../util/size.ts";
 import { listedVoters } from "../status.ts";
 
-/** How long members may take to reach the revision that is compared: followers apply what is committed within a heartbeat (100 ms) or so. */
+/** Time allowed for members to reach the compared revision. Followers apply commits within about one heartbeat (100 ms). */
 const CATCH_UP_MS = 3000;
 const RETRY_EVERY_MS = 100;
-/** One revision is given up after so many looks: what is compacted away meanwhile can be compared no more. */
+/** Pick a new revision after this many attempts, because the current one may have been compacted. */
 const LOOKS_AT_ONE = 10;
 
-/** All members hold the same data. */
+/** Asserts that all members hold the same data. */
 export const etcdConsistent = defineAssertion({
   id: "etcd-consistent",
   title: "etcd's members agree",
@@ -38,7 +38,7 @@ export const etcdConsistent = defineAssertion({
         if (look % LOOKS_AT_ONE === 0) revision = await target.etcd.revision(limit.signal);
         const { comparable, ...seen } = await compare(target.etcd, voters, revision, limit.signal);
         finding = seen;
-        // What differs at one revision differs for good; only members that are behind deserve another look.
+        // A mismatch at a given revision is permanent, so only retry for members that are behind.
         if (comparable) return finding;
         await sleep(RETRY_EVERY_MS, limit.signal);
       }

@@ -7,7 +7,7 @@ import { counted, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { memberProblem } from "../status.ts";
 
-/** Every voting member is in order and the cluster takes writes. */
+/** Asserts that every voting member is healthy and the cluster accepts writes. */
 export const etcdHealthy = defineAssertion({
   id: "etcd-healthy",
   title: "etcd is healthy",

@@ -13,7 +13,7 @@ function leftOut({ kube }: Target, { prefix, unchanged }: { readonly prefix: str
   return kube !== null && unchanged && prefix === "" ? KUBERNETES_KEYS : [];
 }
 
-/** Your keys are still there. */
+/** Asserts that the user's keys still exist. */
 export const keyspaceIntact = defineAssertion({
   id: ID,
   title: "Keys are all there",

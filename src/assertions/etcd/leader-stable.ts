@@ -7,10 +7,10 @@ import { counted, say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 
-/** Pause between two looks: shorter than etcd's default election time-out of 1 s, so that no election falls between them. */
+/** Shorter than etcd's default election timeout of 1 s, so that no election falls between two polls. */
 const POLL_EVERY_MS = 250;
 
-/** Nobody campaigns. */
+/** Asserts that no leader election takes place. */
 export const etcdLeaderStable = defineAssertion({
   id: "etcd-leader-stable",
   title: "etcd's leader stays",
@@ -28,7 +28,7 @@ export const etcdLeaderStable = defineAssertion({
     for (let last = first; last.leader === null || monoMs() - startedMs < windowMs; ) {
       await sleep(POLL_EVERY_MS, signal);
       last = await target.readState(signal);
-      // Nobody may have answered in time. After an election the term tells, however late.
+      // The members may just have answered too slowly. If there was an election, a later poll shows it in the term.
       if (last.leader === null) continue;
       looks += 1;
       const now = highestTerm(last);

@@ -5,7 +5,7 @@ import { inOne, recorded } from "../../core/records/recorded.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { memberProblem } from "../status.ts";
 
-/** As many members as there should be, in the roles they should have. */
+/** Asserts the number of members and their roles. */
 export const etcdMembers = defineAssertion({
   id: "etcd-members",
   title: "etcd has its members",

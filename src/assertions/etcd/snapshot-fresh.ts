@@ -7,7 +7,7 @@ import { monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isObject, type Json } from "../../util/json.ts";
 
-/** The newest snapshot is young enough. */
+/** Asserts that the latest snapshot is recent enough. */
 export const snapshotFresh = defineAssertion({
   id: "snapshot-fresh",
   title: "The snapshot is recent",
@@ -33,7 +33,7 @@ export const snapshotFresh = defineAssertion({
 
 const SHOWN_PROOF_MS = 10_000;
 
-/** What the operations of a step say of the snapshot they took; null when they took none. */
+/** The snapshot recorded in a step's output; null if the step took none. */
 function snapshotOf(
   output: Json | undefined,
 ): { readonly file: string; readonly takenAtMonoMs: number; readonly provedInMs: number } | null {

@@ -6,7 +6,7 @@ import { recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 
-/** Clients can write, quickly enough. */
+/** Asserts that etcd acknowledges a write in time. */
 export const etcdWritable = defineAssertion({
   id: "etcd-writable",
   title: "etcd takes writes",
