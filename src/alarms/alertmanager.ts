@@ -1,4 +1,4 @@
-// What Alertmanager says and sends: its API v2, and its webhook of version 4.
+// Reads Alertmanager's API v2 and its version 4 webhooks.
 import { z } from "zod";
 import type { AlarmSelector, Alerting } from "../core/records/alarm.ts";
 import { getText } from "../util/http-page.ts";
@@ -9,7 +9,7 @@ const DEADLINE_MS = 10_000;
 const labels = z.record(z.string(), z.string());
 const webhook = z.object({ version: z.literal("4"), alerts: z.array(z.object({ status: z.string(), labels })) });
 
-/** The labels of each alert that a webhook says is firing; null: it is no webhook of version 4. */
+/** Labels of the firing alerts, or null if the body is not a version 4 webhook. */
 export function firingIn(body: string): readonly z.output<typeof labels>[] | null {
   const read = webhook.safeParse(parseJson(body));
   return read.success ? read.data.alerts.filter(({ status }) => status === "firing").map((alert) => alert.labels) : null;
@@ -18,7 +18,10 @@ export function firingIn(body: string): readonly z.output<typeof labels>[] | nul
 const alerts = z.array(z.object({ labels, startsAt: z.string(), status: z.object({ silencedBy: z.array(z.string()) }) }));
 const silence = z.object({ createdBy: z.string(), startsAt: z.string() });
 
-/** Who silenced the alarm since it was raised; null: nobody, or Alertmanager did not say. An older silence is no answer: it keeps the alarm from people. */
+/**
+ * Author of a silence that began after the alarm fired; null if there is none or the lookup failed. An older silence hides the alarm, so it is not
+ * an acknowledgement.
+ */
 export async function silencedBy(alerting: Alerting, { name, matches }: AlarmSelector, signal: AbortSignal): Promise<string | null> {
   const { alertmanager, tokenFile, caFile } = alerting;
   if (alertmanager === null) return null;
@@ -36,7 +39,7 @@ export async function silencedBy(alerting: Alerting, { name, matches }: AlarmSel
       }
     }
   } catch {
-    // Asked again at the next look.
+    // The next poll retries.
     signal.throwIfAborted();
   }
   return null;

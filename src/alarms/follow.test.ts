@@ -9,7 +9,7 @@ const ALERT = 'EtcdDown{cluster="prod"}';
 const LABELS = { alertname: "EtcdDown", cluster: "prod" };
 const never = new AbortController().signal;
 
-/** What Prometheus and Alertmanager answer, by path; null: HTTP 503. */
+/** Mock Prometheus and Alertmanager responses by path; null means HTTP 503. */
 const answers = new Map<string, unknown>();
 const asked: string[] = [];
 let server: Server;
@@ -54,7 +54,7 @@ function post(url: string, body: string): Promise<Response> {
 const webhook = (status: string, labels: object, version = "4"): string =>
   JSON.stringify({ version, status, receiver: "drill", groupLabels: {}, alerts: [{ status, labels, startsAt: "2026-01-01T00:00:00Z" }] });
 
-test("follows an alarm from its rule to the person who answers it", async () => {
+test("follows an alarm from its rule to its acknowledgement", async () => {
   prometheusSays(rule("EtcdDown", ["firing", { ...LABELS, cluster: "lab" }]), rule("Other", ["firing", LABELS]));
   const alarms = await follow();
   const url = alarms.url ?? "";
@@ -84,7 +84,7 @@ test("follows an alarm from its rule to the person who answers it", async () => 
   expect(alarms.seen().at(-1)).toMatchObject({ stage: "acknowledged", isLast: true });
 });
 
-test("tells a rule that is not there from a Prometheus that does not answer", async () => {
+test("distinguishes a missing rule from an unreachable Prometheus", async () => {
   prometheusSays(rule("Other"));
   await using alarms = await follow({ receiver: null });
   expect(alarms.url).toBeNull();
@@ -97,7 +97,7 @@ test("tells a rule that is not there from a Prometheus that does not answer", as
   await untilStages(alarms, ["noRule", "unread", "quiet"]);
 });
 
-test("takes a silence for an answer when it is younger than the alarm", async () => {
+test("a silence newer than the alarm counts as an acknowledgement", async () => {
   prometheusSays(rule("EtcdDown", ["firing", LABELS]));
   const silenced = [{ labels: LABELS, startsAt: "2026-01-01T10:00:00Z", status: { state: "suppressed", silencedBy: ["s1"] } }];
   answers.set("/am/api/v2/alerts", silenced);
@@ -111,7 +111,7 @@ test("takes a silence for an answer when it is younger than the alarm", async ()
   expect(alarms.seen().at(-1)?.by).toBe("bob");
 });
 
-test("refuses what is no webhook, and an address that is taken", async () => {
+test("the receiver rejects invalid webhooks and an address that is in use", async () => {
   prometheusSays(rule("EtcdDown"));
   await using alarms = await follow();
   const url = new URL(alarms.url ?? "");
@@ -125,7 +125,7 @@ test("refuses what is no webhook, and an address that is taken", async () => {
     sent.flushHeaders();
   });
   expect(large).toBe(413);
-  // Somebody who says nothing does not keep a run from ending.
+  // An idle connection must not keep the run from ending.
   const silent = connect(Number(url.port), url.hostname);
   await new Promise<void>((resolve) => silent.once("connect", resolve));
   silent.on("error", () => undefined);
@@ -133,7 +133,7 @@ test("refuses what is no webhook, and an address that is taken", async () => {
   await expect(follow({ receiver: { host: url.hostname, port: Number(url.port) } })).rejects.toMatchObject({ code: "PORT_TAKEN" });
 });
 
-test("a look that began before the message does not take it back, and a resolved alarm does", () => {
+test("a poll that began before the webhook does not clear the alarm, but a resolved alarm does", () => {
   const sightings = alarmSightings(["A"], () => undefined);
   sightings.record("A", { stage: "quiet" }, 0, 1);
   sightings.received("A", 5);
@@ -144,7 +144,7 @@ test("a look that began before the message does not take it back, and a resolved
   expect(sightings.now("A")).toBe("quiet");
 });
 
-test("a message about an alarm that is over does not stand for the next one", () => {
+test("a late webhook for a resolved alarm does not count for the next one", () => {
   const seen: (readonly [stage: string, atMs: number])[] = [];
   const sightings = alarmSightings(["A"], ({ stage, atMs }) => void seen.push([stage, atMs]));
   sightings.record("A", { stage: "quiet" }, 0, 1);
@@ -181,7 +181,7 @@ test("a label that the rules API cannot show does not cancel a delivery", async 
   expect((await post(`${alarms.url}acknowledge`, new URLSearchParams({ alert: ALERT, by: "ada" }).toString())).status).toBe(303);
 });
 
-test("a server without any rules is the wrong one to ask", async () => {
+test("a server with no rules is reported as the wrong server", async () => {
   answers.set("/prom/api/v1/rules", { status: "success", data: { groups: [] } });
   await using alarms = await follow();
   expect(alarms.seen()).toMatchObject([{ stage: "unread", why: expect.stringContaining("vmalert") as string }]);
@@ -194,7 +194,7 @@ test.each([
   ["alert_relabel_configs: [{ source_labels: [cluster], regex: '(prod)', target_label: cluster }]", "quiet"],
   ["alert_relabel_configs: [{ action: labeldrop, regex: replica }]", "quiet"],
   ["alert_relabel_configs: [{ source_labels: [cluster], regex: '([[:alpha:]]+)-eu', target_label: cluster }]", "unread"],
-])("labels count as Alertmanager gets them: %s", async (rules, stage) => {
+])("labels are matched after alert relabelling: %s", async (rules, stage) => {
   answers.set("/prom/api/v1/status/config", { data: { yaml: `global: {}\nalerting: { ${rules} }` } });
   prometheusSays(rule("EtcdDown", ["firing", { cluster: "prod-eu", env: "PROD", k8s_cluster: "prod" }]));
   await using alarms = await follow();

@@ -1,4 +1,4 @@
-// Follows alarms through a run: asks Prometheus and Alertmanager now and then, and is told by webhooks.
+// Tracks alarms during a run by polling Prometheus and Alertmanager and by receiving webhooks.
 import { type AlarmSeen, type AlarmSelector, type Alerting, parseAlarm } from "../core/records/alarm.ts";
 import { every } from "../util/clock.ts";
 import { opened } from "../util/opened.ts";
@@ -9,9 +9,9 @@ import { alarmSightings, type Look } from "./sightings.ts";
 
 export interface FollowOptions {
   readonly alerting: Alerting;
-  /** As objectives name them. */
+  /** Alert selectors as written in the objectives. */
   readonly alerts: readonly string[];
-  /** Between two looks. */
+  /** Poll interval. */
   readonly everyMs: number;
   /** ms since the run's start. */
   readonly nowMs: () => number;
@@ -19,15 +19,15 @@ export interface FollowOptions {
 }
 
 export interface Alarms extends AsyncDisposable {
-  /** Everything so far, in order of time. */
+  /** All observations so far, oldest first. */
   readonly seen: () => readonly AlarmSeen[];
-  /** How an alarm stands now. */
+  /** Current stage of an alarm. */
   readonly now: (alert: string) => AlarmSeen["stage"];
-  /** Where people acknowledge; null without a receiver. */
+  /** URL of the acknowledgement page; null without a receiver. */
   readonly url: string | null;
 }
 
-/** Has looked once when it resolves. */
+/** Resolves after the first poll. */
 export async function followAlarms(options: FollowOptions, signal: AbortSignal): Promise<Alarms> {
   const { alerting, nowMs } = options;
   const selectors = new Map([...new Set(options.alerts)].map((alert) => [alert, selectorOf(alert)]));
@@ -74,7 +74,7 @@ export async function followAlarms(options: FollowOptions, signal: AbortSignal):
   let looking: Promise<void> | null = null;
   const ticking = every(options.everyMs, () => {
     looking ??= look(ending.signal)
-      // Only the end of it all stops a look.
+      // A poll only fails when it is aborted at shutdown.
       .catch(() => undefined)
       .finally(() => {
         looking = null;

@@ -1,4 +1,4 @@
-// Asks Prometheus how its alerting rules are doing: /api/v1/rules, which Thanos, Mimir and vmalert answer as well.
+// Reads the state of alerting rules from /api/v1/rules, which Prometheus, Thanos, Mimir and vmalert all serve.
 import { parse } from "yaml";
 import { z } from "zod";
 import { errorLine } from "../core/errors.ts";
@@ -21,7 +21,7 @@ const reply = z.object({
 });
 type Rule = z.output<typeof rule>;
 
-/** The alerting rules of these names. A string says why there is no answer. */
+/** Fetches the named alerting rules, or returns the reason for failure as a string. */
 export async function readRules(alerting: Alerting, names: readonly string[], signal: AbortSignal): Promise<readonly Rule[] | string> {
   // Versions that do not know rule_name send every rule.
   const query = new URLSearchParams({ type: "alert" });
@@ -42,10 +42,10 @@ export async function readRules(alerting: Alerting, names: readonly string[], si
   }
 }
 
-/** What happens to an alert's labels on its way to Alertmanager. The rules API shows them before that. */
+/** Label changes applied before an alert reaches Alertmanager. The rules API shows the unchanged labels. */
 export interface Labelling {
   readonly external: Labels;
-  /** The rules on the way to each Alertmanager. Null: the server does not tell. */
+  /** Relabel rules for each Alertmanager; null if the server does not expose them. */
   readonly routes: readonly (readonly RelabelRule[])[] | null;
 }
 
@@ -63,13 +63,13 @@ export async function readLabelling(alerting: Alerting, signal: AbortSignal): Pr
     const routes = sending.alertmanagers.map((own) => [...sending.alert_relabel_configs, ...own.alert_relabel_configs]);
     return { external: global.external_labels, routes };
   } catch {
-    // Only Prometheus itself serves its configuration, and not to everybody.
+    // Only Prometheus itself serves its configuration, and access may be restricted.
     signal.throwIfAborted();
     return { external: {}, routes: null };
   }
 }
 
-/** How far the alerts are that a selector means: the one that is furthest counts. */
+/** The most advanced stage among the alerts that match a selector. */
 export function stageIn(rules: readonly Rule[], { name, matchers }: AlarmSelector, { external, routes }: Labelling): Look {
   const own = rules.filter((each) => each.name === name);
   if (own.length === 0) return { stage: "noRule" };

@@ -1,4 +1,4 @@
-// Takes in Alertmanager's webhooks while a drill goes on, and has the page where people acknowledge what arrived.
+// Receives Alertmanager webhooks during a drill and serves the acknowledgement page.
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { errorLine, errorOf, errorText } from "../core/errors.ts";
@@ -15,7 +15,7 @@ const LONGEST_NAME = 100;
 
 export interface Arrived {
   readonly alert: string;
-  /** Who acknowledged it; null: nobody yet. */
+  /** The person who acknowledged it; null until then. */
   readonly by: string | null;
 }
 

@@ -1,4 +1,4 @@
-// What Prometheus' alert_relabel_configs make of an alert's labels.
+// Applies Prometheus' alert_relabel_configs to an alert's labels.
 import { z } from "zod";
 
 export type Labels = Readonly<Record<string, string>>;
@@ -13,7 +13,7 @@ export const relabelRule = z.object({
 });
 export type RelabelRule = z.output<typeof relabelRule>;
 
-/** They decide whether an alert is sent, which is for the drill to find out. */
+/** Actions that decide whether an alert is sent. They are skipped, because the drill tests delivery. */
 const FILTERS: ReadonlySet<string> = new Set(["keep", "drop", "keepequal", "dropequal"]);
 
 /** Null when a rule has an action or a pattern that only Prometheus can evaluate. */
@@ -58,7 +58,7 @@ function compile(regex: string): RegExp | null {
   }
 }
 
-/** As in Go, the longest name counts: `$1x` is the group "1x". */
+/** As in Go, the longest name wins: `$1x` is the group "1x". */
 function expand(template: string, match: RegExpExecArray): string {
   return template.replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (_, braced?: string, bare?: string) => {
     const name = braced ?? bare;

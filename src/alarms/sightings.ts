@@ -1,4 +1,4 @@
-// What has been seen of each alarm, told at each change.
+// Tracks the stage of each alarm and reports every change.
 import type { AlarmSeen } from "../core/records/alarm.ts";
 
 export interface Look {
@@ -7,11 +7,11 @@ export interface Look {
 }
 
 export interface Sightings {
-  /** Prometheus was asked from `fromMs` to `toMs`. */
+  /** Records a Prometheus poll that ran from `fromMs` to `toMs`. */
   readonly record: (alert: string, look: Look, fromMs: number, toMs: number) => void;
-  /** False: it had not been raised, so nobody can have heard of it. */
+  /** Returns false if the alarm has not been raised. */
   readonly acknowledged: (alert: string, by: string, atMs: number) => boolean;
-  /** Alertmanager has the alarm, whatever Prometheus shows. */
+  /** Records a silence, which proves that Alertmanager has the alarm regardless of what Prometheus shows. */
   readonly silenced: (alert: string, by: string, atMs: number, resolutionMs: number) => void;
   readonly received: (alert: string, atMs: number) => void;
   readonly now: (alert: string) => AlarmSeen["stage"];
@@ -22,7 +22,7 @@ interface Known {
   rule: Look | null;
   told: "received" | "acknowledged" | null;
   toldMs: number;
-  /** When Prometheus last said how it was. */
+  /** Start of the last successful poll. */
   readMs: number | null;
 }
 
@@ -48,7 +48,7 @@ export function alarmSightings(alerts: readonly string[], tell: (seen: AlarmSeen
       const resolutionMs = alarm.readMs === null ? 0 : toMs - alarm.readMs;
       alarm.rule = look;
       if (look.stage !== "unread") alarm.readMs = fromMs;
-      // Alertmanager also sends late what is over: no alarm that can have been sent was up when Prometheus was asked after the message.
+      // Webhooks can arrive late, so treat the alarm as resolved if a later poll shows it is not firing.
       const isOver = alarm.told !== null && alarm.toldMs < fromMs && look.stage !== "firing" && look.stage !== "unread";
       if (isOver) alarm.told = null;
       if (!isNews && !isOver) return;

@@ -10,32 +10,32 @@ export interface CheckContext {
   readonly target: Target;
   readonly signal: AbortSignal;
   readonly runId: string;
-  /** What was seen when the run began, for assertions that compare (leader, key count); null before the run begins. */
+  /** State at the start of the run, for assertions that compare (leader, key count); null before the run. */
   readonly baseline: Json | null;
   readonly output: (step: string) => Json | undefined;
-  /** What `follow` has seen since the run began; undefined when nothing was followed (before the run, and outside one). */
+  /** Observations of `follow` since the run began; undefined before or outside a run. */
   readonly followed?: Json;
-  /** Asked as a stop condition: it holds as soon as it does for one of several processes, and not for all. */
+  /** Set for a stop condition, which holds as soon as it is true for any one process instead of all. */
   readonly stopping?: true;
 }
 
-/** Something an assertion looks at through the whole run. */
+/** A watch that an assertion keeps open for the entire run. */
 export interface Following extends AsyncDisposable {
-  /** What was seen so far. */
+  /** Observations so far. */
   readonly seen: () => Json;
 }
 
 export interface Finding extends FromMessage {
-  /** What was looked at, where the assertion's own title does not tell it. */
+  /** Names what was checked, if the assertion's title doesn't. */
   readonly title?: Text;
   readonly ok: boolean;
-  /** What was seen, in one sentence with numbers. */
+  /** The observation, in one sentence with numbers. */
   readonly observed: string;
-  /** It does not hold, and another look could not take that back: something was seen to happen. */
+  /** The failure is final: an event was observed, so a retry cannot change it. */
   readonly certain?: boolean;
-  /** Nobody can tell whether it holds: an inconclusive run, and not a failed one. */
+  /** The result is unknown, which makes the run inconclusive instead of failed. */
   readonly unclear?: boolean;
-  /** The figures that it rests on, for whoever wants to compute it again. */
+  /** The raw figures, so that the result can be recomputed. */
   readonly evidence?: Json;
 }
 
@@ -45,18 +45,18 @@ export interface AssertionSpec<P extends z.ZodObject> {
   readonly summary: string;
   readonly needs: readonly Capability[];
   readonly params: P;
-  /** What its looks ask of the Kubernetes API. Absent: nothing. */
+  /** Kubernetes API permissions that its checks need, if any. */
   readonly permissions?: (params: z.output<P>) => readonly Permission[];
-  /** Its look goes through all data of etcd, and gets time by the size of it. */
+  /** The check reads all of etcd's data, so its timeout scales with the data size. */
   readonly readsAll?: true;
-  /** Its parameters in `guards.stopWhen`, where the run is stopped as soon as it holds. Absent: it stops no run. */
+  /** Its parameters in `guards.stopWhen`, which stops the run as soon as it holds. Absent if it can't be a stop condition. */
   readonly stops?: P;
-  /** Looks when the run begins, for `check` to compare with: see `remembered`. */
+  /** Captures state at the start of the run for `check` to compare with; see `remembered`. */
   readonly remember?: (context: CheckContext, params: z.output<P>) => Promise<Json>;
-  /** Starts looking when the run begins and goes on until its end, for what must hold at every instant; `check` gets what was `followed`. */
+  /** Watches for the entire run, for conditions that must always hold. `check` gets the result as `followed`. */
   readonly follow?: (context: CheckContext, params: z.output<P>) => Promise<Following>;
   readonly obstacle?: FindObstacle<z.output<P>>;
-  /** Looks once. A member that is down is a finding, not an error. */
+  /** Checks once. A member that is down is a finding, not an error. */
   readonly check: (context: CheckContext, params: z.output<P>) => Promise<Finding>;
 }
 
@@ -71,9 +71,9 @@ export interface Assertion {
   readonly permissions: (params: Readonly<Record<string, unknown>>) => readonly Permission[];
   readonly bind: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Finding>;
   readonly obstacle: FindObstacle;
-  /** Absent when the assertion compares with nothing. */
+  /** Absent if the assertion needs no baseline. */
   readonly remember?: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Json>;
-  /** Absent when the assertion looks only when it is asked. */
+  /** Absent if the assertion only checks on demand. */
   readonly follow?: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Following>;
 }
 
@@ -112,7 +112,7 @@ export function defineAssertion<P extends z.ZodObject>(spec: AssertionSpec<P>): 
   };
 }
 
-/** Looks for every expectation that compares with the start of the run; to be kept as `baseline.remembered`. */
+/** Captures the baseline of every expectation that needs one, to be stored as `baseline.remembered`. */
 export async function rememberAll(
   assertions: readonly Assertion[],
   expectations: readonly { readonly assertion: string; readonly params: Readonly<Record<string, unknown>> }[],
@@ -127,7 +127,7 @@ export async function rememberAll(
   return kept;
 }
 
-/** What `rememberAll` kept for an assertion with these (parsed) parameters; undefined when nothing was. */
+/** The value that `rememberAll` stored for an assertion with these parsed parameters, if any. */
 export function remembered(baseline: Json, id: string, params: Readonly<Record<string, unknown>>): Json | undefined {
   const kept = isObject(baseline) ? baseline["remembered"] : undefined;
   const key = rememberedKey(id, params);
@@ -138,7 +138,7 @@ function rememberedKey(id: string, params: unknown): string {
   return `${id} ${stableStringify(params)}`;
 }
 
-/** One thing followed for each expectation of an assertion that follows; by `followedKey`. */
+/** Starts a watch for each expectation whose assertion has `follow`, keyed by `followedKey`. */
 export async function followAll(
   assertions: readonly Assertion[],
   expectations: readonly { readonly assertion: string; readonly params: Readonly<Record<string, unknown>> }[],
@@ -154,7 +154,7 @@ export async function followAll(
   return followings;
 }
 
-/** What an expectation's following is found by. */
+/** Lookup key of an expectation's watch. */
 export function followedKey(id: string, params: unknown): string {
   return rememberedKey(id, params);
 }

@@ -6,9 +6,9 @@ import { type BackupFinding, type BackupInspection, finding } from "./inspection
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
-/** A weekly backup, and a day's grace. */
+/** A weekly backup plus one day's grace. */
 const DEFAULT_LIMIT_MS = 8 * DAY_MS;
-/** Backups closer than this are one job's files, or its retries. */
+/** Backups closer together than this are files or retries of the same job. */
 const MIN_GAP_MS = 2 * MINUTE_MS;
 /** Retention thins out older backups, so only the newest gaps show the schedule. */
 const MAX_GAPS = 7;
@@ -69,7 +69,7 @@ function ageLimit(
     : { ms: 2 * gapMs, origin: say`twice the usual gap between backups` };
 }
 
-/** The lower median of the newest gaps. Null with fewer than two: one gap may be the very outage that the limit has to catch. */
+/** Lower median of the newest gaps. Null with fewer than two, since a single gap may be the outage that the limit should catch. */
 function usualGapMs(seriesAt: readonly string[]): number | null {
   const times = seriesAt
     .map((at) => Date.parse(at))

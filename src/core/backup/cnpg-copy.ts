@@ -1,4 +1,5 @@
-// The Cluster that holds a restored copy. It gets only what is listed here, so it archives nowhere, binds no live volume, and runs none of the original's jobs.
+// Builds the Cluster for a restored copy. Fields are allowlisted so that it archives nothing, binds no live volume and runs none of the original's
+// jobs.
 import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import type { CnpgBackup, CnpgCluster } from "../data/cloudnative-pg.ts";
@@ -27,14 +28,14 @@ const FIELDS = [
   "projectedVolumeTemplate",
   "ephemeralVolumesSizeLimit",
 ];
-/** A rule between pods would also keep live pods away from the copy's node. */
+/** Pod affinity is left out, because it would also keep live pods off the copy's node. */
 const AFFINITY = ["nodeSelector", "nodeAffinity", "tolerations"];
-/** The others name a volume or a source of data. */
+/** The omitted claim fields name a volume or a data source. */
 const CLAIM = ["accessModes", "resources", "storageClassName", "volumeMode", "volumeAttributesClassName"];
 /** Labels and annotations that give a pod its cloud identity, or its place in a mesh. */
 const POD_METADATA =
   /^(azure\.workload\.identity\/|eks\.amazonaws\.com\/|iam\.amazonaws\.com\/|(sidecar\.|proxy\.)?istio\.io\/|linkerd\.io\/inject$)/;
-/** Those that recovery, a table's storage or an index can need. Others, such as pg_cron, pg_net and pglogical, would start to work. */
+/** Libraries that recovery, table storage or an index may need. Others, such as pg_cron, pg_net and pglogical, would start background work. */
 const LIBRARIES: ReadonlySet<string> = new Set([
   "age",
   "citus",
@@ -58,7 +59,7 @@ const NO_JOBS: Readonly<Record<string, Fields>> = {
 export function copySpec({ metadata, spec = {} }: CnpgCluster, backup: CnpgBackup): object {
   const plugin = spec.plugins?.find(({ name }) => name === backup.spec?.pluginConfiguration?.name);
   const origin = { name: "origin", plugin: { name: plugin?.name, parameters: { serverName: metadata.name, ...plugin?.parameters } } };
-  // A plugin takes the store's newest backup unless it is given an id.
+  // A plugin restores the newest backup unless it is given an id.
   const fromPlugin = { source: origin.name, recoveryTarget: { backupID: backup.status?.backupId } };
   const libraries = (spec.postgresql?.shared_preload_libraries ?? []).filter(isKeptLibrary);
   const jobsOff = ["", ...libraries].flatMap((name) => Object.entries(NO_JOBS[libraryName(name)] ?? {}));
@@ -113,7 +114,7 @@ export async function refuseWideServices(kube: KubeClient, { metadata, spec = {}
   const wide = items.find(({ spec: { selector = {}, ports = [] } = {} }) => {
     const terms = Object.entries(selector);
     const selects = terms.length > 0 && terms.every(([key, value]) => labels[key] === value || key === "app.kubernetes.io/version");
-    // A Service without ports still gives out its pods' addresses.
+    // A Service without ports still publishes its pods' addresses.
     return (
       selects && (ports.length === 0 || ports.some(({ port, targetPort = port }) => targetPort === 5432 || targetPort === "postgresql"))
     );

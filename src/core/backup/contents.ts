@@ -13,15 +13,15 @@ export type Content = z.output<typeof contentShape>;
 /** Named rows beyond these count in the totals only. */
 const MAX_ROWS = 2000;
 const MAX_NOTED = 10;
-/** A count below these shares has shrunk sharply. The live original has had time to grow. */
+/** A count below these fractions has shrunk sharply. The live threshold is lower because the original has had time to grow. */
 const SHARE_OF_EARLIER = 2 / 3;
 const SHARE_OF_LIVE = 1 / 2;
-/** Smaller counts swing by such shares every day. */
+/** Smaller counts fluctuate that much every day. */
 const MIN_COMPARED: Readonly<Record<Amount["unit"], number>> = { rows: 10, files: 10, objects: 10, keys: 10, bytes: 64 * 1024 };
-/** Smaller tables that run empty are usually queues or locks. */
+/** Smaller tables that become empty are usually queues or locks. */
 const MIN_LOST_ROWS = 100;
 
-/** Data of one sort can't make up for another: a namespace's objects don't fill its empty volumes. */
+/** Categories are judged separately: a namespace's objects don't make up for its empty volumes. */
 const SORTS: Readonly<Record<Amount["unit"], "tables" | "volumes" | "objects">> = {
   rows: "tables",
   files: "volumes",
@@ -36,7 +36,7 @@ export interface Contents {
   readonly findings: readonly BackupFinding[];
 }
 
-/** `ignore` names parts and tables that may be empty or gone. */
+/** `ignore` lists parts and tables that may be empty or missing. */
 export function judgeContents(amounts: readonly Amount[] | null, earlier: readonly Content[], ignore: readonly string[]): Contents {
   if (amounts === null) return { rows: [], findings: [finding("enough", "unknown", say`its contents were not counted`)] };
   const before = new Map(earlier.map((row) => [rowKey(row), row.count]));
@@ -80,7 +80,7 @@ function partTotals(amounts: readonly Amount[]): readonly Amount[] {
   });
 }
 
-/** A backup with nothing at all in it fails, whatever is ignored. */
+/** A completely empty backup fails regardless of `ignore`. */
 function emptySorts(totals: readonly Content[], isJudged: (row: Amount) => boolean): readonly BackupFinding[] {
   const cure = say`check what the backup job reads`;
   const isEmpty = (rows: readonly Content[]): boolean => rows.every(({ count }) => count === 0);
@@ -99,7 +99,7 @@ function compareParts(rows: readonly Content[]): readonly BackupFinding[] {
         ? [finding("enough", "warning", say`${part} is empty`)]
         : [finding("enough", "no", say`${part} is empty; ${other}`, ignoreCure(part))];
     }
-    // A total that shrank says nothing new once the table that shrank is named.
+    // Report a smaller total only if no individual table explains it.
     const inTables = own.filter((row) => !isTotal(row)).flatMap(compareRow);
     return inTables.length > 0 ? inTables : totals.flatMap(compareRow).slice(0, 1);
   });
@@ -126,7 +126,10 @@ function compareRow(row: Content): readonly BackupFinding[] {
   return [isLost ? finding("enough", "no", note, ignoreCure(name)) : finding("enough", "warning", note)];
 }
 
-/** A database that is gone from a backup of several fails it, and so does a table that took much of its database along. The rest come and go with releases. */
+/**
+ * Fails a backup that lost one of several databases, or a table that held much of its database. Anything else is a warning, since it can change with
+ * a release.
+ */
 function vanished(rows: readonly Content[], judged: readonly Content[], earlier: readonly Content[]): readonly BackupFinding[] {
   const [keys, parts] = [new Set(rows.map(rowKey)), new Set(rows.map(({ part }) => part))];
   const gone = judged.filter((row) =>

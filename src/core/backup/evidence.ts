@@ -1,60 +1,60 @@
-// What a rehearsal found out about a backup, as `backup.rehearse` gives it and reports read it.
+// Results of a backup rehearsal, produced by `backup.rehearse` and read by reports.
 import { z } from "zod";
 import { isMessage, type Message } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
 import type { Json } from "../../util/json.ts";
 
-/** What the sentence beside it was made from. Null in journals of version 0.1, where the words are somebody else's, and where a later version knows more. */
+/** Structured form of the adjacent text. Null in 0.1 journals, for third-party text, and for messages from a later version. */
 const message = z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null);
 const dated = z.object({ where: z.string(), notAfter: z.string() });
 
 const contents = z.object({
   /** Version of the API server that read it. */
   apiServer: z.string(),
-  /** From the first byte read until it was ready; null: it never was. */
+  /** Time from the first byte read until the API server was ready; null if it never was. */
   servedInMs: z.number().nullable(),
-  /** Id of the namespace kube-system, which a cluster keeps all its life. */
+  /** UID of the kube-system namespace, which is stable for the life of a cluster. */
   cluster: z.string().nullable(),
-  /** By kind, as kubectl writes it: "deployments.apps". */
+  /** Counts by kind, in kubectl's notation: "deployments.apps". */
   objects: z.record(z.string(), z.number()),
-  /** Kinds that are stored and cannot be read. */
+  /** Kinds that are stored but unreadable. */
   unreadable: z.array(z.object({ what: z.string(), why: z.string() })),
-  /** The provider that encrypted Secrets, "aescbc"; null: they are plain. */
+  /** Encryption provider of the Secrets, such as "aescbc"; null if they are unencrypted. */
   encryptedWith: z.string().nullable(),
   /** Null: Secrets could not be read. */
   certificates: z.object({ checked: z.number(), expired: z.array(dated).readonly() }).nullable(),
   leases: z.object({ count: z.number(), outOfDate: z.number(), lastRenewed: z.string().nullable() }).nullable(),
-  /** Why no API server serves it; null: one does. */
+  /** The reason that no API server could serve it; null if one did. */
   notServed: z.string().nullable(),
   notServedMessage: message,
 });
 export type BackupContents = z.output<typeof contents>;
 
 const schema = z.object({
-  /** What was read: a file's whole path, or an object's address. */
+  /** Full file path or object address of the backup. */
   source: z.string(),
-  /** Newer files at its place that were not taken. */
+  /** Newer files in the same location that were skipped. */
   skipped: z.array(z.string()).default([]),
-  /** When the file was last written, RFC 3339; null when it was not found. */
+  /** Modification time of the file, RFC 3339; null if it was not found. */
   takenAt: z.string().nullable(),
-  /** Of the snapshot, unpacked. */
+  /** Size of the unpacked snapshot. */
   sizeBytes: z.number(),
-  /** Of the snapshot, unpacked; null when it never got to that. */
+  /** Hash of the unpacked snapshot; null if the rehearsal did not get that far. */
   sha256: z.string().nullable(),
   revision: z.number().nullable(),
   keys: z.number().nullable(),
-  /** The verify ladder, as far as it was climbed. */
+  /** The verification steps that ran. */
   steps: z.array(z.object({ name: z.string(), ok: z.boolean(), detail: z.string(), message })),
-  /** From the first byte read until etcd served it; null when it never did. */
+  /** Time from the first byte read until etcd served it; null if it never did. */
   servedInMs: z.number().nullable(),
-  /** What an API server read in it; null: none was asked, or it is no backup of Kubernetes. */
+  /** Contents as read by an API server; null if none was used or this is not a Kubernetes backup. */
   kubernetes: contents.nullable().default(null),
-  /** Why it does not restore, and what to do; null when it does. */
+  /** Cause and fix of a failed restore; null on success. */
   problem: z.object({ what: z.string(), message, cure: z.string().nullable(), cureMessage: message }).nullable(),
 });
 export type BackupEvidence = z.output<typeof schema>;
 
-/** What to compare a backup's objects with: a cluster that runs, or an earlier rehearsal. */
+/** Reference for a backup's object counts: a live cluster or an earlier rehearsal. */
 export const comparisonSchema: z.ZodObject<{
   what: z.ZodString;
   cluster: z.ZodNullable<z.ZodString>;
@@ -74,7 +74,7 @@ export interface Difference {
   readonly other: number;
 }
 
-/** Kinds whose number differs, the largest difference first. */
+/** Kinds whose counts differ, largest difference first. */
 export function differences(contents: BackupContents, { objects: others }: Comparison): readonly Difference[] {
   const unread = new Set(contents.unreadable.map(({ what }) => what));
   const kinds = [...new Set([...Object.keys(contents.objects), ...Object.keys(others)])].filter((kind) => !unread.has(kind));
@@ -85,7 +85,7 @@ export function differences(contents: BackupContents, { objects: others }: Compa
     .toSorted((one, two) => apart(two) - apart(one) || (one.kind < two.kind ? -1 : 1));
 }
 
-/** Null for anything else. */
+/** Null if the value is not backup evidence. */
 export function backupEvidence(value: Json | undefined): BackupEvidence | null {
   const parsed = schema.safeParse(value);
   return parsed.success ? parsed.data : null;

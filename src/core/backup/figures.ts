@@ -1,12 +1,12 @@
-// The few numbers of a backup's verdict that histories keep and metrics export.
+// Key figures of a backup verdict, stored in histories and exported as metrics.
 import { z } from "zod";
 import type { RunRecord } from "../records/record.ts";
 import { readVerdict } from "./verdict.ts";
 
 export const figuresShape = z.looseObject({
-  /** The moment that the restored data is from, RFC 3339. */
+  /** Timestamp of the restored data, RFC 3339. */
   dataAt: z.string().nullable(),
-  /** At the rehearsal. */
+  /** Age at the time of the rehearsal. */
   ageMs: z.number().nullable(),
   limitMs: z.number().nullable(),
   /** Totals by unit: rows, files, bytes, objects, keys. */
@@ -14,7 +14,7 @@ export const figuresShape = z.looseObject({
 });
 export type BackupFigures = z.output<typeof figuresShape>;
 
-/** Of the last backup that a run judged; null without one. */
+/** Figures of the last backup judged in a run; null if there is none. */
 export function backupFigures({ steps }: Pick<RunRecord, "steps">): BackupFigures | null {
   const verdict = steps.flatMap(({ effect }) => (effect?.backup === undefined ? [] : (readVerdict(effect.backup) ?? []))).at(-1);
   if (verdict === undefined) return null;

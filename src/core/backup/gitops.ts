@@ -1,4 +1,4 @@
-// Who applies a namespace from git: Argo CD's Applications, and Flux's Kustomizations and HelmReleases.
+// Finds the GitOps objects that manage a namespace: Argo CD Applications, Flux Kustomizations and HelmReleases.
 import type { KubeClient } from "../kube/client.ts";
 import { type Condition, KUBE_RESOURCES, type KubeObject, objectName } from "../kube/objects.ts";
 import { listIfServed } from "../kube/status.ts";
@@ -46,11 +46,11 @@ export interface Applier {
   readonly object: ApplierObject;
   /** "Application argocd/shop". */
   readonly name: string;
-  /** What it has from git, as "Deployment shop/web". A HelmRelease doesn't tell. */
+  /** Objects that it applies from git, as "Deployment shop/web". A HelmRelease doesn't list them. */
   readonly applies: readonly string[];
 }
 
-/** Those that apply something to one of these namespaces, in this cluster. */
+/** Finds the appliers that target any of these namespaces in this cluster. */
 export async function findAppliers(kube: KubeClient, namespaces: readonly string[], signal: AbortSignal): Promise<readonly Applier[]> {
   const lists = APPLIERS.map(async (resource) => {
     const items = await listIfServed<ApplierObject>(kube, resource, { deadlineMs: LIST_MS }, signal);
@@ -66,7 +66,7 @@ export async function findAppliers(kube: KubeClient, namespaces: readonly string
   return (await Promise.all(lists)).flat();
 }
 
-/** Both tools also manage other clusters, which have namespaces of the same names. */
+/** Both tools can also manage other clusters with the same namespace names. */
 function isForThisCluster({ spec }: ApplierObject): boolean {
   if (spec?.destination === undefined) return spec?.kubeConfig === undefined;
   return spec.destination.name === "in-cluster" || /^https:\/\/kubernetes\.default\.svc\b/.test(spec.destination.server ?? "");

@@ -1,4 +1,4 @@
-// pgbackrest://STANZA, which may name a repository and a backup: pgbackrest://shop?repo=2&set=20260101-020000F
+// Parses pgbackrest://STANZA, with an optional repository and backup set: pgbackrest://shop?repo=2&set=20260101-020000F
 export interface PgBackRestAddress {
   readonly stanza: string;
   readonly repo: number | null;
@@ -11,7 +11,7 @@ const VALUES = new Map([
   ["set", /^\d{8}-\d{6}F(_\d{8}-\d{6}[DI])?$/],
 ]);
 
-/** `place` is what follows the scheme. Null when it isn't valid. */
+/** Parses the part after the scheme; null if it is invalid. */
 export function parsePgBackRestPlace(place: string): PgBackRestAddress | null {
   const [, stanza, query] = PLACE.exec(place) ?? [];
   const options = new URLSearchParams(query);

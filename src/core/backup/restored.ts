@@ -1,4 +1,4 @@
-// What came back from a backup of the user's own data, or from git, thing by thing.
+// Per-item results of a restore from a data backup or from git.
 import { z } from "zod";
 import { counted, isMessage, type Message, say, type Text } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
@@ -6,7 +6,7 @@ import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { recorded } from "../records/recorded.ts";
 
-/** So many that are back are listed; the rest are counted. */
+/** Restored items beyond this limit are counted but not listed. */
 const MAX_LISTED = 2000;
 
 const thingShape = z.object({
@@ -21,9 +21,9 @@ export type Thing = z.output<typeof thingShape>;
 const shape = z.object({
   of: z.enum(["backup", "git"]),
   source: z.string(),
-  /** RFC 3339; null where the source doesn't tell. */
+  /** RFC 3339; null if the source has no timestamp. */
   takenAt: z.string().nullable(),
-  /** Until the copy was ready, or given up. */
+  /** Time until the copy was ready or the attempt was abandoned. */
   tookMs: z.number(),
   back: z.number(),
   things: z.array(thingShape),
@@ -39,7 +39,7 @@ export function thing(what: string, state: Thing["state"], note: Text = ""): Thi
   return { what, state, message: null, ...recorded("note", note) };
 }
 
-/** Missing things come first. */
+/** Missing items come first. */
 export function restored(about: Omit<Restored, "back" | "things">, all: readonly Thing[], ignore: readonly string[] = []): Restored {
   const judged = all.map((one) =>
     one.state === "missing" && ignore.includes(one.what)
@@ -60,7 +60,7 @@ export function restoredEvidence(evidence: Json | undefined): Restored | null {
   return shape.safeParse(evidence).data ?? null;
 }
 
-/** For one of which nothing is missing. */
+/** Summary of a restore with nothing missing. */
 export function restoredText(found: Restored): Message {
   const back = say`${counted(found.back, "item")} came back in ${formatDuration(found.tookMs)}`;
   const leftOut = thingsThatAre("leftOut", found).length;

@@ -16,7 +16,7 @@ for (const [day, phase, expiration] of [
   kube.put("backups.velero.io", { metadata, status: { phase, expiration, startTimestamp: `2019-12-0${day}T00:00:00Z` } } as VeleroJob);
 }
 
-test("of a schedule it takes the newest that has ended, also one that partly failed", async () => {
+test("a schedule resolves to its newest finished backup, even a partially failed one", async () => {
   expect((await findVeleroBackup(kube, "velero", "velero://schedule/nightly", signal)).metadata.name).toBe("nightly-3");
 });
 
@@ -28,13 +28,13 @@ test.each([
   await expect(findVeleroBackup(kube, "velero", `velero://${name}`, signal)).rejects.toThrow(why);
 });
 
-test("a cluster without Velero is told apart from a missing backup", async () => {
+test("a cluster without Velero is distinguished from a missing backup", async () => {
   const status = { code: 404, reason: "", message: "", retryAfterS: null, causes: [] };
   const bare = { ...kube, list: () => Promise.reject(new KubeError("KUBE_CALL_FAILED", say`x`, status)) };
   await expect(findVeleroBackup(bare, "velero", "velero://a", signal)).rejects.toThrow("Velero is not installed");
 });
 
-test("long names that begin alike get different scratch namespaces that fit", () => {
+test("long names with the same prefix get distinct scratch namespaces within the length limit", () => {
   const names = ["a", "b"].map((end) => scratchNamespace(`${"x".repeat(62)}${end}`));
   expect([new Set(names).size, ...names.map(({ length }) => length)]).toEqual([2, 63, 63]);
 });

@@ -1,4 +1,4 @@
-// Velero's backups, as far as a rehearsal needs them. Fields are those of pkg/apis/velero/v1 in Velero 1.18.
+// The parts of Velero backups that a rehearsal needs. Fields follow pkg/apis/velero/v1 in Velero 1.18.
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
@@ -8,7 +8,7 @@ import type { KubeObject, LabelSelector } from "../kube/objects.ts";
 import { kubeStatusOf } from "../kube/status.ts";
 
 export const VELERO_ADDRESS = /^velero:\/\/(schedule\/)?([a-z0-9][a-z0-9.-]*)$/;
-/** idle: no container of the backup starts. isolated: they start once a pod is shown to reach nothing outside. open: they reach everything. */
+/** idle: no restored container starts. isolated: containers start once a pod is proven to have no outside access. open: no network restrictions. */
 export const COPY_MODES = ["idle", "isolated", "open"] as const;
 
 export const SCRATCH_PREFIX = "firedrill-copy-";
@@ -17,7 +17,7 @@ export const RESTORE_LABEL = "velero.io/restore-name";
 export const SCHEDULE_LABEL = "velero.io/schedule-name";
 export const EXCLUDED_LABEL = "velero.io/exclude-from-backup";
 
-/** What is compared with the live original. */
+/** Resources compared with the live original. */
 export const COMPARED_RESOURCES = [
   "persistentvolumeclaims",
   "deployments",
@@ -61,19 +61,19 @@ export function startOf({ status, metadata }: VeleroJob): string {
   return status?.startTimestamp ?? metadata.creationTimestamp ?? "";
 }
 
-/** Why it failed as a whole; null when it didn't. */
+/** The reason that the entire job failed; null if it didn't. */
 export function failureOf({ status }: VeleroJob): string | null {
   if (RESTORABLE.includes(status?.phase ?? "")) return null;
   return [status?.phase ?? "New", ...(status?.validationErrors ?? []), ...(status?.failureReason ? [status.failureReason] : [])].join(": ");
 }
 
-/** A playbook's checks have to name it, so it depends on nothing but the original's name. */
+/** Depends only on the original's name, so that playbook checks can refer to it. */
 export function scratchNamespace(original: string): string {
   const name = `${SCRATCH_PREFIX}${original}`;
   return name.length <= LONGEST_NAME ? name : `${name.slice(0, LONGEST_NAME - 7)}-${sha256(original).slice(0, 6)}`;
 }
 
-/** Of a schedule it takes the newest that has ended, however it ended: Velero itself would fall back to an older one in silence. */
+/** For a schedule, picks the newest finished backup even if it failed. Velero itself would silently fall back to an older one. */
 export async function findVeleroBackup(kube: KubeClient, namespace: string, from: string, signal: AbortSignal): Promise<VeleroJob> {
   const [, schedule, name] = VELERO_ADDRESS.exec(from) ?? [];
   const { items } = await kube.list<VeleroJob>("backups.velero.io", { namespace, deadlineMs: LIST_MS }, signal).catch((error: unknown) => {

@@ -43,7 +43,7 @@ describe("a pass needs positive evidence", () => {
     ["a no beside doubts", { findings: [finding("whole", "yes", "x"), finding("whole", "no", "x")] }, "whole no"],
   ])("%s", (_, facts, expected) => expect(outcome(facts)).toBe(expected));
 
-  test("a kit that was named has to be checked", () => expect(outcome({}, { hasKit: true })).toBe("opens unknown"));
+  test("a specified kit must be checked for the backup to pass", () => expect(outcome({}, { hasKit: true })).toBe("opens unknown"));
 });
 
 test.each<[string, Partial<BackupInspection>, Partial<BackupDemands>, string]>([
@@ -111,6 +111,6 @@ test.each<[Partial<BackupInspection>, Partial<BackupDemands>, string]>([
     {},
     "Could not check that the backup is whole: postgis is missing here; install it. It is 10 h old (limit 8 days).",
   ],
-])("the headline has the age (%#)", (facts, demands, expected) =>
+])("the headline includes the backup's age (%#)", (facts, demands, expected) =>
   expect(messageText(backupHeadline(judge(facts, demands)))).toBe(expected),
 );

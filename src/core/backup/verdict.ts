@@ -1,4 +1,4 @@
-// One verdict for every kind of backup: five questions, each answered yes, no, or could not check. Only a "yes" finding makes a yes.
+// One verdict for every kind of backup: five questions, each answered yes, no, or could not check. A yes requires a "yes" finding.
 import { z } from "zod";
 import { say, type Text } from "../../text/say.ts";
 import { judgeAge } from "./age.ts";
@@ -18,7 +18,7 @@ const answerShape = z.object({
   answer: z.enum(["yes", "no", "unknown"]),
   /** The run can pass although this could not be checked. */
   isOptional: z.boolean(),
-  /** The gravest first. */
+  /** Most severe first. */
   findings: z.array(findingShape),
 });
 export type BackupAnswer = z.output<typeof answerShape>;
@@ -44,7 +44,7 @@ export interface BackupDemands {
   readonly subject: string;
   readonly maxAgeMs: number | null;
   readonly ignore: readonly string[];
-  /** The user named a kit, so "could not check" is no longer enough for the last question. */
+  /** The user specified a kit, so "could not check" no longer passes the last question. */
   readonly hasKit: boolean;
   readonly earlier: EarlierRehearsal | null;
 }
@@ -92,7 +92,7 @@ export function blockingAnswers({ answers }: BackupVerdict): readonly BackupAnsw
   return refuted.length > 0 ? refuted : answers.filter(({ answer, isOptional }) => answer === "unknown" && !isOptional);
 }
 
-/** Null for anything else. */
+/** Null if the value is not a verdict. */
 export function readVerdict(value: unknown): BackupVerdict | null {
   return shape.safeParse(value).data ?? null;
 }

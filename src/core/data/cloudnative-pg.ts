@@ -1,4 +1,4 @@
-// CloudNativePG's clusters and backups. Fields are those of api/v1 in its version 1.30.
+// CloudNativePG clusters and backups. Fields follow api/v1 in version 1.30.
 import { say } from "../../text/say.ts";
 import { longestIntervalMs } from "../../util/cron.ts";
 import type { BackupInspection } from "../backup/inspection.ts";
@@ -49,9 +49,9 @@ interface ScheduledBackup extends KubeObject {
 
 interface FoundBackup {
   readonly cluster: CnpgCluster;
-  /** The newest completed one. */
+  /** The newest completed backup. */
   readonly backup: CnpgBackup;
-  /** Those begun after it, none of which is completed. */
+  /** Backups that started later and have not completed. */
   readonly newer: readonly CnpgBackup[];
   readonly seriesAt: readonly string[];
 }
@@ -83,7 +83,7 @@ export async function findCnpgBackup(kube: KubeClient, from: string, signal: Abo
   throw errorOf("NOTHING_PICKED", say`"${from}" names no Cluster with a completed Backup`, see);
 }
 
-/** Of a Cluster's schedules, the most frequent one that runs; a suspended one only when all are. */
+/** The Cluster's most frequent active schedule, or a suspended one if none is active. */
 export async function findCnpgSchedule(kube: KubeClient, cluster: CnpgCluster, signal: AbortSignal): Promise<BackupInspection["schedule"]> {
   const { name, namespace = "" } = cluster.metadata;
   const { items } = await kube.list<ScheduledBackup>("scheduledbackups.postgresql.cnpg.io", { namespace }, signal);
@@ -98,7 +98,7 @@ export async function findCnpgSchedule(kube: KubeClient, cluster: CnpgCluster, s
   return first ?? null;
 }
 
-/** The operator reads the first field as seconds, also when there are only five. */
+/** The operator reads the first field as seconds, even if there are only five. */
 function withWeekday(schedule: string): string {
   return schedule.trim().split(/\s+/).length === 5 ? `${schedule} *` : schedule;
 }
