@@ -7,12 +7,12 @@ import type { Signer } from "./keys.ts";
 export const PAYLOAD_TYPE = "application/vnd.in-toto+json";
 const MEDIA_TYPE = "application/vnd.dev.sigstore.bundle.v0.3+json";
 
-/** What a DSSE signature is over: "DSSEv1" SP len(type) SP type SP len(body) SP body, lengths in bytes (DSSE v1.0). */
+/** The bytes that a DSSE signature covers: "DSSEv1" SP len(type) SP type SP len(body) SP body, lengths in bytes (DSSE v1.0). */
 export function preAuthEncoding(payloadType: string, payload: Uint8Array): Buffer {
   return Buffer.concat([Buffer.from(`DSSEv1 ${Buffer.byteLength(payloadType)} ${payloadType} ${payload.length} `), payload]);
 }
 
-/** The bundle's text over a payload. Its hint is the key's id. */
+/** Signs a payload and returns the bundle's text. The hint is the key ID. */
 export function signBundle(payload: Buffer, signer: Signer): string {
   return renderBundle(payload, signer.sign(preAuthEncoding(PAYLOAD_TYPE, payload)), signer.keyId);
 }
@@ -28,7 +28,7 @@ function renderBundle(payload: Buffer, signature: Buffer, keyId: string): string
     dsseEnvelope: {
       payload: payload.toString("base64"),
       payloadType: PAYLOAD_TYPE,
-      // Empty, as DSSE allows: cosign 3 passes over a signature whose keyid is not a fingerprint of its own making ("SHA256:…").
+      // Empty, as DSSE allows: cosign 3 skips a signature whose keyid is not in its own fingerprint format ("SHA256:…").
       signatures: [{ sig: signature.toString("base64"), keyid: "" }],
     },
   };
@@ -42,8 +42,8 @@ export interface OpenedBundle {
 }
 
 /**
- * Takes a bundle of ours apart; a message says what is wrong with it. Every byte counts: base64 that decodes to the same in another spelling, or
- * other white space, is refused, because a signature would not show it.
+ * Parses a Firedrill bundle, or returns what is wrong with it. Non-canonical base64 or white space is rejected, because the signature would not
+ * reveal such edits.
  */
 export function openBundle(text: string): OpenedBundle | Message {
   const bundle = parseJson(text);
@@ -69,7 +69,7 @@ export function openBundle(text: string): OpenedBundle | Message {
   return say`edited after it was written, from byte ${at} (SHA256SUMS does not cover it)`;
 }
 
-/** The key's id; null when there is none of ours. */
+/** The key ID; null if the hint is missing or not in our format. */
 function hintOf(material: unknown): string | null {
   const key: unknown = isObject(material) ? material["publicKey"] : undefined;
   const hint: unknown = isObject(key) ? key["hint"] : undefined;

@@ -1,4 +1,4 @@
-// What the index and the clauses need of an exercise, from its folder.
+// Summarizes exercise folders for the index and the clauses.
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorLine } from "../core/errors.ts";
@@ -10,7 +10,7 @@ import { exerciseReader, storedExercise } from "./exercise/files.ts";
 import { findingsOf } from "./run-findings.ts";
 import { SUMS_FILE } from "./sums.ts";
 
-/** Oldest first. One that can't be read is a problem, and is not listed. */
+/** Oldest first. An unreadable exercise is reported as a problem instead of being listed. */
 export function readExercises(reportsDir: string): { readonly exercises: readonly IndexExercise[]; readonly problems: readonly Message[] } {
   const exercises: IndexExercise[] = [];
   const problems: Message[] = [];
@@ -49,7 +49,7 @@ function summaryOf(dir: string): IndexExercise | null {
   };
 }
 
-/** exercise.json is English; other languages take the journals. Damage to those is for `report verify` to tell. */
+/** exercise.json is English, so other languages need the journals. Damaged journals are left to `report verify`. */
 function translatedVerdict(dir: string, language: Language): Text | null {
   try {
     return language.lang === "en" ? null : exerciseReader(dir)(language).record.verdict;

@@ -1,4 +1,4 @@
-// Where a signing key comes from: a file or the environment, never the command line, which everybody on a machine can read.
+// Loads a signing key from a file or the environment, never from the command line, which every user on the machine can read.
 import { readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { errorOf } from "../core/errors.ts";
@@ -6,7 +6,7 @@ import { say } from "../text/say.ts";
 import { savedText } from "../util/files/decode-text.ts";
 import { parseSigner, type Signer } from "./keys.ts";
 
-/** Opens an encrypted private key, and encrypts a new one. */
+/** The passphrase decrypts an existing private key and encrypts a new one. */
 export const PASSPHRASE_VARIABLE = "FIREDRILL_KEY_PASSPHRASE";
 
 export interface SignerRequest {
@@ -14,17 +14,17 @@ export interface SignerRequest {
   readonly flag: string | undefined;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Holds the key's PEM; with `_FILE` behind it, the name of a file. Runs and reviews are signed by different keys. */
+  /** Variable that holds the key's PEM, or a file name with the suffix `_FILE`. Runs and reviews use different keys. */
   readonly variable: "FIREDRILL_SIGNING_KEY" | "FIREDRILL_REVIEW_KEY";
 }
 
 export interface FoundSigner {
   readonly signer: Signer;
-  /** One sentence when others than the owner can read the key's file. */
+  /** Set if users other than the owner can read the key file. */
   readonly warning: string | null;
 }
 
-/** The key of `--key FILE`, else of `<variable>_FILE`, else in `<variable>`; null when none is named. Throws KEY_UNUSABLE. */
+/** Reads the key from `--key FILE`, else `<variable>_FILE`, else `<variable>`; null if none is set. Throws KEY_UNUSABLE. */
 export function findSigner(request: SignerRequest): FoundSigner | null {
   const { env, variable } = request;
   const passphrase = nonEmpty(env[PASSPHRASE_VARIABLE]);

@@ -1,4 +1,4 @@
-// Several reports folders as one: their runs side by side, and their ledgers merged.
+// Combines several reports folders into one by copying their runs and merging their ledgers.
 import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/errors.ts";
@@ -11,7 +11,7 @@ import { ledgerFilesIn } from "./ledger/downloaded.ts";
 import { mergeLedgers } from "./ledger/merge.ts";
 import { isRetirementFile } from "./retirements.ts";
 
-/** Of two copies of a run, the one that went on longer stays. Throws JOURNAL_DAMAGED where copies contradict each other. */
+/** Keeps the longer of two copies of a run. Throws JOURNAL_DAMAGED if the copies conflict. */
 export function gatherReports(into: string, folders: readonly string[]): void {
   const ledgers = [into, ...folders].flatMap(ledgerFilesIn);
   const { text } = mergeLedgers(ledgers.map((name) => ({ name, text: readFileSync(name, "utf8") })));

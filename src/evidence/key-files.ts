@@ -1,4 +1,4 @@
-// Keys as files: made once, never overwritten, readable by their owner alone.
+// Key files are created once, never overwritten, and readable only by their owner.
 import { closeSync, existsSync, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { errorOf, FiredrillError } from "../core/errors.ts";
@@ -17,7 +17,7 @@ export interface KeyFiles {
   readonly env: Env;
 }
 
-/** Makes a key pair and gives its id. Throws USAGE when one of the files is there or cannot be written; then neither is left behind. */
+/** Creates a key pair and returns its ID. Throws USAGE, leaving no new file behind, if either file exists or cannot be written. */
 export function makeKeyFiles({ file, publicFile, cwd, env }: KeyFiles): string {
   const key = generateKey(passphraseOf(env));
   const [path, publicPath] = [resolve(cwd, file), resolve(cwd, publicFile)];
@@ -32,7 +32,7 @@ export function makeKeyFiles({ file, publicFile, cwd, env }: KeyFiles): string {
   return key.keyId;
 }
 
-/** Id and public half of the key in a file, private or public. Throws KEY_UNUSABLE. */
+/** ID and public key of a private or public key file. Throws KEY_UNUSABLE. */
 export function showKey(path: string, shown: string, env: Env): { readonly keyId: string; readonly publicPem: string } {
   const pem = readKeyFile(path, shown);
   if (/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem)) return parseSigner(pem, `"${shown}"`, passphraseOf(env));
@@ -45,7 +45,7 @@ function passphraseOf(env: Env): string | undefined {
   return passphrase === "" ? undefined : passphrase;
 }
 
-/** Exclusive from the first byte: never through a name that others could have made, never wider than its mode. */
+/** Creates the file exclusively and with its final mode, so it never follows a planted link or has wider permissions. */
 function create(path: string, shown: string, text: string, mode: number): void {
   let handle: number;
   try {

@@ -1,17 +1,17 @@
-// Keys are ECDSA P-256: what openssl and cosign both verify. Ed25519 is refused, because cosign with its default settings cannot verify it.
+// Keys are ECDSA P-256, which both openssl and cosign verify. Ed25519 is rejected because cosign cannot verify it with default settings.
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from "node:crypto";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { pastedValue } from "../util/files/decode-text.ts";
 
-/** A private key that can sign. The key itself does not come out. */
+/** Signs with a private key without exposing it. */
 export interface Signer {
   /** SHA-256 of the public key's SPKI DER, 64 lower-case hex digits. */
   readonly keyId: string;
   /** SPKI PEM. */
   readonly publicPem: string;
-  /** ECDSA with SHA-256, DER; another one each time. */
+  /** ECDSA with SHA-256, DER. Not deterministic. */
   readonly sign: (bytes: Uint8Array) => Buffer;
 }
 
@@ -28,7 +28,7 @@ export interface NewKey {
   readonly keyId: string;
 }
 
-/** A new P-256 key. With a passphrase its PKCS#8 is encrypted (PBES2, AES-256-CBC), as openssl reads it. */
+/** Generates a P-256 key. A passphrase encrypts its PKCS#8 (PBES2, AES-256-CBC) in a form that openssl reads. */
 export function generateKey(pasted: string | undefined): NewKey {
   const passphrase = pasted === undefined ? undefined : pastedValue(pasted) || pasted;
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
@@ -41,8 +41,8 @@ export function generateKey(pasted: string | undefined): NewKey {
 }
 
 /**
- * Reads a private key from PEM (PKCS#8, encrypted or not, or SEC1). `where` is how messages name its source. Throws KEY_UNUSABLE; no
- * message carries anything of the key, nor of what the parser says about it.
+ * Reads a private key from PEM (PKCS#8, encrypted or not, or SEC1). `where` names the source in messages. Throws KEY_UNUSABLE; messages never
+ * include key material or parser output.
  */
 export function parseSigner(pem: string, where: string, passphrase: string | undefined): Signer {
   let key: KeyObject;
@@ -56,7 +56,7 @@ export function parseSigner(pem: string, where: string, passphrase: string | und
   return { keyId: keyIdOf(publicKey), publicPem: pemOf(publicKey), sign: (bytes) => sign("sha256", bytes, key) };
 }
 
-/** A passphrase is tried as it is first: an earlier release encrypted keys with a pasted line end. */
+/** Tries the passphrase untrimmed first, because an earlier release encrypted keys with a pasted newline included. */
 function openPrivateKey(pem: string, passphrase: string | undefined): KeyObject {
   if (passphrase === undefined) return createPrivateKey({ key: pem, format: "pem" });
   try {
@@ -66,7 +66,7 @@ function openPrivateKey(pem: string, passphrase: string | undefined): KeyObject 
   }
 }
 
-/** Reads a public key from SPKI PEM. Throws KEY_UNUSABLE, also for a private key: whoever verifies has no business with one. */
+/** Reads a public key from SPKI PEM. Throws KEY_UNUSABLE, also for a private key, which a verifier should never hold. */
 export function parsePublicKey(pem: string, where: string): PublicKey {
   if (/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem))
     throw errorOf(

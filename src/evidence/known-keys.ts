@@ -1,4 +1,4 @@
-// Whose signatures count. The list comes from whoever verifies, by another way than the report: a key that lies beside a report says nothing.
+// Trusted keys. The verifier must get them separately from the report, because a key shipped with a report proves nothing.
 import { resolve } from "node:path";
 import { z } from "zod";
 import { errorOf } from "../core/errors.ts";
@@ -11,19 +11,19 @@ export type KeyRole = "run" | "review";
 
 export interface KnownKey {
   readonly keyId: string;
-  /** What people call it. */
+  /** Display name. */
   readonly name: string;
   readonly publicKey: PublicKey;
-  /** Unix time in ms between which the key counts, both included; null: no limit. */
+  /** Validity period in Unix ms, both ends inclusive; null means no limit. */
   readonly notBefore: number | null;
   readonly notAfter: number | null;
-  /** What it may sign. */
+  /** The kinds of evidence it may sign. */
   readonly roles: readonly KeyRole[];
 }
 
 export interface KeyJudgement {
   readonly key: KnownKey | null;
-  /** null when the key counts. */
+  /** Null if the key is trusted. */
   readonly problem: Message | null;
 }
 
@@ -47,7 +47,7 @@ const listSchema = z
   )
   .min(1);
 
-/** The one key of a PEM file, for one role and without a limit in time. Throws KEY_UNUSABLE. */
+/** Trusts the key in a PEM file for one role, with no time limit. Throws KEY_UNUSABLE. */
 export function singleKey(file: string, cwd: string, role: KeyRole): KnownKey {
   const publicKey = parsePublicKey(readKeyFile(resolve(cwd, file), file), `"${file}"`);
   return { keyId: publicKey.keyId, name: file, publicKey, notBefore: null, notAfter: null, roles: [role] };
@@ -77,7 +77,7 @@ export function readKnownKeys(file: string, cwd: string): readonly KnownKey[] {
   });
 }
 
-/** Whether a key counts for a role at a time (Unix, ms; null when it is not known). The time is what the signed thing says of itself. */
+/** Checks that a key is trusted for a role at `atMs` (Unix ms; null if unknown). The time comes from the signed document itself. */
 export function judgeKey(keys: readonly KnownKey[], keyId: string, role: KeyRole, atMs: number | null): KeyJudgement {
   const key = keys.find((candidate) => candidate.keyId === keyId) ?? null;
   if (key === null) return { key, problem: say`key ${keyId} is not among the keys given` };
@@ -103,7 +103,7 @@ function startOf(text: string | null | undefined): number | null {
   return text == null ? null : Date.parse(text);
 }
 
-/** A date without a time counts to its end, UTC. */
+/** A date without a time means the end of that day, UTC. */
 function endOf(text: string | null | undefined): number | null {
   if (text == null) return null;
   return Date.parse(text.includes("T") ? text : `${text}T23:59:59.999Z`);

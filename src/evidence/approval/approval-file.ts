@@ -1,4 +1,4 @@
-// An approval as a file: what was approved, and the approver's signature over exactly that. docs/approvals.md checks one without Firedrill.
+// An approval file holds the approved plan and the approver's signature over it. docs/approvals.md shows how to check one without Firedrill.
 import { readFileSync, statSync } from "node:fs";
 import { z } from "zod";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
@@ -24,12 +24,12 @@ const approved = z.strictObject({
   target: z.string().optional(),
   notBefore: z.iso.datetime(),
   notAfter: z.iso.datetime(),
-  // Also a file's name.
+  // Also used as a file name.
   nonce: z.string().regex(/^[0-9a-f]{32}$/),
 });
 const fileSchema = z.object({ firedrill: z.literal("approval/v1"), approved, signature });
 const signer = z.object({ name: z.string().min(1), key: z.string(), signature });
-/** What a journal has of an approval that was used. */
+/** A used approval, as recorded in the journal. */
 export const usedApprovalSchema = z.object({ approved, approver: signer, operator: signer });
 
 /** The bytes that are signed: `jq -cS .approved` prints the same. */
@@ -37,7 +37,7 @@ export function signedText(approved: ApprovedPlan): string {
   return `${stableStringify(approved)}\n`;
 }
 
-/** `plan.json` is approved in `plan.approval.json`. */
+/** The approval for `plan.json` is `plan.approval.json`. */
 export function approvalFileOf(planFile: string): string {
   return `${planFile.replace(/\.json$/i, "")}.approval.json`;
 }
@@ -46,7 +46,7 @@ export function writeApproval(path: string, { approved, signature }: SignedPlan)
   writeFileAtomic(path, `${JSON.stringify({ firedrill: "approval/v1", approved, signature }, null, 2)}\n`, 0o644);
 }
 
-/** Throws USAGE for a file that is not an approval. `shown` is how messages name it. */
+/** Throws USAGE if the file is not an approval. `shown` is its name in messages. */
 export function readApproval(path: string, shown: string): SignedPlan {
   const hint = "make one with: firedrill approve plan.json";
   let bytes: Buffer;

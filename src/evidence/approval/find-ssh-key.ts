@@ -1,4 +1,4 @@
-// Which SSH key a person signs with: the one they name, else the first that ssh itself would use.
+// Finds the SSH key to sign with: the one the user names, else the first that ssh would use.
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -19,11 +19,11 @@ export interface SshKeyRequest {
 }
 
 export interface SshKey extends Disposable {
-  /** A private key, or a public one whose private half an agent has. */
+  /** A private key, or a public key whose private key is in an agent. */
   readonly file: string;
 }
 
-/** Throws KEY_UNUSABLE where there is none, or an agent has several. */
+/** Throws KEY_UNUSABLE if there is no key, or the agent has several. */
 export async function findSshKey({ named, option, cwd, env }: SshKeyRequest, signal: AbortSignal): Promise<SshKey> {
   const asked = named ?? env[SSH_KEY_VARIABLE];
   const hint = `name one with ${option} FILE or ${SSH_KEY_VARIABLE}`;
@@ -44,7 +44,7 @@ export async function findSshKey({ named, option, cwd, env }: SshKeyRequest, sig
   return { file, [Symbol.dispose]: () => rmSync(dir, { recursive: true, force: true }) };
 }
 
-/** Public halves of the agent's keys; none without an agent. */
+/** The agent's public keys; empty without an agent. */
 async function agentKeys(signal: AbortSignal): Promise<readonly string[]> {
   const { exitCode, stdout } = await runTool("ssh-add", ["-L"], { timeoutMs: 10_000, allowFailure: true }, signal);
   return exitCode === 0 ? stdout.split("\n").filter((line) => line !== "") : [];

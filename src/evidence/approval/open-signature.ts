@@ -1,4 +1,4 @@
-// One signature as ssh-keygen reads it: from a private file that goes with it, over a text on standard input.
+// Prepares a signature for ssh-keygen, which reads it from a private temporary file and the signed text from stdin.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,18 +7,18 @@ import { runTool, type ToolResult } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { savedBytes } from "../../util/files/decode-text.ts";
 
-/** Approving, and running what somebody else approved: an allowed signers file may give a key one of them (`namespaces=`). */
+/** Approving and running use separate namespaces, so an allowed signers file can limit a key to one (`namespaces=`). */
 export const NAMESPACES = { approver: "firedrill", operator: "firedrill-run" } as const;
 export type SignerRole = keyof typeof NAMESPACES;
 
 const CHECK_WITHIN_MS = 10_000;
 
 export interface OpenSignature extends Disposable {
-  /** Runs `ssh-keygen -Y` about it. */
+  /** Runs `ssh-keygen -Y` on this signature. */
   readonly ask: (args: readonly string[]) => Promise<ToolResult>;
-  /** A copy of a list of keys that ssh-keygen can read, however an editor saved it. It goes with the signature. */
+  /** Copies a key list into an encoding that ssh-keygen can read. The copy is deleted on dispose. */
   readonly plainCopy: (list: string) => string;
-  /** Fingerprint of the key that made it over this text, for this role; null: none did. */
+  /** Fingerprint of the key that signed this text for this role; null if the signature is invalid. */
   readonly key: () => Promise<string | null>;
 }
 

@@ -1,4 +1,4 @@
-// ssh-keygen calls a key invalid that has CRLF, a byte order mark or no last line end, as keys from an editor or a CI variable do.
+// ssh-keygen rejects a key with CRLF, a byte order mark or no final newline, which editors and CI variables often produce.
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -15,7 +15,7 @@ interface Half {
   readonly isPlain: boolean;
 }
 
-/** The key itself where ssh-keygen can read it, else a private copy of it and of its other half. */
+/** The key itself if ssh-keygen can read it, else a normalized private copy of the key pair. */
 export function plainSshKey(file: string): SshKey {
   const stem = file.replace(/(-cert)?\.pub$/, "");
   const halves = [...new Set([file, stem, `${stem}.pub`])].flatMap(readHalf);
@@ -35,7 +35,7 @@ function readHalf(file: string): readonly Half[] {
     const bytes = saved.at(-1) === LF ? saved : Buffer.concat([saved, Buffer.of(LF)]);
     return [{ name: basename(file), bytes, mode: stats.mode, isPlain: bytes.equals(stored) }];
   } catch {
-    // ssh-keygen reports a file that is missing or closed to us, if it needs it.
+    // ssh-keygen reports a missing or unreadable file itself, if it needs it.
     return [];
   }
 }

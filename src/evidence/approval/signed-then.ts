@@ -1,4 +1,4 @@
-// Whose signatures a run's approval has, for somebody who checks it later: by their own allowed signers, as of when the run used it.
+// Checks a run's approval signatures afterwards, against the verifier's allowed signers as of the time the run used the approval.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
@@ -8,9 +8,9 @@ import { signedText, usedApprovalSchema } from "./approval-file.ts";
 import { NAMESPACES, openSignature, type SignerRole } from "./open-signature.ts";
 
 export interface SignedThen {
-  /** The key that made the signature over what was approved; null: none did. */
+  /** The key that signed the approved plan; null if the signature is invalid. */
   readonly key: string | null;
-  /** Whether the allowed signers let that key sign under the name that the run has; null: none were given. */
+  /** Whether the allowed signers let that key sign under the recorded name; null if none were given. */
   readonly allowed: boolean | null;
 }
 
@@ -18,7 +18,7 @@ export type ApprovalSignatures = Readonly<Record<SignerRole, SignedThen>>;
 
 const UNSIGNED: SignedThen = { key: null, allowed: null };
 
-/** Null where there is no approval, or no ssh-keygen to check it. With allowed signers given, a missing ssh-keygen is thrown. */
+/** Null if there is no approval, or no ssh-keygen to check it. A missing ssh-keygen throws if allowed signers were given. */
 export async function readSignatures(dir: string, allowedSigners: string | null, signal: AbortSignal): Promise<ApprovalSignatures | null> {
   const file = join(dir, "events.jsonl");
   const event = existsSync(file) ? readJournal(file).events.find(({ type }) => type === "approval.used") : undefined;
@@ -51,7 +51,7 @@ async function readOne(
   return { key, allowed: exitCode === 0 };
 }
 
-/** YYYYMMDDHHMMSS. ssh-keygen before 9.1 takes no time in UTC. */
+/** YYYYMMDDHHMMSS. ssh-keygen before 9.1 does not accept UTC times. */
 function localTime(at: Date): string {
   const parts = [at.getMonth() + 1, at.getDate(), at.getHours(), at.getMinutes(), at.getSeconds()];
   return [at.getFullYear(), ...parts.map((part) => String(part).padStart(2, "0"))].join("");

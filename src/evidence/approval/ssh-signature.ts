@@ -1,4 +1,4 @@
-// Signatures with people's own SSH keys, by ssh-keygen: it also asks the agent, hardware keys and the terminal for a passphrase.
+// Signs and verifies with users' SSH keys through ssh-keygen, which also handles agents, hardware keys and passphrase prompts.
 import { existsSync } from "node:fs";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Approvers, KnownSigner, SignatureProblem } from "../../core/records/approval.ts";
@@ -10,10 +10,10 @@ import { plainSshKey } from "./plain-ssh-key.ts";
 
 /** A person may have to find their hardware key. */
 const SIGN_WITHIN_MS = 120_000;
-/** What ssh-keygen says to the person while it waits for them. */
+/** Prompts that ssh-keygen prints while it waits for the user. */
 const FOR_THE_PERSON = /presence|touch|\bPIN\b/i;
 
-/** Signs with a private key, or with the agent's where `key` is the public half. Throws KEY_UNUSABLE. */
+/** Signs with a private key, or through the agent if `key` is a public key. Throws KEY_UNUSABLE. */
 export async function signWithSsh(
   text: string,
   { key, role, tell }: { readonly key: string; readonly role: SignerRole; readonly tell: (line: string) => void },
@@ -36,7 +36,7 @@ export async function signWithSsh(
   );
 }
 
-/** Who signed a text, as the allowed signers file names them now. */
+/** Identifies the signer of a text by the current allowed signers file. */
 export async function whoSigned(
   text: string,
   { signature, role }: { readonly signature: string; readonly role: SignerRole },
@@ -74,7 +74,7 @@ export async function whoSigned(
   }
 }
 
-/** ssh-keygen names the line of the file and what it says: "key has expired". */
+/** Appends the line number and reason that ssh-keygen gives, such as "key has expired". */
 function withReason(what: Message, { stderrTail }: ToolResult): Message {
   const line = stderrTail.split("\n").find((each) => /:\d+: /.test(each));
   return line === undefined ? what : say`${what} (${line.replace(/^.*?:(\d+): /, "line $1: ")})`;

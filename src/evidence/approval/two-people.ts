@@ -1,4 +1,4 @@
-// Both signatures of an approved run: the approver's, given beforehand, and the operator's, given when it starts. Both are over the same text.
+// An approved run has two signatures over the same text: the approver's, given beforehand, and the operator's, given at the start.
 
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { Approval, ApprovedPlan, Approvers, SignatureProblem } from "../../core/records/approval.ts";
@@ -8,7 +8,7 @@ import type { SignerRole } from "./open-signature.ts";
 import { signWithSsh, whoSigned } from "./ssh-signature.ts";
 
 export interface CountersignedPlan extends SignedPlan {
-  /** The operator's; or why there is none, which only matters where one is wanted. */
+  /** The signature, or the reason it is missing, which matters only if the cluster requires one. */
   readonly operatorSignature: string | SignatureProblem;
 }
 
@@ -20,11 +20,11 @@ export async function signPlan(
   signal: AbortSignal,
 ): Promise<string> {
   using found = await findSshKey(key, signal);
-  // Awaited here: a key of the agent's stands in a file that goes with `found`.
+  // Must be awaited here, because disposing `found` deletes the temporary file of an agent key.
   return await signWithSsh(signedText(approved), { key: found.file, role, tell }, signal);
 }
 
-/** Adds the operator's signature. Never throws for a key that cannot be used: not every cluster asks for one. */
+/** Adds the operator's signature. An unusable key never throws, because not every cluster requires one. */
 export async function countersign(
   signed: SignedPlan,
   key: SshKeyRequest,
@@ -40,7 +40,7 @@ export async function countersign(
   }
 }
 
-/** Whose signatures they are, by the cluster's allowed signers. */
+/** Identifies both signers by the cluster's allowed signers. */
 export async function readSigners(signed: CountersignedPlan, approvers: Approvers, signal: AbortSignal): Promise<Approval> {
   const { approved, signature, operatorSignature } = signed;
   const text = signedText(approved);

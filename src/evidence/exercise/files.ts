@@ -1,4 +1,4 @@
-// An exercise's folder. Everything but exercise.jsonl and the review is derived from it and from the journals of its runs beside the folder.
+// Files of an exercise folder. All but exercise.jsonl and the review are derived from exercise.jsonl and the journals in the sibling run folders.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
@@ -28,7 +28,7 @@ import { BUNDLE_FILE, digestFile, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } fr
 
 const EXERCISE_RECORD = "exercise.json";
 
-/** Those with a `file` are for machines, and English. */
+/** Formats with a `file` are machine-readable and always English. */
 const FORMATS: readonly { readonly format: string; readonly file?: string; readonly render: (shown: ShownExercise) => string }[] = [
   { format: "html", render: exerciseHtml },
   { format: "md", render: exerciseMarkdown },
@@ -38,12 +38,12 @@ const FORMATS: readonly { readonly format: string; readonly file?: string; reado
 
 type FoldedRuns = Map<string, RunRecord<Text>>;
 
-/** Where a run of the exercise lies. Its name comes from a file, and must not lead out of the reports folder. */
+/** Path of one of the exercise's runs. The name comes from a file, so it must not escape the reports folder. */
 export function runBeside(dir: string, run: string): string {
   return join(dirname(dir), basename(run));
 }
 
-/** Each run as it stood when its drill ended: a later `recover` adds lines, which change no exercise. One that doesn't match is left out. */
+/** Folds each run up to the end of its drill, so lines from a later `recover` don't change the exercise. Skips a run whose digest doesn't match. */
 function foldRuns(dir: string, events: ExerciseEvents, folded: FoldedRuns, deaths: Map<string, Death>): void {
   for (const { type, data } of events) {
     if (type !== "drill.ended" || folded.has(data.run)) continue;
@@ -57,7 +57,7 @@ function foldRuns(dir: string, events: ExerciseEvents, folded: FoldedRuns, death
   }
 }
 
-/** Gives a reader that sees new lines each time, and folds each run only once. */
+/** Returns a reader that picks up new lines on each call and folds each run only once. */
 export function exerciseReader(dir: string): (language: Language) => ShownExercise {
   const folded: FoldedRuns = new Map();
   const deaths = new Map<string, Death>();
@@ -76,7 +76,7 @@ export function renderExercise(dir: string, wanted: string, language: Language):
   return found.render(exerciseReader(dir)(found.file === undefined ? language : ENGLISH));
 }
 
-/** Name to text of each derived file; in `language`, and in every other that the folder has already. */
+/** Text of each derived file by name, in `language` and in every language that the folder already has. */
 export function exerciseFiles(dir: string, language: Language = ENGLISH, read = exerciseReader(dir)): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
   for (const each of Object.values(LANGUAGES)) {
@@ -92,13 +92,13 @@ export function exerciseFiles(dir: string, language: Language = ENGLISH, read = 
   return files;
 }
 
-/** Writes the reports, and seals them unless the exercise is still open. `warn` gets what somebody has to know about the seal. */
+/** Writes the reports and seals them, unless the exercise is still open. `warn` receives warnings about the seal. */
 export function writeExercise(dir: string, signer: Signer | null, language: Language, warn: (text: string) => void): ShownExercise {
   requireUnedited(dir);
   const read = exerciseReader(dir);
   const shown = read(language);
   const lost = shown.record.drills.find(({ run }) => run !== null && !shown.runs.has(run));
-  // Sealed reports are worth more than new ones with a hole.
+  // Keep the sealed reports rather than replace them with incomplete ones.
   if (lost !== undefined && existsSync(join(dir, SUMS_FILE)))
     throw errorOf(
       "RUN_UNKNOWN",
@@ -114,13 +114,13 @@ export function writeExercise(dir: string, signer: Signer | null, language: Lang
   return shown;
 }
 
-/** After a review: the sealed files stay as they are. */
+/** Writes the reviewed reports and leaves the sealed files unchanged. */
 export function writeReviewedPages(dir: string, language: Language): void {
   for (const [name, text] of exerciseFiles(dir, language))
     if (name.startsWith("report.reviewed.")) writeFileAtomic(join(dir, name), text, 0o644);
 }
 
-/** Before a paused exercise gets more lines. */
+/** Removes the seal so that a paused exercise can append to its journal. */
 export function unsealExercise(dir: string, signer: Signer | null): void {
   requireUnedited(dir);
   if (signer === null && existsSync(join(dir, SUMS_SIGNATURE_FILE)))
@@ -143,7 +143,7 @@ function isAsSealed(dir: string, name: string): boolean {
   return !existsSync(sums) || parseSums(readFileSync(sums, "utf8")).digests.get(name) === digestFile(join(dir, name));
 }
 
-/** exercise.json; null where there is none, or it is not the one that was sealed. */
+/** Contents of exercise.json; null if it is missing or differs from the sealed one. */
 export function storedExercise(dir: string): ExerciseRecord | null {
   const file = join(dir, EXERCISE_RECORD);
   const value = existsSync(file) && isAsSealed(dir, EXERCISE_RECORD) ? parseJson(readFileSync(file, "utf8")) : undefined;

@@ -1,4 +1,4 @@
-// The chain over an exercise: its own files, the plan that was approved, and every run that its journal names.
+// Verifies an exercise: its own files, the approved plan, and every run in its journal.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { errorWhat } from "../../core/errors.ts";
@@ -19,7 +19,7 @@ import { checkSignatures } from "../verify/signatures.ts";
 import { LIMITS, type VerifyResult } from "../verify/verify.ts";
 import { exerciseFiles, exerciseReader, runBeside } from "./files.ts";
 
-/** The folders of an exercise's runs; none where its journal is damaged. */
+/** The folders of an exercise's runs; empty if its journal is damaged. */
 export function runFoldersOf(dir: string): readonly string[] {
   try {
     const folders = progressOf(readExercise(dir).events).flatMap(({ runs }) => runs.map((run) => runBeside(dir, run)));
@@ -29,7 +29,7 @@ export function runFoldersOf(dir: string): readonly string[] {
   }
 }
 
-/** `verified`: what `verifyFolder` said of each of `runFoldersOf`. */
+/** `verified` holds the `verifyFolder` result for each of `exerciseRunFolders`. */
 export function verifyExercise(dir: string, keys: readonly KnownKey[], verified: readonly VerifyResult[]): VerifyResult {
   let run: string | null = null;
   let parts: readonly Checked[];
@@ -38,7 +38,7 @@ export function verifyExercise(dir: string, keys: readonly KnownKey[], verified:
     run = events[0].data.id;
     parts = checkExercise(dir, events, keys, verified);
   } catch (error) {
-    // Lines with a whole chain can still hold nonsense.
+    // A journal with an intact hash chain can still contain invalid data.
     parts = [{ checks: [{ name: "journal", ok: false, detail: errorWhat(error) }], notChecked: [] }];
   }
   const checks = parts.flatMap((part) => part.checks);

@@ -1,5 +1,5 @@
-// Holds a ledger against the runs beside it. A chain alone cannot show that its end was cut off; but every run's journal names the
-// ledger line that opened it, and every closed line names the journal's last line.
+// Checks a ledger against the runs beside it. A hash chain alone cannot reveal truncation, but each run's journal references the ledger line that
+// opened it, and each closing line references the journal's last line.
 
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
@@ -12,10 +12,13 @@ import { groupBy } from "../../util/group-by.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import type { LedgerRead } from "./read.ts";
 
-/** The first line of a journal is its run.started: a playbook's texts and a few digests. The last two are run.finished and the seal. bytes */
+/**
+ * Bytes read from each end of a journal. The first line is run.started (playbook texts and a few digests); the last two are run.finished and the
+ * seal.
+ */
 const END_BYTES = 256 * 1024;
 
-/** What a run's journal says of the ledger. */
+/** The link between a run's journal and the ledger. */
 export interface RunAnchor {
   /** Name of the run's folder. */
   readonly folder: string;
@@ -29,13 +32,13 @@ export interface RunAnchor {
 
 export interface Anchors {
   readonly runs: readonly RunAnchor[];
-  /** Folders whose journal could not be read that far. */
+  /** Folders whose journal has no readable anchor. */
   readonly problems: readonly Message[];
 }
 
 /**
- * The anchors of every run folder in a reports folder. Reads only both ends of each journal; its chain is for `report verify`. `redacted`: the
- * folders are redacted copies, in which a marked line counts with the digest it states.
+ * Reads the anchor of every run in a reports folder. Only both ends of each journal are read; `report verify` checks the chain. With `redacted`, the
+ * folders are redacted copies, and a marked line's stated digest is trusted.
  */
 export function readAnchors(reportsDir: string, redacted = false): Anchors {
   const runs: RunAnchor[] = [];
@@ -77,7 +80,7 @@ function endsOf(file: string): { readonly first: string; readonly last: readonly
     const newline = begin.indexOf(0x0a);
     const end = size <= END_BYTES ? begin : read(size - END_BYTES);
     const lines = (hasCrlf(begin) ? withLf(end.toString("utf8")) : end.toString("utf8")).split("\n");
-    // A journal's last line ends in a newline; without one it is torn, and there is no seal.
+    // A last line without a newline is a torn write, so there is no seal.
     return { first: begin.toString("utf8", 0, Math.max(0, newline)), last: lines.at(-1) === "" ? lines.slice(-3, -1) : [] };
   } finally {
     closeSync(handle);
@@ -88,7 +91,7 @@ export interface LedgerCheck {
   readonly problems: readonly Message[];
   /** Attempts opened and not closed: running, or their runner died. */
   readonly open: readonly string[];
-  /** Attempts that left a journal whose folder is not here. */
+  /** Attempts that wrote a journal but whose folder is missing. */
   readonly withoutFolder: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-// A ledger, its chain, and the runs beside it: everything that `ledger verify` says.
+// All checks of `ledger verify`: the hash chain, and the runs beside the ledger.
 
 import { basename } from "node:path";
 import { CRLF_PROBLEM } from "../../core/line-ends.ts";
@@ -8,7 +8,7 @@ import { notShown } from "../verify/ledger.ts";
 import { checkAgainstRuns, readAnchors } from "./anchors.ts";
 import { isRedactedLedger, type LedgerRead, readLedgerFile } from "./read.ts";
 
-/** Checks a ledger's file against the run folders in `reportsDir`. `head`: a digest that one of its lines has to have. */
+/** Checks a ledger file against the run folders in `reportsDir`. If `head` is given, one line must have that digest. */
 export function checkLedger(file: string, reportsDir: string, head: string | undefined): LedgerChecked {
   const ledger = readLedgerFile(file);
   const anchors = readAnchors(reportsDir, isRedactedLedger(file));

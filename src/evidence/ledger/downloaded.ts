@@ -1,4 +1,4 @@
-// A bucket keeps one ledger for each runner in ledgers/. A copy of the bucket is read as the bucket is: all of them as one.
+// A bucket keeps one ledger per runner in ledgers/. A downloaded copy is read like the bucket, with all ledgers merged.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { errorText, FiredrillError } from "../../core/errors.ts";
@@ -10,7 +10,7 @@ import { type LedgerText, mergeLedgers } from "./merge.ts";
 
 export const LEDGERS_FOLDER = "ledgers";
 
-/** The ledgers that a folder has from a bucket. */
+/** Ledger files downloaded from a bucket. */
 export function downloadedLedgers(reportsDir: string): readonly string[] {
   const folder = join(reportsDir, LEDGERS_FOLDER);
   const names = existsSync(folder) && isFolder(folder) ? readdirSync(folder).filter((name) => /^[\w-]+\.jsonl$/.test(name)) : [];
@@ -22,7 +22,10 @@ export function ledgerFilesIn(reportsDir: string): readonly string[] {
   return [...[ledgerFile(reportsDir)].filter((file) => existsSync(file)), ...downloadedLedgers(reportsDir)];
 }
 
-/** A reports folder's ledgers as one, by that folder or its ledgers/. A file that can't be merged is left out and named. Never throws for content. */
+/**
+ * Merges the ledgers of a reports folder, given that folder or its ledgers/. A file that can't be merged is skipped and reported. Bad content never
+ * throws.
+ */
 export function mergeDownloaded(folder: string): { readonly text: string; readonly problems: readonly Message[] } {
   const stored = ledgerFilesIn(basename(folder) === LEDGERS_FOLDER ? dirname(folder) : folder).map((file) => ({
     name: basename(file),

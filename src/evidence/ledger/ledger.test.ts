@@ -44,7 +44,7 @@ const write = (kept: readonly (string | undefined)[]): void => writeFileSync(fil
 const wordsOf = (found: readonly Message[]): readonly string[] => found.map((problem) => messageText(problem));
 const problems = (): readonly string[] => wordsOf(readLedger(dir).problems);
 
-test("attempts chain, and the head moves with each", () => {
+test("entries form a hash chain, and each moves the head", () => {
   const first = appendLedger(dir, line("a", "opened"));
   const second = appendLedger(dir, line("a", "closed"));
   const read = readLedger(dir);
@@ -54,26 +54,26 @@ test("attempts chain, and the head moves with each", () => {
   expect(read.lines.map(({ digest }) => digest)).toEqual([first, second]);
 });
 
-test("no ledger is an empty one", () => {
+test("a missing ledger reads as empty", () => {
   expect(readLedger(join(dir, "nowhere"))).toMatchObject({ entries: [], problem: null, problems: [] });
 });
 
-describe("what does not hold is named, and the other lines are still read", () => {
+describe("damage is reported and the other lines are still read", () => {
   beforeEach(() => attempts("a", "b", "c"));
 
-  test("removed lines, by their numbers", () => {
+  test("removed entries are reported by number", () => {
     const all = lines();
     write([all[0], all[1], all[4], all[5]]);
     expect(problems()).toEqual(["entries 2 to 3 are missing before line 3"]);
     expect(readLedger(dir).entries.map(({ run }) => run)).toEqual(["a", "a", "c", "c"]);
   });
 
-  test("a removed beginning", () => {
+  test("removed first entries are reported", () => {
     write(lines().slice(2));
     expect(problems()).toEqual(["entries 0 to 1 are missing before line 1"]);
   });
 
-  test("a removed beginning with the numbers made good", () => {
+  test("removed first entries are detected despite renumbering", () => {
     write(
       lines()
         .slice(2)
@@ -82,19 +82,19 @@ describe("what does not hold is named, and the other lines are still read", () =
     expect(problems()[0]).toBe("line 1 does not begin a hash chain: earlier lines are missing");
   });
 
-  test("a changed line", () => {
+  test("an edited line breaks the chain", () => {
     write(lines().map((each, index) => (index === 3 ? each.replace('"passed"', '"failed"') : each)));
     expect(problems()).toEqual(["line 5 does not follow the line before it: one of them was edited or replaced"]);
     expect(readLedger(dir).entries).toHaveLength(6);
   });
 
-  test("lines that changed places", () => {
+  test("swapped lines are reported", () => {
     const all = lines();
     write([all[0], all[1], all[4], all[3], all[2], all[5]]);
     expect(problems()).toContain("line 4 holds entry 3 instead of 5: it was moved or inserted");
   });
 
-  test("a line that is no ledger line, once", () => {
+  test("an invalid line is reported once", () => {
     write(lines().map((each, index) => (index === 2 ? "x" : each)));
     expect(problems()).toEqual(["line 3 is not a ledger entry", "entry 3 ends run b, but no entry starts it: a line is missing"]);
   });
@@ -108,7 +108,7 @@ describe("what does not hold is named, and the other lines are still read", () =
     expect(problems()[0]).toBe("line 3 is not a ledger entry");
   });
 
-  test("a torn tail; the next attempt cuts it off and goes on from the last whole line", () => {
+  test("a torn last line is reported, and the next append truncates it", () => {
     appendFileSync(file(), lines()[0]?.slice(0, 40) ?? "");
     expect(problems()).toEqual(["line 7 is cut off"]);
     attempts("d");
@@ -116,13 +116,13 @@ describe("what does not hold is named, and the other lines are still read", () =
     expect(readLedger(dir).entries.at(-1)).toMatchObject({ run: "d", seq: 7 });
   });
 
-  test("a line appended behind damage follows from the line that is there", () => {
+  test("appending after damage adds no new problem", () => {
     write(lines().map((each, index) => (index === 3 ? each.replace('"passed"', '"failed"') : each)));
     attempts("d");
     expect(problems()).toHaveLength(1);
   });
 
-  test("closed and never opened; opened twice; closed as something else", () => {
+  test("an entry closed without opening, opened twice or closed with other details is reported", () => {
     appendLedger(dir, line("x", "closed"));
     appendLedger(dir, line("a", "opened"));
     appendLedger(dir, line("b", "closed", { playbook: "q" }));
@@ -133,14 +133,14 @@ describe("what does not hold is named, and the other lines are still read", () =
     ]);
   });
 
-  test("closed a second time is what recover does", () => {
+  test("closing a run twice is allowed, as recover does", () => {
     appendLedger(dir, line("b", "closed", { outcome: "aborted" }));
     expect(problems()).toEqual([]);
   });
 });
 
-describe("anchors: what the runs' journals say of the ledger", () => {
-  /** A folder whose journal has the two ends that count. */
+describe("checking the ledger against run journals", () => {
+  /** Creates a run folder whose journal has only the first and last lines that anchors need. */
   function attempt(run: string, over: { readonly sealed?: boolean; readonly outcome?: string; readonly closed?: boolean } = {}): void {
     const ledgerHead = appendLedger(dir, line(run, "opened"));
     mkdirSync(join(dir, run));
@@ -160,11 +160,11 @@ describe("anchors: what the runs' journals say of the ledger", () => {
     attempt("b");
   });
 
-  test("a whole ledger agrees with its runs", () => {
+  test("an intact ledger agrees with its runs", () => {
     expect(check()).toEqual([]);
   });
 
-  test("a tail that was cut off, which the chain cannot show", () => {
+  test("truncation is detected although the chain is intact", () => {
     write(lines().slice(0, 2));
     expect(problems()).toEqual([]);
     expect(check()).toEqual([
@@ -172,34 +172,34 @@ describe("anchors: what the runs' journals say of the ledger", () => {
     ]);
   });
 
-  test("only the closing line cut off", () => {
+  test("a removed closing line is detected", () => {
     write(lines().slice(0, 3));
     expect(check()).toEqual(["run b has ended, but no entry says so: a line was removed or could not be written"]);
   });
 
-  test("the last line changed, which the chain cannot show either", () => {
+  test("an edited last line is detected although the chain is intact", () => {
     write(lines().map((each, index) => (index === 3 ? each.replace('"passed"', '"refused"') : each)));
     expect(problems()).toEqual([]);
     expect(check()).toEqual(["entry 3 gives run b as refused, but its journal says passed"]);
   });
 
-  test("an opening line changed", () => {
+  test("an edited opening line is detected", () => {
     write(lines().map((each, index) => (index === 2 ? each.replace('"me"', '"you"') : each)));
     expect(check()).toEqual(["entry 2, which starts run b, was edited: the run names another digest"]);
   });
 
-  test("a journal that was cut, or exchanged", () => {
+  test("a truncated or replaced journal is detected", () => {
     appendFileSync(join(dir, "b", "events.jsonl"), `${JSON.stringify({ type: "run.sealed", data: { events: 3 } })}\n`);
     expect(check()).toEqual(["entry 3 ends run b with another journal than the one in its folder"]);
   });
 
-  test("a run that names a line of somebody else", () => {
+  test("a run that references another run's entry is reported", () => {
     const journal = join(dir, "b", "events.jsonl");
     writeFileSync(journal, readFileSync(journal, "utf8").replace('"run":"b"', '"run":"z"'));
     expect(check()).toEqual(["run z names entry 2, which does not start it"]);
   });
 
-  test("a folder without a beginning is named; one still running is open and no problem", () => {
+  test("a journal without a start is a problem, and a running attempt is only listed as open", () => {
     attempt("c", { sealed: false, closed: false });
     mkdirSync(join(dir, "d"));
     writeFileSync(join(dir, "d", "events.jsonl"), "{}\n");
@@ -218,7 +218,7 @@ describe("merging", () => {
     attempts("a", "b");
     one = text();
     rmSync(file());
-    // The order is that of time: in the same millisecond there is none.
+    // Entries are ordered by time, so wait for the next millisecond.
     for (const ms = Date.now(); Date.now() <= ms; );
     attempts("c");
     two = text();
@@ -226,7 +226,7 @@ describe("merging", () => {
   const merge = (...texts: readonly string[]): string =>
     mergeLedgers(texts.map((each, index) => ({ name: `in${index}`, text: each }))).text;
 
-  test("every source's lines are in it byte for byte, by time, and both chains hold", () => {
+  test("the merged ledger has every source line verbatim in time order, with intact chains", () => {
     const merged = merge(one, two);
     const read = readMerged(merged);
     expect(read.problems).toEqual([]);
@@ -239,7 +239,7 @@ describe("merging", () => {
     );
   });
 
-  test("the same sources give the same bytes: in any order, twice, and by way of a merged one", () => {
+  test("merging is deterministic for reordered, repeated and already merged sources", () => {
     const merged = merge(one, two);
     expect(merge(two, one)).toBe(merged);
     expect(merge(one, two, one)).toBe(merged);
@@ -256,7 +256,7 @@ describe("merging", () => {
     expect(() => merge(one, one.replace('"passed"', '"failed"'))).toThrow(/differs from another copy of it in line 2/);
   });
 
-  test("a source's own order stays, also where its clock went back", () => {
+  test("a source keeps its order even if its clock went back", () => {
     const back = one
       .split("\n")
       .map((each, index) => (index === 3 ? each.replace(/"ts":"[^"]*"/, '"ts":"2020-01-01T00:00:00.000Z"') : each))
@@ -264,7 +264,7 @@ describe("merging", () => {
     expect(readMerged(merge(back, two)).problems).toEqual([]);
   });
 
-  test("damage in a source is carried over and named; so is a line taken out of the merged file", () => {
+  test("damage in a source and lines removed from the merged file are reported", () => {
     const damaged = one.split("\n").filter((_each, index) => index !== 1);
     const merged = merge(damaged.join("\n"), two);
     const id = sha256(damaged[0] ?? "").slice(0, 12);
@@ -275,12 +275,12 @@ describe("merging", () => {
     expect(cut[1]).toMatch(/^source [0-9a-f]{12}: entry 0 is missing before line 1$/);
   });
 
-  test("one run in two sources is named", () => {
+  test("a run in two sources is reported", () => {
     const other = two.replaceAll('"run":"c"', '"run":"a"');
     expect(wordsOf(readMerged(merge(one, other)).problems)).toContain("run a is in more than one source");
   });
 
-  test("no run writes to a merged ledger, and a reports folder may hold one", () => {
+  test("a merged ledger in a reports folder can be read but not appended to", () => {
     writeFileSync(file(), merge(one, two));
     expect(() => appendLedger(dir, line("d", "opened"))).toThrow(/merged from several/);
     expect(readLedger(dir).entries).toHaveLength(6);
@@ -308,7 +308,7 @@ describe("a copy of a bucket", () => {
     ["an edited line", (all) => all.replace('"passed"', '"failed"')],
     ["a last line that is cut off", (all) => all.slice(0, -5)],
     ["another text", () => "hello\n"],
-  ])("with %s doesn't hold, and its other ledgers are still read", (_what, change) => {
+  ])("with %s fails verification, and its other ledgers are still read", (_what, change) => {
     const one = join(dir, "ledgers", "a.jsonl");
     writeFileSync(one, change(readFileSync(one, "utf8")));
     expect(problems()).toHaveLength(1);
@@ -316,7 +316,7 @@ describe("a copy of a bucket", () => {
   });
 });
 
-test("an empty file is not a ledger that holds", async () => {
+test("an empty ledger file fails verification", async () => {
   write([]);
   expect((await cliIn(dir, "ledger", "verify", ".")).code).toBe(2);
 });

@@ -1,5 +1,5 @@
-// Ledgers of several runners as one file. A merged ledger is a chain of its own whose lines each carry one line of a source, byte for byte,
-// so that every source's own chain can still be followed. The same sources give the same bytes, in whatever order they come.
+// Merges the ledgers of several runners into one file. Each line of the merged hash chain wraps one source line verbatim, so the source chains can
+// still be verified. The output does not depend on the order of the sources.
 
 import { errorOf } from "../../core/errors.ts";
 import { CHAIN_START } from "../../journal/journal.ts";
@@ -11,7 +11,7 @@ import { isObject, parseJson } from "../../util/json.ts";
 
 interface MergedLine {
   readonly seq: number;
-  /** Which ledger it comes from: the first 12 hex digits of the digest of that ledger's first line, which never changes. */
+  /** ID of the source ledger: the first 12 hex digits of its first line's digest, which never changes. */
   readonly source: string;
   /** The source's line without its newline. */
   readonly line: string;
@@ -19,7 +19,7 @@ interface MergedLine {
 }
 
 export interface LedgerText {
-  /** What it is called in messages. */
+  /** Name in messages. */
   readonly name: string;
   readonly text: string;
 }
@@ -28,7 +28,7 @@ export interface Merged {
   readonly text: string;
   readonly sources: number;
   readonly lines: number;
-  /** Of the sources' chains. */
+  /** Problems in the sources' chains. */
   readonly problems: readonly Message[];
 }
 
@@ -44,7 +44,7 @@ export function readMerged(text: string, redacted = false): Pick<Chain, "lines" 
     ),
   );
   const known = new Map(chains.flatMap(({ lines }) => lines).map((each): readonly [string, ReadLine] => [each.digest, each]));
-  // In the merged file's order, which is that of time.
+  // Keep the merged file's chronological order.
   const lines = merged.flatMap(({ line }) => known.get(statedDigest(line, redacted) ?? sha256(line)) ?? []);
   return { lines, head, problems: [...problems, ...chains.flatMap((chain) => chain.problems), ...twice(chains)], redactedLines };
 }
@@ -54,7 +54,7 @@ function statedDigest(line: string, redacted: boolean): string | null {
   return isObject(value) ? lineMark(value, redacted).stated : null;
 }
 
-/** A run's id has 24 random bits and the second: two runners with the same one did not happen by chance. */
+/** A run ID has the start second and 24 random bits, so a duplicate across runners is not a coincidence. */
 function twice(chains: readonly Chain[]): readonly Message[] {
   const owner = new Map<string, number>();
   const found = new Set<string>();
@@ -68,8 +68,8 @@ function twice(chains: readonly Chain[]): readonly Message[] {
 }
 
 /**
- * Merges ledgers, merged ones too. Of copies of one source the longest counts; the others have to be its beginning, else JOURNAL_DAMAGED.
- * Damage within a source is carried over and named: leaving it out would hide it.
+ * Merges ledgers, including already merged ones. The longest copy of a source wins; the others must be prefixes of it, or this throws
+ * JOURNAL_DAMAGED. Damage within a source is kept and reported, because dropping it would hide it.
  */
 export function mergeLedgers(inputs: readonly LedgerText[]): Merged {
   const problems: Message[] = [];
@@ -118,7 +118,7 @@ function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [
   return lines.length === 0 ? [] : [[sha256(lines[0] ?? "").slice(0, 12), lines]];
 }
 
-/** The chain of one source; its problems name it. */
+/** Reads one source's chain and prefixes its problems with the source ID. */
 function chainOf(source: string, lines: readonly string[], redacted: boolean): Chain {
   const chain = readChain(lines.map((line) => `${line}\n`).join(""), redacted);
   return { ...chain, problems: chain.problems.map((what) => say`source ${source}: ${what}`) };
@@ -148,7 +148,7 @@ function mergedLine(text: string, redacted: boolean): Linked<MergedLine> | undef
   return { seq: seq as number, prev, value: value as unknown as MergedLine, mark: lineMark(value, redacted) };
 }
 
-/** All lines by time. Within a source they keep their order, also where its clock went back. */
+/** Sorts all lines by time. Lines of one source keep their order even if its clock went back. */
 function inOrder(sources: ReadonlyMap<string, readonly string[]>): readonly { readonly source: string; readonly line: string }[] {
   const all = [...sources].flatMap(([source, lines]) => {
     let latest = "";

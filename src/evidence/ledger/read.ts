@@ -1,4 +1,4 @@
-// A ledger as it is read: the folder's own, one merged from several, or a redacted copy.
+// Reads a ledger: a folder's own, a merged one, or a redacted copy.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
@@ -11,18 +11,18 @@ import { readMerged } from "./merge.ts";
 
 export interface LedgerRead {
   readonly entries: readonly LedgerEntry[];
-  /** The same, each with the digest of its line. */
+  /** The entries, each with the digest of its line. */
   readonly lines: readonly ReadLine[];
   readonly head: string;
-  /** What does not hold, first thing first. */
+  /** Integrity problems, in order. */
   readonly problems: readonly Message[];
-  /** The first of them. */
+  /** The first problem. */
   readonly problem: Message | null;
-  /** Lines of a redacted copy that count with the digest they state. */
+  /** Number of redacted lines whose stated digest was trusted. */
   readonly redactedLines: number;
 }
 
-/** Name of the ledger in a redacted pack. The name decides whether marks of redaction count: within a plain ledger they are damage. */
+/** Name of the ledger in a redacted pack. Redaction marks are accepted only under such a name; in a plain ledger they are damage. */
 export const REDACTED_LEDGER = "ledger.redacted.jsonl";
 
 /** Whether a file is a redacted copy of a ledger, by its name. */
@@ -30,7 +30,7 @@ export function isRedactedLedger(file: string): boolean {
   return basename(file).endsWith(".redacted.jsonl");
 }
 
-/** Path of the ledger to read in a folder: a bucket's ledgers/, else its own, else the redacted copy that a pack holds instead, else where its own would be. */
+/** Path of the ledger to read in a folder: a bucket's ledgers/, else its own, else a pack's redacted copy, else the default path. */
 export function ledgerToRead(reportsDir: string): string {
   if (downloadedLedgers(reportsDir).length > 0) return join(reportsDir, LEDGERS_FOLDER);
   const own = ledgerFile(reportsDir);
@@ -38,12 +38,12 @@ export function ledgerToRead(reportsDir: string): string {
   return !existsSync(own) && existsSync(copy) ? copy : own;
 }
 
-/** Reads the ledger of a reports folder, a merged or redacted one too, and checks its chain; a missing one is empty. Never throws for content. */
+/** Reads a reports folder's ledger (plain, merged or redacted) and checks its chain. A missing ledger is empty. Bad content never throws. */
 export function readLedger(reportsDir: string): LedgerRead {
   return readLedgerFile(ledgerToRead(reportsDir));
 }
 
-/** The text at a path that `ledgerToRead` gave; empty when there is none. */
+/** Reads a path returned by `ledgerToRead`; empty if it does not exist. */
 export function readLedgerText(file: string): { readonly text: string; readonly problems: readonly Message[] } {
   if (!existsSync(file)) return { text: "", problems: [] };
   return isFolder(file) ? mergeDownloaded(file) : { text: readFileSync(file, "utf8"), problems: [] };
@@ -52,12 +52,12 @@ export function readLedgerText(file: string): { readonly text: string; readonly 
 /** Reads a ledger by its path, as `readLedger` does. */
 export function readLedgerFile(file: string): LedgerRead {
   const { text: stored, problems: ofSources } = readLedgerText(file);
-  // Read as it was written, so that a real edit still shows, and comes first.
+  // Undo CRLF conversion, so that a real edit is still detected and reported first.
   const text = hasCrlf(stored) ? withLf(stored) : stored;
   const redacted = isRedactedLedger(file);
   const { lines, head, problems: found, redactedLines } = isMerged(text) ? readMerged(text, redacted) : readChain(text, redacted);
   const all = [...found, ...ofSources, ...(text === stored ? [] : [CRLF_PROBLEM])];
-  // Merging and reading both follow the chain of each source.
+  // Merging and reading both check each source's chain, so remove duplicates.
   const problems = ofSources.length === 0 ? all : [...new Map(all.map((problem) => [messageText(problem), problem])).values()];
   return { entries: lines.map(({ entry }) => entry), lines, head, problems, problem: problems[0] ?? null, redactedLines };
 }

@@ -1,4 +1,4 @@
-// Fills a folder with what an auditor asks for. The folder is a reports folder itself: its index and its ledger lie where they always do.
+// Builds an audit pack. A pack is itself a reports folder, with the index and ledger in their usual places.
 import { existsSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { RunRecord } from "../../core/records/record.ts";
@@ -29,11 +29,11 @@ export interface PackRequest {
   readonly reportsDir: string;
   readonly period: Period;
   readonly selection: Selection;
-  /** An empty folder; what is in it afterwards is the pack. */
+  /** An empty folder to build the pack in. */
   readonly staging: string;
   readonly keys: readonly KnownKey[];
   readonly drills: readonly KnownDrill[];
-  /** null: as it is. */
+  /** Null means no redaction. */
   readonly redaction: Omit<Redaction, "names"> | null;
   /** The day (YYYY-MM-DD, UTC) that ages and "overdue" in the index refer to. */
   readonly asOf: string;
@@ -52,13 +52,13 @@ export interface Packed {
   /** Oldest first. */
   readonly runs: readonly PackedRun[];
   readonly exercises: readonly PackedFolder[];
-  /** How many exercises a redacted pack leaves out: free text about people can't be redacted reliably. */
+  /** Number of exercises omitted from a redacted pack, because free text about people can't be redacted reliably. */
   readonly withheld: number;
   /** Folders that are not in the pack, and why. */
   readonly leftOut: readonly { readonly folder: string; readonly why: Text }[];
 }
 
-/** Writes all of a pack. Throws for what the disk refuses; a run that cannot be read is left out and told. */
+/** Writes the pack. Throws on disk errors; an unreadable run is skipped and reported. */
 export function buildPack(request: PackRequest): Packed {
   const { reportsDir, period, selection, staging } = request;
   const ledger = readLedger(reportsDir);
@@ -68,7 +68,7 @@ export function buildPack(request: PackRequest): Packed {
     why: say`its journal does not say when the run started`,
   }));
   const runs: PackedRun[] = [];
-  // First, because redacted runs are held against it.
+  // The ledger comes first because redacted runs are verified against it.
   writeLedger(request, redaction);
   for (const run of selection.runs) {
     const packed = packRun(run, request, redaction);
@@ -81,7 +81,7 @@ export function buildPack(request: PackRequest): Packed {
   const index = {
     ...input,
     attempts: input.attempts.filter(({ openedAt }) => isWithin(period, openedAt)),
-    // Runs of other times are not here: that is no problem of the ledger.
+    // Runs outside the period are absent on purpose, so don't report them as ledger problems.
     problems: [...input.runProblems, ...ledger.problems],
   };
   writeIndex(staging, index);
@@ -126,7 +126,7 @@ function packRun(run: SelectedRun, { reportsDir, staging, keys }: PackRequest, r
     return { ...run, verified, record: recordOf(to) };
   }
   const { problem } = recordOf(from).journal;
-  // What has no whole chain cannot be followed by digests: redacting it would make a hole look like a redaction.
+  // Redacting a broken chain would make a gap look like a redaction.
   if (problem !== null) return say`its journal is damaged and cannot be redacted: ${problem}`;
   redactRun(from, to, redaction);
   return { ...run, verified: verifyFolder(to, { keys, ledger: null }), record: recordOf(to) };
@@ -140,7 +140,7 @@ function packExercise(folder: string, { reportsDir, staging, keys }: PackRequest
   return { folder, verified: verifyExercise(from, keys, results) };
 }
 
-/** Copies the ledger, whole or redacted. */
+/** Copies the ledger, verbatim or redacted. */
 function writeLedger({ reportsDir, staging }: PackRequest, redaction: Redaction | null): void {
   const file = ledgerToRead(reportsDir);
   const isCopy = isRedactedLedger(file);

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** Hidden files, locks, and what an interrupted write left. */
+/** Hidden files, locks, and leftovers of interrupted writes. */
 const NOT_FOR_OTHERS = /(^|\/)\.|\.lock$|\.part-\d+$/;
 
 /** Regular files below a folder, relative, with "/", in code-point order. Links, hidden files, locks and parts are left out. */
