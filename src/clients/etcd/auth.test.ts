@@ -38,7 +38,7 @@ test("the certificate's common name is the login", () => {
   expect(loginOf({ ...etcd.connection, tls: null })).toBeNull();
 });
 
-test("a snapshot without authentication, or that knows everybody, lets everybody in", async () => {
+test("a snapshot is accepted if authentication is off or all required users exist", async () => {
   for (const file of [files.never, files.off, files.own]) await requireLogins(file, file, open);
 });
 
@@ -46,7 +46,7 @@ test.each([
   ["others", open, `Firedrill's certificate "firedrill client" is not a user with the role root there`],
   ["own", { ...open, own: null }, "Firedrill connects without a certificate"],
   ["own", { ...open, apiServers: ["m1", "m2"] }, `an API server's certificate "m2" is not a user there`],
-] as const)("a snapshot that would lock somebody out is refused: %s %j", async (name, logins, who) => {
+] as const)("a snapshot that would lock out a required user is refused: %s %j", async (name, logins, who) => {
   await expect(requireLogins(files[name], "nightly.db", logins)).rejects.toMatchObject({
     code: "GUARD_REFUSED",
     message: `"nightly.db" was taken with etcd's authentication on, and ${who}: it would be refused after the restore`,

@@ -1,5 +1,5 @@
-// Users are part of a snapshot: with etcd's authentication on in it, whoever is not a user there is refused everything once it is restored.
-// A client certificate logs in as the user that its common name says. Source: etcd server/storage/schema/auth.go, api/authpb/auth.proto.
+// Snapshots include etcd's users. If authentication was on, restoring one locks out every client that is not a user in it. A client certificate logs
+// in as its common name. Source: etcd server/storage/schema/auth.go, api/authpb/auth.proto.
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { open } from "node:fs/promises";
@@ -8,15 +8,15 @@ import type { Connection } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { openDatabase } from "./database.ts";
 
-/** Who has to get in after a restore, by the common names of their certificates. */
+/** Certificate common names of the clients that need access after a restore. */
 export interface EtcdLogins {
-  /** Firedrill itself, which writes, reads and manages members; null: it connects without a certificate. */
+  /** Firedrill itself, which writes, reads and manages members. Null if it connects without a certificate. */
   readonly own: string | null;
-  /** None without Kubernetes. */
+  /** Empty without Kubernetes. */
   readonly apiServers: readonly string[];
 }
 
-/** Throws GUARD_REFUSED when a snapshot would lock out whoever has to get in; `name` is what the user calls it. */
+/** Throws GUARD_REFUSED if the snapshot would lock out a required client. `name` is the snapshot's display name. */
 export async function requireLogins(snapshot: string, name: string, { own, apiServers }: EtcdLogins): Promise<void> {
   await using pages = await openDatabase(snapshot);
   const auth = await pages.bucket("auth");
@@ -48,10 +48,10 @@ export async function disableAuthentication(database: string): Promise<void> {
   await file.write(Buffer.of(0), 0, 1, enabled.at);
 }
 
-/** Field 3 of a User, a text: a role. */
+/** Protobuf encoding of the role "root" (field 3 of a User). */
 const ROOT_ROLE: Buffer = Buffer.from("\x1a\x04root", "latin1");
 
-/** Whom a connection's certificate logs in. */
+/** The etcd user that the connection's certificate logs in as. */
 export function loginOf({ tls }: Connection): string | null {
   return tls?.certFile === undefined ? null : (/^CN=(.*)$/m.exec(new X509Certificate(readFileSync(tls.certFile)).subject)?.[1] ?? null);
 }

@@ -1,4 +1,4 @@
-// How a channel to a member keeps itself alive. The server is only HTTP/2: pings are none of etcd's API.
+// Keepalive behaviour of a member channel. A plain HTTP/2 server is enough, since pings are not part of etcd's API.
 import { createServer, type Http2Server, type ServerHttp2Session } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -42,7 +42,7 @@ afterEach(() => {
   server.close();
 });
 
-/** Everything the client had sent is here when its answer to a ping of ours is. */
+/** Waits for the client to answer a ping, which means that everything it sent earlier has arrived. */
 async function heardAll(): Promise<void> {
   const answered = deferred<null>();
   session?.ping(() => answered.resolve(null));
@@ -56,13 +56,13 @@ async function pass(minutes: number): Promise<void> {
   }
 }
 
-test("an idle channel does not ping: etcd throws out who does (too_many_pings)", async () => {
+test("an idle channel does not ping, since etcd would disconnect it (too_many_pings)", async () => {
   await expect(clients.of("m1").status(1000)).rejects.toThrow();
   await pass(2);
   expect(pings).toBe(0);
 });
 
-test("a channel with a call under way does, so that a member that went away silently is found", async () => {
+test("a channel pings during a call, to detect a member that vanished silently", async () => {
   answering = false;
   const waiting = clients.of("m1").status(600_000);
   waiting.catch(() => undefined);

@@ -14,19 +14,19 @@ import type { Service } from "./wire.ts";
 export { classifyEtcdError } from "./errors.ts";
 export type { EtcdMember, MemberClient, MemberStatus } from "./member.ts";
 
-/** One client for each member, opened when first asked for; nothing is shared between members, nothing is retried. */
+/** One lazily opened client per member. Clients share nothing and never retry. */
 export interface EtcdClients extends Disposable {
   readonly of: (member: string) => MemberClient;
-  /** For a member that the connection does not name. */
+  /** Client for a member that the connection does not list. */
   readonly at: (url: string) => MemberClient;
   readonly names: readonly string[];
   readonly connection: Connection;
 }
 
 /**
- * How a channel behaves. Reconnecting backs off 20 to 50 ms instead of gRPC's 1 to 120 s, so that our own waiting is not measured as
- * the member's. Pings every 10 s, only while calls are made, find a peer that went away silently: etcd throws out clients that ping more often than
- * every 5 s (--grpc-keepalive-min-time), or without a call (PermitWithoutStream in server/embed/etcd.go). No proxy from the environment, no retries, no sharing of sockets between channels.
+ * Reconnects back off 20 to 50 ms instead of gRPC's 1 to 120 s, so our waiting is not measured as member downtime. Pings detect a vanished peer.
+ * They go out every 10 s and only during calls, because etcd disconnects clients that ping more often than every 5 s (--grpc-keepalive-min-time) or
+ * while idle (PermitWithoutStream in server/embed/etcd.go). Environment proxies, retries and socket sharing between channels are off.
  */
 const CHANNEL_OPTIONS = {
   "grpc.initial_reconnect_backoff_ms": 20,
@@ -39,7 +39,7 @@ const CHANNEL_OPTIONS = {
   "grpc.keepalive_time_ms": 10_000,
   "grpc.keepalive_timeout_ms": 3_000,
   "grpc.keepalive_permit_without_calls": 0,
-  // Statistics of every call for a debugger that nobody connects.
+  // Per-call debug statistics, which we never read.
   "grpc.enable_channelz": 0,
   // A page of keys may be larger than gRPC's 4 MiB.
   "grpc.max_receive_message_length": -1,
@@ -53,10 +53,10 @@ export function connectEtcd(connection: Connection): EtcdClients {
   let closed = false;
   const connect = (name: string, url: string): MemberClient => {
     const etcd = new Etcd3({
-      // Without the scheme etcd3 builds no TLS context that `secureChannel` would replace.
+      // Dropping the scheme stops etcd3 from building a TLS context that `secureChannel` would replace anyway.
       hosts: credentials === undefined ? url : url.replace(/^https:\/\//, ""),
       grpcOptions: { ...CHANNEL_OPTIONS, ...(credentials === undefined || url.startsWith("http:") ? {} : secureChannel(url, credentials)) },
-      // etcd3's default opens a circuit for 5 s after three failures and repeats puts: both would be measured as the member's doing.
+      // By default etcd3 retries puts and opens a circuit breaker for 5 s after three failures. Both would distort measurements.
       faultHandling: { host: () => noop, global: noop },
     });
     const client = memberClient(name, openChannel(name, etcd), { url, tls: connection.tls });
@@ -87,7 +87,7 @@ export function connectEtcd(connection: Connection): EtcdClients {
   };
 }
 
-/** etcd3's own credentials take no check of the server's identity. */
+/** Needed because etcd3's own credentials do not accept a custom server identity check. */
 function secureChannel(url: string, { ca, cert, key }: TlsFiles): ClientOptions {
   const { servername, checkServerIdentity } = serverIdentity(url);
   const credentials = ChannelCredentials.createSsl(ca, key, cert, { checkServerIdentity });
@@ -110,7 +110,7 @@ function readCredentials(tls: NonNullable<Connection["tls"]>): TlsFiles {
   }
 }
 
-/** A generated gRPC service client: one function a method, under the method's name in rpc.proto. */
+/** A generated gRPC service client, with one function per method, named as in rpc.proto. */
 type RawService = Readonly<Record<string, (...args: readonly unknown[]) => unknown>>;
 interface RawError {
   readonly code: number;
@@ -122,15 +122,15 @@ interface RawMetadata {
 }
 
 function openChannel(member: string, etcd: Etcd3): EtcdChannel {
-  // Calls go straight to the generated clients: the library's own wrappers close the whole channel after each failure (a new TLS
-  // handshake for every failed shot), name HashKV wrongly, drop the token of a snapshot call and cannot ask for `hasleader`.
+  // Call the generated clients directly. The library's wrappers close the channel after each failure (a new TLS handshake per failed sample),
+  // misname HashKV, drop the token on snapshot calls and cannot request `hasleader`.
   const pool: ICallable<unknown> = etcd.maintenance["client"];
   const fail = (method: string, error: unknown): EtcdCallError => {
     if (isRawError(error)) return new EtcdCallError(method, member, error.code, error.details);
     return new EtcdCallError(method, member, GRPC.unavailable, say`etcd client is closed: ${errorText(error)}`);
   };
   const opened = new Map<Service, { readonly client: RawService; readonly metadata: RawMetadata }>();
-  // Asked for once: choosing among one host costs a probe as much as encoding its request.
+  // Cached, because host selection costs a probe as much as encoding its request, even with one host.
   const within = async <T>(service: Service, use: (client: RawService, metadata: RawMetadata) => T): Promise<T> => {
     const open =
       opened.get(service) ??
@@ -147,7 +147,7 @@ function openChannel(member: string, etcd: Etcd3): EtcdChannel {
       const raw = (await within(service, (client, metadata) => ({ stream: start(client[method]?.bind(client), metadata.clone()) }))).stream;
       const events = raw as { on: (event: string, listener: (value: unknown) => void) => void };
       const typed = raw as EtcdStream<T>;
-      // A cancelled stream ends with an error; without a listener that would end the process.
+      // A cancelled stream emits an error, which would crash the process without a listener.
       events.on("error", () => undefined);
       return {
         onData: (listener) => events.on("data", (value) => listener(value as T)),

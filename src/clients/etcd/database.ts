@@ -1,6 +1,5 @@
-// How far the history in etcd's database file goes, and up to where it is compacted. The file is bbolt's: pages of a fixed size, branches and leaves of a B+tree,
-// in the machine's byte order. Small buckets lie inside the leaf that names them.
-// Source: go.etcd.io/bbolt page.go, bucket.go and db.go; etcd server/mvcc/kvstore.go.
+// Reads the latest and compacted revisions from etcd's database file. The format is bbolt: fixed-size B+tree branch and leaf pages in native byte
+// order, with small buckets inlined in their parent leaf. Source: go.etcd.io/bbolt page.go, bucket.go and db.go; etcd server/mvcc/kvstore.go.
 import { type FileHandle, open } from "node:fs/promises";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -15,40 +14,39 @@ const META_BYTES = 56;
 const BUCKET_HEADER = 16;
 const SMALLEST_PAGE = 512;
 
-/** A tree of pages is as deep as its size has digits: deeper ones lead in a circle. */
+/** Tree depth is logarithmic in size, so anything deeper must be a cycle. */
 const DEEPEST = 64;
 
-/** As much of a file as tells whether it is a database. */
+/** Bytes needed to recognise a database file. */
 export const DATABASE_HEAD_BYTES: number = PAGE_HEADER + 4;
 
 export function beginsLikeDatabase(head: Buffer): boolean {
   return head.length >= DATABASE_HEAD_BYTES && head.readUInt32LE(PAGE_HEADER) === MAGIC;
 }
 
-/** The least size of a whole database that begins like this: page size times high water. */
+/** Minimum size of a complete database with this header: page size times high-water mark. */
 export function declaredBytes(head: Buffer): number {
   if (head.length < PAGE_HEADER + META_BYTES) return Number.POSITIVE_INFINITY;
   return head.readUInt32LE(PAGE_HEADER + 8) * Number(head.readBigUInt64LE(PAGE_HEADER + 40));
 }
 
-/** A stretch of the file. */
+/** A byte range of the file. */
 interface Stretch {
   readonly at: number;
   readonly bytes: Buffer;
 }
 
-/** Eight bytes of revision, "_", eight bytes of number within it, and a "t" behind that of a deletion: mvcc/revision.go. */
+/** Eight bytes of main revision, "_" and eight bytes of sub-revision. Deletions append a "t". See mvcc/revision.go. */
 const REVISION_BYTES = 17;
 
-/** What a database tells of its history. */
 export interface DatabaseRevisions {
-  /** Where a member that serves it stands: the newest record's revision, or the compacted one when that is higher. */
+  /** The revision a member would serve: the newest record's, or the compacted revision if that is higher. */
   readonly revision: number;
-  /** Everything before it is gone; null when it was never compacted. */
+  /** History before this revision is gone. Null if never compacted. */
   readonly compacted: number | null;
 }
 
-/** Reads how far the history in a database file or a snapshot goes. */
+/** Reads the latest and compacted revisions of a database file or snapshot. */
 export async function readRevisions(file: string): Promise<DatabaseRevisions> {
   await using handle = await open(file, "r");
   const pages = await openPages(handle, file);
@@ -62,9 +60,8 @@ export async function readRevisions(file: string): Promise<DatabaseRevisions> {
 }
 
 /**
- * Makes a database that is not in use say that everything before `revision` is compacted. etcd goes on counting from there: when it loads a database
- * whose newest record is older than that, its revision is the compacted one (`restore` in kvstore.go, since 3.0). False when the database has never been
- * compacted, and has no such place.
+ * Marks an offline database as compacted up to `revision`. If its newest record is older, etcd continues counting from the compacted revision
+ * (`restore` in kvstore.go, since 3.0). Returns false if the database was never compacted and so has no entry to overwrite.
  */
 export async function setCompactedRevision(file: string, revision: number): Promise<boolean> {
   await using handle = await open(file, "r+");
@@ -77,7 +74,7 @@ export async function setCompactedRevision(file: string, revision: number): Prom
   return true;
 }
 
-/** Opens a database that is not in use, to look values up. */
+/** Opens an offline database for lookups. */
 export async function openDatabase(file: string): Promise<Pick<Pages, "bucket" | "find" | "records"> & AsyncDisposable> {
   const handle = await open(file, "r");
   try {
@@ -96,19 +93,19 @@ async function compactedIn(pages: Pages, file: string): Promise<Stretch | null> 
   return found;
 }
 
-/** A page by its place in the file, or inside the leaf that names its bucket. */
+/** A page's file offset, or the inline page of a small bucket. */
 type PageAt = number | Stretch;
 
 type Order = "ascending" | "descending";
 
 interface Pages {
-  /** The first page of a bucket; null when there is none of that name. */
+  /** The root page of a bucket, or null if the bucket does not exist. */
   readonly bucket: (name: string) => Promise<PageAt | null>;
   /** The value under a key in the tree below a page. */
   readonly find: (from: PageAt, key: string) => Promise<Stretch | null>;
   /** The last key in the tree below a page. */
   readonly lastKey: (from: PageAt) => Promise<Buffer | null>;
-  /** Everything in the tree below a page, a page at a time. */
+  /** All records in the tree below a page, read one page at a time. */
   readonly records: (from: PageAt, order?: Order) => AsyncGenerator<DatabaseRecord>;
 }
 
@@ -120,7 +117,7 @@ export interface DatabaseRecord {
 async function openPages(handle: FileHandle, file: string): Promise<Pages> {
   const { size } = await handle.stat();
   const read = async (at: number, length: number): Promise<Stretch> => {
-    // What a damaged page says of its length can be more than there is memory.
+    // A corrupt page can declare a length that exceeds available memory.
     if (at + length > size) throw broken(file, say`a page at byte ${at} goes beyond its end`);
     const bytes = Buffer.alloc(length);
     const { bytesRead } = await handle.read(bytes, 0, length, at);
@@ -136,7 +133,7 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
   const pageBytes = first.readUInt32LE(8);
   if (pageBytes < SMALLEST_PAGE) throw broken(file, say`its pages have ${pageBytes} bytes`);
   const second = await metaAt(pageBytes);
-  // Written in turn: the one with the higher transaction is the newer.
+  // The two meta pages are written alternately. The higher transaction id is the newer one.
   const meta = second !== null && second.readBigUInt64LE(48) > first.readBigUInt64LE(48) ? second : first;
   const at = (page: bigint): number => Number(page) * pageBytes;
 
@@ -153,7 +150,7 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
     return { ...page, isLeaf: kind === LEAF, elements };
   };
   const childAt = ({ bytes }: Stretch, element: number): number => at(bytes.readBigUInt64LE(element + 8));
-  /** The leaf that is reached by taking, in every branch, the child that `choose` picks. */
+  /** Descends to a leaf, following the child that `choose` picks in each branch. */
   const leafBelow = async (from: PageAt, choose: (page: TreePage) => number | undefined): Promise<TreePage> => {
     let page = await loadTree(from);
     for (let depth = 0; depth < DEEPEST; depth++) {
@@ -189,7 +186,7 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
     bucket: async (name) => {
       const value = await find(at(meta.readBigUInt64LE(16)), name);
       if (value === null) return null;
-      // A bucket's value names its first page, or holds it when that is 0.
+      // A bucket's value starts with its root page id. Id 0 means that the page follows inline.
       const first = value.bytes.readBigUInt64LE(0);
       return first === 0n ? { at: value.at + BUCKET_HEADER, bytes: value.bytes.subarray(BUCKET_HEADER) } : at(first);
     },
@@ -198,11 +195,11 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
 
 interface TreePage extends Stretch {
   readonly isLeaf: boolean;
-  /** Where its elements are in it. */
+  /** Offsets of the elements within the page. */
   readonly elements: readonly number[];
 }
 
-/** Elements of branches begin with where their key is, those of leaves with four bytes of flags. */
+/** Branch elements start with the key offset. Leaf elements have four bytes of flags before it. */
 function keyAt(bytes: Buffer, element: number, skip: 0 | 4): Buffer {
   const start = element + bytes.readUInt32LE(element + skip);
   return bytes.subarray(start, start + bytes.readUInt32LE(element + skip + 4));

@@ -23,7 +23,7 @@ describe("classifyEtcdError", () => {
     ["a learner", GRPC.unavailable, "etcdserver: rpc not supported for learner", SAMPLE.other],
     ["a bad request", GRPC.invalidArgument, "etcdserver: request is too large", SAMPLE.other],
     ["no permission", GRPC.permissionDenied, "etcdserver: permission denied", SAMPLE.other],
-  ])("knows that a put was not applied: %s", (_why, code, details, sample) => {
+  ])("classifies a put as failed: %s", (_why, code, details, sample) => {
     expect(classify(code, details)).toEqual([sample, WRITE.failed]);
   });
 
@@ -41,11 +41,11 @@ describe("classifyEtcdError", () => {
       "etcdserver: mvcc: database space exceeded",
       SAMPLE.other,
     ],
-  ])("does not know: %s", (_why, code, details, sample) => {
+  ])("classifies a put as indeterminate: %s", (_why, code, details, sample) => {
     expect(classify(code, details)).toEqual([sample, WRITE.indeterminate]);
   });
 
-  it("does not know of an error that is no call's", () => {
+  it("classifies an error that is not from a call as indeterminate", () => {
     expect(classifyEtcdError(new TypeError("x"))).toEqual({ sample: SAMPLE.other, write: WRITE.indeterminate, line: "x" });
   });
 

@@ -2,7 +2,7 @@ import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { SAMPLE, type SampleCode, WRITE, type WriteCode } from "../../core/probe.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 
-/** gRPC status codes that are told apart here: https://grpc.io/docs/guides/status-codes/ */
+/** The gRPC status codes that we distinguish: https://grpc.io/docs/guides/status-codes/ */
 export const GRPC = {
   cancelled: 1,
   unknown: 2,
@@ -16,7 +16,7 @@ export const GRPC = {
   unauthenticated: 16,
 } as const;
 
-/** A call that one member did not answer as asked. `details` is the server's own text, or the client library's. */
+/** A failed call to one member. `details` is the original text from the server or client library. */
 export class EtcdCallError extends FiredrillError {
   readonly grpcCode: number;
   readonly details: string;
@@ -37,7 +37,7 @@ export interface EtcdErrorClass {
   readonly line: string;
 }
 
-/** Never left this process: the client library had no connection to send it on. */
+/** The request never left this process, because the client library had no connection. */
 const NOT_SENT = [
   "No connection established",
   "Name resolution failed",
@@ -47,10 +47,9 @@ const NOT_SENT = [
 ];
 
 /**
- * Given up by the server before the entry was proposed. Each is returned by a check ahead of raft (server/etcdserver/v3_server.go,
- * server/etcdserver/api/v3rpc/interceptor.go), or is raft's own refusal to append, which only the asked member's raft can give.
- * Not here on purpose: "database space exceeded", which the applier also returns for a put that it did apply; every time-out; "leader
- * changed"; "server stopped".
+ * Rejected by the server before the entry was proposed. Each comes from a check ahead of raft (server/etcdserver/v3_server.go,
+ * server/etcdserver/api/v3rpc/interceptor.go) or from the contacted member's own raft refusing to append. Deliberately excluded: "database space
+ * exceeded" (the applier also returns it for a put that it applied), all timeouts, "leader changed" and "server stopped".
  */
 const NOT_PROPOSED = [
   "etcdserver: no leader",
@@ -70,7 +69,7 @@ const REJECTED_CODES: ReadonlySet<number> = new Set([
 const NO_LEADER = ["no leader", "leader changed", "not leader", "raft proposal dropped", "previous leader failure"];
 const TIMED_OUT = ["request timed out", "context deadline exceeded"];
 
-/** What an error of an etcd call says about the member, and about whether a put may have been applied. In doubt: indeterminate. */
+/** Classifies a call error by member state and by whether a put may have been applied. Defaults to indeterminate. */
 export function classifyEtcdError(error: unknown): EtcdErrorClass {
   const line = errorLine(error);
   if (!(error instanceof EtcdCallError)) return { sample: SAMPLE.other, write: WRITE.indeterminate, line };
@@ -82,7 +81,7 @@ export function classifyEtcdError(error: unknown): EtcdErrorClass {
 
 function sampleOf(error: EtcdCallError, says: (texts: readonly string[]) => boolean, fromServer: boolean): SampleCode {
   if (says(NO_LEADER)) return SAMPLE.noLeader;
-  // We never cancel a call: "cancelled" is the server giving up at the deadline we sent along, a moment before our own timer.
+  // We never cancel calls, so "cancelled" means that the server hit our deadline just before our own timer did.
   if (error.grpcCode === GRPC.deadlineExceeded || error.grpcCode === GRPC.cancelled || says(TIMED_OUT)) return SAMPLE.deadline;
   if (error.grpcCode === GRPC.unavailable && !fromServer) return SAMPLE.refused;
   return SAMPLE.other;

@@ -5,7 +5,7 @@ import { firstRead } from "./first-read.ts";
 
 const never = new AbortController().signal;
 
-/** A cluster in which only those answer who have been given the time once. Whom that was. */
+/** Simulates a cluster whose parts answer only after one slow first call. Returns the names that were called. */
 async function meet(silentMachines: boolean): Promise<readonly string[]> {
   const memory = memoryTarget({ kubernetes: "kubeadm" });
   await memory.perform({ op: "member.pause", member: "cp-2" }, never);
@@ -14,7 +14,7 @@ async function meet(silentMachines: boolean): Promise<readonly string[]> {
   const unknown = (node: string): boolean => silentMachines && !asked.includes(node);
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
     const view = await memory.readState(signal);
-    // Nothing is known to run on a machine that is silent.
+    // The processes on an unresponsive machine are unknown.
     const members = view.members.map((each) => ({ ...each, running: each.running && !unknown(each.name), answers: each.name === "cp-3" }));
     const components = (view.kube?.components ?? [])
       .filter(({ role }) => role === "apiserver")
@@ -31,11 +31,11 @@ async function meet(silentMachines: boolean): Promise<readonly string[]> {
   return asked;
 }
 
-test("who runs and is silent is given the time to answer; who is down, frozen or answers is not asked again", async () => {
+test("only running, unresponsive processes get a slow first call; stopped, frozen and responsive ones do not", async () => {
   expect(await meet(false)).toEqual(["cp-1", "apiserver-cp-1", "apiserver-cp-2"]);
 });
 
-test("machines come first: they tell who runs on them", async () => {
+test("machines are contacted first, since they report which processes run on them", async () => {
   const asked = await meet(true);
   expect(asked.slice(0, 3)).toEqual(["cp-1", "cp-2", "cp-3"]);
   expect(asked.slice(-3)).toEqual(["cp-1", "apiserver-cp-1", "apiserver-cp-2"]);

@@ -24,7 +24,7 @@ import {
   type TxnReply,
 } from "./wire.ts";
 
-/** A stream of one call. `onEnd` gives the error, or null when the server ended it; it may be called more than once. */
+/** A streaming call. `onEnd` receives the error, or null if the server ended the stream, and may fire more than once. */
 export interface EtcdStream<T> extends AsyncIterable<T> {
   readonly onData: (listener: (message: T) => void) => void;
   readonly onEnd: (listener: (error: EtcdCallError | null) => void) => void;
@@ -40,7 +40,7 @@ export interface EtcdChannel {
   readonly errorOf: (method: string, error: unknown) => EtcdCallError;
 }
 
-/** What a member says of itself. Ids in hex. */
+/** A member's self-reported status. Ids are in hex. */
 export interface MemberStatus {
   readonly memberId: string;
   readonly clusterId: string;
@@ -72,13 +72,13 @@ interface EtcdAlarm {
 
 export interface StoredValue {
   readonly value: Buffer;
-  /** The revision at which the key was made. */
+  /** The revision at which the key was created. */
   readonly created: number;
 }
 
 interface EtcdPage {
   readonly kvs: readonly { readonly key: string; readonly value: string; readonly modRevision: number }[];
-  /** Where the next page starts; null on the last one. */
+  /** First key of the next page, or null on the last page. */
   readonly nextKey: Uint8Array | null;
   readonly count: number;
   readonly revision: number;
@@ -97,9 +97,9 @@ export interface MemberClient {
     options: { readonly serializable: boolean },
     deadlineMs: number,
   ) => Promise<{ readonly value: string; readonly modRevision: number; readonly revision: number } | null>;
-  /** A value as it is, linearizable; revision 0 is the newest. */
+  /** Linearizable read of the raw value. Revision 0 is the newest. */
   readonly read: (key: string, revision: number, deadlineMs: number) => Promise<StoredValue | null>;
-  /** Writes a key that is not there; false when it is. */
+  /** Creates a key. Returns false if it already exists. */
   readonly create: (key: string, value: Uint8Array, deadlineMs: number) => Promise<boolean>;
   /** Linearizable. Revision 0 is the newest. */
   readonly rangePage: (
@@ -122,7 +122,7 @@ export interface MemberClient {
   readonly moveLeader: (targetId: string, deadlineMs: number) => Promise<void>;
   readonly alarms: (deadlineMs: number) => Promise<readonly EtcdAlarm[]>;
   readonly disarm: (memberId: string, alarm: AlarmName, deadlineMs: number) => Promise<void>;
-  /** `revision` must be one the member has reached and that is not compacted; `revision` of the answer is the one asked for. */
+  /** The member must have reached `revision` and not compacted it. The reply echoes the requested revision. */
   readonly hashKV: (
     revision: number,
     deadlineMs: number,
@@ -131,13 +131,13 @@ export interface MemberClient {
   readonly defragment: (deadlineMs: number) => Promise<void>;
   /** Streams a snapshot to `file`, which appears only when it is complete and on disk. */
   readonly snapshot: (file: string, signal: AbortSignal) => Promise<{ readonly sizeBytes: number }>;
-  /** One watch stream. After `onError` it is over: open another, from the revision after the last one seen. */
+  /** Opens one watch stream. It ends at `onError`; resume with a new watch from the revision after the last one seen. */
   readonly watch: (prefix: string, options: WatchOptions) => Disposable;
   /** The member's Prometheus page. */
   readonly metrics: (deadlineMs: number) => Promise<string>;
 }
 
-/** The calls of one member over `channel`. */
+/** Builds a member's client on top of `channel`. */
 export function memberClient(
   name: string,
   channel: EtcdChannel,
@@ -269,7 +269,7 @@ function statusOf(reply: StatusReply): MemberStatus {
   };
 }
 
-/** A field that older servers leave at 0. */
+/** Parses a field that older servers leave at 0, which becomes null. */
 function positive(text: string | undefined): number | null {
   const value = Number(text ?? 0);
   return value > 0 ? value : null;

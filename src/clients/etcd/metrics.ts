@@ -5,7 +5,7 @@ import { getPage } from "../../util/http-page.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
 import { readTlsFiles, serverIdentity } from "./tls.ts";
 
-/** What a member serves by HTTP below one of its URLs, such as /metrics for clients or /version for peers, on a connection of its own. */
+/** Fetches an HTTP page from a member over a fresh connection, such as /metrics on the client URL or /version on the peer URL. */
 export async function readPage(
   member: string,
   path: string,

@@ -20,7 +20,7 @@ afterAll(async () => {
   await etcd[Symbol.asyncDispose]();
 });
 
-test("the key space is hashed also at the very revision that it is compacted to, and not before it", async () => {
+test("hashKV works at exactly the compacted revision, but not before it", async () => {
   const before = await reader.hashKV("m1", 5, never);
   await clients.of("m1").compact(5, true, 10_000);
   expect(await reader.hashKV("m1", 5, never)).toMatchObject({ revision: 5 });
@@ -29,7 +29,7 @@ test("the key space is hashed also at the very revision that it is compacted to,
   expect(before).toMatchObject({ revision: 5 });
 }, 30_000);
 
-test("a client that goes on from a compacted revision is told so, and one that is not behind is served", async () => {
+test("historyGone is true for a compacted revision and false for a current one", async () => {
   expect(await reader.historyGone(3, never)).toBe(true);
   expect(await reader.historyGone(6, never)).toBe(false);
 });

@@ -7,19 +7,19 @@ import { randomHex } from "../../util/random.ts";
 import type { EtcdClients, MemberClient } from "./client.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
 
-/** Longest wait for one member before the next is asked. Above two default election time-outs (1 s), so that an election is sat out. */
+/** Timeout per member before trying the next. Longer than two default election timeouts (1 s each), to outlast an election. */
 const READ_DEADLINE_MS = 2500;
 /** Hashing reads the whole key space of a member; etcd allows at most 8 GiB, usually far less. */
 const HASH_DEADLINE_MS = 15_000;
 const QUOTA = "etcd_server_quota_backend_bytes";
 const MAX_KEYS = 1000;
-/** Of a page whose values nobody knows yet: 32 of etcd's largest (1.5 MiB) are read within the deadline. */
+/** Page size while value sizes are unknown. 32 maximum-size values (1.5 MiB each) can be read within the deadline. */
 const FIRST_KEYS = 32;
 const PAGE_BYTES = 8 * 1024 ** 2;
-/** A member tells watchers of a compacted revision at the next turn of a loop that runs every 100 ms (watchableStore.syncWatchersLoop). */
+/** A member reports a compacted revision to watchers from a loop that runs every 100 ms (watchableStore.syncWatchersLoop). */
 const WATCH_MS = 1000;
 
-/** etcd as a client sees it, through whichever member answers; the one that answered last is asked first. */
+/** Reads etcd through any member that answers, starting with the one that answered last. */
 export function etcdReader(clients: EtcdClients): EtcdReader {
   let preferred = clients.names[0];
 
@@ -66,7 +66,7 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
     hashKV: async (member, revision, signal) => {
       signal.throwIfAborted();
       const client = clients.of(member);
-      // An explicit revision even for "newest": the answer does not say which revision 0 stood for.
+      // Always pass an explicit revision, because the reply does not report what revision 0 resolved to.
       const at = revision === 0 ? (await client.status(READ_DEADLINE_MS)).revision : revision;
       return hashAt(client, at);
     },
@@ -103,15 +103,15 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
         parseMetrics(await clients.of(member).metrics(READ_DEADLINE_MS), (name) => name === QUOTA),
         QUOTA,
       );
-      // etcd reports 0 while it has not set a quota up.
+      // etcd reports 0 until it has set up its quota.
       return value === undefined || value <= 0 ? null : value;
     },
   };
 }
 
 /**
- * Up to 3.4.26 and 3.5.9 etcd refuses the very revision that it is compacted to (`rev <= compactRev` in kvstore.go). It does hash it when it is asked for
- * the newest, as long as that is the one.
+ * Up to 3.4.26 and 3.5.9, etcd refuses to hash exactly the compacted revision (`rev <= compactRev` in kvstore.go). Requesting the newest revision
+ * works instead, if the two are the same.
  */
 async function hashAt(client: MemberClient, revision: number): ReturnType<MemberClient["hashKV"]> {
   try {

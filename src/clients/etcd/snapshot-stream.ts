@@ -4,8 +4,8 @@ import type { EtcdChannel } from "./member.ts";
 import type { SnapshotReply } from "./wire.ts";
 
 /**
- * Writes a member's snapshot stream to `file`: first to `file.part`, synced, then renamed and the folder synced, so that a file of that
- * name is always whole. The last 32 bytes are etcd's SHA-256 of the rest; verifying it is the reader's business.
+ * Saves a member's snapshot stream atomically: writes and syncs `file.part`, renames it to `file`, then syncs the folder. The last 32 bytes are
+ * etcd's SHA-256 of the rest, which the reader must verify.
  */
 export async function saveSnapshot(channel: EtcdChannel, file: string, signal: AbortSignal): Promise<{ readonly sizeBytes: number }> {
   signal.throwIfAborted();

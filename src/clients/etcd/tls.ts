@@ -1,4 +1,4 @@
-// How every client of ours speaks TLS to etcd.
+// TLS settings shared by all our etcd clients.
 
 import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
@@ -22,11 +22,11 @@ function readPem(file: string): Buffer {
   return savedBytes(readFileSync(file));
 }
 
-/** A member's certificate must name the host that was dialled, or "localhost": kubeadm's do, and so work through a tunnel or NAT. */
+/** A member's certificate must name the dialled host or "localhost". kubeadm's include "localhost", so they work through a tunnel or NAT. */
 export function serverIdentity(url: string): { readonly servername: string; readonly checkServerIdentity: typeof checkServerIdentity } {
   const host = hostOf(url);
   return {
-    // RFC 6066 forbids an address here, and Node warns of one.
+    // RFC 6066 forbids an IP address here, and Node warns about it.
     servername: isIP(host) === 0 ? host : "localhost",
     checkServerIdentity: (_, certificate) => checkServerIdentity("localhost", certificate) && checkServerIdentity(host, certificate),
   };

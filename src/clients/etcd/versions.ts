@@ -1,7 +1,6 @@
-// What etcd learned with a patch release, in one place. What a program on this machine can do is asked of the program itself (assets-probe.ts); this is for
-// members that are only spoken to.
+// Features that etcd added in patch releases, for members that we only reach over the network. Local binaries are probed directly (assets-probe.ts).
 
-/** The first patch release of each minor that has it; later minors have it from the start. Source: etcd's CHANGELOG-3.4.md and CHANGELOG-3.5.md. */
+/** First patch release of each minor version with the feature. Later minors always have it. Source: etcd's CHANGELOG-3.4.md and CHANGELOG-3.5.md. */
 const SINCE = {
   /** `snapshot restore --bump-revision --mark-compacted`. */
   bumpRevision: { "3.4": 27, "3.5": 10 },
@@ -9,7 +8,7 @@ const SINCE = {
 
 const LAST_OLD_MINOR = 5;
 
-/** Whether an etcd of that version has it. A version that cannot be read is taken for a new one. */
+/** Whether this etcd version has the feature. An unparsable version is assumed to be recent. */
 export function etcdHas(version: string, what: keyof typeof SINCE): boolean {
   const [, major, minor, patch] = /^v?(\d+)\.(\d+)\.(\d+)/.exec(version) ?? [];
   if (major !== "3" || Number(minor) > LAST_OLD_MINOR) return true;

@@ -48,19 +48,19 @@ test("the leader is the one a quorum of the voters names", () => {
   expect(view.members.map(({ id }) => id)).toEqual(["a1", "a2", "a3"]);
 });
 
-test("an old leader that is alone is not the leader, and the others' list counts", () => {
+test("an isolated former leader is not the leader; the majority's view wins", () => {
   const view = combine(target, processes([]), new Map([says("m1", "m1", 4), says("m2", "m3", 5), says("m3", "m3", 5)]));
   expect(view.leader).toBe("m3");
   expect(view.members[0]?.believesLeader).toBe("m1");
   expect(combine(target, processes(["m2", "m3"]), new Map([says("m1", "m1", 4)])).leader).toBeNull();
 });
 
-test("a member that is down has no answers; its id is known from the others' list", () => {
+test("a stopped member has no status, and its id comes from the other members' list", () => {
   const view = combine(target, processes(["m1"]), new Map([says("m2", "m3", 5), says("m3", "m3", 5)]));
   expect(view.members[0]).toMatchObject({ name: "m1", id: "a1", running: false, answers: false, term: null, believesLeader: null });
 });
 
-test("one survivor with a member list of one is a leader by itself, and the others are in no list", () => {
+test("a survivor with a one-member list is the leader, and the others have no id", () => {
   const view = combine(target, processes(["m2", "m3"]), new Map([says("m1", "m1", 9, list(["m1"]))]));
   expect(view.leader).toBe("m1");
   expect(view.members.map(({ id }) => id)).toEqual(["a1", null, null]);
@@ -73,7 +73,7 @@ test("a learner has no vote", () => {
   expect(view.leader).toBeNull();
 });
 
-test("nobody answers: nothing is known, and nothing throws", () => {
+test("with no replies, the cluster id and leader are null and nothing throws", () => {
   expect(combine(target, processes(NAMES), new Map())).toMatchObject({ clusterId: null, leader: null });
 });
 
@@ -88,7 +88,7 @@ test("alarms are read from status errors, by member", () => {
   );
 });
 
-test("entries of the member list that are none of ours are strays, and their votes count", () => {
+test("unexpected entries in the member list are strays, and their votes count", () => {
   const unstarted = { id: "f4", name: "", peerUrls: ["https://127.0.0.1:9"], clientUrls: [], learner: false };
   const stale = { ...unstarted, id: "f5", name: "m1" };
   const view = combine(target, processes([]), new Map([says("m1", "m1", 4, [...list(NAMES), unstarted, stale])]));

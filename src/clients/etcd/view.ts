@@ -1,20 +1,20 @@
-// What an etcd cluster looks like just now, put together from its processes and what each member says. Nothing here needs quorum.
+// Builds a snapshot of an etcd cluster's state from its processes and each member's replies. Needs no quorum.
 import { quorumOf } from "../../core/kube/selector.ts";
 import type { ClusterView, MemberView, StrayMember } from "../../core/target/view.ts";
 import { hostOf, isLocalHost } from "../../util/address.ts";
 import type { EtcdClients, EtcdMember, MemberClient, MemberStatus } from "./client.ts";
 
-/** A member that takes longer does not answer. */
+/** A member that takes longer counts as unresponsive. */
 export const LOOK_DEADLINE_MS = 800;
 
-/** A member as it should be: where clients reach it, and the peer URL by which the others know it. */
+/** A member's configured client and peer URLs. */
 export interface ExpectedMember {
   readonly name: string;
   readonly clientUrl: string;
   readonly peerUrl: string;
 }
 
-/** The process of a member or of a component, as far as a view tells of it. */
+/** Observed process state of a member or component. */
 export interface SeenProcess {
   readonly name: string;
   readonly running: boolean;
@@ -23,22 +23,21 @@ export interface SeenProcess {
   readonly startTime: string | null;
 }
 
-/** One member's answers. */
 export interface Said {
   readonly status: MemberStatus;
   readonly list: readonly EtcdMember[];
   readonly clusterId: string;
 }
 
-/** What a view tells of etcd. */
+/** The etcd part of a cluster view. */
 export type EtcdView = Pick<ClusterView, "clusterId" | "leader" | "members" | "strays">;
 
-/** Asks one member; undefined when it does not answer, which is what the view will say. */
+/** Queries one member. Returns undefined if it does not answer. */
 export async function askMember(clients: EtcdClients, name: string): Promise<Said | undefined> {
   return ask(clients.of(name));
 }
 
-/** What stray members answer at the addresses that the member list gives. */
+/** Queries stray members at the addresses in the member list. */
 export async function askStrays(clients: EtcdClients, { strays = [] }: EtcdView): Promise<readonly Said[]> {
   const answers = await Promise.all(
     strays.map(async ({ id, clientUrl }) => {
@@ -59,7 +58,7 @@ async function ask(client: MemberClient): Promise<Said | undefined> {
   }
 }
 
-/** Pure: the view from what was heard. */
+/** Builds the view from process states and member replies. Pure. */
 export function combine(
   members: readonly ExpectedMember[],
   processes: readonly SeenProcess[],
@@ -75,7 +74,7 @@ export function combine(
   for (const [name, said] of answers) if (!names.has(said.status.memberId)) names.set(said.status.memberId, name);
   const list = best?.list ?? [];
   const isListed = (name: string): boolean => list.some(({ id }) => names.get(id) === name);
-  // One that is down, and listed under another peer URL than its settings give, still has its name.
+  // A stopped member listed under an unexpected peer URL can still be matched by name.
   for (const { id, name } of list) if (!names.has(id) && !isListed(name) && members.some((each) => each.name === name)) names.set(id, name);
   const strays = list.filter(({ id }) => !names.has(id)).map((entry) => strayOf(entry, [...members, ...list], strayAnswers));
   for (const { id, name } of strays) names.set(id, name);
@@ -135,7 +134,7 @@ function memberView(
   };
 }
 
-/** The member list of the answer that knows most: one that sees a leader before one that does not, then the newest term and index. */
+/** The most up-to-date reply. Prefers members that see a leader, then the highest term and index. */
 function bestList(answers: ReadonlyMap<string, Said>): Said | undefined {
   const rank = ({ status }: Said): readonly number[] => [status.leaderId === null ? 0 : 1, status.raftTerm, status.raftIndex];
   return [...answers.values()].toSorted((a, b) => {
@@ -145,7 +144,7 @@ function bestList(answers: ReadonlyMap<string, Said>): Said | undefined {
   })[0];
 }
 
-/** The leader that a quorum of all voters names; null otherwise. An isolated old leader is not one. */
+/** The leader named by a quorum of all voters, or null. An isolated former leader does not count. */
 function agreedLeader(list: readonly EtcdMember[], answers: readonly Said[], names: ReadonlyMap<string, string>): string | null {
   const voters = list.filter((member) => !member.learner);
   const votes = new Map<string, number>();
@@ -158,8 +157,8 @@ function agreedLeader(list: readonly EtcdMember[], answers: readonly Said[], nam
 }
 
 /**
- * Alarms by member id in hex, from the `errors` of status answers: each is the text of an AlarmMember, "memberID:123 alarm:NOSPACE".
- * The Alarm call would say the same but is answered through quorum only.
+ * Parses alarms by hex member id from the `errors` of status replies, which look like "memberID:123 alarm:NOSPACE" (AlarmMember). The Alarm call
+ * returns the same but needs quorum.
  */
 export function alarmsOf(errors: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, readonly string[]>();

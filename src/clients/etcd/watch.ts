@@ -10,18 +10,18 @@ interface WatchEvent {
 }
 
 export interface WatchOptions {
-  /** First revision to deliver; without it, what happens from now on. */
+  /** First revision to deliver. Defaults to future events only. */
   readonly fromRevision?: number;
-  /** The server has set the watch up at this revision. */
+  /** Called once the server has created the watch at this revision. */
   readonly onCreated?: (revision: number) => void;
   readonly onEvent: (event: WatchEvent) => void;
-  /** At most once; the watch is over. `compactRevision` above 0: what was asked for is compacted away, start there. */
+  /** Called at most once, and ends the watch. If `compactRevision` is above 0, the requested revision was compacted; resume from there. */
   readonly onError: (error: EtcdCallError, compactRevision: number) => void;
 }
 
 /**
- * One watch on a stream of its own. It asks for `hasleader`: a member that loses the leader cancels it (after three election
- * time-outs) instead of staying silent for ever.
+ * Opens a watch on its own stream. With `hasleader`, a member that loses its leader cancels the watch after three election timeouts instead of going
+ * silent.
  */
 export function openWatch(channel: EtcdChannel, prefix: string, options: WatchOptions): Disposable {
   let stream: EtcdStream<WatchReply> | undefined;

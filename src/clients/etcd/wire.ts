@@ -1,5 +1,5 @@
-// The parts of etcd's rpc.proto that Firedrill uses, as the protobuf loader gives them: 64-bit numbers are decimal strings.
-// Fields that some supported etcd version does not send are optional here, whatever the library's own types say.
+// The parts of etcd's rpc.proto that Firedrill uses, as the protobuf loader decodes them (64-bit numbers are decimal strings). Fields that a
+// supported etcd version omits are optional here, regardless of the library's types.
 
 export type Service = "KV" | "Watch" | "Cluster" | "Maintenance";
 
@@ -93,12 +93,12 @@ export function hexId(decimal: string): string | null {
   return id === 0n ? null : id.toString(16);
 }
 
-/** A hex id as the protobuf loader wants it. */
+/** Converts a hex id to the decimal string that the protobuf loader expects. */
 export function decimalId(hex: string): string {
   return BigInt(`0x${hex}`).toString();
 }
 
-/** First key that is no longer under `prefix`; the empty prefix stands for every key, which etcd spells as one zero byte. */
+/** The key range for `prefix`, with an exclusive end. The empty prefix means all keys, which etcd encodes as one zero byte. */
 export function prefixRange(prefix: string): { readonly key: Buffer; readonly range_end: Buffer } {
   const everything = Buffer.from([0]);
   const key = Buffer.from(prefix);

@@ -6,7 +6,7 @@ import { refusedAccesses, reviewOf } from "./access-review.ts";
 
 const { signal } = new AbortController();
 
-test("a connection that breaks is no answer: it is asked again", async () => {
+test("an access review is retried after a broken connection", async () => {
   const asked: KubeAccess[] = [
     { verb: "list", on: "pods" },
     { verb: "patch", on: "nodes" },

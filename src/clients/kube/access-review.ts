@@ -1,14 +1,14 @@
-// Asking the API server what it would allow. Every user may ask that of himself (the role system:basic-user).
+// Access reviews. Every user may check their own permissions (role system:basic-user).
 import type { KubeClient } from "../../core/kube/client.ts";
 import { groupOf, type KubeAccess, resourceOf } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
 import { retryingCall } from "./retry.ts";
 
 const AT_ONCE = 8;
-/** A question may be asked again; a busy API server drops connections. */
+/** Reviews are safe to retry, and a busy API server drops connections. */
 const TRYING_MS = 15_000;
 
-/** Those that are refused, asked for one by one: lists of rules are incomplete where somebody else than RBAC decides as well. */
+/** Returns the denied accesses. Each is checked separately, because rule lists are incomplete when RBAC is not the only authorizer. */
 export async function refusedAccesses(
   kube: Pick<KubeClient, "allows">,
   asked: readonly KubeAccess[],

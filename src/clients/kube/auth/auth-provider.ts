@@ -1,10 +1,10 @@
-// The only importer of @kubernetes/client-node, loaded for users with an `auth-provider`, which is how tokens of OpenID Connect came before plugins.
+// The only importer of @kubernetes/client-node. Loaded for users with an `auth-provider`, the OpenID Connect mechanism that predates plugins.
 import type { RequestOptions } from "node:https";
 import { errorOf } from "../../../core/errors.ts";
 import { textAt } from "../../../core/kube/api-signs.ts";
 import { say } from "../../../text/say.ts";
 
-/** The Authorization header for such a user, renewed by the library when its token has ended. */
+/** Supplies the Authorization header for such a user. The library renews expired tokens. */
 export function authProvider(user: string, provider: Readonly<Record<string, unknown>>): () => Promise<string | null> {
   const name = textAt(provider, "name");
   const opened = open(user, provider);
@@ -14,7 +14,7 @@ export function authProvider(user: string, provider: Readonly<Record<string, unk
     try {
       await (await opened).applyToHTTPSOptions(options);
     } catch {
-      // Its message may quote what it was given.
+      // The library's error message may contain the credentials.
       throw errorOf(
         "KUBE_UNAUTHORIZED",
         say`the token of user "${user}" could not be renewed (auth-provider "${name}")`,
@@ -27,7 +27,7 @@ export function authProvider(user: string, provider: Readonly<Record<string, unk
 }
 
 async function open(user: string, authProvider: unknown) {
-  // Named one by one: what is not named is left out of the build, and that is most of it.
+  // Import by name, so that the build can drop the rest of the library.
   const { KubeConfig } = await import("@kubernetes/client-node");
   const config = new KubeConfig();
   config.loadFromOptions({

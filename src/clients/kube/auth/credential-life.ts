@@ -1,4 +1,4 @@
-// How long a token or a client certificate is valid, where it says so itself.
+// Reads the validity period embedded in a token or client certificate.
 import { X509Certificate } from "node:crypto";
 import { isObject, parseJson } from "../../../util/json.ts";
 
@@ -26,7 +26,7 @@ export function tokenLife(token: string): CredentialLife | null {
   return typeof exp === "number" ? { fromMs: typeof iat === "number" ? iat * 1000 : null, untilMs: exp * 1000 } : null;
 }
 
-/** Null for what is not a certificate; the connection reports that. */
+/** Null if `pem` is not a certificate. The connection reports that error. */
 export function certificateLife(pem: Buffer | string): CredentialLife | null {
   try {
     const { validFrom, validTo } = new X509Certificate(pem);

@@ -1,5 +1,5 @@
-// Credential plugins (`exec` of a kubeconfig's user) by the contract of client.authentication.k8s.io: what to get credentials for comes in
-// KUBERNETES_EXEC_INFO, the credentials come on standard output. They are renewed before they end, beside the calls, so that no shot waits for it.
+// Credential plugins (a kubeconfig user's `exec`), per client.authentication.k8s.io: the request goes in KUBERNETES_EXEC_INFO and the credentials
+// come back on stdout. They are renewed in the background before expiry, so samples never wait.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { runTool, type ToolResult } from "../../../system/exec.ts";
@@ -14,9 +14,9 @@ export interface PluginConfig {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly apiVersion: string;
-  /** What the kubeconfig says to do when it is missing. */
+  /** The kubeconfig's advice for a missing plugin. */
   readonly installHint: string | null;
-  /** `provideClusterInfo`: what it is told of the cluster. */
+  /** Cluster details passed to the plugin under `provideClusterInfo`. */
   readonly cluster: Readonly<Record<string, unknown>> | null;
 }
 
@@ -25,34 +25,34 @@ export interface PluginCredential {
   /** PEM; both or none. */
   readonly cert: string | null;
   readonly key: string | null;
-  /** By the wall clock; null: until it is refused. */
+  /** Wall-clock expiry. Null means valid until a server rejects it. */
   readonly expiresMs: number | null;
 }
 
 export interface CredentialPlugin {
-  /** What holds now. Runs the plugin when there is nothing that does. */
+  /** The current credential. Runs the plugin if none is valid. */
   readonly credential: () => Promise<PluginCredential>;
-  /** A server did not take what holds now: the plugin runs again when it is next asked for, but seldom. */
+  /** Reports that a server rejected the credential. The next request reruns the plugin, subject to a rate limit. */
   readonly refused: () => void;
 }
 
-/** Times of getting new credentials, ms. */
+/** Timing of credential renewal, ms. */
 export interface RenewalTimes {
-  /** Files are read and plugins run for new ones no more often than this: a plugin may ask a person, or cost money. */
+  /** Minimum interval between rereading files or rerunning plugins. A plugin may prompt the user or cost money. */
   readonly pauseMs: number;
-  /** Longest a plugin may take. A browser may have to be answered the first time. */
+  /** Plugin timeout. The first run may wait for a browser login. */
   readonly pluginMs: number;
 }
 
 export const RENEWAL: RenewalTimes = { pauseMs: 10_000, pluginMs: 60_000 };
-/** Renewed this long before the end, or in the last fifth of a short life. */
+/** Renew this long before expiry, or in the last fifth of a short lifetime. */
 const AHEAD_MS = 60_000;
 
 const NEVER = new AbortController().signal;
-/** One for each way of calling one, as client-go has it: every probe has a client of its own, and a plugin is a heavy program. */
+/** One instance per configuration, as in client-go. Every probe has its own client, and plugins are expensive to run. */
 const plugins = new Map<string, CredentialPlugin>();
 
-/** The plugin of this configuration; the same one for the same configuration. */
+/** Returns the shared plugin instance for this configuration. */
 export function credentialPlugin(config: PluginConfig, times: RenewalTimes): CredentialPlugin {
   const key = stableStringify([config, times]);
   const known = plugins.get(key);
@@ -88,7 +88,7 @@ function openPlugin(config: PluginConfig, { pauseMs, pluginMs }: RenewalTimes): 
     credential: async () => {
       const now = wallNow().getTime();
       const hasRested = monoMs() - startedMs > pauseMs;
-      // By a clock that is wrong, new ones may have ended, too: the server decides.
+      // With a wrong clock even fresh credentials look expired, so let the server decide.
       if (held !== null && (now < (held.credential.expiresMs ?? Number.POSITIVE_INFINITY) || (!hasRested && failure === null))) {
         if (now >= held.renewAtMs && hasRested) renew().catch(() => undefined);
         return held.credential;
@@ -113,7 +113,7 @@ async function runPlugin(config: PluginConfig, limitMs: number): Promise<PluginC
     if (!(error instanceof FiredrillError)) throw error;
     if (error.code === "TOOL_MISSING")
       throw failed(config, say`is not on this machine`, config.installHint ?? say`install it, or put it on PATH`);
-    // Its arguments are in the error's sentence, and may be secret.
+    // The error message contains the plugin's arguments, which may be secret.
     if (error.code !== "TIMED_OUT") throw failed(config, say`could not be started`, say`see that it is a program that you may run`);
     throw failed(
       config,
@@ -125,7 +125,7 @@ async function runPlugin(config: PluginConfig, limitMs: number): Promise<PluginC
   const answer = parseJson(result.stdout);
   const status = isObject(answer) ? answer["status"] : undefined;
   const [token, cert, key] = ["token", "clientCertificateData", "clientKeyData"].map((name) => textIn(status, name));
-  // What it printed may be the credential itself, and is never quoted.
+  // Never quote the output, since it may be the credential itself.
   if (token === null && (cert === null || key === null)) throw failed(config, say`failed: ${say`it printed no credential`}`);
   const expires = Date.parse(textIn(status, "expirationTimestamp") ?? "");
   return { token: token ?? null, cert: cert ?? null, key: key ?? null, expiresMs: Number.isNaN(expires) ? null : expires };
@@ -139,7 +139,7 @@ function failed(
   return errorOf("KUBE_UNAUTHORIZED", say`credential plugin "${command}" of user "${user}" ${why}`, cure);
 }
 
-/** The first line it said, or the last of a program that shows its stack; without what its environment was given. */
+/** The first line of stderr, or the last line of a traceback, with the plugin's environment values redacted. */
 function complaintOf({ stderrTail, exitCode }: ToolResult, { env }: PluginConfig): Text {
   const lines = stderrTail.split("\n").filter((line) => line.trim() !== "");
   const line = lines[0]?.startsWith("Traceback") === true ? lines.at(-1) : lines[0];

@@ -21,7 +21,7 @@ afterAll(async () => {
   pki[Symbol.dispose]();
 });
 
-/** A kubeconfig in the test's folder with this user (and more of its cluster), for the test's server. */
+/** Writes a kubeconfig for the test server with this user and extra cluster settings. */
 function kubeconfig(name: string, user: object, cluster: object = {}): KubeConnection {
   const file = pki.file(`${name}.conf`);
   const text = JSON.stringify({
@@ -98,7 +98,7 @@ describe("kubeconfigs that cannot be used", () => {
     expect(error.hint ?? "").toMatch(hint);
   });
 
-  it("a damaged one is not quoted: what is near the damage may be a key", async () => {
+  it("a malformed kubeconfig is not quoted, since the excerpt may contain a key", async () => {
     const error = await refusalOf(text("leak.conf", 'users:\n- name: u\n  user:\n    token: "s3cr3t-value\n    x: [\n'));
     expect(error.message).toContain("is damaged");
     expect(`${error.message} ${error.hint} ${String(error.cause)}`).not.toContain("s3cr3t");
@@ -112,8 +112,8 @@ describe("kubeconfigs that cannot be used", () => {
   });
 });
 
-describe("who we say we are", () => {
-  it("a token, a password, impersonation, a certificate", async () => {
+describe("authentication", () => {
+  it("supports tokens, passwords, impersonation and certificates", async () => {
     expect(await headersOf(kubeconfig("token", { token: "t1" }))).toMatchObject({ authorization: "Bearer t1" });
     const basic = Buffer.from("joe:pw").toString("base64");
     expect(await headersOf(kubeconfig("basic", { username: "joe", password: "pw" }))).toMatchObject({ authorization: `Basic ${basic}` });
@@ -123,12 +123,12 @@ describe("who we say we are", () => {
     expect(headers["authorization"]).toBeUndefined();
   });
 
-  it("a token file, beside the kubeconfig, with its line break", async () => {
+  it("reads a token file relative to the kubeconfig and trims its newline", async () => {
     writeFileSync(pki.file("token"), "from-file\n");
     expect(await headersOf(kubeconfig("tokenfile", { tokenFile: "token" }))).toMatchObject({ authorization: "Bearer from-file" });
   });
 
-  it("a credential plugin, run once", async () => {
+  it("runs a credential plugin once", async () => {
     const ran = pki.file("ran");
     const credential = { apiVersion: "client.authentication.k8s.io/v1", kind: "ExecCredential", status: { token: "of-plugin" } };
     const script = `echo x >> ${ran}; echo '${JSON.stringify(credential)}'`;
@@ -139,7 +139,7 @@ describe("who we say we are", () => {
     expect(readFileSync(ran, "utf8")).toBe("x\n");
   });
 
-  it("a plugin that fails, or prints something else, is named; what it printed is not", async () => {
+  it("names a plugin that fails or prints invalid output, without quoting the output", async () => {
     const exec = (script: string) => ({ exec: { apiVersion: "client.authentication.k8s.io/v1", command: "sh", args: ["-c", script] } });
     expect(await refusalOf(kubeconfig("exec1", exec("echo 'log in first' >&2; exit 3")))).toMatchObject({
       code: "KUBE_UNAUTHORIZED",
@@ -176,7 +176,7 @@ it("a kubeconfig that was renewed is read again once a server has refused the ol
   }
 });
 
-it("certificate files that were replaced are used from new connections on", async () => {
+it("replaced certificate files are used for new connections", async () => {
   const dir = join(pki.dir, "rotated");
   mkdirSync(dir);
   const copy = (from: string): void => {
