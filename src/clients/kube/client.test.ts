@@ -16,7 +16,7 @@ let otherPki: TestPki;
 
 beforeAll(async () => {
   [pki, otherPki] = await Promise.all([testPki({ expired: past }), testPki()]);
-  // Loads the library that reads kubeconfigs: half a second, or many on a busy machine.
+  // Preload the kubeconfig library, which takes half a second, or far longer on a busy machine.
   using kube = openKube(pki.connection([]));
   await kube.raw("/", {}, never).catch(() => undefined);
 }, 60_000);
@@ -25,7 +25,7 @@ afterAll(() => {
   otherPki[Symbol.dispose]();
 });
 
-/** A server that gives one answer, a client for it, and what was asked. */
+/** Starts a server with a fixed response that records requests, and a client for it. */
 async function against(
   answer: FakeApiServer["answer"],
 ): Promise<{ kube: KubeClient & Disposable; server: FakeApiServer } & AsyncDisposable> {
@@ -55,14 +55,14 @@ async function failure(promise: Promise<unknown>): Promise<Error & { code?: stri
 
 const pod: Pod = { metadata: { name: "web-1", namespace: "demo", uid: "u1" } };
 
-describe("what a call is on the wire", () => {
-  it("a dry run", async () => {
+describe("requests on the wire", () => {
+  it("a dry run sends dryRun=All", async () => {
     await using it = await against((_asked, response) => reply(response, 201, pod));
     await it.kube.create("pods", pod, { namespace: "demo", dryRun: true }, never);
     expect(it.server.asked[0]?.path).toBe("/api/v1/namespaces/demo/pods?dryRun=All");
   });
 
-  it("get, create, patch, remove and evict", async () => {
+  it("get, create, patch, remove and evict send the expected requests", async () => {
     await using it = await against((_asked, response) => reply(response, 200, pod));
     const { kube, server } = it;
     expect(await kube.get("pods", "web-1", { namespace: "demo" }, never)).toEqual(pod);
@@ -93,11 +93,11 @@ describe("what a call is on the wire", () => {
       "application/json",
       "application/json",
     ]);
-    // One after the other needs one connection.
+    // Sequential calls share one connection.
     expect(new Set(server.asked.map(({ connection }) => connection))).toEqual(new Set([1]));
   });
 
-  it("a list joins its pages, all selectors on each", async () => {
+  it("a list joins its pages and sends all selectors with each", async () => {
     await using it = await against(({ path }, response) => {
       const second = path.includes("continue=more/+=");
       const items = second ? [{ metadata: { name: "b" } }] : [{ metadata: { name: "a" } }];
@@ -122,13 +122,13 @@ describe("what a call is on the wire", () => {
     expect(wire(it.server)).toEqual(["GET /api/v1/nodes?resourceVersion=0"]);
   });
 
-  it("raw gives any status and body as they come", async () => {
+  it("raw returns any status and body unchanged", async () => {
     await using it = await against((_asked, response) => response.writeHead(500).end("[-]etcd failed\nhealthz check failed"));
     expect(await it.kube.raw("/readyz?verbose", {}, never)).toEqual({ status: 500, body: "[-]etcd failed\nhealthz check failed" });
     expect(wire(it.server)).toEqual(["GET /readyz?verbose"]);
   });
 
-  it("a server is reached by name, the front without one, below its base path", async () => {
+  it("calls go to the named server, or by default to the front under its base path", async () => {
     await using first = await fakeApiServer(pki);
     await using second = await fakeApiServer(pki);
     const connection = pki.connection([first, second]);
@@ -141,14 +141,14 @@ describe("what a call is on the wire", () => {
     expect(error).toMatchObject({ code: "KUBE_UNREACHABLE", hint: "API servers are apiserver-1, apiserver-2" });
   });
 
-  it("an answer of many bytes to a character is read whole", async () => {
+  it("a large response with multi-byte characters is decoded intact", async () => {
     const name = "dröhnend 漢字 🔥".repeat(20_000);
     await using it = await against((_asked, response) => reply(response, 200, { metadata: { name } }));
     expect((await it.kube.get<KubeObject>("nodes", "n", {}, never))?.metadata.name).toBe(name);
   });
 });
 
-describe("objects that are not there", () => {
+describe("missing objects", () => {
   const cases: readonly [string, FakeApiServer["answer"]][] = [
     ["404", (_asked, response) => refuse(response, 404, "NotFound", 'pods "web-1" not found')],
     [
@@ -157,13 +157,13 @@ describe("objects that are not there", () => {
         refuse(response, 409, "Conflict", "the UID in the precondition (u1) does not match the UID in record (u2). The object …"),
     ],
   ];
-  it.each(cases)("%s: remove and evict say false", async (_what, answer) => {
+  it.each(cases)("%s: remove and evict return false", async (_what, answer) => {
     await using it = await against(answer);
     expect(await it.kube.remove("pods", "web-1", { namespace: "demo", uid: "u1" }, never)).toBe(false);
     expect(await it.kube.evict({ namespace: "demo", name: "web-1", uid: "u1" }, {}, never)).toBe(false);
   });
 
-  it("get says null, but not for a path that nobody serves", async () => {
+  it("get returns null, but throws for a path that is not served", async () => {
     await using it = await against(({ path }, response) => {
       if (path.includes("pods")) refuse(response, 404, "NotFound", 'pods "web-1" not found');
       else response.writeHead(404).end("404 page not found\n");
@@ -173,7 +173,7 @@ describe("objects that are not there", () => {
     expect(await failure(it.kube.patch("pods", "web-1", {}, { namespace: "demo" }, never))).toMatchObject({ status: { code: 404 } });
   });
 
-  it("a conflict about something else is an error", async () => {
+  it("any other conflict is an error", async () => {
     await using it = await against((_asked, response) => refuse(response, 409, "AlreadyExists", 'namespaces "x" already exists'));
     const error = await failure(it.kube.create("namespaces", { metadata: { name: "x" } }, {}, never));
     expect(error).toMatchObject({ code: "KUBE_CALL_FAILED", status: { code: 409, reason: "AlreadyExists" } });
@@ -181,8 +181,8 @@ describe("objects that are not there", () => {
   });
 });
 
-describe("servers that do not answer", () => {
-  it("a silent one costs the deadline, and its connections are not used again", async () => {
+describe("unresponsive servers", () => {
+  it("a call times out at its deadline, and its connection is not reused", async () => {
     let silent = false;
     await using it = await against((_asked, response) => void (silent || reply(response, 200, pod)));
     const get = async (deadlineMs: number) => it.kube.get("pods", "web-1", { namespace: "demo", deadlineMs, server: "apiserver-1" }, never);
@@ -201,7 +201,7 @@ describe("servers that do not answer", () => {
     expect(it.server.asked.map(({ connection }) => connection)).toEqual([1, 1, 2, 2]);
   });
 
-  it("a silent one takes the idle connections with it, which may lead to the same server", async () => {
+  it("a timeout also closes idle connections, which may lead to the same server", async () => {
     let hold = 2;
     const held: (() => void)[] = [];
     await using it = await against((_asked, response) => {
@@ -220,7 +220,7 @@ describe("servers that do not answer", () => {
     await expect.poll(() => it.server.sockets.size).toBe(1);
   });
 
-  it("the deadline is for the body too", async () => {
+  it("the deadline also covers the body", async () => {
     await using it = await against((_asked, response) => response.writeHead(200).write('{"metadata":'));
     expect(await failure(it.kube.get("nodes", "n", { deadlineMs: 50 }, never))).toMatchObject({
       code: "KUBE_UNREACHABLE",
@@ -228,7 +228,7 @@ describe("servers that do not answer", () => {
     });
   });
 
-  it("the deadline of a list is for all its pages", async () => {
+  it("a list's deadline covers all its pages", async () => {
     await using it = await against((_asked, response) => {
       setTimeout(() => reply(response, 200, { metadata: { resourceVersion: "1", continue: "x" }, items: [] }), 40);
     });
@@ -236,7 +236,7 @@ describe("servers that do not answer", () => {
     expect(it.server.asked.length).toBeLessThan(7);
   });
 
-  it("one that takes connections and says nothing, not even of TLS", async () => {
+  it("a server that accepts TCP but never starts TLS times out", async () => {
     const tcp = createTcpServer(() => undefined);
     await new Promise<void>((done) => tcp.listen(0, "127.0.0.1", done));
     const { port } = tcp.address() as AddressInfo;
@@ -246,7 +246,7 @@ describe("servers that do not answer", () => {
     tcp.close();
   });
 
-  it("one that is not there, and one that breaks off", async () => {
+  it("refused and reset connections are reported as unreachable", async () => {
     await using it = await against((_asked, response) => response.socket?.destroy());
     expect(await failure(it.kube.raw("/readyz", {}, never))).toMatchObject({
       code: "KUBE_UNREACHABLE",
@@ -265,7 +265,7 @@ describe("servers that do not answer", () => {
     expect(await it.kube.raw("/readyz", {}, never)).toMatchObject({ status: 200 });
   });
 
-  it("a signal ends the call with its own reason, whenever it comes", async () => {
+  it("aborting rejects the call with the signal's reason, at any stage", async () => {
     await using it = await against(() => undefined);
     const stop = new AbortController();
     const reason = new Error("stopped by a person");
@@ -277,7 +277,7 @@ describe("servers that do not answer", () => {
     expect(it.server.asked).toHaveLength(1);
   });
 
-  it("a client that is closed ends its calls, and takes no more", async () => {
+  it("closing the client ends pending calls and rejects new ones", async () => {
     await using it = await against(() => undefined);
     const waiting = failure(it.kube.raw("/readyz", {}, never));
     await expect.poll(() => it.server.asked.length).toBe(1);
@@ -289,7 +289,7 @@ describe("servers that do not answer", () => {
 });
 
 describe("certificates", () => {
-  it("of a client that has expired: a 401 names it and the day", async () => {
+  it("a 401 names the expired client certificate and its expiry date", async () => {
     await using server = await fakeApiServer(pki);
     server.answer = (_asked, response) => refuse(response, 401, "Unauthorized", "Unauthorized");
     using kube = openKube(pki.connection([server], "expired"));
@@ -301,14 +301,14 @@ describe("certificates", () => {
     });
   });
 
-  it("of a client that a balancer refuses in the handshake", async () => {
+  it("a call fails if the load balancer rejects the client certificate in the handshake", async () => {
     await using server = await fakeApiServer(pki, { clients: "required" });
     using kube = openKube(mixed(server));
     const error = await failure(kube.raw("/readyz", {}, never));
     expect(["KUBE_UNAUTHORIZED", "KUBE_UNREACHABLE"]).toContain(error.code);
   });
 
-  it("of a server of another authority, and of one that has expired", async () => {
+  it("untrusted and expired server certificates are rejected", async () => {
     await using server = await fakeApiServer(pki);
     await using old = await fakeApiServer(pki, { certificate: "expired" });
     using stranger = openKube(otherPki.connection([server]));
@@ -326,7 +326,7 @@ describe("certificates", () => {
   });
 });
 
-/** The server's authority with the other one's client certificate. */
+/** The server's CA combined with a client certificate from the other CA. */
 function mixed(server: FakeApiServer): KubeConnection {
   const kubeconfig = pki.file("mixed.conf");
   writeFileSync(
@@ -341,7 +341,7 @@ function mixed(server: FakeApiServer): KubeConnection {
   return { ...pki.connection([server]), kubeconfig };
 }
 
-it("a client that is disposed keeps no process alive", async () => {
+it("a disposed client does not keep the process alive", async () => {
   await using server = await fakeApiServer(pki);
   server.answer = ({ path }, response) => {
     if (path.includes("watch=true")) response.writeHead(200).write("\n");

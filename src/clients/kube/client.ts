@@ -1,4 +1,4 @@
-// A client of the API servers of one cluster: every call is made once, on a transport of our own.
+// Client for a cluster's API servers. It uses its own transport and never retries.
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { kubeStatusOf } from "../../core/kube/status.ts";
@@ -14,7 +14,7 @@ const DEADLINE_MS = 5000;
 /** The API server itself tries an eviction up to 20 times, 500 ms apart (pkg/registry/core/pod/storage/eviction.go, EvictionsRetry). */
 const EVICT_DEADLINE_MS = 15_000;
 
-/** A client of the API servers of one cluster, with sockets of its own. Nothing is loaded or dialled before the first call. */
+/** Opens a client with its own sockets. Nothing is loaded or dialled before the first call. */
 export function openKube(connection: KubeConnection): KubeClient & Disposable {
   const transport = openTransport(connection);
   const watches = new Set<Disposable>();
@@ -23,7 +23,7 @@ export function openKube(connection: KubeConnection): KubeClient & Disposable {
     ...(connection.canaries === undefined ? {} : { canaries: connection.canaries }),
     list: async (resource, query, signal) => {
       await transport.ready();
-      // The deadline is the whole list's.
+      // One deadline covers all pages.
       const untilMs = monoMs() + (query.deadlineMs ?? DEADLINE_MS);
       return listAll(transport, resource, query, () => untilMs - monoMs(), signal);
     },
@@ -110,13 +110,13 @@ function deleteOptions(uid: string | undefined, gracePeriodSeconds: number | und
   return { ...(uid === undefined ? {} : { preconditions: { uid } }), ...(gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds }) };
 }
 
-/** `otherwise` when there is no such object: none of that name (404), or another one (409, a precondition on the uid). */
+/** Returns `otherwise` if the object is gone (404) or was replaced (409 on a uid precondition). */
 async function orWhenGone<T>(otherwise: T, answer: Promise<T>): Promise<T> {
   try {
     return await answer;
   } catch (error) {
     const status = kubeStatusOf(error);
-    // A 404 without a reason is no API server's word on an object: the path is not served.
+    // A 404 without a reason means that the path is not served, not that the object is missing.
     if (status?.code === 404 && status.reason === "NotFound") return otherwise;
     if (status?.code === 409 && /UID in (the )?precondition/.test(status.message)) return otherwise;
     throw error;

@@ -1,4 +1,4 @@
-// One context of a kubeconfig: where its API is, whom to trust there, and who we are.
+// Resolves a kubeconfig context to its API address, CA and credentials.
 
 import { objectsAt, textAt, valueAt } from "../../core/kube/api-signs.ts";
 import type { KubeConnection } from "../../core/kube/client.ts";
@@ -10,34 +10,34 @@ import { pemOf, type UserCredentials, userCredentialEnd, userSource } from "./au
 import { type KubeconfigEntry, kubeconfigError, mergeKubeconfigs, readKubeconfigFiles } from "./kubeconfig-files.ts";
 import { type KubeconfigParts, partsOfKubeconfig } from "./kubeconfig-text.ts";
 
-/** Whom to trust, and who we are, now. */
+/** The current CA and client credentials. */
 export interface KubeSecurity extends UserCredentials {
-  /** PEM; null: the authorities that this machine trusts. */
+  /** PEM. Null means the system's trusted CAs. */
   readonly ca: Buffer | null;
 }
 
 /** One context of a kubeconfig. */
 export interface Kubeconfig {
-  /** The file that its user is from. */
+  /** The file that defines its user. */
   readonly file: string;
   readonly user: string;
-  /** URL of what clients use. */
+  /** The API URL that clients use. */
   readonly server: string;
-  /** The name that its certificate has to have, where that is another than the URL's. */
+  /** The name that the server certificate must have, if it differs from the URL's host. */
   readonly tlsServerName: string | null;
-  /** The server's certificate is not looked at. */
+  /** Skips verification of the server certificate. */
   readonly insecure: boolean;
-  /** `proxy-url`; null: the proxy variables decide; "none": never one. */
+  /** `proxy-url`. Null defers to the proxy environment variables; "none" disables proxies. */
   readonly proxy: string | null;
-  /** Headers of every request, besides who we are: whom we act for. */
+  /** Impersonation headers, sent with every request. */
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
-  /** PEM of whom to trust, which asks nobody who we are; null: the authorities that this machine trusts. */
+  /** Reads the CA as PEM without fetching credentials. Null means the system's trusted CAs. */
   readonly authority: () => Promise<Buffer | null>;
-  /** What holds now. Reads files, and may run a credential plugin. */
+  /** The current CA and credentials. Reads files and may run a credential plugin. */
   readonly security: () => Promise<KubeSecurity>;
-  /** A server did not take it. */
+  /** Reports that a server rejected the credentials. */
   readonly refused: () => void;
-  /** Null where a plugin renews them, or their end can't be read. */
+  /** Expiry of the credentials. Null if a plugin renews them or the expiry can't be read. */
   readonly credentialEnd: () => Promise<CredentialEnd | null>;
 }
 
@@ -91,7 +91,7 @@ export async function readKubeconfig(
   };
 }
 
-/** One that we wrote ourselves: one certificate, in the file itself, for a cluster that no proxy is in front of. */
+/** A kubeconfig that Firedrill wrote, with one inline certificate and no proxy. */
 function ownKubeconfig({ name, server, ca, cert, key }: KubeconfigParts, file: string): Kubeconfig {
   const pem = (part: string): Buffer => Buffer.from(part, "base64");
   const security = { ca: pem(ca), cert: pem(cert), key: pem(key), authorization: null, freshMs: Number.POSITIVE_INFINITY };
@@ -110,7 +110,7 @@ function ownKubeconfig({ name, server, ca, cert, key }: KubeconfigParts, file: s
   };
 }
 
-/** What a plugin is told of the cluster: fields of client.authentication.k8s.io, Cluster. */
+/** Cluster details for a plugin, as in the Cluster type of client.authentication.k8s.io. */
 async function clusterInfo(cluster: KubeconfigEntry): Promise<Readonly<Record<string, unknown>>> {
   const ca = await pemOf(cluster, "certificate-authority");
   const same = ["server", "tls-server-name", "insecure-skip-tls-verify", "proxy-url", "disable-compression"];

@@ -1,5 +1,5 @@
-// What the control plane says of itself just now: which API servers are ready, and who holds the leader leases. Done several times a second
-// while a drill runs: one small question to each server and two leases, no lists.
+// Reads which API servers are ready and which components hold the leader leases. Runs several times a second during a drill, so it makes one small
+// request per server, reads two leases and lists nothing.
 
 import type { KubeClient, LeaseView } from "../../core/kube/client.ts";
 import { FIND_LEASES, findLeaderLeases, USUAL_LEASES } from "../../core/kube/leader-leases.ts";
@@ -10,7 +10,7 @@ import { say } from "../../text/say.ts";
 /** An API server that takes longer is not ready. */
 export const READY_DEADLINE_MS = 800;
 
-/** What a look takes. */
+/** Permissions needed to read the status. */
 export const STANDING_PERMISSIONS: readonly Permission[] = [
   { verbs: ["get"], on: "/readyz", purpose: say`see whether API servers are ready` },
   ...FIND_LEASES,
@@ -25,33 +25,32 @@ export const STANDING_PERMISSIONS: readonly Permission[] = [
   ),
 ];
 
-/** A leader-election lease, named as client-go's log does, and the role it is about. */
+/** A leader-election lease and its role. The key is the name used in client-go's log. */
 export interface LeaderLease {
   readonly key: string;
   readonly role: LeaseView["role"];
 }
 
-/** Whom to ask, and how to tell a lease's holder. */
+/** The servers to query, and how to resolve lease holders. */
 export interface StatusOptions {
   readonly kube: KubeClient;
-  /** API servers by name. Those that are not `up` are not asked: they are not ready. */
+  /** API servers by name. Those that are not `up` are skipped and count as not ready. */
   readonly servers: readonly { readonly name: string; readonly up: boolean | Promise<boolean> }[];
-  /** Called before a lease is read; what it gives tells the component that holds it from the identity in it, null when that cannot be told. */
+  /** Called before a lease is read. Returns a function that maps the holder identity to a component, or to null if unknown. */
   readonly holders: (lease: LeaderLease) => (identity: string) => string | null;
 }
 
-/** What came of asking. */
 export interface Standing {
-  /** By name of the API server. */
+  /** Keyed by API server name. */
   readonly ready: ReadonlyMap<string, boolean>;
   /** Empty when no API server is ready. */
   readonly leases: readonly LeaseView[];
 }
 
-/** Asks every server at once; one that is silent makes it no longer than the deadline. Throws nothing but the signal's reason. */
+/** Queries all servers in parallel, bounded by the deadline. Throws only the signal's reason. */
 export async function askStanding({ kube, servers, holders }: StatusOptions, signal: AbortSignal): Promise<Standing> {
   const asked = servers.map(async ({ name, up }) => ({ name, ready: (await up) && (await isReady(kube, name, signal)) }));
-  // The leases are read through whichever is ready first: a silent server must not make the look longer than its deadline.
+  // Read the leases through the first ready server, so that an unresponsive one cannot push the read past its deadline.
   const first = Promise.any(asked.map(async (each) => ((await each).ready ? (await each).name : Promise.reject(new Error("not ready")))));
   const [answers, leases] = await Promise.all([
     Promise.all(asked),
@@ -68,7 +67,7 @@ async function isReady(kube: KubeClient, server: string, signal: AbortSignal): P
     const { status } = await kube.raw("/readyz", { server, deadlineMs: READY_DEADLINE_MS }, signal);
     return status === 200;
   } catch {
-    // It does not answer: that is what the view will say.
+    // An unresponsive server is reported as not ready.
     signal.throwIfAborted();
     return false;
   }
@@ -102,7 +101,7 @@ function leaseView(
     name,
     role,
     holderIdentity,
-    // A lease that was given back names nobody.
+    // A released lease has no holder.
     holder: holderIdentity === "" ? null : holderOf(holderIdentity),
     transitions: leaseTransitions,
     renewTime,

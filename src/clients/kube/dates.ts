@@ -1,4 +1,4 @@
-// What in a cluster's objects has a date: certificates that end, and leases that were renewed last when the backup was taken.
+// Dates in a cluster's objects: certificate expiry, and lease renewals, which show when a backup was taken.
 import { X509Certificate } from "node:crypto";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isObject } from "../../util/json.ts";
@@ -18,14 +18,14 @@ export interface Certificates {
 /** Secrets have up to 1 MiB each, so pages of them are small. */
 const SECRETS_A_PAGE = 20;
 const PAGE = 500;
-/** Named in full; the number of all is told besides. */
+/** Maximum number listed by name. The total is reported separately. */
 const MAX_NAMED = 50;
 const PEM = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/;
 type Reader = Pick<KubeClient, "raw">;
 
 /**
- * Reads every Secret and every ConfigMap: that they can be decoded, and which certificates in them have run out. Only names and dates leave this
- * function. Throws KUBE_CALL_FAILED when they cannot be read.
+ * Reads every Secret and ConfigMap to check that they decode and to find expired certificates. Returns only names and dates. Throws KUBE_CALL_FAILED
+ * if they cannot be read.
  */
 export async function readCertificates(kube: Reader, nowMs: number, signal: AbortSignal): Promise<Certificates> {
   const seen = new Set<string>();
@@ -33,7 +33,7 @@ export async function readCertificates(kube: Reader, nowMs: number, signal: Abor
   const look = (where: string, text: string): void => {
     const pem = PEM.exec(text)?.[0];
     const certificate = pem === undefined ? null : parsed(pem);
-    // The same authority is in every namespace.
+    // The same CA certificate appears in every namespace.
     if (certificate === null || seen.has(certificate.fingerprint256)) return;
     seen.add(certificate.fingerprint256);
     const notAfterMs = Date.parse(certificate.validTo);
@@ -47,7 +47,7 @@ export async function readCertificates(kube: Reader, nowMs: number, signal: Abor
   return { checked: seen.size, expired };
 }
 
-/** What looks like a certificate by its name: the rest of a Secret is not even decoded here. */
+/** Keys that look like certificates. Other Secret values are never decoded here. */
 const CERTIFICATE_KEY = /\.(crt|pem|cert)$|-ca-file$/;
 
 function entriesOf(kind: string, object: unknown): readonly { readonly where: string; readonly value: string }[] {
@@ -70,13 +70,13 @@ function parsed(pem: string): X509Certificate | null {
 
 export interface Leases {
   readonly count: number;
-  /** Held by nobody any more: their time was up when this was read. */
+  /** Leases that had expired when they were read. */
   readonly outOfDate: number;
-  /** RFC 3339: the data cannot be older than that, nor much newer. */
+  /** RFC 3339. The data is no older than this, and not much newer. */
   readonly lastRenewed: string | null;
 }
 
-/** Those renewed since `untilMs` are of whoever reads: an API server has one itself. */
+/** Skips leases renewed since `untilMs`, which belong to the API server doing the reading. */
 export async function readLeases(kube: Reader, untilMs: number, signal: AbortSignal): Promise<Leases> {
   let [count, outOfDate, lastMs] = [0, 0, 0];
   for await (const page of pagesOf(kube, "/apis/coordination.k8s.io/v1/leases", PAGE, signal)) {

@@ -1,4 +1,4 @@
-// Which kind of cluster it is, by the API alone: whoever may only read a few things has to be told, too, why some drills are not on offer.
+// Detects the distribution from the API alone, so that even users with limited read access learn why some drills are unavailable.
 
 import { type ApiSigns, type RawKube, readApiSigns, valueAt } from "../../core/kube/api-signs.ts";
 import { conventionsOf, type DistributionName, recognise } from "../../core/kube/distributions.ts";
@@ -7,11 +7,11 @@ import { type Message, say } from "../../text/say.ts";
 
 export interface Distribution {
   readonly name: DistributionName;
-  /** One sentence on why drills on its nodes are not offered, and which are; null where they are. */
+  /** One sentence on why node drills are unavailable and which drills remain. Null if they are available. */
   readonly limit: Message | null;
 }
 
-/** Reads it from the API; for `target inspect` and for a target's limits. Throws as any call does when the API does not answer. */
+/** Detects the distribution for `target inspect` and a target's limits. Throws if the API does not answer. */
 export async function distributionOf(kube: RawKube, signal: AbortSignal): Promise<Distribution> {
   const signs = await readApiSigns(kube, signal);
   const name = recognise(signs) ?? ((await isKubeadm(kube, signs, signal)) ? "kubeadm" : "unknown");
@@ -26,7 +26,7 @@ export async function distributionOf(kube: RawKube, signal: AbortSignal): Promis
   };
 }
 
-/** Those that have a layout. */
+/** Distributions with a known node layout. */
 const DRILLED: ReadonlySet<DistributionName> = new Set(["kubeadm", "kind", "k3s", "RKE2"]);
 
 const WHY_NOT: Readonly<Partial<Record<Distribution["name"], Message>>> = {
@@ -39,7 +39,7 @@ const WHY_NOT: Readonly<Partial<Record<Distribution["name"], Message>>> = {
   unknown: say`this cluster was not made by kubeadm, and Firedrill does not know how it is laid out`,
 };
 
-/** What `distributionOf` tries besides what every look for healers takes. */
+/** The permission that `detectDistribution` uses on top of those for finding healers. */
 export const DISTRIBUTION_PERMISSION: Permission = {
   verbs: ["get"],
   on: "configmaps",
@@ -49,7 +49,7 @@ export const DISTRIBUTION_PERMISSION: Permission = {
   optional: true,
 };
 
-/** The ConfigMap may be forbidden to read; the annotation of its nodes is not. */
+/** Checks the node annotation first, since reading the ConfigMap may be forbidden. */
 async function isKubeadm(kube: RawKube, { nodes }: ApiSigns, signal: AbortSignal): Promise<boolean> {
   if (nodes.some((node) => valueAt(node, "metadata", "annotations", "kubeadm.alpha.kubernetes.io/cri-socket") !== undefined)) return true;
   const { status } = await kube.raw("/api/v1/namespaces/kube-system/configmaps/kubeadm-config", { deadlineMs: 5000 }, signal);

@@ -17,7 +17,7 @@ function status(code: number, reason: string, message: string, details: object =
   return { status: code, retryAfter: undefined, body: JSON.stringify({ kind: "Status", code, reason, message, details }) };
 }
 
-describe("what an answer says", () => {
+describe("parsing a response's status", () => {
   it("keeps reason, causes and Retry-After, from the header or the details", () => {
     const causes = [{ reason: "DisruptionBudget", message: "The disruption budget web needs 5 healthy pods and has 5 currently" }];
     expect(statusOf(status(429, "TooManyRequests", "Cannot evict pod", { causes }))).toEqual({
@@ -31,7 +31,7 @@ describe("what an answer says", () => {
     expect(statusOf(status(429, "TooManyRequests", "busy", { retryAfterSeconds: 10 })).retryAfterS).toBe(10);
   });
 
-  it("makes do with what is no Status", () => {
+  it("falls back to the body when it is not a Status", () => {
     expect(statusOf({ status: 503, retryAfter: undefined, body: "no server is available\n" })).toEqual({
       code: 503,
       reason: "",
@@ -41,7 +41,7 @@ describe("what an answer says", () => {
     });
   });
 
-  it("passes no secret on", () => {
+  it("redacts secrets", () => {
     const leaky = status(500, "InternalError", "webhook said: Authorization: Bearer abcdef0123456789");
     expect(refusedError(listNodes, leaky, token).message).not.toContain("abcdef");
     expect(JSON.stringify(refusedError(listNodes, leaky, token).status)).not.toContain("abcdef");
@@ -49,7 +49,7 @@ describe("what an answer says", () => {
 });
 
 describe("refusals", () => {
-  it("RBAC: verb and resource, and how to ask", () => {
+  it("an RBAC denial names the verb, the resource and how to check access", () => {
     const message = 'pods "web-1" is forbidden: User "jane" cannot create resource "pods/eviction" in API group "" in the namespace "demo"';
     expect(refusedError(evict, status(403, "Forbidden", message), withCertificate)).toMatchObject({
       code: "KUBE_FORBIDDEN",
@@ -64,7 +64,7 @@ describe("refusals", () => {
     });
   });
 
-  it("RBAC of somebody who was not recognised", () => {
+  it("an RBAC denial of an anonymous user is explained", () => {
     const message = 'nodes is forbidden: User "system:anonymous" cannot list resource "nodes" in API group "" at the cluster scope';
     const error = refusedError(listNodes, status(403, "Forbidden", message), { ...token, token: false });
     expect(error).toMatchObject({
@@ -73,7 +73,7 @@ describe("refusals", () => {
     });
   });
 
-  it("a 403 that no role would change is not RBAC's", () => {
+  it("a 403 that no role would fix is not blamed on RBAC", () => {
     const causes = [{ reason: "NamespaceTerminating", message: "namespace demo is being terminated" }];
     const answer = status(403, "Forbidden", "unable to create new content in namespace demo because it is being terminated", { causes });
     expect(refusedError(evict, answer, token)).toMatchObject({ code: "KUBE_CALL_FAILED", status: { code: 403, causes } });
@@ -110,7 +110,7 @@ describe("refusals", () => {
     [status(410, "Expired", "too old"), "list again"],
     [status(422, "Invalid", "spec.x: Required value"), "sentence says what"],
     [status(500, "InternalError", "etcdserver: no leader"), "quorum"],
-  ])("%#: says what to do next", (answer, hint) => {
+  ])("%#: the hint gives the next step", (answer, hint) => {
     const error = refusedError(evict, answer, token);
     expect(error.code).toBe("KUBE_CALL_FAILED");
     expect(error.message).toMatch(new RegExp(`^cannot evict pods/eviction "web-1" in namespace demo: ${answer.status} \\w+: `));
@@ -118,11 +118,11 @@ describe("refusals", () => {
   });
 });
 
-describe("no answer", () => {
+describe("calls without a response", () => {
   const socket = (code: string, message: string): Error => Object.assign(new Error(message), { code });
   const old = { ...withCertificate, certificate: { ...valid, subject: "CN=jane", notAfter: new Date("2021-01-01") } };
 
-  it("silence is told by its deadline", async () => {
+  it("a timeout reports its deadline", async () => {
     const cause = new DeadlineError(say`x`, 1500);
     expect(await unansweredError(evict, { url, through: null }, cause, token, never)).toMatchObject({
       code: "KUBE_UNREACHABLE",
@@ -131,7 +131,7 @@ describe("no answer", () => {
     });
   });
 
-  it("nobody there, and a connection that broke; an expired certificate may be why", async () => {
+  it("refused and reset connections are reported, with an expired certificate as a possible cause", async () => {
     const refused = socket("ECONNREFUSED", "connect ECONNREFUSED 127.0.0.1:6443");
     expect(await unansweredError(listNodes, { url, through: null }, refused, withCertificate, never)).toMatchObject({
       code: "KUBE_UNREACHABLE",
@@ -145,7 +145,7 @@ describe("no answer", () => {
     });
   });
 
-  // As Node 24 gave them for a Go server that demands client certificates.
+  // Recorded from Node 24 against a Go server that requires client certificates.
   it.each<[string, string, KubeIdentity, string]>([
     ["ERR_SSL_TLSV1_ALERT_UNKNOWN_CA", "tlsv1 alert unknown ca", withCertificate, 'does not accept the client certificate "CN=jane"'],
     ["ERR_SSL_SSL/TLS_ALERT_CERTIFICATE_EXPIRED", "ssl/tls alert certificate expired", old, "which expired at 2021-01-01T00:00:00Z"],
@@ -155,7 +155,7 @@ describe("no answer", () => {
       token,
       'wants a client certificate, and user "jane" has none',
     ],
-  ])("%s is about our certificate", async (code, alert, identity, said) => {
+  ])("%s is attributed to the client certificate", async (code, alert, identity, said) => {
     const cause = socket(
       code,
       `40CDCA:error:0A000418:SSL routines:ssl3_read_bytes:${alert}:../deps/openssl/rec_layer_s3.c:918:SSL alert number 48\n`,
@@ -166,7 +166,7 @@ describe("no answer", () => {
     expect(error.message).toMatch(/: TLS alert "(unknown ca|certificate expired|certificate required)"$/);
   });
 
-  it("a server certificate that cannot be verified is not our credentials' fault, and Node's advice is left out", async () => {
+  it("an unverifiable server certificate is not blamed on the credentials, and Node's advice is dropped", async () => {
     const cause = socket(
       "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
       "unable to verify the first certificate; if the root CA is installed locally, try …",

@@ -1,4 +1,4 @@
-// Answers and socket errors of an API server, as sentences that say which verb on which resource at which server, and what to do next.
+// Turns API server responses and socket errors into messages that name the verb, resource, server and next step.
 import { connect } from "node:tls";
 import type { ErrorCode } from "../../core/errors.ts";
 import { KubeError, type KubeStatus } from "../../core/kube/status.ts";
@@ -9,26 +9,26 @@ import { isObject, parseJson } from "../../util/json.ts";
 import { redact } from "../../util/redact.ts";
 import type { KubeIdentity } from "./auth/credentials.ts";
 
-/** What was asked of whom. */
+/** Describes a request for error messages. */
 export interface KubeAsk {
-  /** "evict", or as RBAC has it. */
+  /** The RBAC verb, or "evict". */
   readonly verb: string;
   /** e.g. `pods/eviction in namespace demo`, `nodes`, `/readyz`. */
   readonly what: Text;
-  /** Name of the API server; null is the front. */
+  /** Name of the API server, or null for the front. */
   readonly server: string | null;
-  /** What RBAC would have to allow. */
+  /** The RBAC permission that the request needs. */
   readonly permission: { readonly verb: string; readonly resource: string; readonly namespace: string | null };
 }
 
-/** A whole answer. */
+/** A complete response. */
 export interface KubeAnswer {
   readonly status: number;
   readonly retryAfter: string | undefined;
   readonly body: string;
 }
 
-/** The status in an answer's body, or the like made from whatever the body is. */
+/** Parses the Status in a response body, or builds one from any other body. */
 export function statusOf({ status, retryAfter, body }: KubeAnswer): KubeStatus {
   const parsed = parseJson(body);
   const said = isObject(parsed) && parsed["kind"] === "Status" ? parsed : null;
@@ -44,11 +44,11 @@ export function statusOf({ status, retryAfter, body }: KubeAnswer): KubeStatus {
   };
 }
 
-/** The error for an answer that is a refusal. */
+/** Builds the error for a rejected request. */
 export function refusedError(ask: KubeAsk, answer: KubeAnswer, identity: KubeIdentity | null): KubeError {
   const status = statusOf(answer);
   if (status.code === 401) return unauthorized(ask, status, identity);
-  // A webhook may say anything.
+  // A webhook's message is arbitrary and may look like an RBAC denial.
   const byWebhook = status.message.includes("admission webhook ");
   if (status.code === 403 && !byWebhook && /\bUser "[^"]*" cannot\b/.test(status.message)) return forbidden(ask, status, identity);
   const said = [[status.code, status.reason].filter((part) => part !== "").join(" "), status.message];
@@ -60,7 +60,7 @@ function unauthorized(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity |
   return new KubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? say`see the kubeconfig` : renewal(identity));
 }
 
-/** RBAC's refusal. A 403 that is not one (a namespace going away, a quota, an admission plugin) has another way out and another code. */
+/** An RBAC denial. Other 403s (terminating namespace, quota, admission plugin) get a different hint and code. */
 function forbidden(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | null): KubeError {
   const { verb, resource, namespace } = ask.permission;
   const anonymous = status.message.includes('"system:anonymous"');
@@ -73,15 +73,15 @@ function forbidden(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | nu
   return new KubeError("KUBE_FORBIDDEN", failing({ ...ask, what }, status.message), status, cure);
 }
 
-/** Where a call went, and the proxy it went through. */
+/** A call's destination and proxy. */
 export interface KubeReach {
   readonly url: URL;
   readonly through: string | null;
 }
 
 /**
- * The error for a call without an answer: `cause` is the socket's error, or the DeadlineError of a server that took its time.
- * Reads the server's certificate when that is what is wrong, for as long as `signal` lets it.
+ * Builds the error for a call with no response. `cause` is the socket error or a DeadlineError. If the server certificate is at fault, fetches it
+ * for details until `signal` aborts.
  */
 export async function unansweredError(
   ask: KubeAsk,
@@ -123,7 +123,7 @@ export async function unansweredError(
     );
   }
   if (through !== null && code !== "ECONNRESET") {
-    // Whoever goes through a proxy dials nothing else.
+    // With a proxy, the only host that we dial is the proxy itself.
     const said = status.message.replace("Bad response: ", "HTTP ");
     if (/^Bad response: \d+|^Socks5 proxy rejected/.test(status.message)) {
       const refused: Message = say`the proxy ${through} gave no connection to ${url.host}: ${said}`;
@@ -136,7 +136,7 @@ export async function unansweredError(
     const unreachable: Message = say`the proxy ${through} cannot be reached: ${said}`;
     return fail("KUBE_UNREACHABLE", failing(ask, unreachable), say`start the proxy, or correct proxy-url or HTTPS_PROXY`);
   }
-  // A balancer that breaks off because of our certificate may do so before its alert is read.
+  // A load balancer that rejects our certificate may drop the connection before we read its alert.
   const expired = identity?.certificate && identity.certificate.notAfter < wallNow();
   const cure: Message = expired
     ? say`see whether an API server runs at ${url.origin}, and ${renewal(identity)}`
@@ -145,7 +145,7 @@ export async function unansweredError(
 }
 
 function reasonOf(cause: unknown, code: string): Text {
-  // Node says "aborted" or "socket hang up" for these, which sounds like our doing.
+  // Node reports these as "aborted" or "socket hang up", which wrongly suggests that we closed the connection.
   if (code === "ECONNRESET") return say`the connection broke (ECONNRESET)`;
   const line = cause instanceof Error ? (cause.message.split("\n")[0] ?? "") : "";
   const alert = /\balert ([a-z ]+):/.exec(line)?.[1];
@@ -178,8 +178,8 @@ interface Validity {
 }
 
 /**
- * When the server's certificate is good; null when it does not show. By the time Node reports a certificate as bad it no longer
- * shows it, so it is looked at once more, on a connection that says nothing.
+ * The validity period of the server certificate, or null if unavailable. Node discards a certificate that it rejects, so this fetches it again on a
+ * connection that sends no data.
  */
 async function serverValidity(url: URL, signal: AbortSignal): Promise<Validity | null> {
   return new Promise((resolve) => {

@@ -1,11 +1,11 @@
-// Healers that are set up by objects of their own kind, and what such an object says of when they act.
+// Healers configured through custom resources, and how to read their timing from those objects.
 
 import { type AnyObject, objectsAt, textAt, valueAt } from "../../core/kube/api-signs.ts";
 import type { Healer } from "../../core/target/precautions.ts";
 import { type Message, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 
-/** A kind of object, and the healer that one stands for; null when it is paused or does not heal. */
+/** A resource type, and a function that maps an object to its healer (null if it is paused or does not heal). */
 export interface HealerResource {
   readonly group: string;
   readonly resource: string;
@@ -15,7 +15,7 @@ export interface HealerResource {
 const PAUSED = "cluster.x-k8s.io/paused";
 
 export const HEALER_RESOURCES: readonly HealerResource[] = [
-  // Cluster API's own, and OpenShift's, which came from it.
+  // Cluster API's, and OpenShift's derivative of it.
   ...["cluster.x-k8s.io", "machine.openshift.io"].map((group) => ({
     group,
     resource: "machinehealthchecks",
@@ -53,7 +53,7 @@ function nodeHealthCheck(object: AnyObject): Healer | null {
     name: `NodeHealthCheck ${nameOf(object)}`,
     actsOn: "silent-node",
     actsAfterMs: shortest(objectsAt(object, "spec", "unhealthyConditions").map((each) => parseDuration(textAt(each, "duration")))),
-    // Others restart the node.
+    // Other remediations only restart the node.
     deletes: JSON.stringify(templates).includes("MachineDeletion"),
     pause: patch(object, "nodehealthchecks.remediation.medik8s.io", { pauseRequests: ["disaster drill"] }),
   };

@@ -12,14 +12,14 @@ const CONNECTION = { kubeconfig: "/nowhere", context: null, servers: [], front: 
 interface Api {
   readonly version?: string;
   readonly node?: object;
-  /** Objects by `group/version/resource`; null: they may not be listed. */
+  /** Objects by `group/version/resource`. Null means that listing is forbidden. */
   readonly objects?: Readonly<Record<string, readonly object[] | null>>;
   readonly deployments?: readonly object[];
   readonly daemonSets?: readonly object[];
   readonly kubeadmConfig?: boolean;
 }
 
-/** An API that answers what is asked about a cluster as a whole, and 404 to everything else. */
+/** A fake API that answers cluster-level queries and returns 404 for everything else. */
 function api({ version = "v1.34.4", node = {}, objects = {}, deployments = [], daemonSets = [], kubeadmConfig = false }: Api): RawKube {
   const groups = Object.keys(objects).map((path) => {
     const [name, preferred] = path.split("/");
@@ -48,7 +48,7 @@ const labelled = (...labels: readonly string[]): object => ({
   metadata: { labels: Object.fromEntries(labels.map((label) => [label, "x"])) },
 });
 
-describe("the kind of a cluster", () => {
+describe("distribution detection", () => {
   it.each<[string, Api]>([
     ["OpenShift", { objects: { "config.openshift.io/v1/infrastructures": [] } }],
     ["Talos", { node: { status: { nodeInfo: { osImage: "Talos (v1.12.0)" } } }, kubeadmConfig: false }],
@@ -59,7 +59,7 @@ describe("the kind of a cluster", () => {
     ["k0s", { version: "v1.34.1+k0s" }],
     ["kOps", { node: labelled("kops.k8s.io/instancegroup") }],
     ["unknown", {}],
-  ])("%s, and why its nodes are not drilled", async (name, signs) => {
+  ])("detects %s and explains why node drills are unavailable", async (name, signs) => {
     const found = await distributionOf(api(signs), never);
     expect([found.name, messageText(found.limit ?? "")]).toEqual([name, expect.stringMatching(/^No drills on nodes: .+\. Draining nodes/)]);
   });
@@ -69,9 +69,9 @@ describe("the kind of a cluster", () => {
     ["kubeadm", { node: { metadata: { annotations: { "kubeadm.alpha.kubernetes.io/cri-socket": "/run/x" } } } }],
     ["RKE2", { version: "v1.34.1+rke2r1" }],
     ["k3s", { version: "v1.34.1+k3s1" }],
-    // Its nodes are kubeadm's, too.
+    // kind nodes are also kubeadm nodes.
     ["kind", { node: { spec: { providerID: "kind://docker/lab/lab-worker" } }, kubeadmConfig: true }],
-  ])("%s, whose nodes are drilled", async (name, signs) => {
+  ])("detects %s and allows node drills", async (name, signs) => {
     expect(await distributionOf(api(signs), never)).toEqual({ name, limit: null });
   });
 });
@@ -84,11 +84,11 @@ describe("healers", () => {
   });
   const ready = { type: "Ready", status: "Unknown" };
 
-  it("none where there are none", async () => {
+  it("finds none in a plain cluster", async () => {
     expect(await healersOf(api({ kubeadmConfig: true }), never)).toEqual([]);
   });
 
-  it("a MachineHealthCheck acts after its shortest time, in either way of writing it, unless it is paused", async () => {
+  it("a MachineHealthCheck acts after its shortest timeout, in either schema, unless paused", async () => {
     const old = check({
       unhealthyConditions: [
         { ...ready, timeout: "10m0s" },
@@ -109,7 +109,7 @@ describe("healers", () => {
     expect(both.map(({ actsAfterMs }) => actsAfterMs)).toEqual([240_000]);
   });
 
-  it("one in a management cluster, which only the nodes tell of", async () => {
+  it("infers a MachineHealthCheck in a management cluster from node annotations", async () => {
     const node = { metadata: { annotations: { "cluster.x-k8s.io/machine": "w-1" } } };
     expect(await healersOf(api({ node }), never)).toMatchObject([
       { name: say`a MachineHealthCheck in the management cluster`, deletes: true },
@@ -118,7 +118,7 @@ describe("healers", () => {
     expect((await healersOf(seen, never)).map(({ name }) => name)).toEqual(['MachineHealthCheck "workers"']);
   });
 
-  it("what may not be listed is told, not taken for nothing", async () => {
+  it("reports a resource that may not be listed instead of ignoring it", async () => {
     const [found] = await healersOf(api({ objects: { "karpenter.sh/v1/nodepools": null } }), never);
     expect(found).toMatchObject({
       actsAfterMs: null,
@@ -127,7 +127,7 @@ describe("healers", () => {
     });
   });
 
-  it("the cluster autoscaler with its own time, and none that is scaled to nothing", async () => {
+  it("finds the cluster autoscaler and its timeout, unless it is scaled to zero", async () => {
     const deployment = (replicas: number, command: readonly string[]): object => ({
       metadata: { name: "ca", namespace: "kube-system" },
       spec: {
@@ -141,13 +141,13 @@ describe("healers", () => {
     expect(await timesOf(deployment(1, ["./cluster-autoscaler", "--scale-down-unready-time=3m"]))).toEqual([180_000]);
   });
 
-  it("kured, unless somebody holds its lock by hand", async () => {
+  it("finds kured, unless it is locked manually", async () => {
     const set = (annotations: object): object => ({ metadata: { name: "kured", namespace: "kured", annotations } });
     expect(await healersOf(api({ daemonSets: [set({})] }), never)).toMatchObject([{ actsOn: "anything", deletes: false }]);
     expect(await healersOf(api({ daemonSets: [set({ "weave.works/kured-node-lock": '{"nodeID":"manual"}' })] }), never)).toEqual([]);
   });
 
-  it("GitOps that heals itself, and Karpenter; not what is switched off", async () => {
+  it("finds self-healing GitOps and Karpenter, unless disabled", async () => {
     const of = (spec: object): object => ({ metadata: { name: "x", namespace: "n" }, spec });
     const objects = {
       "argoproj.io/v1alpha1/applications": [of({ syncPolicy: { automated: { selfHeal: true } } }), of({ syncPolicy: { automated: {} } })],
@@ -166,12 +166,12 @@ describe("healers", () => {
     ["v1.34.1-gke.1279000", {}, 10],
     ["v1.34.1-eks-113cf36", labelled("eks.amazonaws.com/nodegroup"), 30],
     ["v1.34.1", labelled("kubernetes.azure.com/cluster"), 10],
-  ])("a cloud's own repair: %s", async (version, node, minutes) => {
+  ])("finds cloud node auto-repair: %s", async (version, node, minutes) => {
     expect(await healersOf(api({ version, node }), never)).toMatchObject([{ actsAfterMs: minutes * 60_000, deletes: true }]);
   });
 });
 
-it("limits of a target: the kind of cluster, and who replaces nodes; none when the API is down", async () => {
+it("a target's limits name the distribution and node replacers, and are empty when the API is down", async () => {
   const limits = await kubeLimits(api({ version: "v1.34.1-gke.1279000" }), CONNECTION, never);
   expect(limits.map((each) => messageText(each))).toEqual([
     expect.stringContaining("No drills on nodes") as string,

@@ -1,4 +1,5 @@
-// Who would step in while a drill keeps something down, found by the API alone. A healer that replaces a silent machine takes the undo with it.
+// Finds, through the API alone, the controllers that would intervene during an outage. A healer that replaces an unresponsive machine also destroys
+// the undo on it.
 
 import {
   type AnyObject,
@@ -19,7 +20,7 @@ import { HEALER_RESOURCES } from "./healer-resources.ts";
 
 const MINUTE_MS = 60_000;
 
-/** What `healersOf` takes. Kinds of add-ons that are not installed cost nothing. */
+/** Permissions that `findHealers` needs. Those for add-ons that are not installed go unused. */
 export const HEALER_PERMISSIONS: readonly Permission[] = [
   ...["/version", "/apis"].map(
     (on): Permission => ({ verbs: ["get"], on: on as "/version", purpose: say`see what kind of cluster it is` }),
@@ -37,8 +38,8 @@ export const HEALER_PERMISSIONS: readonly Permission[] = [
 ];
 
 /**
- * Every healer that shows in the API; those that are paused are left out. What may not be read is told as a healer whose time is unknown.
- * Throws as any call does when the API does not answer.
+ * Lists all unpaused healers visible in the API. A resource that may not be read is reported as a healer with unknown timing. Throws if the API does
+ * not answer.
  */
 export async function healersOf(kube: RawKube, signal: AbortSignal): Promise<readonly Healer[]> {
   const signs = await readApiSigns(kube, signal);
@@ -67,7 +68,7 @@ function unreadable(resource: string): Healer {
   };
 }
 
-/** Those that no object in this cluster stands for: a cloud's own repair, and health checks in a management cluster. */
+/** Healers with no object in this cluster: cloud auto-repair, and health checks in a management cluster. */
 function ownersOfNodes({ gitVersion, groups, nodes }: ApiSigns, healers: readonly Healer[]): readonly Healer[] {
   const labelled = (label: string, value?: string): boolean =>
     nodes.some((node) => {
@@ -136,7 +137,7 @@ async function kured(kube: RawKube, signal: AbortSignal): Promise<readonly Heale
   });
 }
 
-/** Charts give it any name; that of its image stays. */
+/** Matches by image, since charts name the deployment freely. */
 function clusterAutoscaler(deployments: readonly AnyObject[]): readonly Healer[] {
   return deployments.flatMap((deployment) => {
     const containers = objectsAt(deployment, "spec", "template", "spec", "containers");
@@ -148,7 +149,7 @@ function clusterAutoscaler(deployments: readonly AnyObject[]): readonly Healer[]
       {
         name: say`cluster autoscaler "${`${namespace}/${name}`}"`,
         actsOn: "silent-node" as const,
-        // Its own default: cluster-autoscaler/FAQ.md.
+        // The autoscaler's default, per cluster-autoscaler/FAQ.md.
         actsAfterMs: parseDuration(flagOf(words, "scale-down-unready-time") ?? "20m") ?? null,
         deletes: true,
         pause: say`run \`${`kubectl -n ${namespace} scale deployment ${name} --replicas=0`}\``,
@@ -157,7 +158,7 @@ function clusterAutoscaler(deployments: readonly AnyObject[]): readonly Healer[]
   });
 }
 
-/** Off unless its feature gate is set. The time is that of its AWS provider. */
+/** Off unless its feature gate is set. The delay is the AWS provider's. */
 function karpenterRepair(deployments: readonly AnyObject[]): readonly Healer[] {
   const isOn = deployments
     .filter((deployment) => valueAt(deployment, "spec", "replicas") !== 0)

@@ -1,4 +1,4 @@
-// The API of the cluster that this process has its pod in.
+// API access to the cluster that this process's pod runs in.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { kubeconfigOf } from "./kubeconfig-text.ts";
 
 export const SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-/** As the pod's service account; outside a pod, by the kubeconfig `otherwise`. */
+/** Connects as the pod's service account. Outside a pod, uses the kubeconfig `otherwise`. */
 export async function openOwnApi(env: Readonly<Record<string, string | undefined>>, otherwise = ""): Promise<KubeClient & Disposable> {
   const dir = mkdtempSync(join(tmpdir(), "firedrill-api-"));
   const host = env["KUBERNETES_SERVICE_HOST"];

@@ -11,7 +11,7 @@ const list = (...names: readonly string[]) => ({
   resources: names.map((name) => ({ name, verbs: name === "bindings" ? ["create"] : ["get", "list"] })),
 });
 
-/** An API that answers paths as given; a number is a status. */
+/** A fake API with a fixed response per path. A number is a status code. */
 function api(answers: Readonly<Record<string, unknown>>): {
   readonly asked: string[];
   readonly raw: (path: string) => Promise<{ status: number; body: string }>;
@@ -39,7 +39,7 @@ test("objects are counted by one small page each, in the first version that can 
           preferredVersion: { groupVersion: "shop.example/v2" },
           versions: [{ groupVersion: "shop.example/v2" }, { groupVersion: "shop.example/v1" }],
         },
-        // Served by another server, which is away.
+        // Served by an aggregated API server that is down.
         { name: "metrics.k8s.io", preferredVersion: { groupVersion: "metrics.k8s.io/v1" }, versions: [] },
       ],
     },
@@ -63,7 +63,7 @@ test("objects are counted by one small page each, in the first version that can 
   expect(await clusterUid(api({ "/api/v1/namespaces/kube-system": { metadata: { uid: "u-1" } } }), never)).toBe("u-1");
 });
 
-test("certificates and leases that ran out, each authority once, and nothing else of a Secret", async () => {
+test("finds expired certificates and leases, counts each CA once and leaks no other Secret data", async () => {
   const dir = mkdtempSync(join(tmpdir(), "fd-dates-"));
   try {
     const pem = readFileSync((await createPki(dir, [])).caFile, "utf8");

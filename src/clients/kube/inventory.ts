@@ -1,4 +1,4 @@
-// How many objects of each kind a cluster has, asked of its API a page at a time: nothing is held whole, and nothing is changed.
+// Counts a cluster's objects by kind. Read-only and paged, so no collection is held in memory.
 
 import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -8,13 +8,13 @@ import { isObject, parseJson } from "../../util/json.ts";
 export interface Inventory {
   /** By name and group, as kubectl writes it: "pods", "deployments.apps". */
   readonly objects: Readonly<Record<string, number>>;
-  /** What is stored and cannot be read, and why. */
+  /** Stored resources that cannot be read, with the reason. */
   readonly unreadable: readonly { readonly what: string; readonly why: string }[];
 }
 
 const CALL_MS = 60_000;
 const PAGE = 500;
-/** Come and go all the time, so their number says nothing about a backup; and one that is stored nowhere. */
+/** Short-lived resources, whose count is meaningless for a backup, and one that is never stored. */
 const LEFT_OUT: ReadonlySet<string> = new Set(["events", "events.events.k8s.io", "leases.coordination.k8s.io", "componentstatuses"]);
 
 interface Kind {
@@ -36,14 +36,14 @@ export async function countObjects(kube: Pick<KubeClient, "raw">, signal: AbortS
   return { objects, unreadable };
 }
 
-/** The id of the namespace kube-system: the same for one cluster all its life, and in every backup of it. Null when it has none. */
+/** The uid of kube-system, which identifies a cluster and all its backups. Null if there is none. */
 export async function clusterUid(kube: Pick<KubeClient, "raw">, signal: AbortSignal): Promise<string | null> {
   const { body } = await kube.raw("/api/v1/namespaces/kube-system", { deadlineMs: CALL_MS }, signal);
   const found = field(field(parseJson(body), "metadata"), "uid");
   return typeof found === "string" ? found : null;
 }
 
-/** Every object of a collection, page by page. Throws KUBE_CALL_FAILED with the server's own words when it refuses. */
+/** Yields a collection page by page. Throws KUBE_CALL_FAILED with the server's message if it refuses. */
 export async function* pagesOf(
   kube: Pick<KubeClient, "raw">,
   path: string,
@@ -63,14 +63,14 @@ export async function* pagesOf(
   }
 }
 
-/** With `namespace`: only what can be created in it. */
+/** With `namespace`, returns only the kinds that can be created in it. */
 export async function kindsOf(kube: Pick<KubeClient, "raw">, signal: AbortSignal, namespace?: string): Promise<readonly Kind[]> {
   const groups = field(await ask(kube, "/apis", signal), "groups");
   const versions = [{ group: "", paths: ["/api/v1"] }, ...(Array.isArray(groups) ? groups : []).map(groupOf)];
   const kinds = new Map<string, Kind>();
   for (const { group, paths } of versions) {
     for (const path of paths) {
-      // A group that another server serves is not in this etcd, and that server may be away.
+      // Aggregated API groups are not stored in this etcd, and their server may be down.
       const resources = field(await ask(kube, path, signal), "resources");
       for (const resource of Array.isArray(resources) ? resources : []) {
         const [name, verbs] = [field(resource, "name"), field(resource, "verbs")];
@@ -94,7 +94,7 @@ function groupOf(value: unknown): { readonly group: string; readonly paths: read
   return { group: typeof group === "string" ? group : "", paths: names.map((each) => `/apis/${each}`) };
 }
 
-/** By the first version that can be read: another one may need a conversion webhook. Null: it is not served. */
+/** Counts through the first readable version, since others may need a conversion webhook. Null if the resource is not served. */
 async function countFirst(kube: Pick<KubeClient, "raw">, paths: readonly string[], signal: AbortSignal): Promise<number | string | null> {
   let why: string | null = null;
   for (const path of paths) {
@@ -106,7 +106,7 @@ async function countFirst(kube: Pick<KubeClient, "raw">, paths: readonly string[
   return why;
 }
 
-/** A first page of one tells how many follow; servers that leave it out are asked for all. */
+/** Uses the remaining count on a one-item page. If the server omits it, lists everything. */
 async function countIn(kube: Pick<KubeClient, "raw">, path: string, first: unknown, signal: AbortSignal): Promise<number> {
   const metadata = field(first, "metadata");
   const items = field(first, "items");

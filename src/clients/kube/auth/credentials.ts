@@ -1,4 +1,4 @@
-// Credentials of one kubeconfig, kept for as long as they are good, and who they say we are.
+// Caches a kubeconfig's credentials while they are valid, and describes their identity.
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import type { KubeConnection } from "../../../core/kube/client.ts";
@@ -10,7 +10,7 @@ import { type Kubeconfig, type KubeSecurity, readKubeconfig } from "../config.ts
 import { codeOf, kubeconfigError } from "../kubeconfig-files.ts";
 import { RENEWAL, type RenewalTimes } from "./credential-plugin.ts";
 
-/** Who the API server is told we are; for sentences, holds no secret. */
+/** The identity presented to the API server. Used in messages; contains no secrets. */
 export interface KubeIdentity {
   readonly kubeconfig: string;
   readonly user: string;
@@ -19,33 +19,33 @@ export interface KubeIdentity {
   readonly token: boolean;
 }
 
-/** What a connection and a call need to be let in. */
+/** Everything needed to authenticate a connection and a call. */
 export interface KubeCredentials {
-  /** The same object for as long as certificates and key are the same. */
+  /** The same object as long as the certificates and key are unchanged. */
   readonly secureContext: SecureContext;
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
   readonly identity: KubeIdentity;
-  /** Where the API is, and how it is reached. */
+  /** Connection settings for the API. */
   readonly config: Pick<Kubeconfig, "tlsServerName" | "insecure" | "proxy">;
-  /** How long nobody has to look again, ms. */
+  /** Time until the credentials must be reloaded, ms. */
   readonly freshMs: number;
 }
 
 export interface KubeCredentialSource {
-  /** Reads the kubeconfig and gets the first credentials, unless it has them. Local work, which belongs to no call's deadline. */
+  /** Reads the kubeconfig and initial credentials, once. This local work counts against no call's deadline. */
   readonly load: () => Promise<void>;
-  /** What holds now; may run a credential plugin, so race it against a deadline. */
+  /** The current credentials. May run a credential plugin, so race it against a deadline. */
   readonly credentials: () => Promise<KubeCredentials>;
-  /** Others than those that a server refused; null when there are none. Files are read and plugins run again for it, but seldom. */
+  /** Replacements for rejected credentials, or null if there are none. Rereads files and reruns plugins, subject to a rate limit. */
   readonly instead: (refused: KubeCredentials) => Promise<KubeCredentials | null>;
-  /** A server refused them in a way that leaves nothing to repeat: they are looked at again before long. */
+  /** Reports a rejection that cannot be retried, so that the credentials are reloaded soon. */
   readonly rejected: () => void;
 }
 
-/** A failure is kept for this long: a plugin that fails must not be run for every shot of a probe. */
+/** Cache failures this long, so that a failing plugin is not rerun for every probe sample. */
 const FAILED_MS = 5000;
 
-/** Credentials of one kubeconfig and context. Nothing is read before it is asked. */
+/** Lazily loads the credentials of one kubeconfig context. */
 export function kubeCredentialSource(connection: KubeConnection, times: RenewalTimes = RENEWAL): KubeCredentialSource {
   let loaded: Promise<Kubeconfig> | null = null;
   let current: { readonly promise: Promise<KubeCredentials>; untilMs: number } | null = null;
@@ -83,7 +83,7 @@ export function kubeCredentialSource(connection: KubeConnection, times: RenewalT
   const credentials = async (): Promise<KubeCredentials> => {
     if (wasRejected && (await reload())) wasRejected = false;
     if (current !== null && monoMs() < current.untilMs) return current.promise;
-    // Until it is known how long they are good, everybody waits for the same.
+    // Callers share one pending promise until the lifetime is known.
     const next = { promise: load().then(make), untilMs: Number.POSITIVE_INFINITY };
     current = next;
     next.promise.then(

@@ -1,4 +1,4 @@
-// Who a user of a kubeconfig is: certificate, token, password, plugin. Which of them wins is client-go's (tools/clientcmd/client_config.go).
+// Credentials of a kubeconfig user: certificate, token, password or plugin. Precedence follows client-go (tools/clientcmd/client_config.go).
 import { readFile } from "node:fs/promises";
 import { dirname, isAbsolute, resolve } from "node:path";
 import { objectsAt, textAt } from "../../../core/kube/api-signs.ts";
@@ -16,23 +16,23 @@ export interface UserCredentials {
   /** PEM. */
   readonly cert: Buffer | string | null;
   readonly key: Buffer | string | null;
-  /** The header. */
+  /** Value of the Authorization header. */
   readonly authorization: string | null;
-  /** How long nobody has to look again, ms. */
+  /** Time until the credentials must be reloaded, ms. */
   readonly freshMs: number;
 }
 
 export interface UserSource {
-  /** What holds now. Reads files, and may run a credential plugin. */
+  /** The current credentials. Reads files and may run a credential plugin. */
   readonly credentials: () => Promise<UserCredentials>;
-  /** A server did not take them. */
+  /** Reports that a server rejected them. */
   readonly refused: () => void;
 }
 
-/** Files are looked at again after this time: somebody may have renewed them. */
+/** Reread files after this long, in case they were renewed. */
 const FRESH_MS = 5000;
 
-/** `clusterInfo`: what a plugin is told that wants to know. Nothing is read or run before it is asked. */
+/** Nothing is read or run until first use. `clusterInfo` supplies cluster details to plugins that request them. */
 export function userSource(
   name: string,
   entry: KubeconfigEntry,
@@ -58,7 +58,7 @@ export function userSource(
     return credentialPlugin(
       {
         user: name,
-        // One that is found on PATH has no folder.
+        // A command without a slash is looked up on PATH.
         command: command.includes("/") ? beside(file, command) : command,
         args: Array.isArray(config["args"]) ? config["args"].map(String) : [],
         env: Object.fromEntries(objectsAt(config, "env").map((each) => [textAt(each, "name"), textAt(each, "value")])),
@@ -73,7 +73,7 @@ export function userSource(
     refused: () => plugin?.refused(),
     credentials: async () => {
       const [cert, key, said] = await Promise.all([pemOf(entry, "client-certificate"), pemOf(entry, "client-key"), saidBy(entry)]);
-      // Whoever has a token needs no plugin, and no plugin is run for it.
+      // A static token takes precedence, so the plugin is not run.
       if (exec === null || said !== null) {
         return { cert, key, authorization: said ?? (await provider?.()) ?? null, freshMs: inside ? Number.POSITIVE_INFINITY : FRESH_MS };
       }
@@ -90,7 +90,7 @@ export function userSource(
   };
 }
 
-/** The API server takes either a certificate or a token, so the later end counts. Runs no plugin. */
+/** The later expiry of certificate and token, since the API server accepts either. Runs no plugin. */
 export async function userCredentialEnd(name: string, entry: KubeconfigEntry): Promise<CredentialEnd | null> {
   const { value } = entry;
   const [cert, header] = await Promise.all([pemOf(entry, "client-certificate"), saidBy(entry)]);
@@ -127,7 +127,7 @@ export async function pemOf({ value, file }: KubeconfigEntry, key: string): Prom
   return path === "" ? null : await readBeside(file, path);
 }
 
-/** A token or a password of the file itself. A token's file wins over the token beside it, and ends in a line break more often than not. */
+/** The Authorization header for a static token or password. A token file overrides an inline token and usually ends in a newline. */
 async function saidBy({ value, file }: KubeconfigEntry): Promise<string | null> {
   const tokenFile = textAt(value, "tokenFile");
   const token = tokenFile === "" ? textAt(value, "token") : (await readBeside(file, tokenFile)).toString("utf8");
