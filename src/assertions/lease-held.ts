@@ -14,11 +14,11 @@ import { withKube } from "./kube-read.ts";
 
 const ID = "lease-held";
 const POLL_EVERY_MS = 250;
-/** Longest to wait for a renewal, ms: the leaders' leases are renewed every 2 s, a node's every 10 s. */
+/** Maximum wait for a renewal. Leader leases are renewed every 2 s, node leases every 10 s. */
 const LONGEST_MS = 12_000;
 const DEFAULT_DURATION_S = 15;
 
-/** Somebody leads. */
+/** Asserts that the lease has a holder that renews it. */
 export const leaseHeld = defineAssertion({
   id: ID,
   title: "Leases are held",
@@ -58,7 +58,7 @@ export const leaseHeld = defineAssertion({
       const before = params.unchanged ? remembered(context.baseline, ID, params) : null;
       const findings = await Promise.all(
         idsOf(params.lease, places).map(async (id) => {
-          // One that another has now stays lost, however well it is renewed.
+          // A lease that changed holder counts as lost, even if the new holder renews it.
           const was = isObject(before) ? before[id] : null;
           const lost = typeof was === "string" && was !== (await identityOf(kube, id, context.signal));
           return lost ? lostBy(was, placeOf(id).name) : contextFor(kube, id, context);
@@ -83,7 +83,7 @@ async function runsWithoutElection(kube: KubeClient, places: readonly LeasePlace
   return true;
 }
 
-/** Who holds it, by the lease's own word; a process that was started again has another. */
+/** The lease's holderIdentity, which changes when the process restarts. */
 async function identityOf(kube: KubeClient, id: string, signal: AbortSignal): Promise<string> {
   const { namespace, name } = placeOf(id);
   return (await kube.get<Lease>("leases", name, { namespace }, signal))?.spec?.holderIdentity ?? "";
@@ -125,7 +125,7 @@ function isFree(lease: Lease): boolean {
   return (lease.spec?.holderIdentity ?? "") === "";
 }
 
-/** The component where the target knows it; the lease itself says a host name and a random part. */
+/** The holder's component name if the target knows it. The lease only has a hostname and a random suffix. */
 async function holderOf(name: string, lease: Lease, target: CheckContext["target"], signal: AbortSignal): Promise<string> {
   const identity = lease.spec?.holderIdentity ?? "";
   const { kube } = await target.readState(signal);

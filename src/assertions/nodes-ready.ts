@@ -6,7 +6,7 @@ import { some } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { withKube } from "./kube-read.ts";
 
-/** The nodes can take pods. */
+/** Asserts that the nodes are ready. */
 export const nodesReady = defineAssertion({
   id: "nodes-ready",
   title: "Nodes are ready",

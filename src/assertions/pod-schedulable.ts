@@ -18,7 +18,7 @@ const NAMESPACE_BUDGET_MS = 5000;
 const SCHEDULE_BUDGET_MS = 5000;
 const REMOVE_BUDGET_MS = 3000;
 
-/** The scheduler works. */
+/** Asserts that the scheduler assigns a node to a new pod. */
 export const podSchedulable = defineAssertion({
   id: "pod-schedulable",
   title: "A pod gets a node",
@@ -59,7 +59,7 @@ export const podSchedulable = defineAssertion({
           throw refusedByRules("pod", error) ?? error;
         });
         const assigned = await holdsWithin(SCHEDULE_BUDGET_MS, () => pod?.spec?.nodeName !== undefined, signal);
-        // Watches can be deaf while the API is fine; then the pod itself tells.
+        // A watch can stall while the API is fine, so read the pod directly.
         if (!assigned) pod = await kube.get<Pod>("pods", name, { namespace }, signal);
         const node = pod?.spec?.nodeName;
         if (node !== undefined && assigned)

@@ -12,7 +12,7 @@ import { withKube } from "./kube-read.ts";
 
 const ID = "pods-ready";
 
-/** Pods serve. */
+/** Asserts that the selected pods are ready. */
 export const podsReady = defineAssertion({
   id: ID,
   title: "Pods are ready",
@@ -57,7 +57,7 @@ export const podsReady = defineAssertion({
       ];
       const changed = params.unchanged ? changedSince(remembered(context.baseline, ID, params), staying) : [];
       if (params.unchanged && changed.length === 0) told.push(say`each is the one it was, and was not restarted`);
-      // What is wrong comes first: all that are left may well be ready.
+      // Report the changes first, since all remaining pods may well be ready.
       const findings = changed.length === 0 ? told : [some(changed), ...told];
       return { ok: ready >= needed && changed.length === 0, ...recorded("observed", joinTexts(findings, ";")) };
     }),
@@ -73,7 +73,7 @@ async function pick(
   return items.filter((pod) => !isOurs(pod) && pod.status?.phase !== "Succeeded");
 }
 
-/** Another uid is another pod; a higher count is a container that was started again. */
+/** A different UID means a different pod; a higher count means a container restarted. */
 function identityOf(pod: Pod): string {
   const restarts = (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
   return `${pod.metadata.uid ?? "?"} restarts ${restarts}`;

@@ -2,8 +2,8 @@ import { FiredrillError } from "../core/errors.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 
 /**
- * Fires `count` shots `everyMs` apart, each when it is due, whether or not the one before has come back. Times in ms are from when a shot
- * was due, so that waiting in a queue counts; null is a shot that failed.
+ * Sends `count` samples `everyMs` apart, without waiting for earlier ones. Latencies are in ms from the scheduled time, so queueing counts; null
+ * marks a failed sample.
  */
 export async function sendSamples(
   count: number,
@@ -27,14 +27,14 @@ export async function sendSamples(
     const dueMs = startMs + n * everyMs;
     await sleep(Math.max(0, dueMs - monoMs()), signal);
     const flight = one(dueMs);
-    // Awaited below; until then a failure is nobody's unhandled rejection.
+    // Awaited below; this prevents an unhandled rejection until then.
     flight.catch(() => undefined);
     flying.push(flight);
   }
   return Promise.all(flying);
 }
 
-/** Nearest-rank quantile, q above 0 up to 1; a failed shot took for ever. NaN of nothing. */
+/** Nearest-rank quantile for q in (0, 1]. Failed samples count as infinitely slow. NaN for no samples. */
 export function quantile(samples: readonly (number | null)[], q: number): number {
   const sorted = samples.map((ms) => ms ?? Number.POSITIVE_INFINITY).toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(q * sorted.length) - 1)] ?? Number.NaN;

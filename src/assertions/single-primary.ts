@@ -14,7 +14,7 @@ const EVERY_MS = 1000;
 /** `unasked`: pods that gave no answer while another one was primary. */
 type Watched = { looks: number; together: string[]; togetherMs: number; unasked: string[] };
 
-/** Pure. Pods answer at slightly different moments, so only primaries of two looks in a row were primary together. */
+/** Pure. Pods answer at slightly different moments, so they only count as simultaneous primaries if two consecutive polls agree. */
 function together(before: readonly string[], now: readonly string[]): readonly string[] {
   const both = now.filter((name) => before.includes(name));
   return both.length > 1 ? both : [];

@@ -1,7 +1,7 @@
 import type { ClusterView, MemberView } from "../core/target/view.ts";
 import { type Message, say } from "../text/say.ts";
 
-/** Why a member cannot be called healthy; null when it can. */
+/** The reason a member is unhealthy; null if it is healthy. */
 export function memberProblem(member: MemberView, leader: string | null): Message | null {
   const { name } = member;
   if (!member.running) return say`${name} is down`;

@@ -9,10 +9,10 @@ import { deadline } from "../util/clock.ts";
 import { withKube } from "./kube-read.ts";
 import { ledgerOutcome, type Synced } from "./volume-lines.ts";
 
-/** A run of an hour writes a megabyte. */
+/** A one-hour run writes about a megabyte. */
 const READ_MS = 15_000;
 
-/** What a pod wrote to its volume is there, and was never written by two at once. */
+/** Asserts that the volume has everything written to it, and never had two writers at once. */
 export const volumeIntact = defineAssertion({
   id: "volume-intact",
   title: "The volume has every line",
@@ -52,7 +52,7 @@ export const volumeIntact = defineAssertion({
           evidence,
           ...recorded("observed", say`all ${lines.length} lines are there, written one pod at a time, on ${nodes.join(", ")}`),
         };
-      // What is not there now does not come back.
+      // Lost lines will not come back, so there is no point in retrying.
       return {
         ok,
         certain: true,

@@ -6,12 +6,12 @@ const by = (writer: string, ...numbers: readonly number[]): readonly LedgerLine[
   numbers.map((number) => ({ number, writer, node: `on-${writer}` }));
 const WHOLE = { lost: 0, together: 0, disordered: 0 };
 
-test("a pod that goes on where the last one ended has lost nothing", () => {
+test("no lines are lost when a pod continues where the previous one stopped", () => {
   const lines = [...by("a", 1, 2, 3), ...by("b", 4, 5)];
   expect(ledgerOutcome(lines, { a: { from: 1, to: 3 }, b: { from: 4, to: 5 } })).toEqual({ ...WHOLE, nodes: ["on-a", "on-b"] });
 });
 
-test("lines that were heard of and are gone are lost: at the end, in between, or all of them", () => {
+test("synced lines that are missing count as lost, whether at the end, in the middle or all of them", () => {
   const again = [...by("a", 1, 2), ...by("b", 3, 4)];
   expect(ledgerOutcome(again, { a: { from: 1, to: 5 } })).toMatchObject({ ...WHOLE, lost: 3 });
   expect(ledgerOutcome(by("a", 1, 4), {})).toMatchObject({ ...WHOLE, lost: 2 });
@@ -19,10 +19,10 @@ test("lines that were heard of and are gone are lost: at the end, in between, or
   expect(ledgerOutcome([], { a: { from: 1, to: 2 } })).toMatchObject({ ...WHOLE, lost: 2 });
 });
 
-test("a pod that writes on beside the next one is told, and so is one that goes back", () => {
+test("overlapping writers and out-of-order lines are reported", () => {
   const lines = [...by("a", 1, 2), ...by("b", 3), ...by("a", 3), ...by("b", 4), ...by("a", 4)];
   expect(ledgerOutcome(lines, {})).toMatchObject({ ...WHOLE, together: 2 });
   expect(ledgerOutcome(by("a", 1, 3, 2), {})).toMatchObject({ ...WHOLE, disordered: 1 });
-  // Tried again after a failed sync.
+  // A duplicate line is a retry after a failed sync.
   expect(ledgerOutcome(by("a", 1, 2, 2, 3), {})).toMatchObject(WHOLE);
 });

@@ -1,15 +1,15 @@
-// What became of the lines of a volume ledger. Pure.
+// Checks a volume ledger for lost, concurrent and out-of-order lines. Pure.
 import type { LedgerLine } from "../core/data/volume-ledger.ts";
 
-/** Numbers that each pod was heard to have synced, by its uid. */
+/** The range of line numbers each pod reported as synced, by pod UID. */
 export type Synced = { readonly [writer: string]: { readonly from: number; readonly to: number } };
 
 interface LedgerOutcome {
   /** Nodes in the order in which their pods began to write. */
   readonly nodes: readonly string[];
-  /** Lines that were synced and are not there any more. */
+  /** Lines that were synced but are now missing. */
   readonly lost: number;
-  /** Lines of a pod that wrote on after the next one had begun. */
+  /** Lines a pod wrote after its successor had started. */
   readonly together: number;
   /** Lines with a lower number than one before them by the same pod. */
   readonly disordered: number;
@@ -32,7 +32,7 @@ export function ledgerOutcome(lines: readonly LedgerLine[], synced: Synced): Led
   }
   const there = new Set(lines.map(({ number }) => number));
   const gaps = Math.max(0, ...there) - there.size;
-  // The next pod goes on after what it finds, and so uses the numbers again that were lost at the end.
+  // The next pod continues from the last line it finds, so it reuses the numbers of lines lost at the end.
   const cutOff = Object.entries(synced).map(([writer, { from, to }]) => Math.max(0, to - (highest.get(writer) ?? from - 1)));
   return { nodes, lost: gaps + cutOff.reduce((sum, count) => sum + count, 0), together, disordered };
 }

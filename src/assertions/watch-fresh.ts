@@ -10,10 +10,10 @@ import { formatDuration } from "../util/duration.ts";
 import { beatSeen, followCanary } from "./canary-beat.ts";
 import { withKube } from "./kube-read.ts";
 
-/** A watch that was open all the time may owe a write this long, ms: one is made every second, and one may be under way. */
+/** Maximum lag of a long-running watch. The canary is written every second, and one write may be in flight. */
 const BEHIND_MS = 3000;
 
-/** API servers tell their clients what is true. */
+/** Asserts that the API servers' caches and watches are up to date. */
 export const watchFresh = defineAssertion({
   id: "watch-fresh",
   title: "Watch caches are fresh",
@@ -46,7 +46,7 @@ export const watchFresh = defineAssertion({
     }),
 });
 
-/** What became of the watches that were open since the run began; nothing to say outside a run. */
+/** Checks the watches that have been open since the run began. Reports nothing outside a run. */
 function openSinceStart({ followed }: CheckContext): Finding {
   if (followed === undefined) return { ok: true, observed: "" };
   const seen = beatSeen.safeParse(followed);

@@ -1,8 +1,8 @@
-/** How long a watch could not tell what happened. */
+/** Tracks how long a watch may have missed events. */
 export interface WatchedTime {
   readonly lost: (atMs: number) => void;
   readonly connected: () => void;
-  /** `changed`: the new list is not what was known before. */
+  /** `changed` means the new list differs from the known state. */
   readonly synced: (atMs: number, changed: boolean) => void;
   readonly event: () => void;
   /** Time for which events were merged or are not known yet, ms. */
@@ -10,8 +10,8 @@ export interface WatchedTime {
 }
 
 /**
- * A watch that was lost and resumes at the version it had seen tells every event it missed, one by one: nothing was missed. One that has to
- * list anew tells only what is there now: what came and went since it was lost is not known, unless every object has the version it had.
+ * A watch that resumes from its last version replays every event, so it misses nothing. One that must relist only sees the current state, so the gap
+ * counts as blind unless every object still has the same version.
  */
 export function watchedTime(): WatchedTime {
   let lostAtMs: number | null = null;
@@ -19,7 +19,7 @@ export function watchedTime(): WatchedTime {
   let blind = 0;
   return {
     lost: (atMs) => {
-      // Lost again after it had resumed: what was between is known.
+      // The watch had resumed, so the time before this new loss is covered.
       if (isConnected || lostAtMs === null) lostAtMs = atMs;
       isConnected = false;
     },
@@ -28,7 +28,7 @@ export function watchedTime(): WatchedTime {
     },
     synced: (atMs, changed) => {
       if (lostAtMs !== null && changed) blind += atMs - lostAtMs;
-      // Listed, but nothing is followed until it is connected.
+      // The list is current, but events are missed until the watch connects.
       lostAtMs = isConnected || lostAtMs === null ? null : atMs;
     },
     event: () => {

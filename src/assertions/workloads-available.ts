@@ -27,7 +27,7 @@ interface Named extends WorkloadStatus {
   readonly namespace: string | undefined;
 }
 
-/** Workloads have the pods they want. */
+/** Asserts that workloads have their desired number of available pods. */
 export const workloadsAvailable = defineAssertion({
   id: "workloads-available",
   title: "Workloads are available",
@@ -75,7 +75,7 @@ export const workloadsAvailable = defineAssertion({
 
 async function standings(kube: KubeClient, query: WorkloadQuery, { baseline, signal }: CheckContext): Promise<readonly Named[]> {
   const found = await listWorkloads(kube, query, signal);
-  // Only a good status after a fault needs a second source.
+  // Only a healthy status after a fault needs cross-checking against the pods.
   const isDoubted = baseline !== null && found.every(({ kind, object }) => isWhole(standingOf(kind, object)));
   const pods = isDoubted ? await readyPods(kube, query, signal) : null;
   return found.map(({ kind, object }) => {
@@ -84,7 +84,7 @@ async function standings(kube: KubeClient, query: WorkloadQuery, { baseline, sig
   });
 }
 
-/** By namespace; null for a user who may not list them. */
+/** Ready pods by namespace; null without permission to list them. */
 async function readyPods(
   kube: KubeClient,
   { namespace }: WorkloadQuery,

@@ -1,4 +1,4 @@
-// The control plane: its own drills, and what etcd's drills do with one above them. The rest is in test/drills.contract.test.ts.
+// Control plane drills, and the effect of etcd drills on the control plane. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, names, perform, pids, plane, planOf, proofOf, start, why } from "../../test/support/drill-steps.ts";
 import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
@@ -10,8 +10,8 @@ const CONTROL_PLANE = [1, 2, 3]
   .map((n) => `apiserver-${n}`)
   .concat(["controller-manager", "scheduler"].flatMap((role) => [`${role}-1`, `${role}-2`]));
 
-describe("the control plane above a restore", () => {
-  test("stops whoever reads first, and starts in the opposite order once etcd leads and the servers are ready", async () => {
+describe("the control plane during an etcd restore", () => {
+  test("stops clients first, and restarts in reverse order once etcd has a leader and the API servers are ready", async () => {
     const plan = await planOf(kubernetes(), "etcd-snapshot-restore", { from: "/a.db" });
     expect(plan.undoWithinMs, "a minute more for each of three members under a control plane").toBe(360_000);
     const stops = names(plan.breaks);
@@ -36,7 +36,7 @@ describe("the control plane above a restore", () => {
     expect(plan.componentsDown).toEqual(CONTROL_PLANE);
   });
 
-  test("left alone, it is not touched, and the API servers count as down all the same", async () => {
+  test("controlPlane: leave touches no component, but the API servers still count as down", async () => {
     const plan = await planOf(kubernetes(), "etcd-snapshot-restore", { from: "/a.db", controlPlane: "leave" });
     expect(names([...plan.breaks, ...plan.recovers]).filter((name) => name.includes("component"))).toEqual([]);
     expect(plan.componentsDown).toEqual(["apiserver-1", "apiserver-2", "apiserver-3"]);
@@ -46,21 +46,21 @@ describe("the control plane above a restore", () => {
     ["etcd-snapshot-restore", { from: "/a.db" }],
     ["etcd-snapshot-restore", { from: "/a.db", controlPlane: "leave" }],
     ["etcd-force-new-cluster", {}],
-  ] as const)("the undo of %s %j starts all of it anew, and no kubelet", async (id, params) => {
+  ] as const)("the undo of %s %j restarts the control plane but no kubelet", async (id, params) => {
     const target = kubernetes();
     const plan = await planOf(target, id, params);
     const before = pids(target);
     await perform(target, [...plan.breaks, ...plan.undo]);
     const anew = [...pids(target)].filter(([name, pid]) => pid !== before.get(name)).map(([name]) => name);
     expect(anew).toEqual(CONTROL_PLANE);
-    // Nobody may read while the data is being changed.
+    // No component may read while the data is being replaced.
     const order = names(plan.undo);
     expect(order.indexOf("component.stop apiserver-3")).toBeLessThan(order.indexOf("data.bringBack m1"));
     expect(order.indexOf("component.start apiserver-1")).toBeGreaterThan(order.indexOf("wait.answers"));
     expect(order.indexOf("component.start controller-manager-1")).toBeGreaterThan(order.indexOf("wait.apiReady"));
   });
 
-  test("what was down stays down, what was frozen is frozen again, and only who was ready is waited for", async () => {
+  test("the undo keeps stopped components down, refreezes frozen ones and waits only for those that were ready", async () => {
     const target = kubernetes();
     await perform(target, [kill("apiserver-1"), kill("scheduler-2"), { op: "component.pause", component: "apiserver-2" }]);
     const plan = await planOf(target, "etcd-snapshot-restore", { from: "/a.db" });
@@ -74,7 +74,7 @@ describe("the control plane above a restore", () => {
     expect(plan.undo.find((op) => op.op === "wait.apiReady")).toMatchObject({ components: ["apiserver-3"] });
   });
 
-  test("without Kubernetes nothing of it is in the plan", async () => {
+  test("a plan without Kubernetes has no control plane operations", async () => {
     const plan = await planOf(memoryTarget(), "etcd-snapshot-restore", { from: "/a.db" });
     expect(plan.undoWithinMs).toBe(180_000);
     const ops = [...plan.breaks, ...plan.recovers, ...plan.undo].map(({ op }) => op);
@@ -83,7 +83,7 @@ describe("the control plane above a restore", () => {
   });
 });
 
-describe("API servers go with the etcd they are bound to", () => {
+describe("API servers count as down with the etcd members they use", () => {
   test.each([
     ["etcd-member-crash", { member: "m2" }, ["apiserver-2"]],
     ["etcd-member-stop", { member: "m2" }, ["apiserver-2"]],
@@ -92,18 +92,18 @@ describe("API servers go with the etcd they are bound to", () => {
     ["etcd-corrupt-member", { member: "m2" }, ["apiserver-2"]],
     ["etcd-partition", { isolate: "m1" }, ["apiserver-1"]],
     ["etcd-force-new-cluster", { survivor: "m1" }, ["apiserver-1", "apiserver-2", "apiserver-3"]],
-  ] as const)("%s %j", async (id, params, servers) => {
+  ] as const)("%s %j takes down the dependent API servers", async (id, params, servers) => {
     expect((await planOf(kubernetes("own"), id, params)).componentsDown).toEqual(servers);
     const every = id === "etcd-force-new-cluster" ? servers : [];
     expect((await planOf(kubernetes("all"), id, params)).componentsDown).toEqual(every);
   });
 
-  test("a lost quorum takes those of its victims; one bound to all members keeps the survivor", async () => {
+  test("quorum loss takes down the API servers of its victims, but not one that uses all members", async () => {
     expect((await planOf(kubernetes("own"), "etcd-quorum-loss")).componentsDown).toHaveLength(2);
     expect((await planOf(kubernetes("all"), "etcd-quorum-loss")).componentsDown).toEqual([]);
   });
 
-  test("a member that is down already counts", async () => {
+  test("a member that is already down is taken into account", async () => {
     const target = kubernetes("all");
     await perform(
       target,
@@ -118,7 +118,7 @@ describe("API servers go with the etcd they are bound to", () => {
 });
 
 describe("API servers", () => {
-  test("one, minority and all, among those that run", async () => {
+  test("one, minority and all select among the running servers", async () => {
     const target = kubernetes();
     const down = async (server: string, seed = 1): Promise<readonly string[]> =>
       (await planOf(target, "apiserver-kill", { server }, seed)).componentsDown ?? [];
@@ -134,7 +134,7 @@ describe("API servers", () => {
     });
   });
 
-  test("the undo waits for those that were ready, and for nobody when etcd has no quorum", async () => {
+  test("the undo waits for servers that were ready, and for none if etcd has no quorum", async () => {
     const target = kubernetes();
     await perform(target, [{ op: "member.stop", member: "m1", how: "kill" }]);
     const plan = await planOf(target, "apiserver-kill", { server: "all" });
@@ -144,7 +144,7 @@ describe("API servers", () => {
       expect(names((await planOf(target, id, { server: "all" })).undo)).not.toContain("wait.apiReady");
   });
 
-  test("one that was started again is not down", async () => {
+  test("a restarted server does not count as down", async () => {
     const again = await proofOf(kubernetes(), "apiserver-kill", { server: "apiserver-1" }, ({ breaks }) => [
       ...breaks,
       start("apiserver-1"),
@@ -152,7 +152,7 @@ describe("API servers", () => {
     expect(again).toMatchObject({ proved: false, because: expect.stringMatching(/^not down: apiserver-1 runs again/) });
   });
 
-  test("one that is dead is not frozen, and one that answers is neither", async () => {
+  test("a dead server does not count as frozen, and a responding one counts as neither", async () => {
     const dead = await proofOf(kubernetes(), "apiserver-pause", { server: "apiserver-1" }, () => [kill("apiserver-1")]);
     expect(dead).toMatchObject({ proved: false, because: "apiserver-1 is another process now (down)" });
     const seen = (process: string, paused: boolean, ready: boolean): Json => ({ "apiserver-1": { process, paused, ready } });
@@ -168,14 +168,14 @@ describe("API servers", () => {
 describe.each(["controller-manager", "scheduler"] as const)("failover of the %s", (role) => {
   const id = `${role}-failover`;
 
-  test("takes the holder of the lease, whoever that is", async () => {
+  test("stops the current lease holder", async () => {
     const target = kubernetes();
     expect((await planOf(target, id)).componentsDown).toEqual([`${role}-1`]);
     await perform(target, [kill(`${role}-1`), start(`${role}-1`)]);
     expect((await planOf(target, id)).componentsDown).toEqual([`${role}-2`]);
   });
 
-  test("needs somebody to take over, and to know who works", async () => {
+  test("requires a standby and a known lease holder", async () => {
     const target = kubernetes();
     await perform(target, [kill(`${role}-2`)]);
     const error = { code: "NOTHING_PICKED", message: `only one ${role.replace("-", " ")} runs, so no standby could take over` };
@@ -194,7 +194,7 @@ describe.each(["controller-manager", "scheduler"] as const)("failover of the %s"
     await expect(planOf(elsewhere, id)).rejects.toThrow("is known to hold the lease");
   });
 
-  test("is proved only when another process has the lease and the transitions say so", async () => {
+  test("is proved only when another process holds the lease and the transition count rose", async () => {
     const seen = (process: string, holder: string, transitions: number): Json => ({
       components: { [`${role}-1`]: { process, paused: false, ready: null } },
       holder,

@@ -1,4 +1,4 @@
-// What the drills that delete a namespace refuse, and what their plans name.
+// Refusals and plan notes of the drills that delete a namespace.
 import { describe, expect, test } from "vitest";
 import { kubernetes, plane, planOf } from "../../test/support/drill-steps.ts";
 import type { KubeObject, KubeResource } from "../core/kube/objects.ts";
@@ -64,7 +64,7 @@ describe.each([
     expect((await planOf(target, drill, { ...params, accept: [name] })).notes?.join()).toContain(`not undone: ${name}`);
   });
 
-  test("goes ahead when all stays inside, and counts it", async () => {
+  test("proceeds and counts the objects when the deletion stays inside the namespace", async () => {
     const release = inSite({ status: { inventory: { entries: [{ id: "site_x__Secret" }] } } }, { finalizers: ["finalizers.fluxcd.io"] });
     const volume = outside({ spec: { claimRef: { namespace: "site" }, persistentVolumeReclaimPolicy: "Retain" } });
     const target = siteWith([RELEASES, release], ["secrets", inSite({}, ofRelease)], ["persistentvolumes", volume]);
@@ -75,7 +75,7 @@ describe.each([
   });
 });
 
-test("an API that doesn't answer is not taken for an empty one", async () => {
+test("an unavailable API is not treated as empty", async () => {
   const { kube } = plane(kubernetes());
   const raw: typeof kube.raw = async (path, ...rest) => (path === "/apis/apps/v1" ? { status: 503, body: "" } : kube.raw(path, ...rest));
   await expect(walkObjects({ raw }, () => undefined, new AbortController().signal)).rejects.toThrow(
@@ -83,7 +83,7 @@ test("an API that doesn't answer is not taken for an empty one", async () => {
   );
 });
 
-test("a rebuild doesn't release what an Application has pending outside the namespace", async () => {
+test("a rebuild is refused if an Application has pending changes outside the namespace", async () => {
   const pending = (namespace: string): object => ({ kind: "Deployment", namespace, name: "web", status: "OutOfSync" });
   const application = { metadata: { name: "all", namespace: "argocd" }, status: { resources: [pending("site"), pending("bank")] } };
   const target = siteWith(["applications.argoproj.io", application]);
@@ -103,7 +103,7 @@ test.each([
   [[{ ...never, kind: "deny" }], true],
   [[{ ...never, kind: "allow" }], false],
   [[never, always].map((window) => ({ ...window, kind: "allow" })), true],
-])("with the sync windows %j a rebuild goes ahead: %s", async (syncWindows, goes) => {
+])("with sync windows %j, a rebuild proceeds: %s", async (syncWindows, goes) => {
   const target = siteWith(["appprojects.argoproj.io", { metadata: { name: "web", namespace: "argocd" }, spec: { syncWindows } }]);
   const result = await planOf(target, "gitops-rebuild", { namespaces: "site" }).then(() => "planned", String);
   expect(result).toContain(goes ? "planned" : 'a sync window of project "web" blocks Application argocd/site');

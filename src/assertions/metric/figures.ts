@@ -1,4 +1,4 @@
-// The figures that a judgement rests on: what a process had counted when it was looked at, and what follows from two such looks. Pure.
+// Readings of a process's metrics, and the values derived from two readings. Pure.
 import { z } from "zod";
 import { say, type Text } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
@@ -9,25 +9,25 @@ import { type Selector, selectSamples } from "../../util/metrics/selector.ts";
 import { PROCESS_START, type Sample, type Scrape, valueOf } from "../../util/metrics/text.ts";
 import type { MetricQuestion } from "./question.ts";
 
-/** One look at one process. */
+/** One reading of one process. */
 export const figures = z.strictObject({
   /** On the machine's monotonic clock, ms. */
   atMs: z.number(),
-  /** When the process was started, Unix time; null where it does not say. */
+  /** Process start as Unix time; null if it is not exposed. */
   startedAt: z.number().nullable(),
-  /** Counts by bound ("0.008", "+Inf"), or "value", or "part" and "whole". */
+  /** Keyed by bucket bound ("0.008", "+Inf"), by "value", or by "part" and "whole". */
   values: z.record(z.string(), z.number()),
 });
 export type Figures = z.output<typeof figures>;
 
-/** Why a process, or a query, gives no figures. */
+/** The reason a process or query returned no figures. */
 export interface Unread {
   readonly why: Text;
-  /** The page was read and has no such metric. */
+  /** The page was read but lacks the metric. */
   readonly isAbsent?: true;
 }
 
-/** From one look to a later one at the same process. `from` null: it was started in between, and counted from 0. */
+/** The interval between two readings of a process. `from` is null if it restarted in between and counted from 0. */
 export interface Span {
   readonly from: Figures | null;
   readonly to: Figures;
@@ -38,7 +38,10 @@ export function hasMetric({ names }: Scrape, { selector }: Pick<MetricQuestion, 
   return otherNames(selector.name).some((name) => names.has(name) || names.has(`${name}_bucket`));
 }
 
-/** What a page holds of a question; else what is missing. `isKnown`: the metric exists, and where it is absent nothing was counted yet. */
+/**
+ * Extracts a question's figures from a page, or reports what is missing. With `isKnown`, the metric is known to exist, so absence means nothing was
+ * counted yet.
+ */
 export function figuresOf(
   page: Scrape,
   { selector, taken }: Pick<MetricQuestion, "selector" | "taken">,
@@ -65,14 +68,14 @@ export function figuresOf(
   return "why" in whole ? whole : look({ part: sumOf(found), whole: sumOf(whole) });
 }
 
-/** The names that have to be read for a question. */
+/** A filter for the metric names that a question needs. */
 export function wantedNames({ selector, taken }: Pick<MetricQuestion, "selector" | "taken">): (name: string) => boolean {
   const names = [selector.name, ...(taken.kind === "share" ? [taken.outOf.name] : [])].flatMap(otherNames);
   const wanted = new Set([PROCESS_START, ...names, ...names.map((name) => `${name}_bucket`)]);
   return (name) => wanted.has(name);
 }
 
-/** Samples by the metric's name, or by the one that it has in another version. */
+/** Finds a metric's samples, also under the names it has in other versions. */
 function find(page: Scrape, selector: Selector, suffix: string): readonly Sample[] | Unread {
   const name = otherNames(selector.name).find((each) => page.names.has(each + suffix));
   if (name === undefined) return missing(page, selector.name, suffix);
@@ -97,7 +100,7 @@ function missing(page: Scrape, name: string, suffix: string): Unread {
   return { why, isAbsent: true };
 }
 
-/** A typing mistake, or the name that shares most of its words: versions change a word of a name, or add one. */
+/** Suggests a name for a typo, or the one sharing the most words, since versions tend to change or add a word. */
 function nearest(name: string, known: readonly string[]): string | undefined {
   const words = new Set(name.split("_"));
   const shared = (other: string): number => {
@@ -109,7 +112,7 @@ function nearest(name: string, known: readonly string[]): string | undefined {
   return best !== undefined && best.share >= 0.6 ? best.other : didYouMean(name, known);
 }
 
-/** Looks so far, with one more. Without a window only the first and the last of each life of the process are kept. */
+/** Appends a reading. Without a window, only the first and last reading of each process lifetime are kept. */
 export function withLook(looks: readonly Figures[], next: Figures, overMs: number | null): readonly Figures[] {
   const [before, last] = looks.slice(-2);
   if (overMs !== null) {
@@ -120,7 +123,7 @@ export function withLook(looks: readonly Figures[], next: Figures, overMs: numbe
   return [...(isMiddle ? looks.slice(0, -1) : looks), next];
 }
 
-/** One for each life of the process. */
+/** One span per process lifetime. */
 export function spansOf(looks: readonly Figures[]): readonly Span[] {
   const spans: Span[] = [];
   looks.forEach((look, index) => {
@@ -134,21 +137,21 @@ export function spansOf(looks: readonly Figures[]): readonly Span[] {
   return spans;
 }
 
-/** Another process, or one whose counters fell. */
+/** Whether the process changed or its counters decreased. */
 function isRestart(before: Figures, after: Figures): boolean {
   if (before.startedAt !== null && after.startedAt !== null) return before.startedAt !== after.startedAt;
   return Object.entries(before.values).some(([key, value]) => (after.values[key] ?? 0) < value);
 }
 
-/** What a question is answered with. Null: nothing was counted. `beyond`: more than `value`, nobody knows how much. */
+/** The answer to a question; null if nothing was counted. With `beyond`, the true value exceeds `value` by an unknown amount. */
 export interface Answer {
   readonly value: number;
   readonly beyond: boolean;
-  /** Observations, or calls. */
+  /** Number of observations or calls. */
   readonly count: number | null;
 }
 
-/** The answer for one process. */
+/** Computes the answer for one process. */
 export function answerOf(looks: readonly Figures[], taken: MetricQuestion["taken"]): Answer | null {
   const last = looks.at(-1);
   if (last === undefined) return null;

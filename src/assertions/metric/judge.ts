@@ -1,4 +1,4 @@
-// Holds what was counted against its limit, and says so with the figures that it rests on. Pure.
+// Compares a metric with its limit and reports the result with the underlying figures. Pure.
 import type { Finding } from "../../core/assertion.ts";
 import { inOne, recorded } from "../../core/records/recorded.ts";
 import { some } from "../../text/lists.ts";
@@ -11,7 +11,7 @@ import type { Looked, Queried } from "./read.ts";
 
 type Verdict = "holds" | "fails" | "unclear";
 interface Manner {
-  /** What else is to be said. */
+  /** Extra notes to append to the finding. */
   readonly notes: readonly Text[];
   readonly stopping: boolean;
 }
@@ -21,7 +21,7 @@ interface Judged {
   readonly verdict: Verdict;
 }
 
-/** `now`: what the newest look found, `inRun`: whether there was one when the run began. `stopping`: it is a stop condition. */
+/** `now` is the latest reading. `inRun` means there was a reading at the start of the run, and `stopping` that this is a stop condition. */
 export function judgeMetric(
   question: MetricQuestion,
   looks: ReadonlyMap<string, readonly Figures[]>,
@@ -60,7 +60,7 @@ export function judgeMetric(
   return { ...decide(judged, question, { notes, stopping }), evidence };
 }
 
-/** Null `seconds`: outside of a run, where a query over its time has no answer yet. */
+/** `seconds` is null outside a run, where a query over the run's duration has no answer yet. */
 export function judgeQuery(question: MetricQuestion, query: string, found: Queried, seconds: number | null, stopping: boolean): Finding {
   if ("why" in found) return unclear(say`the query cannot be judged: ${found.why}`);
   if (seconds === null && query.includes(WINDOW)) {
@@ -77,7 +77,7 @@ export function judgeQuery(question: MetricQuestion, query: string, found: Queri
   return { ...decide(judged, question, { notes: [], stopping }), evidence };
 }
 
-/** The worst of them decides; of a stop condition, the one that is nearest to stopping. */
+/** The worst result decides. For a stop condition, that is the one closest to stopping the run. */
 function decide(judged: readonly Judged[], { limit, unit, what }: MetricQuestion, { notes, stopping }: Manner): Finding {
   const order: readonly Verdict[] = stopping ? ["holds", "unclear", "fails"] : ["fails", "unclear", "holds"];
   const sign = (limit.is === "below") === stopping ? 1 : -1;
@@ -108,7 +108,7 @@ function verdictOf({ value, beyond }: Answer, { is, value: limit }: MetricQuesti
   return beyond || value > limit ? "holds" : "fails";
 }
 
-/** Two looks for each life of the process: their difference is what was judged. */
+/** Two readings per process lifetime; the verdict is based on their difference. */
 function evidenceOf(looks: readonly Figures[], taken: MetricQuestion["taken"]): Json {
   if (taken.kind === "value") return looks.at(-1) ?? null;
   return spansOf(looks).map(({ from, to }) => ({ from, to }));

@@ -36,7 +36,7 @@ function contextFor(processes: Processes): CheckContext {
   return { target, signal: new AbortController().signal, runId: "r", baseline: null, output: () => undefined };
 }
 
-/** What is found when `processes` have become `later`. */
+/** Returns the finding after `processes` have changed to `later`. */
 async function during(
   params: Record<string, unknown>,
   processes: Processes,
@@ -59,8 +59,8 @@ const fsync = (startedAt: number, quick: number, all: number): string =>
   ].join("\n");
 const FSYNC = { use: "etcd-wal-fsync" };
 
-test("judges what was counted in the drill, and not the total", async () => {
-  // All that was slow had been so before.
+test("metric evaluates the increase during the drill, not the total", async () => {
+  // All slow observations predate the drill.
   const good = await during(FSYNC, { m1: fsync(1, 0, 900) }, { m1: fsync(1, 100, 1000) });
   expect(good).toMatchObject({ ok: true, title: "etcd's log reaches the disk in time" });
   expect(good.observed).toBe("p99 of etcd_disk_wal_fsync_duration_seconds: 7.92 ms on m1 (100 counted); limit: below 10 ms");
@@ -72,11 +72,11 @@ test("judges what was counted in the drill, and not the total", async () => {
   expect(bad.unclear).toBeUndefined();
 });
 
-test("without an observation in the drill it is unclear, and never passed", async () => {
+test("metric is inconclusive, never passed, without observations during the drill", async () => {
   expect(await during(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(1, 900, 900) })).toMatchObject({ ok: false, unclear: true });
 });
 
-test("a process that was restarted counts from 0, and one that is down by what it had counted", async () => {
+test("a restarted process counts from 0, and a stopped one keeps its last reading", async () => {
   const { evidence, observed } = await during(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(2, 950, 950) });
   expect(observed).toContain("(950 counted)");
   expect(evidence).toMatchObject({ m1: [{ from: null, to: { startedAt: 2 } }] });
@@ -87,7 +87,7 @@ test("a process that was restarted counts from 0, and one that is down by what i
   });
 });
 
-test("before the drill it only looks whether the metric can be read", async () => {
+test("before the drill, metric only checks that it can be read", async () => {
   const before = (params: Record<string, unknown>, processes: Processes) => metric.bind(params)(contextFor(processes));
   expect(await before(FSYNC, { m1: fsync(1, 0, 900) })).toMatchObject({ ok: true });
   expect(await before(FSYNC, { m1: fsync(1, 0, 900), m2: null })).toMatchObject({ ok: false, unclear: true });
@@ -99,27 +99,27 @@ test("before the drill it only looks whether the metric can be read", async () =
   expect((await before(typo, { a: 'apiserver_request_total{code="200"} 5' })).observed).toContain('has no label "cod", only code');
 });
 
-test("knows a metric by its name in another version, and judges a value as it is now", async () => {
+test("metric accepts names from other versions and evaluates a gauge at its current value", async () => {
   const params = { component: "apiserver", metric: "apiserver_storage_size_bytes", below: "2GiB" };
   const old = await metric.bind(params)(contextFor({ a: "etcd_db_total_size_in_bytes 3e9" }));
   expect(old).toMatchObject({ ok: false, observed: "apiserver_storage_size_bytes: 2.8 GiB on a; limit: below 2 GiB" });
   expect(await metric.bind(params)(contextFor({ a: "apiserver_storage_size_bytes NaN" }))).toMatchObject({ ok: false, unclear: true });
 });
 
-test("a counter of failures that is on no page yet is 0, where another process has it or the playbook says so", async () => {
+test("an absent failure counter is 0 if another process has it or absentIsZero is set", async () => {
   const params = { component: "etcd", metric: "lost_total", above: 1 };
   const none = { m1: "up 1", m2: "up 1" };
   expect((await metric.bind(params)(contextFor(none))).observed).toContain("say absentIsZero: true");
   const later = { m1: "up 1", m2: 'lost_total{to="m1"} 1e9' };
   const asked = { ...params, absentIsZero: true };
-  // An assertion has to hold for all of them, and one is enough to stop a run.
+  // An assertion must hold for every process, while one is enough to stop a run.
   expect(await during(asked, { ...none }, later)).toMatchObject({ ok: false, observed: expect.stringContaining("0 on m1") as string });
   const found = await during(asked, { ...none }, later, { stopping: true });
   expect(found).toMatchObject({ ok: true, observed: expect.stringContaining("on m2 (1000000000 counted)") as string });
   expect(await metric.bind(params)(contextFor({ m1: "up 1", m2: "lost_total 1" }))).toMatchObject({ ok: true });
 });
 
-test("judges shares, and says nothing where nobody called", async () => {
+test("metric evaluates ratios and is inconclusive without calls", async () => {
   const calls = (ok: number, failed: number): string =>
     `apiserver_request_total{code="200"} ${ok}\napiserver_request_total{code="503"} ${failed}`;
   const share = (from: string, to: string) => during({ use: "api-errors" }, { a: from }, { a: to });
@@ -128,7 +128,7 @@ test("judges shares, and says nothing where nobody called", async () => {
   expect(await share(calls(100, 50), calls(100, 50))).toMatchObject({ unclear: true });
 });
 
-test("a quantile above the histogram's highest bound is more than that, however much", async () => {
+test("a quantile above the highest bucket is treated as a lower bound", async () => {
   const slow = (count: number): string => `x_seconds_bucket{le="1"} 0\nx_seconds_bucket{le="+Inf"} ${count}`;
   const judged = (limit: object) =>
     during({ component: "etcd", metric: "x_seconds", quantile: 0.5, ...limit }, { m: slow(0) }, { m: slow(9) });
@@ -137,7 +137,7 @@ test("a quantile above the histogram's highest bound is more than that, however 
   expect(await judged({ above: "1s" })).toMatchObject({ ok: true });
 });
 
-test("reads any page by its URL, and says why one cannot be read", async () => {
+test("metric reads any page by URL and explains read failures", async () => {
   const page = (path: string) => metric.bind({ url: `${url}${path}`, metric: "up", above: 0 })(contextFor({}));
   pages.set("/metrics", { status: 200, text: "up 1" });
   pages.set("/login", { status: 302, text: "" });
@@ -146,7 +146,7 @@ test("reads any page by its URL, and says why one cannot be read", async () => {
   expect(await page("/cut")).toMatchObject({ ok: false, unclear: true });
 });
 
-test("asks Prometheus about the drill's own time", async () => {
+test("Prometheus queries cover the duration of the drill", async () => {
   const answer = (result: unknown, resultType = "vector"): void => {
     pages.set("/api/v1/query", { status: 200, text: JSON.stringify({ status: "success", data: { resultType, result } }) });
   };
@@ -178,7 +178,7 @@ test.each([
   [{ component: "etcd", metric: "rate(a[5m])", below: 1 }, "metric", /not a metric's name/],
   [{ promql: "up", below: 1 }, "promql", /name the server/],
   [{ url: "http://me:secret@host/", metric: "up", below: 1 }, "url", /name a tokenFile/],
-])("refuses %j", (params, key, message) => {
+])("metric rejects the parameters %j", (params, key, message) => {
   const { error } = metric.params.safeParse(params);
   expect(error?.issues.map(({ path, message }) => [path[0], message])).toContainEqual([key, expect.stringMatching(message)]);
 });

@@ -11,16 +11,16 @@ import { isProblems, type MetricQuestion, metricParams, metricStops, questionOf 
 import { type Looked, lookAtMetrics, queryPrometheus } from "./read.ts";
 import { addLooks, type Looks } from "./readings.ts";
 
-/** As often as Prometheus asks by default in most clusters; more often for a short window. */
+/** Matches the default Prometheus scrape interval in most clusters. Short windows are polled more often. */
 const POLL_EVERY_MS = 15_000;
 const MIN_EVERY_MS = 2000;
-/** Looks within a window. */
+/** Number of readings per window. */
 const LOOKS = 5;
 
-/** What was counted by each process since the run began. */
+/** Each process's readings since the run began. */
 const followedLooks = z.strictObject({ startedMs: z.number(), looks: z.record(z.string(), z.array(figures)) });
 
-/** Metrics say so. */
+/** Asserts that a metric is within its limit. */
 export const metric = defineAssertion({
   id: "metric",
   title: "A metric is as it should be",
@@ -48,7 +48,7 @@ export const metric = defineAssertion({
       const everyMs = question.overMs === null ? POLL_EVERY_MS : Math.min(POLL_EVERY_MS, Math.max(MIN_EVERY_MS, question.overMs / LOOKS));
       ticking = every(everyMs, () => {
         looking ??= lookAgain(ending.signal)
-          // Whoever cannot be read now is read at the next look.
+          // A process that can't be read now is retried at the next poll.
           .catch(() => undefined)
           .finally(() => {
             looking = null;

@@ -1,4 +1,4 @@
-// What a playbook asks of a metric: where it is read, what is made of it, and what that has to be.
+// Parses a playbook's metric check into its source, aggregation and limit.
 import { z } from "zod";
 import { duration, hasPassword, webUrl } from "../../core/fields.ts";
 import { METRIC_COMPONENTS, type MetricComponent } from "../../core/target/metrics.ts";
@@ -7,10 +7,10 @@ import { formatMetric, type MetricUnit, parseLimit, unitOf } from "../../util/me
 import { parseSelector, type Selector } from "../../util/metrics/selector.ts";
 import { METRIC_RULES, type MetricRule, type MetricRuleName } from "./rules.ts";
 
-/** Stands in a query for the time since the run began. */
+/** Query placeholder for the time since the run began. */
 export const WINDOW = "$window";
 
-/** Of a query in a sentence. */
+/** Maximum length of a query quoted in a message. */
 const LONGEST_QUERY = 80;
 
 const limit = z.union([z.number(), z.string().min(1)]);
@@ -59,7 +59,7 @@ const fields = z.strictObject({
 });
 type Given = z.output<typeof fields>;
 
-/** Where metrics come from. */
+/** The source of the metrics. */
 export type MetricSource =
   | { readonly kind: "component"; readonly component: MetricComponent; readonly process: string | null }
   | (Access & { readonly kind: "url"; readonly url: string })
@@ -70,18 +70,18 @@ interface Access {
   readonly caFile: string | null;
 }
 
-/** What is made of the figures. */
+/** The aggregation applied to the figures. */
 export type Taken =
   | { readonly kind: "quantile"; readonly quantile: number }
   | { readonly kind: "share"; readonly outOf: Selector }
-  /** What a counter grew by, a second. */
+  /** A counter's increase per second. */
   | { readonly kind: "rate" }
   | { readonly kind: "value" };
 
 export interface MetricQuestion {
-  /** What has to be so, in a few words. */
+  /** The expected condition, in a few words. */
   readonly title: Text;
-  /** What is judged, as the subject of a sentence. */
+  /** The evaluated quantity, worded as the subject of a sentence. */
   readonly what: Text;
   readonly source: MetricSource;
   readonly selector: Selector;
@@ -94,25 +94,25 @@ export interface MetricQuestion {
 
 type Problem = readonly [key: keyof Given, message: string];
 
-/** The parameters, read by `questionOf`. */
+/** The parameters, validated by `parseQuestion`. */
 export const metricParams = fields.superRefine((given, context) => {
   const read = questionOf(given);
   if (!isProblems(read)) return;
   for (const [key, message] of read) addProblem(context, key, message);
 });
 
-/** The same where it stops a run: a ready-made limit is what a healthy cluster keeps, and would stop every run. */
+/** The parameters as a stop condition. They need an explicit limit, since a healthy cluster meets the preset one and every run would stop. */
 export const metricStops = metricParams.superRefine(({ above, below }, context) => {
   if (above !== undefined || below !== undefined) return;
   addProblem(context, "above", "say what stops the run, for example above: 1s");
 });
 
-/** Where the key is missing, the message is what to write there. */
+/** If the key is missing, the message doubles as the suggested fix. */
 function addProblem(context: z.RefinementCtx, key: keyof Given, message: string): void {
   context.addIssue({ code: "custom", path: [key], message, params: { cure: message } });
 }
 
-/** What is asked, or everything that is wrong with it. */
+/** Returns the parsed question, or all problems with it. */
 export function questionOf(params: Given): MetricQuestion | readonly Problem[] {
   const problems: Problem[] = [];
   const given = withRule(params);
@@ -147,7 +147,7 @@ function nameOf(source: MetricSource, selector: Selector, taken: Taken): Text {
   return taken.kind === "rate" ? say`${selector.text} a second` : selector.text;
 }
 
-/** Every ready-made question with its limit and where that is from. */
+/** Lists every preset with its limit and the limit's source. */
 function readyMade(): string {
   const limits = Object.entries(METRIC_RULES).map(([name, rule]: readonly [string, MetricRule]) => {
     const what = rule.quantile === undefined ? "share" : `p${rule.quantile * 100}`;
@@ -156,7 +156,7 @@ function readyMade(): string {
   return limits.join("; ");
 }
 
-/** With what a ready-made question says where nothing else is said. */
+/** Fills unset parameters from the preset. */
 function withRule(given: Given): Given {
   if (given.use === undefined) return given;
   const { component, metric, quantile, outOf, below }: MetricRule = METRIC_RULES[given.use];
@@ -199,7 +199,7 @@ function unitFor({ promql }: Given, selector: Selector | null, { kind }: Taken):
   if (promql !== undefined || selector === null) return "any";
   if (kind === "share") return "share";
   const unit = unitOf(selector.name);
-  // Seconds a second are a number: how many processors are busy.
+  // Seconds per second is a plain number: the count of busy CPUs.
   return kind === "rate" && unit !== "bytes" ? "number" : unit;
 }
 

@@ -1,4 +1,4 @@
-// Looks at every process that a question is about, and asks a Prometheus server.
+// Scrapes the processes that a question covers, or queries a Prometheus server.
 import { z } from "zod";
 import { errorLine } from "../../core/errors.ts";
 import type { MetricsPage } from "../../core/target/metrics.ts";
@@ -14,7 +14,7 @@ import { type MetricQuestion, type MetricSource, WINDOW } from "./question.ts";
 const DEADLINE_MS = 10_000;
 const MAX_ANSWER_BYTES = 1024 ** 2;
 
-/** By process: its figures, or why there are none. */
+/** Per process, its figures or the reason there are none. */
 export type Looked = ReadonlyMap<string, Figures | Unread>;
 
 /** Reads the pages once. */
@@ -55,14 +55,14 @@ const reply = z.object({
   error: z.string().optional(),
   data: z.object({ resultType: z.string(), result: z.unknown() }).optional(),
 });
-/** Time and value. */
+/** A [time, value] pair. */
 const point = z.tuple([z.number(), z.string()]);
 const vector = z.array(z.object({ metric: z.record(z.string(), z.string()), value: point }));
 
-/** What a query was answered with: each series' name and value, or why there is none. */
+/** The name and value of each series in a query result, or the reason there is no result. */
 export type Queried = readonly { readonly series: string; readonly value: number }[] | Unread;
 
-/** Asks with `seconds` in the place of $window. */
+/** Runs the query with `seconds` substituted for $window. */
 export async function queryPrometheus(
   source: Extract<MetricSource, { readonly kind: "promql" }>,
   seconds: number,

@@ -1,4 +1,4 @@
-// Files each look under the process that answered, also where several share an address.
+// Attributes each reading to the process that answered, even if several share an address.
 import { BALANCED_SERVER, isComparable } from "../../core/kube/balanced-metrics.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
 import { type Figures, withLook } from "./figures.ts";
@@ -7,7 +7,7 @@ import type { Looked } from "./read.ts";
 
 export type Looks = Map<string, readonly Figures[]>;
 
-/** False: a server answered that no earlier look can be compared with. */
+/** Returns false if a server answered that has no earlier reading to compare with. */
 export function addLooks(looks: Looks, now: Looked, { source, taken, overMs }: MetricQuestion): boolean {
   let isPaired = true;
   for (const [address, found] of now) {
@@ -17,13 +17,13 @@ export function addLooks(looks: Looks, now: Looked, { source, taken, overMs }: M
     if (name !== address && !looks.has(name)) isPaired = false;
     looks.set(name, withLook(looks.get(name) ?? [], found, overMs));
     if (!isShared || overMs === null) continue;
-    // A server that has not answered within the window says nothing about it.
+    // A server with no reading inside the window must not affect the result.
     for (const [other, seen] of looks) if (seen.every(({ atMs }) => atMs < found.atMs - overMs)) looks.set(other, seen.slice(-1));
   }
   return isPaired;
 }
 
-/** The address itself for the first server there and for its restarts; any other is named by its start time. */
+/** Names the first server at an address, and its restarts, by that address. Other servers get their start time appended. */
 function processAt(address: string, looks: Looks, { startedAt }: Figures): string {
   const last = looks.get(address)?.at(-1);
   if (last === undefined || last.startedAt === null || startedAt === null) return address;

@@ -1,23 +1,23 @@
-// What a healthy control plane's metrics look like, each limit with its source.
+// Preset limits for the metrics of a healthy control plane, each with its source.
 import type { MetricComponent } from "../../core/target/metrics.ts";
 
 export interface MetricRule {
   readonly title: string;
   readonly component: MetricComponent;
-  /** A metric's name, with matchers for its labels where not all of it counts. */
+  /** A metric name, optionally with label matchers. */
   readonly metric: string;
-  /** Of a histogram. */
+  /** For histograms only. */
   readonly quantile?: number;
-  /** What `metric` is a share of. */
+  /** The denominator, if `metric` is evaluated as a ratio. */
   readonly outOf?: string;
   readonly below: string;
   readonly source: string;
 }
 
-/** Calls that are answered at once and concern one object; lists may take 30 s by the same objective, watches and logs stay open. */
+/** Matches short single-object calls. The same SLO allows lists 30 s, and watches and logs stay open. */
 const SINGLE = 'verb=~"GET|POST|PUT|PATCH|APPLY|DELETE",scope="resource",subresource!~"log|exec|attach|portforward|proxy"';
 
-/** By the name that a playbook gives. */
+/** Keyed by the name used in playbooks. */
 export const METRIC_RULES = {
   "etcd-wal-fsync": {
     title: "etcd's log reaches the disk in time",

@@ -11,10 +11,10 @@ import { formatDuration } from "../../util/duration.ts";
 import { kubeOf } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
-/** Longest the clients may take to become as many as it takes: eight steps, each seen twice, and their rights. */
+/** Time allowed for the ramp-up: eight steps, each measured twice, plus setting up the clients' permissions. */
 const RISING_MS = 90_000;
 
-/** More clients than the API servers can serve. */
+/** Sends more requests than the API servers can serve. */
 export const apiOverload = defineDrill({
   id: "api-overload",
   scenario: "overload",
@@ -50,7 +50,7 @@ export const apiOverload = defineDrill({
     ...opPermissions({ op: "kube.endFlood" }),
   ],
   proveAfter: "break",
-  // All there is to see was measured while the clients became more.
+  // The effect was already measured during the ramp-up.
   effectWithinMs: 1000,
   prepare: async (context, { exempt }) => {
     const { target, tag, signal } = context;

@@ -3,7 +3,7 @@ import { defineDrill } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { prepareServers, proveGone, seeComponents, waitReady } from "../shared/components.ts";
 
-/** Ends API servers and keeps them down. */
+/** Stops API servers and keeps them down. */
 export const apiserverKill = defineDrill({
   id: "apiserver-kill",
   scenario: "component",

@@ -10,10 +10,10 @@ import { formatDuration } from "../../util/duration.ts";
 import { fetchField, givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";
 import { unproved } from "../shared/unproved.ts";
 
-/** What the time for the step is reckoned from: etcd's guide has 8 GiB as the largest database, read, unpacked, restored and served. */
+/** Basis of the step's timeout: the 8 GiB maximum database from etcd's guide, read, unpacked, restored and served. */
 const MAX_DATA_BYTES = 4 * 8 * 1024 ** 3;
 
-/** Restores a backup of the user's, away from every cluster, and looks what is in it. */
+/** Restores a user's backup in isolation from any cluster and inspects its contents. */
 export const backupRehearsal = defineDrill({
   id: "backup-rehearsal",
   scenario: "backup",
@@ -66,7 +66,7 @@ export const backupRehearsal = defineDrill({
     "The backup is the right one, recent, whole and enough: a member started from it serves as many keys, at the same revision, as the backup says it has; and an API server on it reads every kind of object.",
   undoes: "Deletes the restored copy. The backup itself is only read.",
   proveAfter: "break",
-  // What it found does not change by looking again.
+  // Checking again would not change the result.
   effectWithinMs: 1_000,
   prepare: async ({ tag }) => ({ tag }),
   plan: ({ tag }, { from, volume, apiServer, encryptionConfig = null, compareWith = null, fetch, kit }) => ({

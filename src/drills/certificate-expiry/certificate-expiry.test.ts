@@ -17,7 +17,7 @@ async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<void> 
   for (const op of ops) await target.perform(op, signal);
 }
 
-test("copies first, and waits until the expired certificate is presented; the renewal is the recovery", async () => {
+test("the plan copies the files first, waits for the expired certificate to be served, and recovers by renewing", async () => {
   const { plan } = await prepared();
   expect(plan.breaks.map(({ op }) => op)).toEqual(["pki.copyAside", "pki.expire", "component.stop", "component.start", "wait.served"]);
   expect(plan.recovers[0]).toEqual({ op: "pki.renew", node: "cp-2" });
@@ -27,7 +27,7 @@ test("copies first, and waits until the expired certificate is presented; the re
   expect(served).toMatchObject({ certificates: [{ name: "apiserver", serial }] });
 });
 
-test("expired on the disk and not presented is not proved", async () => {
+test("a certificate that is expired on disk but not served does not prove the fault", async () => {
   const { target, drill, readState: look, state, plan, before } = await prepared();
   await perform(target, plan.breaks.slice(0, 2));
   expect(drill.prove(before, await drill.fingerprint(look, state), state, []).because).toContain("is good until 2099");
@@ -38,7 +38,7 @@ test("expired on the disk and not presented is not proved", async () => {
   });
 });
 
-test("after the renewal clients are back, and the old files still come back afterwards", async () => {
+test("clients reconnect after the renewal, and the undo still restores the old files", async () => {
   const { target, drill, readState: look, state, plan, before } = await prepared();
   await perform(target, [...plan.breaks, ...plan.recovers]);
   expect(await drill.fingerprint(look, state)).toMatchObject({ over: false, refused: null });

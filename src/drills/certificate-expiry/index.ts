@@ -10,11 +10,11 @@ import { type ExpirySeen, proveExpired, seeExpiry } from "./prove.ts";
 
 type ExpiryState = RenewalState & {
   readonly server: string;
-  /** Of the certificate that has expired: 16 digits in hex. */
+  /** Serial of the expired certificate, as 16 hex digits. */
   readonly serial: string;
 };
 
-/** An API server's certificate is over, and is renewed as one would on that day. */
+/** Expires an API server's certificate, then renews it as an operator would. */
 export const certificateExpiry = defineDrill({
   id: "certificate-expiry",
   scenario: "change",
@@ -30,7 +30,7 @@ export const certificateExpiry = defineDrill({
   undoes:
     "Puts the certificates and kubeconfigs from before back byte for byte, restarts what reads them, and waits until the old certificate is presented.",
   proveAfter: "break",
-  // The renewal counts against the same deadline: four processes one after the other, and a kubeadm that first asks an API that it refuses.
+  // The renewal shares this deadline: four sequential restarts, and kubeadm first tries an API whose certificate it rejects.
   effectWithinMs: 240_000,
   prepare: async (context, { node: wanted }): Promise<ExpiryState> => {
     const state = await chooseControlPlane(context, wanted);
@@ -49,7 +49,7 @@ export const certificateExpiry = defineDrill({
     const expire: readonly Op[] = [
       { op: "pki.copyAside", node, tag },
       { op: "pki.expire", node, tag, serial },
-      // Whoever is connected would go on for hours.
+      // Kill the server, or existing connections would keep working for hours.
       { op: "component.stop", component: server, how: "kill" },
       { op: "component.start", component: server },
       ...waitServed(node, [{ name: "apiserver", serial }]),
@@ -58,7 +58,7 @@ export const certificateExpiry = defineDrill({
       breaks: expire,
       recovers: [{ op: "pki.renew", node }, ...restart(state, "term")],
       undo: [{ op: "pki.bringBack", node, tag }, ...restart(state, "kill"), ...waitServed(node, served)],
-      // As for certificate-renewal.
+      // Same limit as in certificate-renewal.
       undoWithinMs: 300_000,
       cleanup: [{ op: "pki.discardAside", node, tag }],
       membersDown: etcd === null ? [] : [etcd],
@@ -70,7 +70,7 @@ export const certificateExpiry = defineDrill({
   prove: (before, after, { server }) => proveExpired(own<ExpirySeen>(before), own<ExpirySeen>(after), server),
 });
 
-/** Positive, and of a length that every reader prints alike. */
+/** A positive serial, with a length that every tool prints the same way. */
 function serialBy(random: () => number): string {
   const digit = (): string => Math.floor(random() * 16).toString(16);
   return `${1 + Math.floor(random() * 7)}${Array.from({ length: 15 }, digit).join("")}`.toUpperCase();

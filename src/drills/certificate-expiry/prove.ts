@@ -9,14 +9,14 @@ import { kubeOf } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
 export type ExpirySeen = {
-  /** End of what is presented at the API server's port; null when nobody presents anything. */
+  /** Expiry of the certificate served on the API server's port; null if none is served. */
   readonly until: string | null;
   readonly over: boolean;
-  /** Why a client that checks certificates does not talk to it; null when it does. */
+  /** The error a verifying client gets; null if it connects. */
   readonly refused: string | null;
 };
 
-/** What the server presents, and what a client makes of it. */
+/** Reads the served certificate and whether a client accepts it. */
 export async function seeExpiry(
   context: ReadContext,
   { node, server }: { readonly node: string; readonly server: string },
@@ -37,13 +37,13 @@ async function refusalOf(context: ReadContext, server: string): Promise<string |
   }
 }
 
-/** Good before, over now, and refused for it. */
+/** Proves that the certificate was valid before, is expired now, and is rejected for that reason. */
 export function proveExpired(was: ExpirySeen, is: ExpirySeen, server: string): Proof {
   if (is.until === null) return unproved(say`${server} presents no certificate`);
   if (!is.over) return unproved(say`${server} presents a certificate that is good until ${is.until}`);
   if (was.over) return unproved(say`the certificate of ${server} had expired before, at ${was.until ?? ""}, so nothing changed`);
   if (is.refused === null) return unproved(say`${server} presents an expired certificate, and clients accept it`);
-  // A server that is only about to start refuses everybody.
+  // A server that is still starting refuses all connections.
   if (!/expired/i.test(is.refused)) return unproved(say`${server} is not refused for its certificate: ${is.refused}`);
   return {
     proved: true,

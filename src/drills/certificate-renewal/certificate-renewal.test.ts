@@ -19,7 +19,7 @@ const kubeadm = (): MemoryTarget => memoryTarget({ kubernetes: "kubeadm" });
 const names = (ops: readonly Op[]): readonly string[] =>
   ops.map((op) => ("component" in op ? `${op.op} ${op.component}` : "member" in op ? `${op.op} ${op.member}` : op.op));
 
-/** All down from above, up from below. */
+/** Stop from the top of the stack down, then start from the bottom up. */
 const RESTARTS = [
   "component.stop controller-manager-cp-2",
   "component.stop scheduler-cp-2",
@@ -33,7 +33,7 @@ const RESTARTS = [
   "component.start scheduler-cp-2",
 ];
 
-test("copies before it renews, asks four to end and the way back kills them, and the undo ends with the old ones being served", async () => {
+test("the plan copies before renewing and restarts gracefully; the undo kills and waits for the old certificates", async () => {
   const { plan } = await prepared(kubeadm());
   expect(names(plan.breaks)).toEqual(["pki.copyAside", "pki.renew", ...RESTARTS]);
   expect(names(plan.undo)).toEqual(["pki.bringBack", ...RESTARTS, "wait.served"]);
@@ -59,7 +59,7 @@ test("the evidence has the days left of every certificate", async () => {
   expect(certificates).toHaveLength(16);
 });
 
-test("one stands for a node where etcd's leader is not", async () => {
+test("node: one picks a node that is not the etcd leader", async () => {
   const target = kubeadm();
   const leader = target.cluster.leader;
   for (const seed of [1, 2, 3, 4, 5, 6]) {
@@ -69,7 +69,7 @@ test("one stands for a node where etcd's leader is not", async () => {
   await expect(certificateRenewal.bind({ node: "w-1" }).prepare(contextFor(target))).rejects.toMatchObject({ code: "NOTHING_PICKED" });
 });
 
-test("renewed and not restarted is not proved: nobody serves it", async () => {
+test("renewal without a restart is not proved, because the new certificates are not served", async () => {
   const target = kubeadm();
   const { drill, readState: look, state, plan, before } = await prepared(target);
   await perform(target, plan.breaks.slice(0, 2));
@@ -78,7 +78,7 @@ test("renewed and not restarted is not proved: nobody serves it", async () => {
   expect(drill.prove(before, after, state, []).because).toContain("renewed, and not presented: apiserver (presented 1-apiserver)");
 });
 
-test("served by etcd and the API server, but the scheduler still has its old kubeconfig: not proved", async () => {
+test("renewal is not proved while the scheduler still uses its old kubeconfig", async () => {
   const target = kubeadm();
   const { drill, readState: look, state, plan, before } = await prepared(target);
   const scheduler = plan.breaks.filter((op) => "component" in op && op.component === "scheduler-cp-2");
@@ -91,7 +91,7 @@ test("served by etcd and the API server, but the scheduler still has its old kub
   expect(drill.prove(before, await drill.fingerprint(look, state), state, [])).toMatchObject({ proved: true });
 });
 
-test("restarted and not renewed is not proved", async () => {
+test("a restart without renewal is not proved", async () => {
   const target = kubeadm();
   const { drill, readState: look, state, plan, before } = await prepared(target);
   await perform(
@@ -101,7 +101,7 @@ test("restarted and not renewed is not proved", async () => {
   expect(drill.prove(before, await drill.fingerprint(look, state), state, []).because).toContain("not renewed on cp-2: ");
 });
 
-test("the undo does not end well while the renewed ones are still served", async () => {
+test("the undo fails while the renewed certificates are still served", async () => {
   const target = kubeadm();
   const { plan } = await prepared(target);
   await perform(target, plan.breaks);
@@ -116,7 +116,7 @@ test("the undo does not end well while the renewed ones are still served", async
   await perform(target, plan.undo);
 });
 
-test("what was down before is left alone", async () => {
+test("components that were already down are left alone", async () => {
   const target = kubeadm();
   await perform(target, [{ op: "component.stop", component: "scheduler-cp-2", how: "kill" }]);
   const { plan } = await prepared(target);

@@ -5,7 +5,7 @@ import { own } from "../shared/own.ts";
 import { restart, waitServed } from "../shared/restart-certified.ts";
 import { proveRenewed, type RenewalSeen, seeRenewal } from "./prove.ts";
 
-/** The distribution's renewal of all certificates of a control plane node, to the point where the new ones are served. */
+/** Renews all certificates of a control plane node with the distribution's own command, until the new ones are served. */
 export const certificateRenewal = defineDrill({
   id: "certificate-renewal",
   scenario: "change",
@@ -22,7 +22,7 @@ export const certificateRenewal = defineDrill({
   undoes:
     "Puts the old certificates and kubeconfigs back byte for byte, restarts the same processes again (killed, not asked to end), and waits until the old certificates are presented.",
   proveAfter: "break",
-  // Four processes one after the other, each with its wait.
+  // Four processes restart in sequence, each with its own wait.
   effectWithinMs: 120_000,
   prepare: (context, { node }) => chooseControlPlane(context, node),
   plan: (state) => {
@@ -31,8 +31,8 @@ export const certificateRenewal = defineDrill({
       breaks: [{ op: "pki.copyAside", node, tag }, { op: "pki.renew", node }, ...restart(state, "term")],
       recovers: [],
       undo: [{ op: "pki.bringBack", node, tag }, ...restart(state, "kill"), ...waitServed(node, served)],
-      // Seen on kind: a static pod's third restart within ten minutes takes up to 45 s, and etcd, API server and the other two wait for one
-      // another; until the old ones are served again 75 s may pass.
+      // On kind, a static pod's third restart within ten minutes takes up to 45 s. The four processes wait for each other, so serving the old
+      // certificates again can take 75 s.
       undoWithinMs: 300_000,
       cleanup: [],
       membersDown: etcd === null ? [] : [etcd],

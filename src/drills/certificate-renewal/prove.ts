@@ -7,7 +7,10 @@ import { counted, type Message, say } from "../../text/say.ts";
 import { machinesOf, type RenewalState } from "../shared/certified-node.ts";
 import { unproved } from "../shared/unproved.ts";
 
-/** What `kubeadm certs renew all` renews (cmd/kubeadm/app/phases/certs/renewal/manager.go); the kubelet's it leaves to the kubelet. Then those that only k3s and RKE2 have. */
+/**
+ * Certificates renewed by `kubeadm certs renew all` (cmd/kubeadm/app/phases/certs/renewal/manager.go), followed by those only k3s and RKE2 have. The
+ * kubelet renews its own.
+ */
 const RENEWED: ReadonlySet<string> = new Set([
   "admin.conf",
   "super-admin.conf",
@@ -27,7 +30,7 @@ const RENEWED: ReadonlySet<string> = new Set([
 ]);
 
 export type RenewalSeen = {
-  /** Those that a renewal renews, by name. */
+  /** The renewable certificates, by name. */
   readonly certificates: {
     readonly [name: string]: { readonly serial: string; readonly notAfter: string; readonly servedSerial: string | null };
   };
@@ -35,7 +38,7 @@ export type RenewalSeen = {
   readonly processes: { readonly [name: string]: string };
 };
 
-/** The fingerprint: what is on the node's disk, what is presented at its ports, and who presents it. */
+/** Takes the fingerprint: certificates on disk, certificates being served, and the serving processes. */
 export async function seeRenewal(context: ReadContext, { node, etcd, servers, controllers }: RenewalState): Promise<RenewalSeen> {
   const found = await machinesOf(context).certificates(node, context.signal);
   const view = await context.target.readState(context.signal);
@@ -53,7 +56,7 @@ export async function seeRenewal(context: ReadContext, { node, etcd, servers, co
   };
 }
 
-/** New on the disk, presented at the ports, and by processes that are new as well. */
+/** Proves that the certificates on disk are new, and are served by restarted processes. */
 export function proveRenewed(was: RenewalSeen, is: RenewalSeen, { node, etcd, servers }: RenewalState): Proof {
   const names = Object.keys(was.certificates);
   if (names.length === 0) return unproved(say`${node} has no certificate that kubeadm would renew`);

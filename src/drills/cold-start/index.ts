@@ -21,7 +21,7 @@ import { refuseSecondOff, standingOnAll, waitAllBack } from "../shared/nodes.ts"
 import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
-/** What tells one start of each machine from the next. */
+/** Each machine's boot ID, which changes on every start. */
 type Boots = { readonly [node: string]: string | null };
 
 const LOOKS: readonly Permission[] = (["pods", "services", ...WEBHOOK_CONFIGURATIONS] as const).map((on) => ({
@@ -30,7 +30,7 @@ const LOOKS: readonly Permission[] = (["pods", "services", ...WEBHOOK_CONFIGURAT
   purpose: say`see what has to come back, and what may keep it`,
 }));
 
-/** Switches every machine off at once, and on again. */
+/** Powers off all machines at once, then powers them on again. */
 export const coldStart = defineDrill({
   id: "cold-start",
   scenario: "power",
@@ -114,10 +114,10 @@ export const coldStart = defineDrill({
   },
 });
 
-/** Machines start one after the other where their addresses depend on it, and an engine takes a while to answer. */
+/** Machines start in sequence where their addresses depend on the order, and the container engine is slow to respond. */
 const UNDO_MS = 900_000;
 
-/** A start from cold mends what somebody broke before, and nothing could put that back. */
+/** A cold start would repair anything that was already broken, and the undo could not restore that state. */
 function refuseBroken({ members, kube }: ClusterView): void {
   const broken = [...members, ...(kube?.components ?? [])].filter(({ running, paused }) => !running || paused).map(({ name }) => name);
   if (broken.length > 0)
@@ -129,7 +129,7 @@ type Returning = {
   readonly webhooks: readonly { readonly name: string; readonly answeredBy: string }[];
 };
 
-/** Everything that has ready pods now, but for what ends by itself; and who answers webhooks that fail closed. */
+/** Lists the long-running workloads that have ready pods, and the backends of fail-closed webhooks. */
 async function returning(context: ReadContext): Promise<Returning> {
   const kube = kubeOf(context);
   const query = { deadlineMs: LIST_WITHIN_MS };
@@ -162,7 +162,7 @@ async function returning(context: ReadContext): Promise<Returning> {
   };
 }
 
-/** Jobs, and what measures the run. */
+/** Jobs and the run's own probe pods. */
 function endsByItself({ metadata }: Pod): boolean {
   return metadata.labels?.[RUN_LABEL] !== undefined || metadata.ownerReferences?.some(({ kind }) => kind === "Job") === true;
 }

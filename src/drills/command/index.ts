@@ -11,7 +11,7 @@ import { unproved } from "../shared/unproved.ts";
 type Seen = { readonly exitCode: number | null };
 const argv = (): z.ZodArray<z.ZodString> => z.array(z.string()).min(1);
 
-/** Runs a program of yours: the way out for what no drill covers. */
+/** Runs a custom command, for faults that no drill covers. */
 export const command = defineDrill({
   id: "command",
   title: "Run a command of your own",

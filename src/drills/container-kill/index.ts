@@ -15,16 +15,16 @@ import { sample } from "../shared/sample.ts";
 import { unproved } from "../shared/unproved.ts";
 
 type Seen = {
-  /** The containers of that name in that pod, on its node: none, one, or a new one beside the old one's remains. */
+  /** IDs of the pod's containers with that name on its node: none, one, or a new one next to the remains of the old. */
   readonly ids: readonly string[];
-  /** As the API counts; null while it does not answer or has no such pod. */
+  /** Restart count from the API; null if it is unreachable or has no such pod. */
   readonly restarts: number | null;
 };
 
-/** A kubelet waits 10 s before it starts a container that ends again and again, 20 s then, and so on. */
+/** The kubelet backs off 10 s before restarting a crash-looping container, then 20 s, and so on. */
 const RESTARTED_WITHIN_MS = 120_000;
 
-/** Static pods by the first part of their names, and what Firedrill calls what runs in them. */
+/** Static pod name prefixes and Firedrill's role for each. */
 const STATIC: readonly { readonly prefix: string; readonly role: string | null }[] = [
   { prefix: "etcd-", role: null },
   { prefix: "kube-apiserver-", role: "apiserver" },
@@ -136,7 +136,7 @@ async function pickPod(
   throw errorOf("NOTHING_PICKED", noPod, say`pods that run there: ${names}; see: ${command}`);
 }
 
-/** A static pod is a part of the control plane, whatever it is killed as. */
+/** Killing a static pod's container takes down a member or control plane component, so report that. */
 function downWith(node: string, members: readonly string[], { namespace, pod }: Pick<NodeContainer, "namespace" | "pod">) {
   const part = namespace === "kube-system" ? STATIC.find(({ prefix }) => pod === `${prefix}${node}`) : undefined;
   if (part === undefined) return { membersDown: [] };

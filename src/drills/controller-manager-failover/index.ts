@@ -1,6 +1,6 @@
 import { failover } from "../shared/failover.ts";
 
-/** Ends the controller manager that works. */
+/** Stops the active controller manager. */
 export const controllerManagerFailover = failover({
   role: "controller-manager",
   id: "controller-manager-failover",

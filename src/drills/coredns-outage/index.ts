@@ -13,7 +13,7 @@ import { autoscalerWarnings } from "./autoscaler.ts";
 
 type Seen = { readonly endpoints: number; readonly pods: number };
 
-/** Takes the cluster's DNS away. */
+/** Takes down cluster DNS. */
 export const corednsOutage = defineDrill({
   id: "coredns-outage",
   scenario: "dependency",
@@ -97,7 +97,7 @@ export const corednsOutage = defineDrill({
       kube.list<EndpointSlice>("endpointslices", { namespace, labelSelector: `kubernetes.io/service-name=${service}` }, context.signal),
       kube.list<Pod>("pods", { namespace, labelSelector: selector }, context.signal),
     ]);
-    // An endpoint that does not say whether it is ready counts as ready (discovery.k8s.io/v1).
+    // An endpoint without a ready condition counts as ready (discovery.k8s.io/v1).
     const endpoints = slices.items.flatMap((slice) => slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
     return { endpoints: endpoints.length, pods: pods.items.filter(isPodHealthy).length };
   },

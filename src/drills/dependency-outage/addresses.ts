@@ -1,4 +1,4 @@
-// From the names in a playbook to the addresses that are cut.
+// Resolves the names in a playbook to the addresses to block.
 import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { EndpointSlice, KubeObject } from "../../core/kube/objects.ts";
@@ -32,7 +32,7 @@ export function addressPermissions({ address, namespace }: Params): readonly Per
   return namespace === undefined ? [...services, { verbs: ["list"], on: "endpointslices", namespace: "default", purpose }] : services;
 }
 
-/** What a name stands for on any of these nodes: answers may differ by zone. */
+/** Resolves a name on all of these nodes, since answers may differ by zone. */
 export async function resolve(context: ReadContext, name: string, nodes: readonly string[]): Promise<readonly string[]> {
   if (isNetwork(name)) return [name];
   const onNodes = async (host: string): Promise<readonly string[]> => {
@@ -58,7 +58,7 @@ export async function resolveAll(context: ReadContext, names: readonly string[],
   );
 }
 
-/** A node that loses its own cluster is another drill, whose guards count quorum and lost nodes. */
+/** Cutting a node off from its own cluster belongs to another drill, whose guards check quorum and lost nodes. */
 export async function refuseClusterTraffic(
   context: ReadContext,
   addresses: readonly string[],

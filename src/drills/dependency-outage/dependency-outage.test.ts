@@ -13,7 +13,7 @@ const id = "dependency-outage";
 const database = { address: "db.test", ports: [5432] };
 const shipped = new URL("../../../playbooks/dependencies/", import.meta.url);
 
-test.each(readdirSync(shipped))("%s is refused without an address, before it asks the target anything", async (file) => {
+test.each(readdirSync(shipped))("%s is refused without an address, before any call to the target", async (file) => {
   const parsed = parsePlaybook(readFileSync(new URL(file, shipped), "utf8"), file, await loadRegistry(), { set: {} });
   const [step] = "playbook" in parsed ? parsed.playbook.method : [];
   if (step?.kind !== "drill") throw new Error(JSON.stringify(parsed));
@@ -21,7 +21,7 @@ test.each(readdirSync(shipped))("%s is refused without an address, before it ask
 });
 
 test.each(["https://db.test", "db.test:5432", "10.0.0.300", "10.0.0.0/33", "10.0.0.0/", "-s", "a;b", "fe80::1%eth0"])(
-  "%s is not an address",
+  "%s is rejected as an address",
   (address) => {
     expect(params.safeParse({ address }).success).toBe(false);
   },
@@ -38,12 +38,12 @@ test.each([
   await expect(planOf(kubernetes("kubeadm"), id, given)).rejects.toThrow(message);
 });
 
-test("a port on any host is proved by the packets that were caught", async () => {
+test("an outage of a port on any host is proved by the matched packets", async () => {
   const proof = await proofOf(kubernetes("kubeadm"), id, { address: "0.0.0.0/0", ports: [5432] });
   expect(proof).toMatchObject({ proved: true, because: "the rules caught 3 packets" });
 });
 
-test("rules alone prove nothing", () => {
+test("installed rules alone do not prove the outage", () => {
   const trials = [{ node: "w-1", network: "7", from: "demo/web", address: "192.0.2.7", port: 5432 }];
   const outage = { tag: "fd-a-1", victims: [], addresses: [], trials };
   const seen = { dialled: [{ result: "connected" as const, ms: 600 }], packets: { "w-1": 4 }, uncut: [] };
@@ -54,7 +54,7 @@ test("rules alone prove nothing", () => {
   expect(why(proveOutage({ ...seen, uncut: ["192.0.2.8"] }, untried, params.parse(database)))).toContain("now resolves to 192.0.2.8");
 });
 
-test("the plan names who else uses the address, and no value of a variable", async () => {
+test("the plan names other users of the address without revealing variable values", async () => {
   const target = kubernetes("kubeadm");
   const put = (name: string, nodeName: string, container: object): unknown =>
     plane(target).kube.put("pods", {

@@ -4,7 +4,7 @@ import { outageFields } from "../../core/operations/dependencies.ts";
 import { isNetwork } from "../../util/ip.ts";
 import { NODE_WORDS } from "../shared/nodes.ts";
 
-/** The last label begins with a letter, so that a mistyped address is not taken for a name. */
+/** The last label must start with a letter, so that a mistyped IP address is not taken for a hostname. */
 const HOST_NAME = /^([a-z0-9][\w-]*\.)*[a-z][\w-]*\.?$/;
 const LONGEST_DELAY_MS = 10_000;
 

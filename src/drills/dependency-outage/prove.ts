@@ -1,4 +1,4 @@
-// The outage is proved from where its victims are: connections that worked before must now fail in the way that was asked for.
+// Proves the outage from the victims' side: connections that worked before must now fail in the requested way.
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { type Dialled, type Endpoint, NODE_NETWORK } from "../../core/kube/traffic.ts";
@@ -13,7 +13,7 @@ import { resolve } from "./addresses.ts";
 import { namesIn, type Params } from "./params.ts";
 import type { Picked, Victim } from "./victims.ts";
 
-/** A connection that Firedrill tries. `from` names the pod or the node. */
+/** A test connection. `from` names the pod or node. */
 type Trial = Endpoint & { readonly node: string; readonly network: string; readonly from: string };
 
 type Outage = {
@@ -28,14 +28,14 @@ export type Seen = {
   readonly dialled: readonly Dialled[];
   /** By pod or node; null where the rules are not in force. */
   readonly packets: { readonly [victim: string]: number | null };
-  /** Addresses that the names have now, and that are not cut. */
+  /** Addresses that the names now resolve to but that are not blocked. */
   readonly uncut: readonly string[];
 };
 
 const DIAL_MS = 2_000;
 const TRIED = { nodes: 5, networks: 3, addresses: 2 };
 
-/** Connections that work now. None where there is no TCP port of a single host to try. */
+/** Picks test connections that currently work. Empty unless there is a specific host and TCP port to try. */
 export async function pickTrials(
   context: ReadContext,
   { victims, networks }: Picked,
@@ -50,7 +50,7 @@ export async function pickTrials(
     .slice(0, TRIED.addresses);
   if (port === undefined || hosts.length === 0 || params.protocol === "udp") return [];
   const candidates = victims.slice(0, TRIED.nodes).flatMap(({ node, pods }) =>
-    // Pods of a whole node are tried too: some network plugins route them around the node's packet filter.
+    // When a whole node is cut off, try its pods too: some network plugins bypass the node's packet filter.
     (networks.get(node) ?? [])
       .filter(({ id }) => pods.length === 0 || pods.some(({ network }) => network === id))
       .slice(0, TRIED.networks)
@@ -72,7 +72,7 @@ export async function seeOutage(context: ReadContext, { tag, victims, addresses,
     dialAll(context, trials, DIAL_MS + addedMs(params)),
     Promise.all(namesIn(params.address).map((name) => resolve(context, name, first))),
   ]);
-  // Only now: the trials are packets for the rules to catch.
+  // Read the counters after the trials, which generate packets for the rules to match.
   const packets = await Promise.all(
     victims.map(async ({ node, pods }) => {
       const caught = await machinesOf(context).traffic.caught(node, tag, context.signal);
@@ -109,7 +109,7 @@ export function proveOutage({ dialled, packets, uncut }: Seen, { trials }: Outag
   return { proved: true, ...recorded("because", inOne(effects[params.how], caught)) };
 }
 
-/** What the fault adds to a round trip. */
+/** The delay that the fault adds to a round trip. */
 function addedMs({ how, delay, direction }: Params): number {
   return how === "slow" ? delay * (direction === "both" ? 2 : 1) : 0;
 }

@@ -1,4 +1,4 @@
-// Who uses the dependency, for the plan. It names workloads and variables, never their values.
+// Lists the dependency's users for the plan. Names workloads and variables, never their values.
 import type { ReadContext } from "../../core/drill.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube/objects.ts";
 import { ownerOf } from "../../core/kube/pod-owner.ts";
@@ -27,11 +27,11 @@ interface Container {
 }
 type FullPod = Pod & { readonly spec?: { readonly containers?: readonly Container[]; readonly initContainers?: readonly Container[] } };
 
-/** Sockets are read on this many nodes beside the victims'. */
+/** Maximum number of unaffected nodes whose sockets are read. */
 const OTHER_NODES = 20;
 const MAX_USERS = 30;
 
-/** One line for each workload or node that uses it, those that lose it first. */
+/** One line per workload or node that uses the dependency, affected ones first. */
 export async function describeUsers(context: ReadContext, dependency: Dependency, picked: Picked): Promise<readonly string[]> {
   const query = { cached: true, deadlineMs: LIST_WITHIN_MS };
   const { items: pods } = await kubeOf(context).list<FullPod>("pods", query, context.signal);
@@ -44,7 +44,7 @@ export async function describeUsers(context: ReadContext, dependency: Dependency
   );
   const connectedPods = new Set(connected.map(({ pod }) => pod));
   const lost = new Set(picked.victims.flatMap((each) => (each.pods.length === 0 ? [each.node] : each.pods.map(({ name }) => name))));
-  // Every address in a spec lies in a network that stands for "any host".
+  // Ignore "any host" networks, which would match every address in a spec.
   const isNamed = inNetworks(dependency.addresses.filter((each) => !each.endsWith("/0")));
   const isIt = (host: string): boolean => dependency.names.includes(host) || isNamed(host);
   const running = pods.filter((pod) => !isOurs(pod) && pod.status?.phase === "Running");
@@ -72,9 +72,9 @@ export async function describeUsers(context: ReadContext, dependency: Dependency
   ];
 }
 
-/** A bystander that can't be asked is left out, and the plan counts those that were. */
+/** Unaffected nodes that can't be read are skipped; the plan reports how many were read. */
 async function withOtherNodes(context: ReadContext, known: Picked["networks"], nodes: readonly Node[]): Promise<Picked["networks"]> {
-  // By pod, asking a bystander would start a privileged pod on it.
+  // When nodes are accessed through pods, reading an unaffected node would start a privileged pod on it.
   if (machinesOf(context).enter !== undefined) return known;
   const others = nodes
     .filter(isNodeReady)

@@ -1,4 +1,4 @@
-// Who loses the dependency.
+// Selects the pods or nodes that lose the dependency.
 import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { objectName, type Pod } from "../../core/kube/objects.ts";
@@ -10,7 +10,7 @@ import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 import { machinesOf, pickNode, pickNodes, readyNodes } from "../shared/nodes.ts";
 import type { Params } from "./params.ts";
 
-/** Some pods of a node, or without any, the whole node. */
+/** Some pods of a node, or the whole node if `pods` is empty. */
 export type Victim = {
   readonly node: string;
   readonly pods: readonly { readonly name: string; readonly uid: string; readonly network: string }[];
@@ -18,7 +18,7 @@ export type Victim = {
 
 export interface Picked {
   readonly victims: readonly Victim[];
-  /** Pods that fit the selector and can't be cut off. */
+  /** Pods that match the selector but can't be cut off. */
   readonly skipped: readonly string[];
   /** By node. */
   readonly networks: ReadonlyMap<string, readonly NetworkInUse[]>;
