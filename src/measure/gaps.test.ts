@@ -33,7 +33,7 @@ test("requests held through an election and answered late show as a gap between 
   expect(seen.failedMs).toBe(0);
 });
 
-test("failed requests: first and last failure by intended start, first success after by its answer", () => {
+test("failures are timed by their scheduled start, and the next success by its response", () => {
   const seen = summary(down(5000, 6000));
   expect(seen).toMatchObject({
     failed: 50,
@@ -63,7 +63,7 @@ test("an outage that lasts to the end of sampling is open", () => {
   expect(seen.firstSuccessAfterMs).toBeNull();
 });
 
-test("a stall of ours is neither outage nor uptime", () => {
+test("a runner stall is neither outage nor uptime", () => {
   const seen = summary((dueMs) => (dueMs >= 5000 && dueMs < 8000 ? NOT_SAMPLED : 2), 10_000, [{ fromMs: 5000, toMs: 8000 }]);
   expect(seen).toMatchObject({ shots: 500, ok: 350, failed: 0, notSampled: 150, availability: 1, gaps: [], failedMs: 0 });
   expect(seen.longestGap?.valueMs).toBeLessThan(50);
@@ -74,12 +74,12 @@ test("a stall of ours is neither outage nor uptime", () => {
   ]);
 });
 
-test("one slow answer among fast ones is no gap", () => {
+test("one slow response among fast ones is not a gap", () => {
   const seen = summary((dueMs) => (dueMs === 5000 ? 900 : 2));
   expect(seen).toMatchObject({ gaps: [], longestGap: { valueMs: 40 }, latencyMs: { max: 900 } });
 });
 
-test("answers that waited for our own stalled process are not an outage", () => {
+test("responses delayed by a runner stall are not an outage", () => {
   expect(summary(held(5000, 6000), 10_000, [{ fromMs: 5000, toMs: 6000 }]).gaps).toEqual([]);
 });
 
@@ -93,7 +93,7 @@ test("a stall inside an outage widens its lower bound and nothing else", () => {
   expect(seen.failedMs).toBe(1520);
 });
 
-test("connecting slowly at the start is no outage; failing at the start is one", () => {
+test("a slow first connection is not an outage, but failures at the start are", () => {
   expect(summary(held(0, 700)).gaps).toEqual([]);
   expect(summary(down(0, 400)).gaps).toEqual([{ fromMs: 0, toMs: 402, durationMs: 402, notSampledMs: 0, failedShots: 20 }]);
 });
@@ -104,17 +104,17 @@ test("a probe that never succeeds has no longest gap and one open outage", () =>
   expect(seen.gaps).toEqual([{ fromMs: 0, toMs: null, durationMs: 1000, notSampledMs: 0, failedShots: 50 }]);
 });
 
-test("a row without a single shot is empty, not down", () => {
+test("a row without samples is empty, not down", () => {
   const series = collectSeries([row()]).build()[0];
   if (series === undefined) throw new Error("no series");
   expect(summarizeProbe(makeTimeline(series, []))).toMatchObject({ shots: 0, availability: null, longestGap: null, gaps: [], strip: [] });
 });
 
-test("percentiles are latencies some request had", () => {
+test("percentiles are latencies of actual requests", () => {
   expect(summary((dueMs) => dueMs / 20 + 1, 2000).latencyMs).toEqual({ p50: 50, p99: 99, max: 100 });
 });
 
-test("the paused endpoint fails while any of the endpoints serves", () => {
+test('the "any" row stays up while one endpoint is paused', () => {
   const rows = [row({ endpoint: "m1" }), row({ row: 1, endpoint: "m2" })];
   const collector = collectSeries(rows);
   collector.add(0, samplesOf(row(), 10_000, down(5000, 8000)));

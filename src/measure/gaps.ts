@@ -8,7 +8,7 @@ import { type Timeline, tidy } from "./timeline.ts";
 
 const MAX_GAPS = 100;
 
-/** One row in numbers: counts, the longest gap without a success, every outage, latency, and the strip to draw. */
+/** Summarizes one row: counts, the longest gap without a success, outages, latency and the strip to draw. */
 export function summarizeProbe(timeline: Timeline): ProbeSummary {
   const { series, outages, failedDueMs } = timeline;
   const whole = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY] as const;
@@ -37,7 +37,7 @@ export function summarizeProbe(timeline: Timeline): ProbeSummary {
   };
 }
 
-/** A duration between two samples. The true one is at most one period longer, and shorter by up to a period and all we did not sample. */
+/** A duration between two samples. The true value is at most one interval longer, or shorter by up to one interval plus the unsampled time. */
 export function measuredGap(valueMs: number, everyMs: number, notSampledMs: number): Measured {
   return {
     valueMs: tidy(valueMs),
@@ -53,7 +53,7 @@ function longestGap({ longest, series }: Timeline): ProbeSummary["longestGap"] {
   return { ...measuredGap(durationMs, series.everyMs, notSampledMs + sparedAfterMs(series, fromMs)), fromMs, toMs, notSampledMs };
 }
 
-/** Earliest acknowledgement of a shot that was due after the last failed one. */
+/** Earliest acknowledgement of a sample that was due after the last failed one. */
 function firstSuccessAfterFailures({ series, failedDueMs }: Timeline): number | null {
   const lastFailedMs = failedDueMs.at(-1);
   if (lastFailedMs === undefined) return null;
@@ -73,7 +73,7 @@ function latency({ series, acksMs }: Timeline): ProbeSummary["latencyMs"] {
   let filled = 0;
   for (let n = 0; n < series.count; n++) if (series.codes[n] === SAMPLE.ok) sorted[filled++] = answeredInMs[n] ?? 0;
   sorted.sort();
-  // Nearest rank: a latency that some request really had.
+  // Nearest rank, so the result is the latency of an actual request.
   const rank = (share: number): number => tidy(sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? 0);
   return { p50: rank(0.5), p99: rank(0.99), max: rank(1) };
 }

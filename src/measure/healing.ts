@@ -1,4 +1,4 @@
-// Steps with `healsWithin`: whether something else ended the fault in time.
+// Judges steps with `healsWithin`: whether something else ended the fault in time.
 import type { Verdict } from "../core/outcome.ts";
 import { recordedText } from "../core/records/recorded.ts";
 import { known } from "../text/layout.ts";
@@ -7,10 +7,10 @@ import { formatDuration } from "../util/duration.ts";
 import type { Collected, StepFacts } from "./fold/collect.ts";
 import { injectedAt } from "./fold/steps.ts";
 
-/** The runner looks once a second, and a look takes time. */
+/** The runner polls once a second, and each poll takes time. */
 const RESOLUTION_MS = 1500;
 
-/** A sentence for each such step with this verdict. */
+/** A sentence for each `healsWithin` step with the given verdict. */
 export function healingReasons({ steps }: Collected, wanted: Verdict): readonly Text[] {
   return steps.map(judgeHealing).flatMap((judged) => (judged?.verdict === wanted ? [judged.because] : []));
 }

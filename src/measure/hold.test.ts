@@ -33,7 +33,7 @@ function stall(fromMs: number, toMs: number): Pick<Given, "stalls"> & { readonly
   return { stalls: [{ fromMs, toMs }], behave: (dueMs) => (dueMs >= fromMs && dueMs < toMs ? NOT_SAMPLED : 2) };
 }
 
-test("requests held through the election: back at the first answer, not at the first intended start that succeeded", () => {
+test("with requests held through an election, recovery is the first response, not the first successful request's start", () => {
   expect(answer({ behave: held(10_000, 11_240) })).toMatchObject({
     kind: "restored",
     measured: { valueMs: 1242, lowMs: 1222, highMs: 1262, resolutionMs: 20 },
@@ -46,7 +46,7 @@ test("some requests fail at their deadline, later ones are answered late: the fi
   expect(answer({ behave: held(10_000, 12_000, 1000) })).toMatchObject({ kind: "restored", measured: { valueMs: 2002 } });
 });
 
-test("service may have been back when the first good request was sent, unless the outage held that request", () => {
+test("the lower bound is when the first good request was sent, unless the outage held that request", () => {
   const judged = (behave: Behaviour, rule: { requestTime?: true }): unknown =>
     judgeHold({ timelines: [timeline({ behave })], faultAtMs: 10_000, untilMs: Number.POSITIVE_INFINITY, holdMs: 5000, ...rule });
   const slow: Behaviour = (dueMs) => (dueMs >= 10_000 && dueMs < 12_000 ? FAILED : 70);
@@ -56,19 +56,19 @@ test("service may have been back when the first good request was sent, unless th
   expect(judged(slow, {})).toMatchObject({ measured: { valueMs: 2070, lowMs: 2050 } });
 });
 
-test("nothing above noise: never lost, with the longest pause as bound", () => {
+test("pauses below the noise threshold count as never lost, bounded by the longest pause", () => {
   expect(answer({ behave: held(10_000, 10_120) })).toMatchObject({ kind: "neverLost", measured: { valueMs: 140, lowMs: 0, highMs: 160 } });
 });
 
-test("a loss before the fault is not this fault's", () => {
+test("an outage before the fault is not attributed to it", () => {
   expect(answer({ behave: down(5000, 6000) })).toMatchObject({ kind: "neverLost" });
 });
 
-test("down since before the fault counts from the fault", () => {
+test("an outage that began before the fault counts from the fault", () => {
   expect(answer({ behave: down(8000, 12_000) })).toMatchObject({ kind: "restored", measured: { valueMs: 2002 } });
 });
 
-test("a hiccup inside the hold window starts it again", () => {
+test("a blip inside the hold window restarts the window", () => {
   expect(answer({ behave: all(down(10_000, 11_000), down(15_000, 15_020)) })).toMatchObject({
     kind: "restored",
     measured: { valueMs: 5022 },
@@ -105,38 +105,38 @@ test("a fault that shows only after service held cannot pass as never lost", () 
   expect(late.why).toContain("interrupted for 8.02 s from 9.98 s after the fault");
 });
 
-test("time that was not sampled right after the last return may have belonged to the interruption", () => {
+test("unsampled time right after the last recovery widens the upper bound", () => {
   const { behave, stalls = [] } = stall(20_400, 21_500);
   const hidden = answer({ behave: all(behave, down(10_000, 11_000), down(20_000, 20_300)), stalls });
   expect(hidden).toMatchObject({ measured: { valueMs: 10_302, lowMs: 10_282, highMs: 11_522 } });
 });
 
-test("never back", () => {
+test("service that never returns is not restored", () => {
   expect(answer({ behave: down(10_000, 99_000) })).toMatchObject({ kind: "notRestored", atLeastMs: 29_980, backAtEnd: false });
 });
 
-test("lost again for good after it was back", () => {
+test("service that returns and then fails for good is not restored", () => {
   expect(answer({ behave: all(down(10_000, 11_000), down(30_000, 99_000)) })).toMatchObject({ kind: "notRestored", backAtEnd: false });
 });
 
-test("back, but sampling ended within the hold window", () => {
+test("service is not restored if sampling ends within the hold window", () => {
   const open = answer({ behave: down(10_000, 36_000) });
   expect(open).toMatchObject({ kind: "notRestored", atLeastMs: 25_982, backAtEnd: true });
   expect(answer({ behave: down(10_000, 34_900) })).toMatchObject({ kind: "restored" });
 });
 
-test("a late hiccup near the end does not undo a recovery that had held", () => {
+test("a blip near the end does not cancel a recovery that had held", () => {
   const hiccup = answer({ behave: all(down(10_000, 11_000), down(38_000, 38_100)) });
   expect(hiccup).toMatchObject({ kind: "restored", measured: { valueMs: 28_102 }, longest: { measured: { valueMs: 1002 } } });
   expect(hiccup.why).toContain("held until sampling ended");
 });
 
-test("never lost needs a whole hold window too", () => {
+test('"never lost" also needs a full hold window', () => {
   expect(answer({ behave: () => 2, untilMs: 12_000 })).toMatchObject({ kind: "notMeasured" });
   expect(answer({ behave: () => 2 }, 12_000)).toMatchObject({ kind: "notMeasured" });
 });
 
-test("the next fault ends the window; requests it cuts in flight are not this fault's", () => {
+test("the next fault ends the window, and in-flight requests that it interrupts don't count", () => {
   expect(answer({ behave: all(down(10_000, 11_000), down(19_900, 25_000)) }, 20_000)).toMatchObject({
     kind: "restored",
     measured: { valueMs: 1002 },
@@ -150,13 +150,13 @@ test("all named probes must hold: the last one back decides", () => {
   expect(both).toMatchObject({ kind: "restored", measured: { valueMs: 3002, resolutionMs: 100 } });
 });
 
-test("probes that fail one after the other are one loss when no hold window lies between", () => {
+test("probes that fail less than a hold window apart are one outage", () => {
   expect(answer([{ behave: down(10_000, 11_000) }, { row: { probe: "api" }, behave: down(14_000, 15_000) }])).toMatchObject({
     measured: { valueMs: 5002 },
   });
 });
 
-test("a stall of ours inside the outage widens the lower bound, but not below the last request that failed", () => {
+test("a runner stall inside the outage widens the lower bound, but not below the last failed request", () => {
   const { behave, stalls = [] } = stall(10_500, 11_000);
   expect(answer({ behave: all(behave, held(10_000, 12_000)), stalls })).toMatchObject({
     measured: { valueMs: 2002, lowMs: 1482, highMs: 2022 },
@@ -165,12 +165,12 @@ test("a stall of ours inside the outage widens the lower bound, but not below th
   expect(answer({ behave: all(behave, down(10_000, 99_000)), stalls })).toMatchObject({ kind: "notRestored", atLeastMs: 29_980 });
 });
 
-test("a long stall right after it was back could hide more of the outage", () => {
+test("a long stall right after recovery widens the upper bound", () => {
   const { behave, stalls = [] } = stall(12_500, 14_000);
   expect(answer({ behave: all(behave, down(10_000, 12_000)), stalls })).toMatchObject({ measured: { valueMs: 2002, highMs: 4022 } });
 });
 
-test("a stall alone is no loss, but bounds what could have been missed", () => {
+test("a stall alone is not an outage, but bounds what could have been missed", () => {
   expect(answer(stall(12_000, 12_400))).toMatchObject({ kind: "neverLost", measured: { lowMs: 0, highMs: 440 } });
   expect(answer(stall(12_000, 14_000))).toMatchObject({ kind: "unclear", measured: { lowMs: 0, highMs: 4022 } });
 });
@@ -184,7 +184,7 @@ test("a long stall may hide another interruption, which needs a hold window of i
 
 test("a stretch that is too short to hide an interruption changes nothing", () => {
   const often: Behaviour = (dueMs) => (dueMs % 500 < 400 ? NOT_SAMPLED : 2);
-  // Too little of this one was sampled to be sure of it: its length is a bound.
+  // Too little of this outage was sampled to be sure of it, so its length is only a bound.
   expect(answer({ behave: all(often, held(10_000, 11_240)) })).toMatchObject({ kind: "unclear", measured: { lowMs: 0, highMs: 1280 } });
   expect(answer({ behave: often })).toMatchObject({ kind: "neverLost", measured: { highMs: 440 } });
 });

@@ -1,5 +1,5 @@
-// When was service back? "Back" means: from then on no failed request and no pause above noise for a whole hold window.
-// A hiccup inside the window starts it again. Everything is judged on acknowledgements; see timeline.ts.
+// Finds when service recovered: no failed request and no pause above the noise threshold for a full hold window. A blip restarts the window.
+// Everything is judged on acknowledgements; see timeline.ts.
 import { SAMPLE } from "../core/probe.ts";
 import type { Measured } from "../core/records/record.ts";
 import { listNames } from "../text/lists.ts";
@@ -12,33 +12,33 @@ import { firstIndex, mergeSpans, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 import { lostTime, type Timeline, tidy } from "./timeline.ts";
 
-/** Interruptions that are told one by one. */
+/** Maximum number of interruptions listed individually. */
 const MAX_LISTED = 4;
 
 export type HoldQuestion = Omit<EpisodeQuestion, "endMs">;
 
-/** `lostMs`: time after the fault that was not sampled, where that is why no more can be said; else 0. */
+/** `lostMs` is the unsampled time after the fault if that limits the result, otherwise 0. */
 export type HoldAnswer = { readonly lostMs: number } & HoldFinding;
 
 type HoldFinding =
   | {
       readonly kind: "restored";
-      /** From the fault to the last return. */
+      /** From the fault to the last recovery. */
       readonly measured: Measured;
-      /** The last return. */
+      /** Time of the last recovery. */
       readonly atMs: number;
       readonly longest: Interruption;
       readonly why: Text;
     }
-  /** Nothing above noise: `highMs` is what could have gone unseen. */
+  /** No pause above the noise threshold; `highMs` bounds what could have gone unseen. */
   | { readonly kind: "neverLost"; readonly measured: Measured; readonly why: Text }
-  /** Nothing was seen, but what was not sampled could hide an interruption: no value, only the bound `highMs`. */
+  /** No interruption was seen, but unsampled time could hide one, so only the bound `highMs` is known. */
   | { readonly kind: "unclear"; readonly measured: Measured; readonly why: Text }
-  /** Not back, or not known to be for long enough; it took at least this long. */
+  /** Not recovered, or not for long enough; recovery took at least `atLeastMs`. */
   | {
       readonly kind: "notRestored";
       readonly atLeastMs: number;
-      /** It was back at the end, but not for a whole hold window. */
+      /** Service was up at the end, but not for a full hold window. */
       readonly backAtEnd: boolean;
       readonly why: Text;
     }
@@ -47,22 +47,22 @@ type HoldFinding =
 /** The longest of a fault's interruptions. */
 export interface Interruption {
   readonly measured: Measured;
-  /** The fault, or the loss when that came only after service had held. */
+  /** Time of the fault, or of the outage's start if service had held first. */
   readonly fromMs: number;
   readonly isOnly: boolean;
 }
 
 interface Found {
   readonly question: EpisodeQuestion;
-  /** Service was away for this long at least. */
+  /** Lower bound of the downtime. */
   readonly leastMs: number;
   readonly unsampled: readonly Span[];
   readonly names: Text;
 }
 
 /**
- * Finds when all probes were back for good after a fault, and the longest interruption until then. Time that was not sampled counts
- * as down in `highMs`; where even the end of that is unknown there is no upper bound, and service is not known to be restored.
+ * Finds when all probes had recovered for good after a fault, and the longest interruption until then. Unsampled time counts as down in `highMs`; if
+ * that leaves no upper bound, service is not known to be restored.
  */
 export function judgeHold(asked: HoldQuestion): HoldAnswer {
   const { timelines, faultAtMs, holdMs, untilMs } = asked;
@@ -94,7 +94,7 @@ export function judgeHold(asked: HoldQuestion): HoldAnswer {
   return bounded({ question, leastMs, unsampled, names }, seen, courseOf(question, "worst"));
 }
 
-/** Service held, as far as was seen: how long it can have been away at worst. */
+/** Computes the worst-case downtime of a service that held in all samples. */
 function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
   const { question, leastMs, names } = found;
   const { faultAtMs, endMs, holdMs } = question;
@@ -146,7 +146,7 @@ function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
   };
 }
 
-/** From the fault until the end of the last interruption. What was not sampled right after it may have belonged to it. */
+/** Time from the fault to the end of the last interruption, which may extend into unsampled time right after it. */
 function lastReturn({ question, unsampled }: Found, { lostAtMs, toMs, everyMs }: Episode, worst: Course): Measured {
   const { faultAtMs, endMs, timelines } = question;
   const atMs = toMs ?? endMs;
@@ -169,7 +169,7 @@ function timeAway({ lostAtMs, toMs }: Episode, endMs: number): number {
 function longestAtWorst({ question: { timelines, endMs }, unsampled }: Found, { episodes }: Course): number {
   const coarsestMs = Math.max(...timelines.map(({ series }) => series.everyMs));
   const times = episodes.map((episode) => {
-    // Which probe came back last is not known where something was not sampled.
+    // With unsampled time, it is unknown which probe recovered last.
     const isKnown = overlapMs(unsampled, episode.lostAtMs, episode.toMs ?? endMs) === 0;
     return timeAway(episode, endMs) + (isKnown ? episode.everyMs : coarsestMs);
   });
@@ -188,13 +188,13 @@ function whyRestored({ question: { faultAtMs, endMs, holdMs }, names }: Found, e
   return say`${why}; interrupted ${episodes.length} times: ${outages}`;
 }
 
-/** Time that service was away for certain. What was not sampled may have been good, but not before the last request that failed. */
+/** Lower bound of the downtime. Unsampled time may have been healthy, but not before the last failed request. */
 function leastLoss(question: EpisodeQuestion): number {
   const unsampled = mergeSpans(question.timelines.flatMap((timeline) => timeline.unsampled));
   const times = courseOf(question, "best").episodes.map(({ lostAtMs, toMs, everyMs }) => {
     const atMs = toMs ?? question.endMs;
     const failedMs = lastFailureMs(question.timelines, atMs) ?? lostAtMs;
-    // Unannounced, it may have begun only when the next one was asked.
+    // An outage that did not start with the fault may have begun as late as the next request sent.
     const sparedMs =
       lostAtMs === question.faultAtMs ? 0 : Math.max(...question.timelines.map(({ series }) => sparedAfterMs(series, lostAtMs)));
     const unseenMs = everyMs + requestMs(question, atMs, everyMs) + sparedMs + overlapMs(unsampled, lostAtMs, atMs);
@@ -204,8 +204,8 @@ function leastLoss(question: EpisodeQuestion): number {
 }
 
 /**
- * How long the first good request after failed ones took: service may have been back when it was sent. 0 where it took so long that it
- * was held by the outage itself.
+ * Latency of the first good request after failures, since service may have been back when it was sent. 0 if it took so long that the outage itself
+ * must have held it.
  */
 function requestMs({ timelines, requestTime }: EpisodeQuestion, answeredMs: number, everyMs: number): number {
   const failedMs = requestTime === true ? lastFailureMs(timelines, answeredMs) : null;
@@ -213,7 +213,7 @@ function requestMs({ timelines, requestTime }: EpisodeQuestion, answeredMs: numb
   return tookMs > 0 && tookMs <= outageThresholdMs(everyMs) ? tookMs : 0;
 }
 
-/** When the last request was due that failed, of those due before `beforeMs`; null when none did. */
+/** Due time of the last failed request before `beforeMs`; null if none failed. */
 function lastFailureMs(timelines: readonly Timeline[], beforeMs: number): number | null {
   const last = timelines.flatMap(
     ({ failedDueMs }) => failedDueMs[firstIndex(failedDueMs.length, (i) => (failedDueMs[i] ?? 0) >= beforeMs) - 1] ?? [],
@@ -234,7 +234,7 @@ function whyNotMeasured({ timelines, faultAtMs, untilMs }: HoldQuestion): { read
   return null;
 }
 
-/** Longest time between two answers after the fault: what was sampled of it, and with the rest. */
+/** Longest time between two responses after the fault, without and with unsampled time. */
 function longestPause({ timelines, faultAtMs, endMs }: EpisodeQuestion): Omit<Measured, "lowMs"> {
   let value = 0;
   let high = 0;

@@ -8,7 +8,7 @@ export interface Judged extends Pick<ObjectiveResult, "subject" | "bounds"> {
   readonly measuredValue: number | null;
   readonly unseen?: true;
   readonly resolution?: number;
-  /** Time that was not sampled, when the verdict is inconclusive for want of it. */
+  /** Unsampled time, if that is why the verdict is inconclusive. */
   readonly lostMs?: number;
   readonly because: Text;
 }

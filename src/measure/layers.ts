@@ -1,4 +1,4 @@
-// What a probe's result may be called. Pod status is "replicas", and "service" belongs to the application wherever that was asked.
+// Names the layer that a probe measures. Pod status is "replicas"; "service" is reserved for the application wherever that was probed.
 
 import { isLedgerProbe } from "../core/data/data-ledger.ts";
 import { asksApplication, REPLICAS_PROBE } from "../core/records/customers.ts";
@@ -10,7 +10,7 @@ import type { Timeline } from "./timeline.ts";
 
 const API_TYPES: ReadonlySet<string> = new Set(["api-read", "api-write"]);
 const PROXIED_TYPE = "pod-network";
-/** These use port forwarding when they are given a Service. Journals up to 0.3 don't say whether they were. */
+/** These use port forwarding when given a Service. Journals up to 0.3 don't record whether they were. */
 const FORWARDED_TYPES: ReadonlySet<string> = new Set(["postgres-ledger", "mysql-ledger"]);
 
 /** From the customers inwards. */
@@ -27,18 +27,18 @@ export function timelinesOf({ timelines }: Evidence, layer: Layer): readonly Tim
   return [...timelines.values()].filter(({ series }) => layerOf(series.type) === layer);
 }
 
-/** Without those that never succeeded: they measured nothing. */
+/** Application timelines, except those that never succeeded and so measured nothing. */
 export function applicationTimelines(evidence: Evidence): readonly Timeline[] {
   return timelinesOf(evidence, "application").filter(({ acksMs, failedDueMs }) => acksMs.length > 0 || failedDueMs.length === 0);
 }
 
 export interface Measurer {
-  /** Absent: it may be called service. */
+  /** Absent if the result may be called service. */
   readonly subject?: MeasuredSubject;
   readonly probes: readonly string[];
 }
 
-/** Who measured the time that these probes give together: those that were interrupted, or all where none was. */
+/** The probes that determine the combined recovery time: the interrupted ones, or all if none was interrupted. */
 export function findMeasurer(window: FaultWindow, probes: readonly string[], evidence: Evidence): Measurer {
   const { timelines } = pickTimelines(evidence, probes);
   const isInterrupted = ({ series }: Timeline): boolean => !findRecovery("serviceRestored", window, [series.probe], evidence).unseen;
@@ -60,7 +60,7 @@ export function findMeasurer(window: FaultWindow, probes: readonly string[], evi
   return interrupted.some((each) => failuresWithApi(each, evidence) > 0) ? { ...named, subject: "probes" } : named;
 }
 
-/** A sentence for each probe that may have failed only because its way leads through the API. */
+/** A sentence for each probe that may have failed only because it is routed through the API. */
 export function apiDetours(evidence: Evidence): readonly Text[] {
   return [...evidence.timelines.values()].flatMap((timeline) => {
     const failed = failuresWithApi(timeline, evidence);
@@ -82,7 +82,7 @@ function failuresWithApi({ series: { type, deadlineMs }, failedDueMs }: Timeline
   return failedDueMs.filter((dueMs) => overlapMs(down, dueMs, dueMs + deadlineMs) > 0).length;
 }
 
-/** Whether any probe sent requests to what the team runs, by whichever way. */
+/** Whether any probe sent requests to the user's workloads, by any route. */
 export function reachedApplication({ timelines }: Evidence): boolean {
   return [...timelines.values()].some(({ series: { type } }) => asksApplication(type) || type === PROXIED_TYPE || isLedgerProbe(type));
 }

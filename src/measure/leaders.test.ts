@@ -14,7 +14,7 @@ function leaders(...seen: readonly Seen[]): readonly LeaderLine[] {
   return printedRun(crashRun({ more }), { head: "", problem: null }).leaders;
 }
 
-test("a span lasts until the next sighting; in between nobody led", () => {
+test("a leader's span ends at the next sighting, and leaderless time has no span", () => {
   expect(leaders(["etcd", "m2", 2, 500], ["etcd", null, null, 9000], ["etcd", "m3", 3, 11_300], ["etcd", null, null, 36_000])).toEqual([
     {
       of: "etcd",
@@ -26,7 +26,7 @@ test("a span lasts until the next sighting; in between nobody led", () => {
   ]);
 });
 
-test("the same leader in another term is another span, and what has no end was seen once", () => {
+test("the same leader in a new term gets a new span, and the last sighting has zero length", () => {
   const [line] = leaders(["etcd", "m2", 2, 500], ["etcd", "m2", 3, 900]);
   expect(line?.spans.map(({ term, fromMs, toMs }) => [term, fromMs, toMs])).toEqual([
     [2, 500, 900],
@@ -34,7 +34,7 @@ test("the same leader in another term is another span, and what has no end was s
   ]);
 });
 
-test("a leader that was killed leads no longer, whatever the others still believe", () => {
+test("a killed leader's span ends at once, even if other members still report it", () => {
   const [line] = leaders(["etcd", "m2", 2, 500], ["etcd", "m2", null, 10_100], ["etcd", "m3", 3, 11_300]);
   expect(line?.spans.map(({ holder, fromMs, toMs }) => [holder, fromMs, toMs])).toEqual([
     ["m2", 500, 10_005],
@@ -54,6 +54,6 @@ test("leases have lines of their own", () => {
   ]);
 });
 
-test("a run in which nobody looked has none", () => {
+test("a run without sightings has no leader lines", () => {
   expect(leaders()).toEqual([]);
 });

@@ -1,11 +1,11 @@
-// Who led etcd, and who held a lease: spans from what was seen at each change.
+// Spans of etcd leadership and lease ownership, built from the observed changes.
 
 import { factsOf } from "../core/operations/index.ts";
 import type { Act, RunEvent } from "../core/records/event.ts";
 import type { LeaderLine, LeaderSpan } from "../core/records/record.ts";
 import { groupBy } from "../util/group-by.ts";
 
-/** Of `leader.seen`. */
+/** Data of a `leader.seen` event. */
 export type Sighting = Extract<RunEvent, { type: "leader.seen" }>["data"];
 
 /** A member that was stopped, frozen or lost its machine, and when. */
@@ -14,12 +14,12 @@ export interface Downed {
   readonly atMs: number;
 }
 
-/** One line for each thing that has a leader. The last sighting of a run that was killed vouches for its own moment only. */
+/** One line for etcd and each lease. The last sighting of a killed run covers only its own instant. */
 export function leaderLines(sightings: readonly Sighting[], downed: readonly Downed[]): readonly LeaderLine[] {
   return [...groupBy(sightings, ({ of }) => of)].map(([of, seen]) => ({ of, spans: spansOf(seen, of === "etcd" ? downed : []) }));
 }
 
-/** Who was taken down by the operations of a run. */
+/** Members that a run's operations took down. */
 export function downedBy(acts: readonly Act[]): readonly Downed[] {
   return acts.flatMap(({ op, startedAtMs, tookMs }) => {
     const member = factsOf(op).downs?.(op) ?? null;
@@ -29,7 +29,7 @@ export function downedBy(acts: readonly Act[]): readonly Downed[] {
 
 function spansOf(seen: readonly Sighting[], downed: readonly Downed[]): readonly LeaderSpan[] {
   return seen.flatMap(({ of, holder, term, atMs }, index): readonly LeaderSpan[] => {
-    // Without a term the member itself did not answer: the others still name a leader that is gone.
+    // No term means that the member itself did not respond, while the others still report it as leader.
     if (holder === null || (of === "etcd" && term === null)) return [];
     const downAtMs = downed.find((one) => one.member === holder && one.atMs >= atMs)?.atMs ?? Number.POSITIVE_INFINITY;
     return [{ holder, term, fromMs: atMs, toMs: Math.min(seen[index + 1]?.atMs ?? atMs, downAtMs) }];

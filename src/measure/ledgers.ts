@@ -1,4 +1,4 @@
-// What ledger probes found, in words.
+// Describes the results of ledger probes.
 import { isLedgerProbe, type LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import { recordedProblem } from "../core/records/recorded.ts";
@@ -6,7 +6,7 @@ import { continued, sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import type { Collected } from "./fold/collect.ts";
 
-/** By probe; null for one whose rows nobody read back. */
+/** Keyed by probe; null if its rows were never read back. */
 export type Ledgers = ReadonlyMap<string, LedgerCheck | null>;
 
 const REPLICATION = {
@@ -20,7 +20,7 @@ export function ledgersOf({ rows, ledgers }: Pick<Collected, "rows" | "ledgers">
   return new Map(probes.map(({ probe }) => [probe, ledgers.find((check) => check.probe === probe) ?? null]));
 }
 
-/** Those that an rpo objective names, or all when it names no probe. */
+/** The ledgers that an RPO objective names, or all if it names no probe. */
 export function boundLedgers({ probes }: ObjectiveSpec, ledgers: Ledgers): Ledgers {
   return new Map([...ledgers].filter(([probe]) => probes.length === 0 || probes.includes(probe)));
 }
@@ -29,7 +29,7 @@ export function lostRows(checks: readonly LedgerCheck[]): number {
   return checks.reduce((sum, { lost }) => sum + lost, 0);
 }
 
-/** A sentence about one ledger, with its name and how its database replicates. */
+/** Prefixes a sentence with the ledger's name and its database's replication mode. */
 export function inLedger({ probe, replication }: Pick<LedgerCheck, "probe" | "replication">, text: Text): Text {
   const where = replication === null ? say`in "${probe}"` : say`in "${probe}", with ${REPLICATION[replication]}`;
   return sentence(say`${where}, ${continued(text)}{@scope}`);
@@ -61,7 +61,7 @@ export function ledgerFailures({ ledgers }: Collected): readonly Text[] {
   });
 }
 
-/** Of ledgers that no objective judges. */
+/** Reasons to doubt a run, from ledgers that no objective judges. */
 export function ledgerDoubts(collected: Collected): readonly Text[] {
   const all = ledgersOf(collected);
   const rpos = collected.objectives.filter(({ promise }) => promise.kind.startsWith("rpo"));

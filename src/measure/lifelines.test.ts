@@ -5,7 +5,7 @@ import { lifelineType } from "../core/probe.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
 
-/** The fault is in from 10 s to 25 s. */
+/** The fault lasts from 10 s to 25 s. */
 function fold(registry: Behaviour, text?: typeof CHINESE): RunRecord {
   const lifeline = row({ row: 1, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000, t0Ms: 2000 });
   const rows = [
@@ -17,7 +17,7 @@ function fold(registry: Behaviour, text?: typeof CHINESE): RunRecord {
 
 const DOWN = 'Lifeline "registry" was down while the fault was in: it was unavailable for the repair.';
 
-test("a lifeline that was down stands beside the headline, and judges nothing", () => {
+test("a lifeline outage is reported next to the headline and doesn't affect the outcome", () => {
   const record = fold(down(10_000, 25_000));
   expect(record).toMatchObject({ outcome: "passed", verdict: expect.stringMatching(/^Passed: writes recovered 1.24 s/) });
   expect(record.reasons).toContain(DOWN);
@@ -25,12 +25,12 @@ test("a lifeline that was down stands beside the headline, and judges nothing", 
   expect(fold(down(10_000, 25_000), CHINESE).reasons).toContain("故障期间应急通道“registry”不可用：抢修时无法使用。");
 });
 
-test("one that failed now and then is counted, and one that failed at other times is not told of", () => {
+test("intermittent lifeline failures are counted, and those outside the fault are not reported", () => {
   expect(fold(down(10_000, 13_000)).reasons).toContain('Lifeline "registry" failed 1 of 3 requests while the fault was in.');
   expect(fold(down(26_000, 40_000)).reasons.join(" ")).not.toContain("registry");
 });
 
-test("without an objective it does not take the headline's place", () => {
+test("a lifeline outage does not become the headline of a run without objectives", () => {
   const lifeline = row({ row: 0, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000, t0Ms: 2000 });
   const events = crashRun({ started: { objectives: [] }, rows: [{ row: lifeline, behave: down(0, 40_000) }] });
   const record = printedRun(events, { head: "", problem: null });

@@ -1,4 +1,4 @@
-// What people need for a repair, and could not reach while a fault was in.
+// Reports lifelines (systems needed for a repair) that were unreachable during a fault.
 import { isLifeline } from "../core/probe.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";

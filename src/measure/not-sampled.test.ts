@@ -1,4 +1,4 @@
-// What a run says is as good as its bounds: whatever happened in the time that was not sampled, a verdict that was given stays.
+// A verdict must hold whatever happened during unsampled time.
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, RTO_5S, row } from "../../test/support/synthetic-run.ts";
@@ -18,11 +18,11 @@ interface Case {
   readonly objective: ObjectiveSpec;
   readonly lost: readonly Span[];
   readonly known: Behaviour;
-  /** What became of requests in the lost time. */
+  /** Actual behaviour of requests during the unsampled time. */
   readonly truth: Behaviour;
 }
 
-/** One interruption by the fault, another later in every third case, and up to eight stretches of up to eight seconds that nobody sampled. */
+/** One outage at the fault, a later one in every third case, and up to eight unsampled stretches of up to eight seconds. */
 function makeCase(seed: number): Case {
   const random = seeded(seed);
   const between = (from: number, to: number): number => Math.round(from + random() * (to - from));
@@ -37,7 +37,7 @@ function makeCase(seed: number): Case {
     const fromMs = between(FAULT_MS - 1000, UNTIL_MS - longest - 1000);
     return { fromMs, toMs: fromMs + between(20, longest) };
   });
-  // Away for any part of it. What is shorter than an interruption is answered late, and is none in a run that was sampled either.
+  // Down for any part of the stretch. Pauses below the outage threshold are only late responses, as in a fully sampled run.
   const secret = lost.map(({ fromMs, toMs }): Behaviour => {
     if (random() < 0.2) return () => 2;
     const awayMs = random() < 0.5 ? fromMs : between(fromMs, toMs);
@@ -63,7 +63,7 @@ function judged({ objective }: Case, behave: Behaviour): ObjectiveResult {
   return result;
 }
 
-test("met stays met, and missed stays missed, whatever the time that was not sampled hides", () => {
+test("met and missed verdicts hold whatever the unsampled time hides", () => {
   const given = { met: 0, missed: 0, inconclusive: 0 };
   for (let seed = 1; seed <= CASES; seed++) {
     const made = makeCase(seed);
@@ -74,6 +74,6 @@ test("met stays met, and missed stays missed, whatever the time that was not sam
     const whole = judged(made, (dueMs) => (isLost(dueMs) ? made.truth(dueMs) : made.known(dueMs)));
     expect(whole.verdict, `seed ${seed}: ${because} In truth: ${whole.because}`).toBe(verdict);
   }
-  // Each of them is given often enough for this to say something.
+  // Each verdict must occur often enough for the test to be meaningful.
   expect(Math.min(...Object.values(given)), JSON.stringify(given)).toBeGreaterThan(CASES / 20);
 });

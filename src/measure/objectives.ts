@@ -1,6 +1,5 @@
-// One verdict for each objective. An objective is met only when the pessimistic bound is within it, and missed only when the
-// optimistic one is not; what lies between, and what was not measured, is inconclusive. Time that was not sampled counts as down in the one
-// and as up in the other: it widens the bounds, and decides nothing by itself.
+// Judges objectives. An objective is met only if the pessimistic bound is within its limit, and missed only if the optimistic bound is not; anything
+// in between or unmeasured is inconclusive. Unsampled time counts as down in the first and up in the second, so it only widens the bounds.
 import { countsRequests, type ObjectiveSpec } from "../core/objective.ts";
 import type { Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult } from "../core/records/record.ts";
@@ -80,7 +79,6 @@ function wordsFor(
   return { recovered: RECOVERED_TEXT[key], away: AWAY_TEXT[key], kept: KEPT_TEXT[key], notRecovered: NOT_RECOVERED_TEXT[key] };
 }
 
-/** Judges one objective. */
 export function judgeObjective(
   spec: ObjectiveSpec,
   evidence: Evidence,
@@ -96,7 +94,7 @@ export function judgeObjective(
   };
 }
 
-/** Null where the run has only one fault. */
+/** The fault that an objective measured; null if the run has only one. */
 function measuredFault(spec: ObjectiveSpec, windows: readonly FaultWindow[], lost: number): Text | null {
   const faults = windows.filter(({ isFault }) => isFault);
   const window = windowOf(spec, windows);
@@ -122,7 +120,7 @@ export function tooFewRequests(spec: ObjectiveSpec, evidence: Evidence): Shortfa
   return countsRequests(promise) && window !== undefined ? findShortfall({ spec, promise, window, evidence }) : null;
 }
 
-/** The fault an objective binds to: the named step's, else the first of the run that took members down, else the first at all. */
+/** The fault an objective binds to: the named step's, else the first that took members down, else the run's first. */
 export function windowOf(spec: ObjectiveSpec, windows: readonly FaultWindow[]): FaultWindow | undefined {
   if (spec.step !== null) return windows.find(({ stepName, stepId }) => stepName === spec.step || stepId === spec.step);
   return windows.find(({ isFault, victims }) => isFault && victims.length > 0) ?? windows.find(({ isFault }) => isFault) ?? windows[0];
@@ -182,7 +180,7 @@ function judgeRto(
   if (bounds === null) {
     if (atLeastMs > limitMs) {
       const fact = say`${words.notRecovered} ${formatDuration(atLeastMs)} after ${fault} (${limit})`;
-      // Of service the probes say no more than this sentence.
+      // For service, the probes' reason adds nothing to this sentence.
       const because = sentence(of === "serviceRestored" ? fact : say`${fact}: ${recovery.why}`);
       return { verdict: "missed", measured: say`more than ${formatDuration(atLeastMs)}`, measuredValue: null, because };
     }
@@ -200,7 +198,7 @@ function judgeRto(
       ? measuredText(bounds)
       : formatDuration(bounds.valueMs);
   const most = formatDuration(bounds.highMs);
-  // A fault that is over within that pause could have stopped everything.
+  // A fault shorter than that pause could have caused a full outage unnoticed.
   const isTooShort = window.isFault && (window.repairsAtMs[0] ?? Number.POSITIVE_INFINITY) - window.faultAtMs <= bounds.highMs;
   const calm =
     recovery.measured === null || isTooShort
@@ -215,7 +213,7 @@ function judgeRto(
     measured: unseen ? say`no interruption seen (up to ${most})` : time,
     measuredValue: unseen ? bounds.highMs : bounds.valueMs,
     ...(unseen ? { unseen } : {}),
-    // The step's own service time is the application's, so it may be another one.
+    // The step's own service time comes from the application probes, so it may differ from this one.
     ...(measurer !== null && applicationTimelines(evidence).length > 0 && { bounds: { low: bounds.lowMs, high: bounds.highMs } }),
   };
   if (verdict !== "inconclusive") return { ...judged, verdict, because: sentence(fact) };
@@ -227,18 +225,18 @@ function judgeRto(
   };
 }
 
-/** Samples that a pod or a program did not deliver are no sign of a busy runner. */
+/** Keeps `lostMs` only if the runner lost it; samples missing from a pod or program don't indicate a busy runner. */
 function withRunnerLoss(judged: Judged, spec: ObjectiveSpec, window: FaultWindow, evidence: Evidence): Judged {
   const { timelines } = pickTimelines(evidence, spec.probes);
   const here = sampledHere(timelines);
   const { lostMs, ...rest } = judged;
   if (lostMs === undefined || here.length === timelines.length) return judged;
   const hereMs = Math.min(lostMs, lostTime(here, window.faultAtMs, evidence.endMs));
-  // A short stall beside a long gap elsewhere is not why the objective is open.
+  // A short stall is not the cause of an inconclusive verdict if there is a longer gap elsewhere.
   return hereMs < lostMs ? rest : judged;
 }
 
-/** Without a proved effect nothing was shown to survive it; how long service was away then says nothing about this fault either. */
+/** Without a confirmed effect, neither survival nor downtime can be attributed to the fault. */
 function onlyIfProved(judged: Judged, window: FaultWindow, ...alsoVoid: readonly Verdict[]): Judged {
   if (window.endedEarly === true && judged.verdict === "met") return cutShort(judged);
   if (window.effectProved || (judged.verdict !== "met" && !alsoVoid.includes(judged.verdict))) return judged;

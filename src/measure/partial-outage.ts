@@ -1,13 +1,13 @@
-// When a tenth of the requests fail, seconds of success come by chance. They must not cut one long outage into short ones that meet an RTO.
+// When a tenth of requests fail, seconds of success occur by chance. They must not split one long outage into short ones that meet an RTO.
 import { asksApplication } from "../core/records/customers.ts";
 import type { Span } from "./spans.ts";
 import type { Timeline } from "./timeline.ts";
 
-/** Fewer runs of successes are separate interruptions. */
+/** With fewer runs of successes, the failures count as separate interruptions. */
 const MIN_RUNS = 4;
-/** Failures that are usually further apart, under about 2 % of the requests, are strays. */
+/** Failures typically further apart than this (under about 2 % of requests) count as isolated. */
 const MAX_TYPICAL_SAMPLES = 30;
-/** Chance gives a run of ten times the median once in a thousand. */
+/** A run ten times the median length occurs by chance once in a thousand. */
 const MEDIANS = 10;
 
 /** The longest that requests to the application may have succeeded by chance in this span; 0 without a partial outage. */

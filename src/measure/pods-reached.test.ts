@@ -21,13 +21,13 @@ function act(phase: Act["phase"], op: Op, startedAtMs: number, over: Partial<Act
 const said = (acts: readonly Act[], text = ENGLISH): readonly string[] =>
   podsReached({ steps: [{ id: "s1", acts }] } as unknown as Collected, [fault]).map((each) => messageText(each, text));
 
-test("pods are out of reach from the fault on, not from when somebody first looked", () => {
+test("pod unreachability is timed from the fault, not from the first check", () => {
   const acts = [act("break", drop, 1_000), act("recover", wait, 1_500, { evidence: { reachedAfterMs: 3_700 } })];
   expect(said(acts)).toEqual(["Pods on w-1 were reached again 4.2 s after w-1 lost its routes to pods (limit 2 min)."]);
   expect(said(acts, CHINESE)).toEqual(["w-1 丢失 Pod 路由后 4.2 s 重新连通 w-1 上的 Pod（上限 2 min）。"]);
 });
 
-test("it heads the report where clients noticed nothing", () => {
+test("pod reachability is the headline if clients noticed nothing", () => {
   const calm = { spec: { promise: { kind: "availability", atLeast: 0.95 } }, verdict: "met", measuredValue: 1, because: "All answered." };
   const outage = {
     spec: { promise: { kind: "rto", of: "serviceRestored", limitMs: 9 } },
@@ -50,7 +50,7 @@ test("it heads the report where clients noticed nothing", () => {
   expect(head(calm, outage)).toContain("rites failed.");
 });
 
-test("nothing is said of pods that only the undo brought back", () => {
+test("pods that only the undo brought back are not reported", () => {
   const late = { evidence: { reachedAfterMs: 3_700 } };
   expect(said([act("break", drop, 1_000), act("recover", wait, 1_500, { ok: false }), act("undo", wait, 9_000, late)])).toEqual([]);
 });

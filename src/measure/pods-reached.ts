@@ -1,4 +1,4 @@
-// How long a node's pods were out of reach: timed by the drill itself, as no probe runs where pods are.
+// Time for which a node's pods were unreachable. The drill measures it itself, since no probe runs on the pod network.
 
 import { podOutages } from "../core/operations/routes.ts";
 import { sentence } from "../text/layout.ts";

@@ -1,4 +1,4 @@
-// What a run's faults took from workloads, and the objectives that they never put to the test.
+// Reports the workloads that a run's faults hit, and the objectives that they never tested.
 
 import { REPLICAS_PROBE, SERVICE_PROBE } from "../core/records/customers.ts";
 import { describeLost, type LostWorkload, type Reach } from "../core/records/reach.ts";
@@ -22,7 +22,10 @@ function missesAllWatched(collected: Collected, window: FaultWindow): boolean {
   return watching.length > 0 && watching.every(({ probe }) => findReach(collected, window)?.missedProbes?.includes(probe) === true);
 }
 
-/** A fault that hit no watched pod meets no objective that only their status judges, nor one that saw no interruption of their Services or redundancy. */
+/**
+ * Voids a met objective if the fault hit no watched pod, and the objective either rests on pod status alone or saw no interruption of their Services
+ * or redundancy.
+ */
 export function requireWatchedPods(result: ObjectiveResult<Text>, collected: Collected, evidence: Evidence): ObjectiveResult<Text> {
   const { spec, promise, fault, verdict } = result;
   const isShare = spec.promise.kind === "availability";
@@ -38,7 +41,7 @@ export function requireWatchedPods(result: ObjectiveResult<Text>, collected: Col
     if (reach?.hitsControlPlane === true) return false;
     return isCalm ? missesAllWatched(collected, each) : probes.every(({ probe }) => reach?.missedProbes?.includes(probe) === true);
   };
-  // Without a step of its own, an availability covers the later faults too.
+  // An availability objective without a step also covers later faults.
   const later = isShare && spec.step === null ? evidence.windows.filter((each) => each.isFault && each.faultAtMs > window.faultAtMs) : [];
   if (probes.length === 0 || ![window, ...later].every(isMiss)) return result;
   const nodes = findReach(collected, window)?.watchedNodes ?? [];
@@ -50,7 +53,7 @@ export function requireWatchedPods(result: ObjectiveResult<Text>, collected: Col
   return { spec, promise, ...unmeasured(say`${why} ${cure}{@sentences}`), ...(fault !== undefined && { fault }) };
 }
 
-/** For the headline: lost DNS, and a fault that missed everything that is watched. */
+/** Headline caveats: lost DNS, and faults that missed all watched workloads. */
 export function reachCaveats(collected: Collected, evidence: Evidence, objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
   const isJudged = objectives.some(({ verdict }) => verdict === "inconclusive");
   return evidence.windows.flatMap((window) => {
@@ -64,7 +67,7 @@ export function reachCaveats(collected: Collected, evidence: Evidence, objective
   });
 }
 
-/** Beside the headline: the other workloads that lost all of their pods. */
+/** Remarks on the other workloads that lost all their pods. */
 export function reachRemarks(collected: Collected, { windows }: Evidence): readonly Text[] {
   return windows.flatMap((window) => {
     const { lost = [], moreLost, isUnread } = findReach(collected, window) ?? {};
@@ -75,7 +78,7 @@ export function reachRemarks(collected: Collected, { windows }: Evidence): reado
   });
 }
 
-/** Findings for an exercise. Pods that a step deleted by name were its aim, and are not a finding. */
+/** Findings for an exercise. Pods that a step deleted by name were its target, so they don't count. */
 export function proposeSpreading({ steps }: RunRecord): readonly (readonly ["high" | "medium", Text])[] {
   return steps.flatMap(({ name, reach, victims, faultAtMs }) => {
     if (reach === undefined || reach.isEverywhere === true || victims.length === 0 || faultAtMs === null) return [];

@@ -1,4 +1,4 @@
-// The four recoveries of one fault. Null is not zero: what was not seen has a reason instead of a number.
+// The four recoveries of one fault. An unobserved recovery is null with a reason, never zero.
 
 import type { RecoveryKind } from "../core/fields.ts";
 import { isLifeline } from "../core/probe.ts";
@@ -17,10 +17,10 @@ import { type Timeline, tidy } from "./timeline.ts";
 
 export type Observed = Extract<EventBody, { type: "observed" }>["data"];
 
-/** Probe types that watch the cluster itself rather than stand for its clients. */
+/** Probe types that watch the cluster's internals instead of acting as clients. */
 const INWARD_TYPES: ReadonlySet<string> = new Set(["etcd-status", "etcd-redundancy", "kube-redundancy"]);
 
-/** Whether probes of a type ask what clients ask. */
+/** Whether probes of this type send the same requests as clients. */
 export function standsForClients(type: string): boolean {
   return !INWARD_TYPES.has(type) && !isLifeline(type);
 }
@@ -29,34 +29,34 @@ const KUBE_REDUNDANCY = "kube-redundancy";
 /** All of these must hold at once. */
 const REDUNDANCY_TYPES: ReadonlySet<string> = new Set(["etcd-redundancy", KUBE_REDUNDANCY]);
 
-/** One drill step and the time that belongs to it. */
+/** A drill step and its time window. */
 export interface FaultWindow extends Fault {
   readonly stepId: string;
   readonly faultAtMs: number;
-  /** The next step that broke something; Infinity when there is none. */
+  /** Start of the next step that broke something; Infinity if there is none. */
   readonly untilMs: number;
-  /** It broke something, rather than only read (took a snapshot). */
+  /** False for a read-only step, such as taking a snapshot. */
   readonly isFault: boolean;
-  /** The drill's fingerprint changed as it should; otherwise nothing was shown to be broken. */
+  /** The drill's fingerprint changed as expected, which confirms the fault. */
   readonly effectProved: boolean;
-  /** It was carried out and did not get to its end. */
+  /** The step ran but did not complete. */
   readonly isIncomplete?: true;
   /** Something else ended the fault before its undo. */
   readonly endedEarly?: true;
-  /** When undo or the recovery procedure started, ascending. */
+  /** Start times of the undo or recovery procedure, ascending. */
   readonly repairsAtMs: readonly number[];
 }
 
-/** What all findings of a run are made from. */
+/** Input to all findings of a run. */
 export interface Evidence {
   readonly windows: readonly FaultWindow[];
-  /** One a probe: the row that is up when any endpoint is. By probe id, in the playbook's order. */
+  /** Each probe's "any endpoint" row, keyed by probe id in the playbook's order. */
   readonly timelines: ReadonlyMap<string, Timeline>;
   readonly placed: readonly ProbePlaced[];
   readonly skipped: readonly ProbeSkipped[];
   readonly observed: readonly Observed[];
   readonly alarms: readonly AlarmSeen[];
-  /** The last check of the data, when it found the data whole. `isAll`: nothing else belongs to verifying it. */
+  /** The last data check, if it found the data intact. `isAll` is true if nothing else needs verifying. */
   readonly wholeAtEnd: { readonly atMs: number; readonly acked: number; readonly lost: number; readonly isAll: boolean } | null;
   readonly recoveredForMs: number;
   /** See `rules` of `run.started`. */
@@ -67,24 +67,24 @@ export interface Evidence {
   readonly endMs: number;
 }
 
-/** A recovery, and what an objective needs to know beyond it. */
+/** A recovery, with the details needed to judge an objective. */
 export interface RecoveryFinding {
   readonly recovery: Recovery<Text>;
-  /** What an objective is judged on: the longest interruption, or the bound of what could have gone unseen where none was seen. */
+  /** The value that objectives are judged on: the longest interruption or, if none was seen, the bound on an unseen one. */
   readonly bounds: Measured | null;
-  /** Which interruption `bounds` is of; null where it is simply the time from the fault. */
+  /** The interruption that `bounds` describes; null if it is simply the time from the fault. */
   readonly longest: { readonly afterFaultMs: number; readonly isOnly: boolean } | null;
   /** No interruption was seen at all. */
   readonly unseen: boolean;
-  /** "notHeld": back at the end of its time, but not for a whole hold window. */
+  /** "notHeld" means up at the end of the window, but not for a full hold window. */
   readonly status: "measured" | "notHeld" | "notRestored" | "notMeasured";
-  /** Of what was not restored: it took at least this long. */
+  /** Lower bound of the recovery time if not restored. */
   readonly atLeastMs: number;
-  /** Time after the fault that was not sampled, where more cannot be said for want of it; else 0. */
+  /** Unsampled time after the fault if that limits the result, otherwise 0. */
   readonly lostMs: number;
 }
 
-/** The timelines of the named probes, and the names there is none for. No names: every probe that stands for clients. */
+/** Timelines of the named probes, and the names that have none. An empty list selects all client-facing probes. */
 export function pickTimelines(
   evidence: Evidence,
   probes: readonly string[],
@@ -116,7 +116,7 @@ export function findRecovery(kind: RecoveryKind, window: FaultWindow, probes: re
   return kind === "dataVerified" && looked.status !== "measured" ? fromLastCheck(looked, window, evidence) : looked;
 }
 
-/** A run that ended early may have checked its data only at the end: it was whole by then. */
+/** A run that ended early may have checked its data only at the end, which gives an upper bound. */
 function fromLastCheck(looked: RecoveryFinding, window: FaultWindow, { wholeAtEnd }: Evidence): RecoveryFinding {
   if (wholeAtEnd === null || wholeAtEnd.atMs < window.faultAtMs) return looked;
   const { atMs, acked, lost, isAll } = wholeAtEnd;
@@ -132,8 +132,8 @@ function fromLastCheck(looked: RecoveryFinding, window: FaultWindow, { wholeAtEn
 }
 
 /**
- * A standby process that is down shows only to the runner, which looks at processes: clients of the API cannot see it. So what it saw
- * counts when it is later than what probes saw.
+ * Whether the runner saw recovery later than the probes did. Its view then wins, because it checks processes and sees a stopped standby that API
+ * clients can't.
  */
 function laterThan(looked: RecoveryFinding, probed: RecoveryFinding): boolean {
   if (looked.status === "notRestored") return probed.status === "measured";
@@ -141,14 +141,14 @@ function laterThan(looked: RecoveryFinding, probed: RecoveryFinding): boolean {
   return looked.status === "measured" && probed.status === "measured" && seen !== null && sampled !== null && seen.lowMs > sampled.highMs;
 }
 
-/** What the runner saw, from the fault on; where probes saw something missing later than that, until it was back for them, too. */
+/** The recovery that the runner observed, extended to the probes' recovery if that came later. */
 function withLastReturn(looked: RecoveryFinding, { recovery }: RecoveryFinding): RecoveryFinding {
   const [seen, sampled] = [looked.recovery.measured, recovery.measured];
   if (seen === null || sampled === null || sampled.lowMs <= seen.highMs) return looked;
   return measured(recovery.kind, sampled, recovery.why, { neverLost: false, sinceRepairMs: recovery.sinceRepairMs });
 }
 
-/** Why nothing can be said of probes that there are no samples of. */
+/** The reason given for probes that have no samples. */
 export function noSamplesOf(probes: readonly string[]): Text {
   return say`there are no samples of probe ${quotedList(probes)}`;
 }
@@ -162,7 +162,10 @@ function fromProbes(kind: RecoveryKind, window: FaultWindow, timelines: readonly
   return { ...withClockError(findingOf(kind, window, answer), errorMs), lostMs: answer.lostMs };
 }
 
-/** The fault is timed by the runner's clock, and the return by the probe's. A pause between two answers needs only one clock. */
+/**
+ * Widens a recovery by the clock error: the runner times the fault, but the probe times the return. A pause between two responses uses only one
+ * clock.
+ */
 function withClockError(finding: RecoveryFinding, errorMs: number): RecoveryFinding {
   if (errorMs === 0 || finding.unseen) return finding;
   const widen = ({ valueMs, lowMs, highMs, resolutionMs }: Measured): Measured => ({
@@ -208,14 +211,14 @@ function findingOf(kind: RecoveryKind, window: FaultWindow, answer: HoldAnswer):
   }
 }
 
-/** From what the runner saw by looking now and then: coarser than a probe, and said so by its resolution. */
+/** Derives a recovery from the runner's polls, which are coarser than a probe, as the resolution shows. */
 function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: FaultWindow, evidence: Evidence): RecoveryFinding {
   const isLoss = (look: Observed): boolean => look.what === "redundancyLost" || (look.what === kind && !look.ok);
   const relevant = evidence.observed
     .filter(({ what, atMs }) => atMs >= window.faultAtMs && (what === kind || (kind === "redundancyRestored" && what === "redundancyLost")))
     .toSorted((a, b) => a.atMs - b.atMs);
   const own = relevant.filter(({ atMs }) => atMs < window.untilMs);
-  // When it was not seen before the next fault, a later sight is still an upper bound.
+  // If recovery was not seen before the next fault, a later observation still gives an upper bound.
   const ownLast = own.at(-1);
   const looks = ownLast !== undefined && !isLoss(ownLast) ? own : relevant;
   if (looks.length === 0) return notMeasured(kind, say`it was not sampled after the fault`);
@@ -231,7 +234,7 @@ function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: Fa
     return { ...notMeasured(kind, why), status: "notRestored", atLeastMs: tidy(Math.max(0, evidence.endMs - window.faultAtMs)) };
   }
   const valueMs = tidy(seen.atMs - window.faultAtMs);
-  // Redundancy that was there at every look may still have been gone between two; data and steady state are always checked afterwards.
+  // Redundancy seen at every poll may still have been lost between polls; data and steady state are always checked afterwards.
   const neverLost = kind === "redundancyRestored" && lastLoss < 0;
   const value: Measured = {
     valueMs,

@@ -21,7 +21,7 @@ export interface RequestQuestion {
 
 export interface Shortfall {
   readonly why: Text;
-  /** How much more sampling it takes; 0 where its time is over, or where a request failed, since more requests would only dilute that. */
+  /** Additional sampling time needed; 0 if the window is over, or if a request failed, since more requests would only dilute that. */
   readonly waitMs: number;
 }
 
@@ -50,10 +50,10 @@ export function judgeRequests(question: RequestQuestion): Judged {
   return { ...judged, lostMs: found.lostMs, verdict: "inconclusive", because: sentence(doubt) };
 }
 
-/** Null unless there are too few requests to show what was promised. */
+/** Null unless there are too few requests to judge the objective. */
 export function findShortfall(question: RequestQuestion): Shortfall | null {
   const { spec, promise, window } = question;
-  // A limit that all requests together can't exceed shows nothing.
+  // A limit proves nothing unless there are enough requests to exceed it.
   const needed = promise.kind === "failed-requests" ? promise.limit + 1 : requestsNeeded(goodShare(promise));
   const short = findingsOf(question).filter(({ sampled }) => sampled < needed);
   const [first] = short;
@@ -87,7 +87,7 @@ function goodShare(promise: Exclude<RequestPromise, { kind: "failed-requests" }>
   return Number((promise.kind === "latency" ? promise.percentile / 100 : 1 - promise.atMost).toFixed(12));
 }
 
-/** The worst first. */
+/** Worst first. */
 function findingsOf(question: RequestQuestion): readonly AvailabilityFinding[] {
   const { spec, promise, window } = question;
   const withinMs = promise.kind === "latency" ? promise.limitMs : undefined;
@@ -95,7 +95,7 @@ function findingsOf(question: RequestQuestion): readonly AvailabilityFinding[] {
   return promise.kind === "failed-requests" ? findings.toSorted((a, b) => b.maxFailed - a.maxFailed) : findings;
 }
 
-/** Pod status is no request. Only availability, which was released that way, counts it. */
+/** Pod status samples are not requests. Only availability counts them, for backward compatibility. */
 function countedTimelines({ spec, promise, evidence }: RequestQuestion): readonly Timeline[] {
   const { timelines } = pickTimelines(evidence, spec.probes);
   if (promise.kind === "availability") return timelines;

@@ -1,4 +1,4 @@
-// How old the data was that a run's restores put into etcd.
+// Age of the data that a run's restores put into etcd.
 import { factsOf } from "../core/operations/index.ts";
 import { isObject } from "../util/json.ts";
 import type { Collected, StepFacts } from "./fold/collect.ts";
@@ -43,7 +43,7 @@ function ageAtFault({ intent, acts }: StepFacts, { steps, startedAt, data }: Col
   if (saved !== undefined) return between(saved.startedAtMs, saved.startedAtMs + saved.tookMs);
   const { at, by } = isObject(source["dated"]) ? source["dated"] : {};
   const atMs = Date.parse(typeof at === "string" ? at : "") - Date.parse(startedAt);
-  // Data that is dated after a write which it lacks was dated by a wrong clock.
+  // If the data is dated later than a write it lacks, the clock that dated it was wrong.
   if (Number.isNaN(atMs) || atMs > (data?.lostFromMs ?? 0)) return UNKNOWN_AGE;
   return by === "content" ? between(atMs, atMs + LEASE_LAG_MS) : between(Number.NEGATIVE_INFINITY, atMs);
 }

@@ -1,4 +1,4 @@
-// A loss that includes the first test write.
+// Tests of losses that include the first test write.
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
 import { crashRun, intent, RPO_0, row, runStarted, SENTINEL_OK } from "../../test/support/synthetic-run.ts";
@@ -51,7 +51,7 @@ test.each([
   ["undated, with a lower bound that misses", { ...MINUTE, limitMs: 5000 }, {}, "missed", "At least 9.95 s"],
   ["counted, within the limit", { kind: "rpo-writes", limit: 200 }, dated("content", 1000), "inconclusive", "At least 200 writes"],
   ["counted, over the limit", { kind: "rpo-writes", limit: 199 }, {}, "missed", "At least 200 writes"],
-] as const)("a backup that is %s", (_name, promise, date, verdict, because) => {
+] as const)("RPO verdict for a backup that is %s", (_name, promise, date, verdict, because) => {
   expect(restore(promise, date).objectives).toMatchObject([{ verdict, because: expect.stringContaining(because) as string }]);
 });
 

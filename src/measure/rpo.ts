@@ -1,4 +1,4 @@
-// The verdict on lost writes: etcd's, those of ledger probes, or the worst of both.
+// Judges lost writes: etcd's, those of ledger probes, or the worst of both.
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { SentinelCheck } from "../core/records/event.ts";
@@ -17,13 +17,13 @@ import type { Span } from "./spans.ts";
 
 type Rpo = Extract<ObjectiveSpec["promise"], { kind: "rpo-writes" | "rpo-time" }>;
 
-/** What the sentinel's writer gave. */
+/** Evidence from the sentinel writer. */
 export interface SentinelEvidence {
   /** null when nothing was checked. */
   readonly check: SentinelCheck | null;
   /** The writer's interval; null when nothing was written. */
   readonly everyMs: number | null;
-  /** When Firedrill was proving a snapshot: a backup job would have gone on without that. */
+  /** Spans in which Firedrill was verifying a snapshot, which a backup job would not have waited for. */
   readonly proofs: readonly Span[];
   /** Absent for runs without the rule `lossBounds`, which keep their verdicts. */
   readonly restored?: RestoredAge;
@@ -42,7 +42,7 @@ export function judgeRpo(spec: ObjectiveSpec, promise: Rpo, sentinel: SentinelEv
   return all.toSorted((a, b) => GRAVITY[b.verdict] - GRAVITY[a.verdict] || (b.measuredValue ?? 0) - (a.measuredValue ?? 0))[0] ?? inEtcd;
 }
 
-/** For stored runs that met an RPO by what was only a lower bound. */
+/** Caveat for stored runs that met an RPO on a lower bound alone. */
 export function lossCaveats(collected: Collected, objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
   if (collected.run.rules.lossBounds === true) return [];
   const isUnderstated = objectives.some(({ spec, verdict }) => {
@@ -114,7 +114,7 @@ function judgeLoss(
   };
 }
 
-/** A loss that began before the first test write: only the age of the restored data can bound it from above. */
+/** Judges a loss that began before the first test write, where only the age of the restored data gives an upper bound. */
 function judgeAge(limitMs: number, span: LossSpan, restored: RestoredAge, provingMs: number): Judged {
   const [lowMs, highMs] = [Math.max(span.lowMs, restored.lowMs), Math.max(span.highMs, restored.highMs)];
   const [low, allowed] = [formatDuration(lowMs), formatDuration(limitMs)];

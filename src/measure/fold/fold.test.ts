@@ -58,7 +58,7 @@ test("judge and fold give the same verdict", () => {
   }
 });
 
-test("killed between intent and act: left broken, never passed, not complete", () => {
+test("a runner killed between intent and act leaves the run broken, incomplete and not passed", () => {
   const events = crashRun().filter((event) => event.atMs < 9997);
   expect(printedRun(events, WHOLE)).toMatchObject({
     complete: false,
@@ -70,7 +70,7 @@ test("killed between intent and act: left broken, never passed, not complete", (
   });
 });
 
-test("killed while breaking: the fault began with the first act", () => {
+test("if the runner is killed during injection, the fault starts at the first act", () => {
   const events = crashRun().filter((event) => event.atMs < 10_105);
   expect(printedRun(events, WHOLE)).toMatchObject({
     outcome: "inconclusive",
@@ -106,7 +106,7 @@ test("a run that died and was recovered by another process is not left broken, a
   expect(printedRun(later, WHOLE).reasons[0]).toBe("The firedrill process died during the drill, and a later one undid the faults.");
 });
 
-test("a process that undid its fault before it was killed gets the credit, and no advice about a busy machine", () => {
+test("a runner killed after its undo is credited with the undo and gets no busy-machine advice", () => {
   const behave: CrashOptions["behave"] = (dueMs) => (dueMs > 10_500 && dueMs < 30_000 ? { code: "notSampled" } : 2);
   const later = journal([
     ...crashRun({ seal: false, behave }).map((event) => [event.atMs, event] as const),
@@ -118,7 +118,7 @@ test("a process that undid its fault before it was killed gets the credit, and n
   expect(reasons.join(" ")).not.toContain("busy");
 });
 
-test("a stopped run whose service was not seen to return has no time until normal", () => {
+test("a stopped run has no time to normal if no probe saw the service return", () => {
   const normal = { what: "normalRestored", ok: true, detail: "held", resolutionMs: 200, atMs: 40_050 } as const;
   const more: CrashOptions["more"] = [
     [39_000, { type: "aborted", data: { by: "signal", reason: "SIGTERM" } }],
@@ -128,7 +128,7 @@ test("a stopped run whose service was not seen to return has no time until norma
   expect(recoveries?.find(({ kind }) => kind === "normalRestored")).toMatchObject({ measured: null, why: /stopped before/ });
 });
 
-test("of a cluster that was given up nobody says that it was repaired", () => {
+test("an abandoned cluster is never reported as repaired", () => {
   const events = journal([
     ...crashRun({ undoVerified: false }).map((event) => [event.atMs, event] as const),
     [50_000, { type: "recover.started", data: { by: "bob", reason: "forgotten by bob" } }],
@@ -138,7 +138,7 @@ test("of a cluster that was given up nobody says that it was repaired", () => {
   expect([record.verdict, ...record.reasons].join(" ")).not.toContain("repaired");
 });
 
-test("putting back later what a finished run left broken does not make it a pass", () => {
+test("repairing the cluster after the run finished does not make the run pass", () => {
   const events = journal([
     ...crashRun({ undoVerified: false }).map((event) => [event.atMs, event] as const),
     [50_000, { type: "recover.started", data: { by: "bob", reason: "left broken" } }],
@@ -157,7 +157,7 @@ test("a damaged chain is not complete and cannot pass", () => {
   expect(printedRun(crashRun().slice(0, -1), WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
 });
 
-test("what a damaged chain leaves is said after that it is damaged, whatever it is", () => {
+test("journal damage is reported before the findings from the readable part", () => {
   const problem = "line 7 does not follow from the line before it";
   const chain = `the journal is damaged or incomplete: ${problem}`;
   const said = (events: readonly RunEvent[]): readonly string[] => {
@@ -165,7 +165,7 @@ test("what a damaged chain leaves is said after that it is damaged, whatever it 
     return [verdict, ...reasons.slice(0, 2)];
   };
   const sentence = `The journal is damaged or incomplete: ${problem}.`;
-  // Read up to where it is damaged: nothing was undone by then.
+  // The journal is read up to the damage, where nothing had been undone yet.
   expect(said(crashRun().filter(({ type }) => type !== "step.undone" && type !== "run.finished" && type !== "run.sealed"))).toEqual([
     `Still broken: etcd member m2 was killed, and no undo was recorded. ${sentence}`,
     sentence,
@@ -181,16 +181,16 @@ test("what a damaged chain leaves is said after that it is damaged, whatever it 
   expect(said(crashRun())[0]).toBe(`Inconclusive: ${chain}.`);
 });
 
-test("a seal that counts wrong does not hold", () => {
+test("a seal with the wrong event count is invalid", () => {
   const events = crashRun().map((event): RunEvent => (event.type === "run.sealed" ? { ...event, data: { events: 3 } } : event));
   expect(printedRun(events, WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
 });
 
-test("a journal without its first line says so", () => {
+test("a journal without its first line throws", () => {
   expect(() => printedRun([], WHOLE)).toThrow('does not begin with "run.started"');
 });
 
-test("endpoints: the row that is up when any is comes first, and a dead endpoint does not fail it", () => {
+test('the "any" row comes first, and one dead endpoint does not fail it', () => {
   const dead = row({ row: 1, endpoint: "m2" });
   const record = fold({
     rows: [
@@ -207,7 +207,7 @@ test("endpoints: the row that is up when any is comes first, and a dead endpoint
   expect(record.notShown.join("\n")).toContain("any of m1, m2 answered");
 });
 
-test("the redundancy probe is preferred to looking now and then, unless its hold window was cut short", () => {
+test("the redundancy probe takes precedence over polling, unless its hold window was cut short", () => {
   const redundancy = row({ row: 1, probe: "redundancy", type: "etcd-redundancy", everyMs: 200 });
   const write = { row: row(), behave: held(10_000, 11_000) };
   const recovery = (behave: ReturnType<typeof down>): unknown =>
@@ -217,7 +217,7 @@ test("the redundancy probe is preferred to looking now and then, unless its hold
   expect(recovery(down(10_000, 99_000))).toMatchObject({ measured: null });
 });
 
-test("redundancy never seen lost is bounded by the first look; seen lost and never restored is a null with a reason", () => {
+test("redundancy is bounded by the first poll if never seen lost, and null with a reason if never restored", () => {
   const without = (...what: readonly string[]): readonly RunEvent[] =>
     crashRun().filter((event) => event.type !== "observed" || !what.includes(event.data.what));
   expect(printedRun(without("redundancyLost"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
@@ -243,7 +243,7 @@ test("redundancy seen before it was lost does not count as restored", () => {
   });
 });
 
-test("a step that only takes a snapshot is no fault: objectives bind to what takes members down, and its time is not cut", () => {
+test("a snapshot-only step is not a fault: objectives bind to the step that stops members, whose window is not cut short", () => {
   const snapshot = intent("s0", "Take a snapshot", {
     drill: "etcd-snapshot",
     victims: [],
@@ -263,7 +263,7 @@ test("a step that only takes a snapshot is no fault: objectives bind to what tak
   }
 });
 
-test("service that goes away once more because a completed procedure is undone does not count against its recovery", () => {
+test("an outage caused by undoing a completed procedure does not count against its recovery", () => {
   const behave = all(held(10_000, 11_240), held(25_000, 33_000));
   const settled = [12_000, { type: "step.settled", data: { step: "s1" } }] as const;
   const reopened = [24_900, { type: "step.reopened", data: { step: "s1" } }] as const;
@@ -271,7 +271,7 @@ test("service that goes away once more because a completed procedure is undone d
   expect(fold({ behave, more: [settled, reopened] }).objectives[0]).toMatchObject({ verdict: "met", measuredValue: 1242 });
 });
 
-test("acts for the run as a whole are not a step", () => {
+test("run-wide acts are not listed as a step", () => {
   const act = {
     step: "-",
     phase: "cleanup",
@@ -286,7 +286,7 @@ test("acts for the run as a whole are not a step", () => {
   expect(fold({ more: [[40_001, { type: "act", data: act }]] }).steps.map(({ id }) => id)).toEqual(["s1"]);
 });
 
-test("what a run does not show is said", () => {
+test("the record lists what the run does not show", () => {
   const { notShown } = fold({ data: null });
   expect(notShown).toEqual(
     expect.arrayContaining([
@@ -298,7 +298,7 @@ test("what a run does not show is said", () => {
   expect(printedRun(journal([[0, { type: "run.started", data: runStarted() }]]), WHOLE).notShown.join("\n")).toContain("No probe ran");
 });
 
-test("a million shots fold", () => {
+test("a million samples fold", () => {
   const rows = [0, 1, 2].map((index) => row({ row: index, endpoint: `m${index + 1}` }));
   const record = fold({ rows: rows.map((each) => ({ row: each, behave: held(10_000, 11_000) })), untilMs: 333_334 * 20 });
   expect(record.probes.map(({ shots: samples }) => samples)).toEqual([333_334, 333_334, 333_334, 333_334]);

@@ -1,4 +1,4 @@
-// From a journal's events to the record that every report is made of, and to the verdict that the runner writes into the journal.
+// Folds a journal's events into the record behind every report, and into the verdict that the runner journals.
 
 import { factsOf } from "../../core/operations/index.ts";
 import { exitCode, type Outcome, type Verdict } from "../../core/outcome.ts";
@@ -26,11 +26,11 @@ import { type Closing, decide } from "./outcome.ts";
 import { foldSteps, type MeasuredRun, measureRun } from "./steps.ts";
 import { verdictSentence } from "./verdict.ts";
 
-/** What reading the journal showed about the file itself. */
+/** Integrity of the journal file. */
 export interface JournalState {
-  /** Digest of the last whole line. */
+  /** Digest of the last complete line. */
   readonly head: string;
-  /** First thing that does not hold; null when the chain is whole. */
+  /** First integrity error; null if the chain is intact. */
   readonly problem: Text | null;
 }
 
@@ -45,8 +45,8 @@ export interface Judgement {
 }
 
 /**
- * Folds a journal to the record. Takes also the journal of a run that was killed: what is missing is said, and never counts as good.
- * Throws JOURNAL_DAMAGED only when the first line is missing.
+ * Folds a journal into a run record. Also accepts the journal of a killed run: missing parts are reported and never count as success. Throws
+ * JOURNAL_DAMAGED only if the first line is missing.
  */
 export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunRecord<Text> {
   const collected = collect(events);
@@ -85,7 +85,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     ),
     guards: collected.guards,
     ...(collected.approval === null ? {} : { approval: collected.approval }),
-    // Versions up to 0.1.0 stopped the clock before the last look, so a check that passed at once has no known time.
+    // Versions up to 0.1.0 stopped the clock before the last poll, so a check that passed at once has no known duration.
     assertions: collected.assertions.map((check) => (check.tookMs === 0 ? { ...check, tookMs: null } : check)),
     objectives,
     steps: foldSteps(collected, measured.evidence),
@@ -105,7 +105,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
   };
 }
 
-/** The verdict on a run whose last step is done, for the runner to write as `run.finished`: the same rules as `foldRun`. */
+/** The verdict that the runner writes as `run.finished` after the last step, by the same rules as `foldRun`. */
 export function judge(events: Iterable<RunEvent>): Judgement {
   const collected = collect(events);
   const measured = measureRun(collected);

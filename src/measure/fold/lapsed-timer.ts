@@ -1,4 +1,4 @@
-// A timer that fires beside a living runner changes the cluster at a moment that the journal doesn't know. Such a run neither passes nor fails.
+// An undo timer that fires while the runner is alive changes the cluster at an unrecorded time, so the run neither passes nor fails.
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { known } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";

@@ -1,4 +1,4 @@
-// What a run does not show, made from what it did. A reader should not have to guess the limits of a measurement.
+// Lists what a run does not show, so that readers needn't guess the limits of its measurements.
 
 import { declaredProbe } from "../../core/records/customers.ts";
 import { measuresCluster } from "../../core/records/event.ts";

@@ -29,7 +29,7 @@ function rto(limitMs: number, over: Partial<ObjectiveSpec> = {}): ObjectiveSpec 
   return { ...RTO_5S, promise: { kind: "rto", limitMs, of: "serviceRestored" }, ...over };
 }
 
-/** Writes of 6 s are lost from second 1 on, and from second 2 to 5 a snapshot was proved. */
+/** 6 s of writes are lost from second 1 on, and a snapshot is verified from second 2 to 5. */
 function lostWhileProving(limitMs: number): CrashOptions {
   const op = { op: "snapshot.verify", file: "/s/a.db", sentinelPrefix: null } as const;
   const act = { step: "s1", phase: "break", index: 0, op, exact: "", startedAtMs: 2000, tookMs: 3000, ok: true, evidence: null } as const;
@@ -294,7 +294,7 @@ test.each<{ name: string; options: CrashOptions; verdict: string; says: string }
   expect(objective).toMatchObject({ verdict, because: expect.stringContaining(says) as string });
 });
 
-test("redundancy that was lost again while the fault was undone counts to its last return, from the fault and from the repair", () => {
+test("redundancy lost again during the undo is timed to its last return, from both the fault and the repair", () => {
   const behave = all(down(10_000, 15_000), down(26_000, 30_000));
   const rows = [
     { row: row(), behave: held(10_000, 11_240) },
@@ -305,7 +305,7 @@ test("redundancy that was lost again while the fault was undone counts to its la
   expect(recovery?.why).toContain("interrupted 2 times: 5 s from the fault on, 4.2 s from 15.8 s after the fault");
 });
 
-test("redundancy that the runner saw restored before the probes did is back when both agree", () => {
+test("redundancy is restored only when the runner and the probes both see it", () => {
   const rows = [
     { row: row(), behave: held(10_000, 11_240) },
     { row: row({ row: 1, probe: "redundancy", type: "kube-redundancy", everyMs: 200 }), behave: down(20_000, 30_000) },
@@ -319,7 +319,7 @@ test("redundancy that the runner saw restored before the probes did is back when
   });
 });
 
-test("a source that is still the template's is told as an example", () => {
+test("an objective source left at the template's text is reported as an example", () => {
   const sources = ["Replace this with where the promise was made.", "Replace with your own", "BIA row 4"];
   const { objectives } = fold(withObjectives(...sources.map((source, at) => rto(5000, { id: `o${at}`, source }))));
   const example = "example value, not an agreed limit";
@@ -333,7 +333,7 @@ test("a verdict names the objective nearest to its limit, or furthest beyond it"
   );
 });
 
-test("a headline tells of an interruption that was seen before one that may have gone unseen", () => {
+test("the headline prefers an observed outage to a possible unseen one", () => {
   const rows = [
     { row: row({ probe: "writes" }), behave: down(10_000, 11_240) },
     { row: row({ row: 1, probe: "reads", type: "etcd-read" }), behave: () => 2 },
@@ -347,7 +347,7 @@ test("a headline tells of an interruption that was seen before one that may have
   expect(verdict).toMatch(/^Passed: writes recovered 1\.2\d s after/);
 });
 
-test("a headline tells of the service first, and of a loss whatever the outcome", () => {
+test("the headline leads with the service and mentions data loss whatever the outcome", () => {
   const verified = rto(17_100, { id: "data", promise: { kind: "rto", limitMs: 18_100, of: "dataVerified" } });
   const data = { ...SENTINEL_OK, lost: 30, lostMs: 1500 };
   const loss: ObjectiveSpec = { ...RPO_0, promise: { kind: "rpo-time", limitMs: 60_000 } };

@@ -264,7 +264,7 @@ test("a failed check after the drill fails the run", () => {
   });
 });
 
-test("leftovers found at the end are left broken; the last scan counts", () => {
+test("residue in the last scan marks the cluster as left broken", () => {
   const left = [{ kind: "data-aside", what: "m2 data is set aside", fix: [] }];
   expect(fold({ more: [[41_000, { type: "residue.scanned", data: { found: left } }]] })).toMatchObject({
     outcome: "failed",
@@ -277,7 +277,7 @@ test("leftovers found at the end are left broken; the last scan counts", () => {
   });
 });
 
-test("what is still broken is told once: the undo that failed, its first reason, and not what it left behind", () => {
+test("a failed undo is reported once, with its first reason and without its residue", () => {
   const undone = { verified: false, because: "m2 ended with exit code 2; its log ends: panic", startedAtMs: 25_000 };
   const left = [{ kind: "member-down", what: "m2 is down", fix: [] }];
   const { reasons, verdict } = fold({
@@ -317,7 +317,7 @@ test("a settled procedure needs no undo; a step without an inverse leaves nothin
   ).toMatchObject({ leftBroken: false });
 });
 
-test("a settled procedure that the playbook began to undo is open until that is verified", () => {
+test("a settled procedure that the playbook began to undo stays open until the undo is verified", () => {
   const more: NonNullable<CrashOptions["more"]> = [
     [26_000, { type: "step.settled", data: { step: "s1" } }],
     [27_000, { type: "step.reopened", data: { step: "s1" } }],
@@ -329,7 +329,7 @@ test("a settled procedure that the playbook began to undo is open until that is 
   expect(fold({ undoVerified: null, more: [...more, undone(true)] })).toMatchObject({ leftBroken: false, outcome: "passed" });
 });
 
-test("a planned step that never began, or one that did not succeed, keeps a run from passing", () => {
+test("a planned step that never started or did not succeed keeps a run from passing", () => {
   const planned = (id: string, name: string): PlannedStep => ({
     id,
     name,

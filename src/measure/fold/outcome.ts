@@ -1,4 +1,4 @@
-// How a run ended, and why. What was not shown is never passed.
+// Decides a run's outcome and the reasons for it. A run never passes without evidence.
 
 import { backupHeadline } from "../../core/backup/headline.ts";
 import { restoredEvidence, restoredText } from "../../core/backup/restored.ts";
@@ -31,37 +31,37 @@ export interface Ending {
   readonly leftBroken: boolean;
   /** Ended by a guard's stop condition. */
   readonly byGuard: boolean;
-  /** First thing that does not hold in the journal itself; null when there is nothing to say. */
+  /** First integrity error in the journal, or null. */
   readonly problem: Text | null;
-  /** What a drill measured by itself and was run for, of a run that passed; null when there is no such thing. */
+  /** Main result that the drill itself measured, for a passed run; null if there is none. */
   readonly found: Text | null;
-  /** What weakens a run that passed. */
+  /** Caveats of a passed run. */
   readonly caveats: readonly Text[];
-  /** Why, most important first, each a sentence. */
+  /** One sentence per reason, most important first. */
   readonly reasons: readonly Text[];
 }
 
-/** From this share of the time not sampled, a machine is so busy that what took too long may have taken long for that reason. */
+/** From this share of unsampled time, load on the machine may explain a slow result. */
 const BUSY_SHARE = 0.2;
 
-/** Whether the journal can be trusted to be whole; `null` while the run is still being written. */
+/** Journal integrity and the findings needed to decide a run's outcome. */
 export interface Closing {
   readonly finished: boolean;
-  /** First thing that does not hold in a journal that should be whole; null when there is nothing to say. */
+  /** First integrity error in a journal that should be complete, or null. */
   readonly problem: Text | null;
-  /** Time after the first fault that was not sampled, ms, and its share. */
+  /** Unsampled time after the first fault, in ms and as a share. */
   readonly lost: { readonly ms: number; readonly share: number };
-  /** What each step broke. */
+  /** The fault of each step. */
   readonly faults: readonly FaultWindow[];
-  /** What the application's probes saw, the worst first. */
+  /** Results of the application probes, worst first. */
   readonly customers: readonly Text[];
-  /** Told beside the headline, such as what people need for a repair and could not reach. */
+  /** Shown next to the headline, such as lifelines that were unreachable. */
   readonly remarks: readonly Text[];
-  /** Told in the headline of a run that passed. */
+  /** Shown in the headline of a passed run. */
   readonly caveats: readonly Text[];
 }
 
-/** Applies the outcome rules: what events say first, then failed, then inconclusive, then passed. */
+/** Applies the outcome rules in order: events that ended the run, then failed, inconclusive, passed. */
 export function decide(collected: Collected, objectives: readonly ObjectiveResult<Text>[], closing: Closing): Ending {
   const broken = brokenReasons(collected, closing);
   const failures = failureReasons(collected, objectives, closing);
@@ -71,7 +71,7 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
   const lapses = lapseReasons(collected);
   const judged: Outcome =
     lapses.length > 0 ? "inconclusive" : failures.length > 0 ? "failed" : doubts.length > 0 ? "inconclusive" : "passed";
-  // Putting it back is part of the drill.
+  // Undoing the fault is part of the drill.
   const outcome = ended?.outcome ?? (judged === "passed" && broken.length > 0 ? "failed" : judged);
   const told = objectives.some(({ lostMs = 0 }) => lostMs > 0);
   const busy =
@@ -93,7 +93,7 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
   if (outcome === "passed") reasons.unshift(...restored);
   if (outcome === "passed" && objectives.length === 0 && restored.length === 0)
     reasons.push(say`No objective was set. Every check held, and every fault was shown to work.`);
-  // Beside the headline, and never in its place.
+  // Remarks accompany the headline and must never replace it.
   if (outcome === "passed") reasons.push(...remarks);
   reasons.push(
     ...(collected.residue ?? []).flatMap(({ harmless, what, message }) =>
@@ -107,7 +107,7 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
     problem: closing.problem,
     found: outcome === "passed" ? (reached[0] ?? null) : null,
     caveats: outcome === "passed" ? closing.caveats : [],
-    // What a journal says is worth as much as the journal: whether it is whole comes before everything that is read from it.
+    // Journal damage comes first, because every other reason is read from the journal.
     reasons: distinct([...notWhole(closing), ...broken, ...(ended?.reasons ?? []), ...reasons]),
   };
 }
@@ -116,7 +116,7 @@ function firstClause(text: Text): Text {
   return reword(text, (words) => words.split(/; |；/)[0] ?? "");
 }
 
-/** A run that breaks nothing is about its snapshot, and about the check that its method ends with. */
+/** Headline of a run without faults: its snapshot and the last check of its method. */
 function verifiedSnapshot(collected: Collected, faults: readonly FaultWindow[]): readonly Text[] {
   const step = collected.steps.find(({ acts }) => acts.some(({ op, ok }) => ok && factsOf(op).snapshot === "verified"));
   if (step === undefined || faults.some(({ isFault }) => isFault)) return [];
@@ -126,7 +126,7 @@ function verifiedSnapshot(collected: Collected, faults: readonly FaultWindow[]):
   return [check === undefined ? snapshot : say`${snapshot} ${sentence(say`checked: ${firstClause(check.observed)}`)}{@sentences}`];
 }
 
-/** What a rehearsal of a backup is run for. */
+/** The results of backup rehearsals. */
 function restoredBackups({ steps }: Collected): readonly Text[] {
   return steps.flatMap(({ acts, effect }) =>
     effect?.backup !== undefined
@@ -178,13 +178,13 @@ function isSettled({ settledAtMs, reopenedAtMs }: StepFacts): boolean {
   return settledAtMs !== null && reopenedAtMs === null;
 }
 
-/** Recorded, and not known to be undone or settled. An intent whose inverse is empty leaves nothing behind. */
+/** Whether a step's intent is recorded but not known to be undone or settled. An intent with an empty undo is never open. */
 export function isOpen(step: StepFacts, collected: Collected): boolean {
   if (step.intent === null || step.intent.undo.length === 0 || isSettled(step)) return false;
   return undoOf(step, collected)?.undone?.verified !== true;
 }
 
-/** The gravest first: what is known to be still in, then faults, the last one first, then what was only begun. */
+/** Most severe first: failed undos, then open faults (latest first), then steps that only started. */
 function brokenReasons(collected: Collected, closing: Closing): readonly Text[] {
   const failed: Text[] = [];
   const faults: Text[] = [];
@@ -194,7 +194,7 @@ function brokenReasons(collected: Collected, closing: Closing): readonly Text[] 
     const window = closing.faults.find(({ stepId, isFault }) => stepId === step.id && isFault);
     const fault = window === undefined ? null : faultInWords(window);
     if (undone?.verified === false && !isSettled(step) && step.intent !== null) {
-      // The rest of it, such as a program's last words, stands with the step.
+      // The rest, such as a program's last output, is shown with the step.
       const why = firstClause(recordedText(undone.because, undone.message));
       failed.push(
         sentence(
@@ -206,7 +206,7 @@ function brokenReasons(collected: Collected, closing: Closing): readonly Text[] 
       else faults.push(sentence(say`${fault}, and no undo was recorded`));
     }
   }
-  // What an undo that failed left behind is what that undo says already.
+  // A failed undo already reports its own residue.
   return [...failed, ...faults, ...begun, ...(failed.length > 0 ? [] : leftBehind(collected))];
 }
 
@@ -231,7 +231,7 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
   if (data !== null && data.mismatched > 0) {
     reasons.push(sentence(say`${counted(data.mismatched, "acknowledged write")} came back with another value or a lower revision`));
   }
-  // A hash that could not be read is not a different one.
+  // An unreadable hash is not a mismatch.
   if (data !== null && !data.hashesAgree && new Set(Object.values(data.hashes)).size > 1) {
     const hashes = Object.entries(data.hashes).map(([member, hash]) => `${member} ${hash}`);
     reasons.push(say`Members hold different data at the same revision: ${listNames(hashes)}.`);
@@ -240,7 +240,7 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
   if (collected.recoverStarted !== null && !collected.diedBeforeFinish && isUndone)
     reasons.push(say`The cluster was still broken when the run ended. Another process repaired it later.`);
   const left = finished ? redundancyAtTheEnd(collected) : null;
-  // What is not undone is missing at the end, of course.
+  // Reduced redundancy is expected while a fault is still in place.
   if (left !== null && isUndone) reasons.push(sentence(say`full redundancy was not back when the run ended: ${left}`));
   for (const step of collected.steps) {
     if (step.effect?.failed !== true) continue;
@@ -264,7 +264,7 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
   return reasons;
 }
 
-/** What was missing when the run looked last, after everything had been undone; null: nothing was, or nobody waited for it. */
+/** Redundancy still missing at the last check after all undos; null if none was, or if the run did not wait for it. */
 function redundancyAtTheEnd({ observed, aborted, recoverStarted }: Collected): Text | null {
   if (aborted !== null || recoverStarted !== null) return null;
   const last = observed.findLast(({ what }) => what === "redundancyLost" || what === "redundancyRestored");
@@ -319,7 +319,7 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
   }
   const planned = collected.plan?.steps ?? [];
   for (const step of collected.steps) {
-    // One that did not get to its end says so already.
+    // An incomplete step is already reported as a failure.
     if (step.finished?.ok === false && step.effect?.failed !== true)
       reasons.push(
         sentence(say`step "${known(nameOf(step, collected))}" failed: ${recordedProblem(step.finished) ?? say`no reason given`}`),
@@ -332,7 +332,7 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
     reasons.push(say`Nothing was broken, so this run shows nothing.`);
   const open = objectives.filter(({ verdict }) => verdict === "inconclusive");
   const lostMs = Math.max(0, ...open.map((objective) => objective.lostMs ?? 0));
-  // Whoever has to repair a cluster first does not run the drill again, and a killed process loses its last samples on any machine.
+  // Advise a rerun only for a finished run: otherwise the cluster needs repair first, and a killed process loses its last samples on any machine.
   if (lostMs > 0 && closing.finished && !collected.diedBeforeFinish)
     reasons.push(say`This machine was too busy to measure: ${formatDuration(lostMs)} were lost. Close other programs and run it again.`);
   reasons.push(...open.map(({ because }) => because), ...ledgerDoubts(collected));

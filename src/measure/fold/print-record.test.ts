@@ -20,7 +20,7 @@ function folded(text: Language, data: object, name = "Kill the leader"): RunReco
 
 const gone = recorded("because", say`gone: ${"m1 (7@8)"}`);
 
-test("what came from a message is said in the reader's language, and recorded in English", () => {
+test("messages are printed in the reader's language and recorded in English", () => {
   const [english, chinese] = [ENGLISH, CHINESE].map((text) => folded(text, gone).steps[0]?.effect);
   expect(english).toMatchObject({ because: "gone: m1 (7@8)" });
   expect(english).not.toHaveProperty("message");
@@ -35,12 +35,12 @@ test.each([
   expect(folded(CHINESE, data).steps[0]?.effect?.because).toBe("gone: m1");
 });
 
-test("steps of a shipped playbook have their Chinese names; those that somebody named himself keep theirs", () => {
+test("steps of a shipped playbook get Chinese names, and user-defined names are kept", () => {
   expect(folded(CHINESE, gone).steps[0]?.name).toBe("终止 leader");
   expect(folded(CHINESE, gone, "Kill the leader, please").steps[0]?.name).toBe("Kill the leader, please");
 });
 
-test("why an operation failed is said in the reader's language, and no code of it is in the English record", () => {
+test("an operation's error is translated, and the English record has no message field", () => {
   const late = recorded("evidence", errorText(new DeadlineError(say`the soak`, 60_000)));
   const events = crashRun({}).map((event) => (event.type === "act" ? { ...event, data: { ...event.data, ok: false, ...late } } : event));
   const [english, chinese] = [ENGLISH, CHINESE].map(
@@ -51,14 +51,11 @@ test("why an operation failed is said in the reader's language, and no code of i
   expect(chinese).toMatchObject({ evidence: "稳定观察用时超过 60 s" });
 });
 
-test.each([ENGLISH, CHINESE])(
-  "only the first reason why an undo failed is in the headline, whatever stands between them: $lang",
-  (text) => {
-    const why = recorded("because", inOne(say`member ${"m8"} is down`, say`member ${"m9"} is down`));
-    const events = crashRun({ undoVerified: false }).map((event) =>
-      event.type === "step.undone" ? { ...event, data: { ...event.data, ...why } } : event,
-    );
-    const { verdict } = printedRun(events, { head: "", problem: null, language: text });
-    expect([verdict.includes("m8"), verdict.includes("m9")]).toEqual([true, false]);
-  },
-);
+test.each([ENGLISH, CHINESE])("the headline has only the first reason for a failed undo, whatever the separator: $lang", (text) => {
+  const why = recorded("because", inOne(say`member ${"m8"} is down`, say`member ${"m9"} is down`));
+  const events = crashRun({ undoVerified: false }).map((event) =>
+    event.type === "step.undone" ? { ...event, data: { ...event.data, ...why } } : event,
+  );
+  const { verdict } = printedRun(events, { head: "", problem: null, language: text });
+  expect([verdict.includes("m8"), verdict.includes("m9")]).toEqual([true, false]);
+});

@@ -1,4 +1,4 @@
-// A folded run in the reader's language. What users wrote, and what version 0.1 recorded, stays as it is.
+// Renders a folded run in the reader's language. User-written text and text recorded by version 0.1 stay unchanged.
 import { isExampleSource } from "../../core/example-source.ts";
 import { recordedLimits } from "../../core/limits.ts";
 import type { Plan } from "../../core/plan.ts";

@@ -1,4 +1,4 @@
-// Sentences that released versions journaled and that mislead, as this version says them.
+// Rewords misleading sentences that released versions journaled.
 import type { GuardChecked } from "../../core/records/event.ts";
 import { type FromMessage, recorded } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
@@ -11,7 +11,7 @@ export function rewordedGuard(guard: GuardChecked): GuardChecked {
     : { ...guard, ...recorded("detail", say`${where} is a ${environment} cluster, and the run follows a saved plan`) };
 }
 
-/** 0.1 told an effect that never showed as a look that failed. */
+/** Version 0.1 reported an effect that never appeared as a failed check. */
 export function rewordedEffect(journaled: string): FromMessage & { readonly because: string } {
   const because = journaled.replace(/^could not look: /, "");
   const time = /^proving the effect took longer than (.+)$/.exec(because)?.[1];

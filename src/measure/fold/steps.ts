@@ -1,4 +1,4 @@
-// Steps and faults: which time belongs to which fault, and what came back when.
+// Assigns time windows to faults and finds each step's recoveries.
 
 import { RECOVERY_KINDS, type RecoveryKind } from "../../core/fields.ts";
 import { factsOf, type Op } from "../../core/operations/index.ts";
@@ -18,11 +18,11 @@ import type { Collected, StepFacts } from "./collect.ts";
 
 export interface MeasuredRun {
   readonly evidence: Evidence;
-  /** Every row, the "any" row of a probe before its endpoints. */
+  /** All rows; a probe's "any" row precedes its endpoints. */
   readonly rows: readonly Timeline[];
 }
 
-/** Turns samples into timelines and steps into fault windows; findings made from them are in the language of `text`. */
+/** Turns samples into timelines and steps into fault windows. */
 export function measureRun(collected: Collected): MeasuredRun {
   const timelines = new Map<string, Timeline>();
   const rows: Timeline[] = [];
@@ -67,16 +67,16 @@ function probeRows(endpoints: readonly Series[], { stalls }: Collected): readonl
 
 function wholeAtEnd({ data, dataAtMs, plan }: Collected): Evidence["wholeAtEnd"] {
   if (data === null || !data.complete || data.wentBackwards || data.mismatched > 0 || !data.hashesAgree) return null;
-  // Under Kubernetes the caches of its API servers are part of it.
+  // On Kubernetes, verifying the data also covers the API servers' caches.
   return { atMs: dataAtMs, acked: data.acked, lost: data.lost, isAll: plan?.target.components === undefined };
 }
 
-/** When a drill's operations started; known from the first act when the runner died before it could say. */
+/** Start time of a drill's operations; taken from the first act if the runner died before recording it. */
 export function injectedAt(step: StepFacts): number | null {
   return step.injectedAtMs ?? step.acts.find(({ phase }) => phase === "break")?.startedAtMs ?? null;
 }
 
-/** When the breaking started; null for a step that broke nothing, such as one that takes a snapshot. */
+/** Start time of the fault; null for a step that broke nothing, such as one that takes a snapshot. */
 function faultAt(step: StepFacts, collected: Collected): number | null {
   return breaks(step, collected) ? injectedAt(step) : null;
 }
@@ -85,7 +85,7 @@ function opsOf(step: StepFacts): readonly Op[] {
   return step.intent?.breaks ?? step.acts.filter(({ phase }) => phase === "break").map(({ op }) => op);
 }
 
-/** Whether any of its operations leaves the cluster other than it was. */
+/** Whether any of the step's operations changes the cluster. */
 function breaks(step: StepFacts, { run }: Collected): boolean {
   return run.copyOnly !== true && (step.intent === null || changesCluster(opsOf(step), step.intent.victims));
 }
@@ -103,7 +103,7 @@ function faultWindows(collected: Collected): readonly FaultWindow[] {
       return atMs === null ? [] : [{ step, atMs }];
     })
     .toSorted((a, b) => a.atMs - b.atMs);
-  // Undoing a procedure that has completed takes service away once more, which is not what it recovered from.
+  // Undoing a completed procedure causes a second outage, which must not count against its recovery.
   const reopened = collected.steps.flatMap(({ reopenedAtMs }) => (reopenedAtMs === null ? [] : [reopenedAtMs]));
   return injected.map(({ step, atMs }, index) => {
     const next = injected.slice(index + 1).find((later) => breaks(later.step, collected))?.atMs ?? Number.POSITIVE_INFINITY;
@@ -129,7 +129,7 @@ function faultWindows(collected: Collected): readonly FaultWindow[] {
   });
 }
 
-/** The step whose `step.undone` tells of this one: itself, or the undo step of the method that names it. */
+/** The step that holds this step's `step.undone`: itself, or the method's undo step that names it. */
 export function undoOf(step: StepFacts, collected: Collected): StepFacts | undefined {
   if (step.undone !== null) return step;
   const name = nameOf(step, collected);
@@ -141,9 +141,9 @@ export function nameOf(step: StepFacts, collected: Collected): string {
   return step.started?.name ?? step.intent?.name ?? plannedOf(step, collected)?.name ?? step.id;
 }
 
-/** Everything about each step that began, in order, with its recoveries. */
+/** Results of all started steps, in order, with their recoveries. */
 export function foldSteps(collected: Collected, evidence: Evidence): readonly StepResult<Text>[] {
-  // Redundancy and the data check are etcd's and Kubernetes'.
+  // Redundancy and the data check apply only to etcd and Kubernetes.
   const kinds = measuresCluster(collected.run) ? RECOVERY_KINDS : (["serviceRestored", "normalRestored"] as const);
   return collected.steps.map((step) => {
     const window = evidence.windows.find(({ stepId }) => stepId === step.id);
@@ -192,7 +192,7 @@ function listRecoveries(
   });
 }
 
-/** Probes that service is judged by after this fault: the application's, else those of its objectives; none: every probe that stands for clients. */
+/** Probes that measure service after this fault: the application's, or else those of its objectives. Empty means all client-facing probes. */
 function serviceProbes(window: FaultWindow, collected: Collected, evidence: Evidence): readonly string[] {
   const application = applicationTimelines(evidence);
   if (application.length > 0) return application.map(({ series }) => series.probe);

@@ -17,8 +17,8 @@ const OUTCOME_WORD = {
 };
 
 /**
- * What happened to the service, with the number that is closest to or furthest beyond what was promised, and what was lost, whatever the outcome. A cluster that is
- * still broken comes before everything; then a journal that is not whole, since all else is only what the rest of it says.
+ * The headline: service impact, with the measurement closest to or furthest beyond its limit, and any data loss, whatever the outcome. A cluster
+ * that is still broken comes first, then a damaged journal, since everything else is read from it.
  */
 export function verdictSentence(
   ending: Ending,
@@ -35,17 +35,17 @@ export function verdictSentence(
     return journal === null ? broken : say`${broken} ${journal}{@sentences}`;
   }
   const word = OUTCOME_WORD[outcome];
-  // That nothing can be concluded needs no other reason.
+  // A damaged journal is reason enough for an inconclusive run.
   if (journal !== null && outcome === "inconclusive") return say`${word}: ${continued(journal)}`;
   const wanted = outcome === "failed" ? "missed" : outcome === "passed" ? "met" : null;
   const ranked = objectives.filter(({ verdict }) => verdict === wanted).toSorted((a, b) => strain(b) - strain(a));
   const scope = lost === 0 ? null : lossScope(faults, lost);
   const lostTheWrites = (one: ObjectiveResult<Text> | undefined): boolean =>
     scope !== null && one?.fault !== undefined && !isLoss(one) && messageText(one.fault) === messageText(scope);
-  // The application's own time goes before that of replicas or the API.
+  // The application's recovery time takes precedence over that of replicas or the API.
   const outages = outcome === "passed" ? ranked.filter(isOutage).toSorted((a, b) => Number("subject" in a) - Number("subject" in b)) : [];
   const worst = outages.find(lostTheWrites) ?? outages[0] ?? ranked.find(isService) ?? ranked.find((one) => !isLoss(one)) ?? ranked[0];
-  // That clients noticed nothing says less than what the drill itself was run to find out.
+  // The drill's own result is more informative than an absence of outages.
   const calm = worst === undefined || !isOutage(worst);
   const headline = (calm ? ending.found : null) ?? worst?.because ?? first;
   const loss = outcome === "refused" ? null : lossIn(objectives, lost);
@@ -57,14 +57,14 @@ export function verdictSentence(
     );
   if (outages[0] !== undefined && outages[0] !== worst) more.push(say`In a separate fault, ${continued(outages[0].because)}`);
   const seen = outcome === "refused" ? [] : customers.sentences.slice(0, 1).filter((each) => messageText(each) !== messageText(headline));
-  // Why a run has no result, or failed by something else, comes before what customers saw.
+  // The reason for an inconclusive run or an unrelated failure comes before customer impact.
   const isLead = outcome === "passed" || (customers.hasFailures && worst !== undefined && isService(worst));
   const [lead = headline, ...rest] = [...(isLead ? [...seen, headline, ...more] : [headline, ...more, ...seen]), ...ending.caveats];
   const most = rest.reduce((said, next) => say`${said} ${next}{@sentences}`, continued(lead));
   return say`${word}: ${problem === null ? most : say`${say`the journal is damaged or incomplete: ${problem}`}. What is left of it says: ${most}`}`;
 }
 
-/** What was lost, against the limit that it strains most; null when nothing was. */
+/** Describes the data loss against its most strained limit; null if nothing was lost. */
 function lossIn(objectives: readonly ObjectiveResult<Text>[], lost: number): Text | null {
   if (lost === 0) return null;
   const [judged] = objectives.filter((one) => isLoss(one) && (one.measuredValue ?? 0) > 0).toSorted((a, b) => strain(b) - strain(a));
@@ -78,7 +78,7 @@ function isService({ spec: { promise } }: ObjectiveResult<Text>): boolean {
   return countsRequests(promise) || (promise.kind === "rto" && promise.of === "serviceRestored");
 }
 
-/** An interruption that was seen says more than one that may have gone unseen. */
+/** Whether an outage was observed, which outranks one that may have gone unseen. */
 function isOutage(one: ObjectiveResult<Text>): boolean {
   return isService(one) && one.spec.promise.kind === "rto" && one.unseen !== true;
 }
@@ -87,7 +87,7 @@ function isLoss({ spec: { promise } }: ObjectiveResult<Text>): boolean {
   return promise.kind === "rpo-time" || promise.kind === "rpo-writes";
 }
 
-/** How much of what was promised is used up: 1 is exactly at the limit. */
+/** Share of an objective's limit that was used: 1 is exactly at the limit. */
 function strain({ spec: { promise }, measuredValue, verdict }: ObjectiveResult<Text>): number {
   if (measuredValue === null) return verdict === "missed" ? Number.POSITIVE_INFINITY : 0;
   switch (promise.kind) {

@@ -16,7 +16,7 @@ test.each([
   expect(shareText(share)).toBe(text);
 });
 
-test("what stalls widened is printed as a range", () => {
+test("a measurement widened by stalls is printed as a range", () => {
   expect(messageText(measuredText({ valueMs: 1240, lowMs: 1220, highMs: 1260, resolutionMs: 20 }))).toBe("1.24 s ± 20 ms");
   expect(messageText(measuredText({ valueMs: 1350, lowMs: 1070, highMs: 1370, resolutionMs: 20 }))).toBe("1.35 s (1.07 s to 1.37 s)");
   expect(messageText(measuredText({ valueMs: 1350, lowMs: 1330, highMs: 3000, resolutionMs: 20 }))).toBe("1.35 s (1.33 s to 3 s)");
@@ -30,7 +30,7 @@ test("a sentence begins with a capital, unless with etcd", () => {
   ]);
 });
 
-test("many names are three and a number", () => {
+test("long name lists show three names and a count", () => {
   expect(messageText(joinNames(["a", "b", "c"]))).toBe("a, b and c");
   expect(messageText(joinNames(["a", "b", "c", "d", "e"]))).toBe("a, b, c and 2 more");
   expect(messageText(joinNames([]))).toBe("");

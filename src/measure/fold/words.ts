@@ -1,4 +1,4 @@
-// How measurements are put into words, the same in every report.
+// Wording of measurements, shared by all reports.
 
 import type { RecoveryKind } from "../../core/fields.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
@@ -16,16 +16,16 @@ const DETECTION_TEXT = {
   acknowledged: (limit: Text) => say`alarm acknowledged ≤ ${limit}`,
 };
 
-/** "1.24 s ± 20 ms"; where not sampled time widened one side: "1.35 s (1.07 s to 1.37 s)". */
+/** "1.24 s ± 20 ms", or "1.35 s (1.07 s to 1.37 s)" if unsampled time widened one side. */
 export function measuredText({ valueMs, lowMs, highMs, resolutionMs }: Measured): Text {
   if (isWidened({ valueMs, lowMs, highMs, resolutionMs }))
     return say`${formatDuration(valueMs)} (${formatDuration(lowMs)} to ${formatDuration(highMs)})`;
   return `${formatDuration(valueMs)} ± ${formatDuration(resolutionMs)}`;
 }
 
-/** Whether time that was not sampled made one of the bounds wider than ±. */
+/** Whether unsampled time widened a bound beyond the ± resolution. */
 export function isWidened({ valueMs, lowMs, highMs, resolutionMs }: Measured): boolean {
-  // The last failure and the first answer lie up to a period and a latency apart: that much is what ± stands for.
+  // The last failure and the first response are up to one interval plus latency apart, which ± already covers.
   return Math.max(valueMs - lowMs, highMs - valueMs) > 2 * resolutionMs;
 }
 
@@ -62,7 +62,7 @@ export function promiseText(promise: ObjectiveSpec["promise"]): Text {
 
 type Subject = "writes" | "reads" | "service" | "data" | "redundancy" | "normal";
 
-/** What came back: writes, reads, or service where a probe of another kind looked. */
+/** Subject of a recovery: writes, reads, or service for other probe types. */
 export function subjectOf(kind: RecoveryKind, probeTypes: readonly string[]): Subject {
   switch (kind) {
     case "serviceRestored": {
@@ -79,13 +79,13 @@ export function subjectOf(kind: RecoveryKind, probeTypes: readonly string[]): Su
   }
 }
 
-/** Names in quotes, one after the other: at most three, and how many more. */
+/** Lists up to three quoted names, then the number of others. */
 export function quotedList(names: readonly Text[]): Text {
   const listed = listNames(names.slice(0, 3).map((name) => say`"${name}"`));
   return names.length > 3 ? say`${listed} and ${names.length - 3} more{@names}` : listed;
 }
 
-/** What "the revision went backwards" means here, without a full stop. A cluster that was restored without a bump soon passes the old revision again. */
+/** Explains a revision that went backwards, without a full stop. A cluster restored without a revision bump soon passes the old revision again. */
 export function wentBackwards({ highestAckedRevision: highest, revisionNow: now }: Revisions): Message {
   return now < highest
     ? say`the revision went back: ${String(highest)} had been acknowledged, the cluster is at ${String(now)}; watchers cannot notice what they missed`
