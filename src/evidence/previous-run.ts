@@ -1,4 +1,4 @@
-// The run that a new one is compared with.
+// Finds the earlier run to compare a new one with.
 import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { placeOf } from "../core/records/subject.ts";
@@ -25,7 +25,7 @@ function judgedRun(dir: string): RunSummary | null {
     const { summary } = readSummary(dir);
     return summary?.outcome === "passed" || summary?.outcome === "failed" ? summary : null;
   } catch {
-    // The index names folders that can't be read.
+    // The index reports unreadable folders.
     return null;
   }
 }

@@ -1,4 +1,4 @@
-// The index over a reports folder: read from the runs' folders and the ledger each time, never edited.
+// The index of a reports folder, always rebuilt from the run folders and the ledger.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorLine } from "../core/errors.ts";
@@ -24,24 +24,24 @@ import { readSummary } from "./run-summary.ts";
 export interface IndexOptions {
   /** The day (YYYY-MM-DD, UTC) that ages and "overdue" refer to. */
   readonly asOf: string;
-  /** Drills there are: what was never drilled is told from them. */
+  /** All known drills, used to report those that never ran. */
   readonly drills?: readonly KnownDrill[];
-  /** Playbooks that are meant to be run: those never tried are listed, too. */
+  /** Playbooks that should be run; those never attempted are listed too. */
   readonly planned?: readonly PlannedPlaybook[];
-  /** Another ledger than the folder's own, such as a merged one. */
+  /** Overrides the folder's own ledger, for example with a merged one. */
   readonly ledger?: string;
   /** The folder is a copy that leaves out the journals of finished runs. */
   readonly summariesOnly?: boolean;
 }
 
-/** What a reports folder gives: the index's input, and apart from the ledger's problems those of the runs. */
+/** The index's input, with the runs' problems also listed separately from the ledger's. */
 export interface BuiltIndex extends IndexInput {
   readonly runProblems: readonly Message[];
 }
 
 /**
- * Reads every run in a reports folder and its ledger. What cannot be read is a problem in the index, not a reason to have none; the attempt is then
- * listed as the ledger knows it, without a number.
+ * Reads every run in a reports folder, and its ledger. An unreadable run becomes a problem in the index instead of an error, and its attempt is
+ * listed from the ledger, without figures.
  */
 export function buildIndex(reportsDir: string, options: IndexOptions): BuiltIndex {
   const runProblems: Message[] = [];
@@ -84,7 +84,7 @@ export function buildIndex(reportsDir: string, options: IndexOptions): BuiltInde
   };
 }
 
-/** What the ledger is held against, from the records: the journals' own ends are for `ledger verify`. */
+/** Builds ledger anchors from the run records; `ledger verify` reads them from the journals instead. */
 function anchorsOf(runs: readonly IndexEntry[]): Anchors {
   return {
     runs: runs.map(({ dir, record: { run, ledgerHead, journalHead, complete, outcome } }) => ({
@@ -98,13 +98,13 @@ function anchorsOf(runs: readonly IndexEntry[]): Anchors {
   };
 }
 
-/** The index's files: name to text. The page is in the language of `text`, index.json in English. */
+/** Text of each index file by name. The page is in `language`; index.json is English. */
 export function indexFiles(input: IndexInput, language: Language = ENGLISH): Readonly<Record<"index.html" | "index.json", string>> {
   const model = indexModel(input);
   return { "index.html": renderIndex(model, language), "index.json": indexJson(model) };
 }
 
-/** Writes index.html and index.json, and in another language than English a page beside them; gives the path of the page to read. */
+/** Writes index.html and index.json, plus a translated page for other languages. Returns the path of the page to open. */
 export function writeIndex(reportsDir: string, input: IndexInput, language: Language = ENGLISH): string {
   for (const [name, content] of Object.entries(indexFiles(input))) writeFileAtomic(join(reportsDir, name), content, 0o644);
   if (language.lang === "en") return join(reportsDir, "index.html");
@@ -114,17 +114,17 @@ export function writeIndex(reportsDir: string, input: IndexInput, language: Lang
   return page;
 }
 
-/** run.json has a run's sentence in English alone: in another language it is made from the journal. */
+/** run.json has the headline only in English, so other languages are rendered from the journal. */
 function sentenceOf(reportsDir: string, { dir, record }: IndexEntry, language: Language): string {
   try {
     return sentenceAlone(recordOf(join(reportsDir, dir), language), language);
   } catch {
-    // A journal that gives no record is told of by `report verify`.
+    // `report verify` reports a damaged journal.
     return record.text;
   }
 }
 
-/** The day that a written index refers to; null when there is none. With it, the same folder gives the same bytes. */
+/** The as-of day of an existing index; null if there is none. Reusing it makes the output reproducible. */
 export function writtenAsOf(reportsDir: string): string | null {
   const file = join(reportsDir, "index.json");
   const value = existsSync(file) ? parseJson(readFileSync(file, "utf8")) : undefined;

@@ -21,7 +21,7 @@ import { ENGLISH, type Language, type Message, say, type Text } from "../text/sa
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { digestsText, parseDigests, readRedactedJournal } from "./redact/read.ts";
 
-/** Reports may be read by others than who ran the drill. */
+/** Other users may read reports. */
 const REPORT_MODE = 0o644;
 /** Marks the folder of a redacted copy. */
 export const REDACTION_FILE = "redaction.json";
@@ -30,10 +30,10 @@ export const DIGESTS_FILE = "events.digests";
 /** run.json first: everything else is derived from it. */
 const FILES = { "run.json": "json", "report.html": "html", "report.md": "md", "junit.xml": "junit", "ctrf.json": "ctrf" } as const;
 
-/** What is written in another language than English, beside the English one. */
+/** Formats that are also written in other languages. */
 const TRANSLATED = ["html", "md"] as const;
 
-/** Formats that people read; all others are English, whatever the language. */
+/** Human-readable formats. All others are always English. */
 const SPOKEN: ReadonlySet<string> = new Set(["html", "md", "github"]);
 
 /** Every format of one record, by the name that `--format` takes. */
@@ -69,12 +69,12 @@ function redactedEvents(dir: string, file: string): Events {
   return readRedactedJournal(readFileSync(file, "utf8"), digests ?? []);
 }
 
-/** Folds the journal in a run's folder to its record, in English unless told otherwise. Throws RUN_UNKNOWN when there is none. */
+/** Folds the journal in a run's folder into its record, in English by default. Throws RUN_UNKNOWN without a journal. */
 export function recordOf(dir: string, language: Language = ENGLISH): RunRecord {
   return fromEvents(dir, (read) => printRecord(fold(read), language));
 }
 
-/** An edited line can still be JSON, and lack what its type must have. */
+/** An edited line can be valid JSON and still lack required fields. */
 function fromEvents<T>(dir: string, work: (read: Events) => T): T {
   const read = eventsOf(dir);
   try {
@@ -94,7 +94,7 @@ function fold({ events, head, problem }: Events): RunRecord<Text> {
   return foldRun(events, { head, problem });
 }
 
-/** One format of the run in a folder, in a language; those that machines read are English always. Throws RUN_UNKNOWN without a journal. */
+/** Renders the run in a folder in one format. Machine-readable formats are always English. Throws RUN_UNKNOWN without a journal. */
 export function renderRun(dir: string, format: string, language: Language): string {
   const spoken = SPOKEN.has(format) ? language : ENGLISH;
   return fromEvents(dir, (read) => renderAs(printRecord(fold(read), spoken), format, spoken));
@@ -107,14 +107,14 @@ export function renderAs(record: RunRecord, format: string, language: Language =
   return render(record, language);
 }
 
-/** Every shot of a run as CSV, line by line. */
+/** Every sample of a run as CSV, line by line. */
 export function samplesCsv(dir: string): Iterable<string> {
   return csvLines(eventsOf(dir).events);
 }
 
 /**
- * Name to text of every file that is derived from the journal in a run's folder, run.json first; of reports in another language those that
- * are there. Throws RUN_UNKNOWN without a journal.
+ * Text of every file derived from a run's journal by name, run.json first. Includes only translations that already exist. Throws RUN_UNKNOWN without
+ * a journal.
  */
 export function derivedFiles(dir: string): ReadonlyMap<string, string> {
   return fromEvents(dir, (read) => filesOf(dir, read, fold(read)));
@@ -126,7 +126,7 @@ function filesOf(dir: string, read: Events, folded: RunRecord<Text>): ReadonlyMa
   return new Map([...files, [DIGESTS_FILE, digestsText(read.events, read.head)], ...translationsIn(dir, folded)]);
 }
 
-/** Reports in other languages that are in a folder already, as they have to be. */
+/** Expected contents of the translated reports that a folder already has. */
 function translationsIn(dir: string, folded: RunRecord<Text>): readonly (readonly [name: string, content: string])[] {
   return LANGS.flatMap((lang) => {
     const there = TRANSLATED.filter((format) => lang !== "en" && existsSync(join(dir, `report.${lang}.${format}`)));
@@ -137,10 +137,7 @@ function translationsIn(dir: string, folded: RunRecord<Text>): readonly (readonl
   });
 }
 
-/**
- * Writes the derived files into a run's folder. But for translations that are there already they are English: anybody can rebuild them byte
- * for byte, whatever the locale.
- */
+/** Writes the derived files into a run's folder. Except for existing translations they are English, so they rebuild byte for byte in any locale. */
 export function writeReports(dir: string): RunRecord {
   const { record, files } = fromEvents(dir, (read) => {
     const folded = fold(read);
@@ -150,10 +147,7 @@ export function writeReports(dir: string): RunRecord {
   return record;
 }
 
-/**
- * Writes the report in another language beside the English one, as report.LANG.html and report.LANG.md, and gives the record in that
- * language; null in English, where there is nothing to write.
- */
+/** Writes report.LANG.html and report.LANG.md and returns the record in that language. For English it writes nothing and returns null. */
 export function writeTranslated(dir: string, language: Language): RunRecord | null {
   if (language.lang === "en") return null;
   const record = recordOf(dir, language);
@@ -162,7 +156,7 @@ export function writeTranslated(dir: string, language: Language): RunRecord | nu
   return record;
 }
 
-/** Name of the page that is for people who read this language. */
+/** File name of the HTML report in this language. */
 export function reportPage({ lang }: Language): string {
   return lang === "en" ? "report.html" : `report.${lang}.html`;
 }

@@ -5,9 +5,9 @@ import type { ReviewSummary } from "../report/history/findings.ts";
 import type { Message } from "../text/say.ts";
 import { readReview } from "./review/file.ts";
 
-/** Findings in review.json of a run's folder, and what is wrong with the file. Whether its signature holds is for `report verify`. */
+/** Findings in a run's review.json, and any problem with the file. `report verify` checks the signature. */
 export function findingsOf(dir: string): ReviewSummary & { readonly problem: Message | null } {
-  // Most runs have none: asking for the one file is cheaper than finding out that two cannot be read.
+  // Most runs have no review, and one existence check is cheaper than two failed reads.
   if (!existsSync(join(dir, "review.json"))) return { problem: null };
   const { review, problem } = readReview(dir);
   if (review === null) return { problem };

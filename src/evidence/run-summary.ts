@@ -1,4 +1,4 @@
-// A run's record, or only the parts of it that history needs, from its folder.
+// Reads a run's record from its folder, or only the parts that history needs.
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf } from "../core/line-ends.ts";
@@ -13,7 +13,7 @@ import { SUMS_FILE } from "./sums.ts";
 const SCHEMA = "firedrill.dev/run/v1";
 const RECORD_FILE = "run.json";
 
-/** A record, and what is to be said of where it comes from. */
+/** A record, and any problem with its source. */
 export interface ReadRecord {
   readonly record: RunRecord;
   readonly problem: Message | null;
@@ -22,8 +22,8 @@ export interface ReadRecord {
 type ReadSummary = { readonly summary: RunSummary; readonly problem: null } | { readonly summary: null; readonly problem: Message };
 
 /**
- * run.json when it is there, whole and what SHA256SUMS says; else the journal, folded: a killed run has no run.json, and one that was changed after
- * it was listed is not believed.
+ * Reads run.json if it exists, parses and matches SHA256SUMS; otherwise folds the journal. A killed run has no run.json, and one changed after
+ * sealing is not trusted.
  */
 export function readRecord(dir: string): ReadRecord {
   const text = textOf(dir);
@@ -31,7 +31,7 @@ export function readRecord(dir: string): ReadRecord {
   return { record: (problem === null ? parsed(text) : null) ?? recordOf(dir), problem };
 }
 
-/** The summary of the run in a folder, or why its run.json is not believed. Throws an Error with one sentence when there is no run in it. */
+/** The summary of the run in a folder, or the reason its run.json is not trusted. Throws if the folder has no run. */
 export function readSummary(dir: string): ReadSummary {
   const text = textOf(dir);
   const problem = text === null ? null : unlisted(dir, text);
@@ -45,8 +45,8 @@ function parsed(text: Buffer | null): RunRecord | null {
 }
 
 /**
- * Why a run.json is not the one that the run's SHA256SUMS lists; null where it is, or where there is no list. Who wrote the list is not asked here:
- * that takes a key, and is what `report verify` is for.
+ * Reports a run.json that doesn't match SHA256SUMS; null if it matches or there is no list. The list's signature needs a key and is left to `report
+ * verify`.
  */
 function unlisted(dir: string, text: Buffer): Message | null {
   const sums = readIfThere(join(dir, SUMS_FILE));
@@ -60,7 +60,7 @@ function textOf(dir: string): Buffer | null {
   return readIfThere(join(dir, RECORD_FILE));
 }
 
-/** A file, or null where there is none. Asking first would be one more call to the system, ten thousand times. */
+/** Null if the file is missing. Checking first would cost an extra system call for each of ten thousand runs. */
 function readIfThere(file: string): Buffer | null {
   try {
     return readFileSync(file);
@@ -70,12 +70,12 @@ function readIfThere(file: string): Buffer | null {
   }
 }
 
-/** How run.json is written: JSON.stringify with an indent of one, so that only keys of the record itself follow a newline, a space and a quote. */
+/** run.json is indented by one space, so only top-level keys follow a newline, a space and a quote. */
 const TOP_LEVEL: Buffer = Buffer.from('\n "');
 
 /**
- * The wanted parts of a run.json without parsing the rest, which is most of it: ten thousand runs have to be read in seconds.
- * undefined when the text is not laid out as we write it; then it is parsed as a whole.
+ * Parses only the needed parts of a run.json, so that ten thousand runs load in seconds. Undefined for an unexpected layout; the caller then parses
+ * the full text.
  */
 function cutOut(text: Buffer): SummarySource | undefined {
   const spans = new Map<string, readonly [from: number, to: number]>();

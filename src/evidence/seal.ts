@@ -1,4 +1,4 @@
-// Closes a run's folder: SHA256SUMS over its files, and with a key a signature and an attestation over those.
+// Seals a run's folder with SHA256SUMS and, given a key, a signature and an attestation.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { RunRecord } from "../core/records/record.ts";
@@ -10,23 +10,22 @@ import { type Statement, statementOf } from "./statement.ts";
 import { BUNDLE_FILE, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE, sha256Sums } from "./sums.ts";
 import { checkJournal } from "./verify/journal-check.ts";
 
-/** Like the reports: they may be read by others than who ran the drill. */
+/** Other users may read these files, like the reports. */
 const MODE = 0o644;
 
 export interface Sealed {
-  /** SHA256SUMS stands for the files as they are now. */
+  /** SHA256SUMS matches the current files. */
   readonly summed: boolean;
-  /** Id of the signer's key when its signature stands over SHA256SUMS as it is now; null without a signer. */
+  /** ID of the signer's key if its signature covers the current SHA256SUMS; null without a signer. */
   readonly signedBy: string | null;
-  /** What somebody has to know, one sentence each. */
+  /** Warnings for the user, one sentence each. */
   readonly warnings: readonly string[];
 }
 
 /**
- * Writes SHA256SUMS and, with a signer, SHA256SUMS.sig and run.att.sigstore.json. Called again with nothing changed it changes no byte.
- * A journal that is not whole and sealed is not closed; one that is not what an earlier SHA256SUMS lists (and more than a recovery was added)
- * is not closed anew, so that no edited journal gets fresh digests. When files differ from signed ones and there is no key, everything is
- * left as it is: a signature that no longer holds is told, not taken away.
+ * Writes SHA256SUMS and, with a signer, SHA256SUMS.sig and run.att.sigstore.json. Idempotent. Skips a journal that is damaged or unsealed, or that
+ * differs from an earlier SHA256SUMS by more than an appended recovery, so an edited journal never gets fresh digests. If signed files changed and
+ * there is no key, it warns and leaves the stale signature in place.
  */
 export function sealRun(dir: string, signer: Signer | null): Sealed {
   const bytes = readFileSync(join(dir, "events.jsonl"));
@@ -43,12 +42,12 @@ export function sealRun(dir: string, signer: Signer | null): Sealed {
       signedBy: null,
       warnings: [`events.jsonl is not the journal that ${SUMS_FILE} lists; nothing was resealed`],
     };
-  // Written by us a moment ago from the journal: its shape is not in question.
+  // We just wrote run.json from the journal, so it needs no validation.
   const record = (): RunRecord => JSON.parse(readFileSync(join(dir, "run.json"), "utf8")) as RunRecord;
   return sealFiles(dir, signer, (digests, keyId) => statementOf(record(), digests, keyId));
 }
 
-/** The same for any folder whose journal the caller has checked. */
+/** Like `sealRun`, for any folder whose journal the caller has checked. */
 export function sealFiles(
   dir: string,
   signer: Signer | null,
@@ -70,7 +69,7 @@ export function sealFiles(
     };
   }
   const previous = signed ? hintOf(dir) : null;
-  // A crash between these leaves a folder without a signature, never one with that of something else.
+  // A crash between these steps leaves no signature rather than a stale one.
   for (const name of [SUMS_SIGNATURE_FILE, BUNDLE_FILE]) rmSync(join(dir, name), { force: true });
   if (before !== sums) writeFileAtomic(join(dir, SUMS_FILE), sums, MODE);
   if (signer === null) return { summed: true, signedBy: null, warnings: [] };
@@ -81,7 +80,7 @@ export function sealFiles(
   return { summed: true, signedBy: signer.keyId, warnings };
 }
 
-/** Both signatures are there, are of this key, and are over what is here. */
+/** Whether both signatures exist, were made by this key, and cover the current contents. */
 function holds(dir: string, sums: string, payload: Buffer, signer: Signer): boolean {
   const key = parsePublicKey(signer.publicPem, "the signing key");
   const signature = existsSync(join(dir, SUMS_SIGNATURE_FILE)) ? readFileSync(join(dir, SUMS_SIGNATURE_FILE)) : null;
@@ -95,7 +94,7 @@ function holds(dir: string, sums: string, payload: Buffer, signer: Signer): bool
   );
 }
 
-/** Which key the bundle says that it is signed by; nothing was verified. */
+/** The key ID that the bundle claims, unverified. */
 function hintOf(dir: string): string | null {
   const bundle = openBundle(read(join(dir, BUNDLE_FILE)) ?? "");
   return isMessage(bundle) ? null : bundle.keyId;

@@ -1,4 +1,4 @@
-// What is attested: an in-toto test-result v0.1 statement. in-toto expects the tested artefacts as subjects; ours are the evidence files,
+// Builds the attestation, an in-toto test-result v0.1 statement. in-toto expects the tested artefacts as subjects. We use the evidence files,
 // because a cluster has no digest and cosign compares a file's digest with the subjects.
 
 import type { FoldedExercise } from "../core/records/exercise-record.ts";
@@ -13,7 +13,7 @@ export interface Statement {
   readonly subject: readonly { readonly name: string; readonly digest: { readonly sha256: string } }[];
   readonly predicateType: typeof PREDICATE_TYPE;
   readonly predicate: {
-    /** There is no "inconclusive" in the specification: whatever did not pass is FAILED, and a name says why. */
+    /** The specification has no "inconclusive". Anything that did not pass is FAILED, and a test name gives the reason. */
     readonly result: "PASSED" | "FAILED";
     readonly configuration: readonly { readonly name: string; readonly uri?: string; readonly digest?: { readonly sha256: string } }[];
     readonly passedTests: readonly string[];
@@ -22,14 +22,14 @@ export interface Statement {
   };
 }
 
-/** PASSED or FAILED, of a whole run. */
+/** Overall result of a run. */
 export function resultOf(record: Pick<RunRecord, "outcome" | "leftBroken">): "PASSED" | "FAILED" {
   return record.outcome === "passed" && !record.leftBroken ? "PASSED" : "FAILED";
 }
 
 /**
- * The statement of a run over the files of its SHA256SUMS, for a key's id: the bundle's hint at the key is held against it, also where nobody has
- * the key. The same record, digests and id give the same statement.
+ * Builds a run's statement over the files in its SHA256SUMS. It includes the key ID, so the bundle's key hint can be checked even without the key.
+ * Deterministic.
  */
 export function statementOf(record: RunRecord, digests: ReadonlyMap<string, string>, keyId: string): Statement {
   const met = record.objectives.filter(({ verdict }) => verdict === "met");
@@ -52,7 +52,7 @@ export function statementOf(record: RunRecord, digests: ReadonlyMap<string, stri
   };
 }
 
-/** The same for an exercise, whose tests are its drills. */
+/** Builds an exercise's statement, with its drills as the tests. */
 export function exerciseStatement(record: FoldedExercise, digests: ReadonlyMap<string, string>, keyId: string): Statement {
   const named = (isWanted: (status: string) => boolean): readonly string[] =>
     record.drills.filter(({ status }) => isWanted(status)).map(({ drill, playbook, status }) => `${drill}. ${playbook}: ${status}`);

@@ -1,4 +1,4 @@
-// SHA256SUMS as coreutils writes it: what `sha256sum -c --strict SHA256SUMS` takes.
+// SHA256SUMS in the coreutils format, as accepted by `sha256sum -c --strict SHA256SUMS`.
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
@@ -8,23 +8,23 @@ export const SUMS_FILE = "SHA256SUMS";
 export const SUMS_SIGNATURE_FILE = "SHA256SUMS.sig";
 export const BUNDLE_FILE = "run.att.sigstore.json";
 
-/** What may lie in a run's folder and is no part of the evidence: hidden files, locks, and what an interrupted write left. */
+/** Files that are not evidence: hidden files, locks, and leftovers of interrupted writes. */
 const NOT_OURS = /(^|\/)\.|\.lock$|\.part-\d+$/;
-/** What is made over SHA256SUMS or after it: signatures, reviews with their pages, and reports rendered by hand in a language. */
+/** Files created after sealing: signatures, reviews and their pages, and manually rendered translations. */
 const LATER = /^(SHA256SUMS.*|run\.att\.sigstore\.json|review\.json.*|report\.reviewed\..*|report\.[a-z]{2}(-[A-Za-z]+)*\.(html|md))$/;
 
 export interface FolderFiles {
   /** Regular files that SHA256SUMS has to list; relative, with "/", in code-point order. */
   readonly listed: readonly string[];
-  /** Made over SHA256SUMS or after it. */
+  /** SHA256SUMS itself, and files created after it. */
   readonly later: readonly string[];
-  /** Hidden files, locks, parts. */
+  /** Hidden, lock and partial files. */
   readonly ignored: readonly string[];
-  /** Links, sockets and other things that are no files. */
+  /** Links, sockets and other non-regular files. */
   readonly odd: readonly string[];
 }
 
-/** Everything below a folder, sorted by what it is. */
+/** Classifies everything below a folder. */
 export function filesOf(dir: string): FolderFiles {
   const found = { listed: [] as string[], later: [] as string[], ignored: [] as string[], odd: [] as string[] };
   walk(dir, "", (name, isFile) => {
@@ -56,7 +56,7 @@ export function sha256Sums(dir: string): string {
   return renderSums(new Map(filesOf(dir).listed.map((name) => [name, digestFile(join(dir, name))])));
 }
 
-/** Names to digests as SHA256SUMS, in the map's order. Names with a backslash or a line break are escaped as coreutils does it. */
+/** Formats digests as SHA256SUMS, in the map's order. Backslashes and line breaks in names are escaped as in coreutils. */
 function renderSums(digests: ReadonlyMap<string, string>): string {
   return [...digests]
     .map(([name, digest]) => {
@@ -66,13 +66,13 @@ function renderSums(digests: ReadonlyMap<string, string>): string {
     .join("");
 }
 
-/** SHA256SUMS as it was read: names to digests, or what is wrong with its text, naming the line. */
+/** Parsed SHA256SUMS: digests by name, or a problem with its line number. */
 export interface ReadSums {
   readonly digests: ReadonlyMap<string, string>;
   readonly problem: Message | null;
 }
 
-/** Reads SHA256SUMS strictly: only the bytes that `sha256Sums` writes are taken, so that no byte in it can change unseen. */
+/** Accepts only the exact format that `sha256Sums` writes, so that no byte can change unnoticed. */
 export function parseSums(text: string, file: string = SUMS_FILE): ReadSums {
   const digests = new Map<string, string>();
   const lines = text.split("\n");
@@ -92,7 +92,7 @@ function unescape(text: string): string {
   return text.replace(/\\([\\nr])/g, (_all, code: string) => (code === "\\" ? "\\" : code === "n" ? "\n" : "\r"));
 }
 
-/** SHA-256 of a file, read in pieces: journals can be large. */
+/** SHA-256 of a file, read in chunks because journals can be large. */
 export function digestFile(file: string): string {
   const hash = createHash("sha256");
   const piece = Buffer.alloc(1 << 20);

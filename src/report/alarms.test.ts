@@ -1,4 +1,4 @@
-// An alarm in every report: its objective, its way on the time axis, and what nobody could have used for the repair.
+// Alarms in reports: the objective, the timeline, and lifelines that were unavailable for the repair.
 import { expect, test } from "vitest";
 import { parseMarkup, textOf } from "../../test/support/markup-check.ts";
 import { printedRun } from "../../test/support/printed-run.ts";
@@ -26,7 +26,7 @@ const seen = (second: number, stage: AlarmSeen["stage"]): readonly [number, Even
   { type: "alarm.seen", data: { alert: "EtcdDown", stage, atMs: second * 1000, resolutionMs: 0 } },
 ];
 
-/** Fires, and is not delivered; the registry is down with the cluster. */
+/** The alarm fires but is not delivered, and the registry goes down with the cluster. */
 function undelivered(text: Language): RunRecord {
   const registry = row({ row: 1, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000 });
   const events = crashRun({
@@ -43,7 +43,7 @@ function undelivered(text: Language): RunRecord {
 const MISSED = 'larm "EtcdDown" was not delivered within 12 s after etcd member m2 was killed; it was firing after 4 s';
 const LIFELINE = 'Lifeline "registry" was down while the fault was in';
 
-test("the page begins with it, draws it, and has the lifeline beside the headline", () => {
+test("the page leads with the undelivered alarm and the lifeline, and charts the alarm", () => {
   const html = renderHtml(undelivered(ENGLISH), {});
   const text = textOf(parseMarkup(html, true)).replaceAll("\u00a0", " ");
   const head = text.slice(0, text.indexOf("Objectives"));
@@ -56,7 +56,7 @@ test("the page begins with it, draws it, and has the lifeline beside the headlin
     expect(chinese).toContain(part);
 });
 
-test("CI fails by its objective, and a terminal tells both", () => {
+test("JUnit fails the detection objective, and the terminal shows alarm and lifeline", () => {
   const record = undelivered(ENGLISH);
   expect(renderJunit(record)).toMatch(/<failure type="objective.detection" message="[^"]*was not delivered within 12 s/);
   const summary = renderSummary(record, { color: false, width: 300 });

@@ -20,19 +20,19 @@ test("padding and cutting count columns", () => {
   expect(cutColumns("服务恢复", 6)).toBe("服务…");
 });
 
-test("Chinese breaks anywhere but before closing and after opening punctuation", () => {
+test("Chinese wraps anywhere except before closing or after opening punctuation", () => {
   expect(wrapColumns("写入恢复（目标 5 s）。", 10)).toEqual(["写入恢复", "（目标", "5 s）。"]);
   expect(wrapColumns("写入在故障后，恢复", 12)).toEqual(["写入在故障", "后，恢复"]);
 });
 
-test("words and numbers with their units stay whole, in Chinese too", () => {
+test("wrapping never splits a word or a number from its unit, in Chinese too", () => {
   expect(wrapColumns("writes were back 1.24 s after the fault", 20)).toEqual(["writes were back", "1.24 s after the", "fault"]);
   expect(wrapColumns("等待 firedrill recover 恢复", 14)).toEqual(["等待 firedrill", "recover 恢复"]);
   expect(wrapColumns("averyveryverylongword", 5)).toEqual(["averyveryverylongword"]);
   expect(wrapColumns("", 5)).toEqual([""]);
 });
 
-test("a command keeps what tells it from another, and is cut where it goes on", () => {
+test("shortCommand keeps the distinguishing parts and truncates the rest", () => {
   expect(shortCommand("mv /var/lib/x/m1/data /var/lib/x/m1/data.fd-1")).toBe("mv m1/data m1/data.fd-1");
   const long = shortCommand(`/usr/local/bin/etcd --name=m1 --data-dir=/a/b/m1/data ${"--flag=value ".repeat(20)}`);
   expect(long.startsWith("etcd --name=m1 --data-dir=m1/data --flag")).toBe(true);

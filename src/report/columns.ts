@@ -1,5 +1,4 @@
-// How wide text is on a terminal and in a picture, and where its lines may be broken: Chinese characters take two columns and have no
-// spaces between them.
+// Display width and line breaking for terminals and charts. Chinese characters take two columns and have no spaces between them.
 
 import { type Language, messageText, type Text } from "../text/say.ts";
 import { clip, oneLine } from "./html/escape.ts";
@@ -9,7 +8,7 @@ const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|[\u{20000}-\u{3fffd}]/u;
 /** Never at the start of a line. */
 const CLOSING = /^[，。；：！？、）》」』”’…]/;
-/** Never at the end of one. */
+/** Never at the end of a line. */
 const OPENING = /[（《「『“‘]$/;
 /** A space to break at: not the one between a number and its unit. */
 const BREAK = /(?<!\d) | (?!(?:ms|s|min|h|%)(?![a-z]))/;
@@ -26,7 +25,7 @@ export function padColumns(text: string, width: number): string {
   return text + " ".repeat(Math.max(0, width - displayWidth(text)));
 }
 
-/** The beginning of a text that fits into so many columns, with an ellipsis where something is missing. */
+/** Truncates a text to `width` columns, with an ellipsis if it was cut. */
 export function cutColumns(text: string, width: number): string {
   if (displayWidth(text) <= width) return text;
   let out = "";
@@ -41,7 +40,7 @@ export function cutColumns(text: string, width: number): string {
 
 const LONGEST_COMMAND = 110;
 
-/** A command as one recognizes it: programs without their folder, files with the last one, cut where it goes on. The exact one is in the report. */
+/** Shortens a command: programs lose their folder, files keep only the last one, and the rest is truncated. The report has the exact command. */
 export function shortCommand(exact: string): string {
   const named = exact.replace(/(^|; |&& )\/(?:[\w.@-]+\/)+(?=[\w.@-])/g, "$1");
   return cutColumns(named.replace(/(?<=[\s=])\/(?:[\w.@-]+\/)*(?=[\w.@-]+\/[\w.@-]+)/g, ""), LONGEST_COMMAND);
@@ -49,7 +48,7 @@ export function shortCommand(exact: string): string {
 
 interface Piece {
   readonly text: string;
-  /** What goes between it and the piece before, when they share a line. */
+  /** Separator from the previous piece on the same line. */
   readonly before: "" | " ";
 }
 
@@ -66,7 +65,7 @@ export function wrapColumns(text: string, width: number): readonly string[] {
   return [...lines, line];
 }
 
-/** A word as it is; one with wide characters cut between them, punctuation kept at what it belongs to. */
+/** Splits a word between wide characters, keeping punctuation attached. Other words stay in one piece. */
 function piecesOf(word: string): readonly Piece[] {
   if (!WIDE.test(word)) return [{ text: word, before: " " }];
   const pieces: Piece[] = [];

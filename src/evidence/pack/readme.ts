@@ -1,11 +1,11 @@
-// The first page of a pack: what lies where, and how to check it without us.
+// A pack's README, which lists its contents and the commands that verify it.
 
 import { escapeMarkdown } from "../../report/html/escape.ts";
 import { plural } from "../../text/count.ts";
 import { messageText, type Text } from "../../text/say.ts";
 
 export interface PackFacts {
-  /** As `Period` names it. */
+  /** The `Period`'s name. */
   readonly period: string;
   readonly runs: number;
   readonly exercises: number;

@@ -1,4 +1,4 @@
-// Which runs and exercises of a reports folder a pack holds.
+// Selects the runs and exercises of a reports folder for a pack.
 import { closeSync, existsSync, openSync, readdirSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorOf } from "../../core/errors.ts";
@@ -22,16 +22,16 @@ export interface Selection {
   readonly runs: readonly SelectedRun[];
   /** Folders of exercises that started in the period or have a run in it, oldest first. */
   readonly exercises: readonly string[];
-  /** Folders whose journal says no time, so that nobody can say whether they belong here. */
+  /** Folders whose journal has no start time, so their period is unknown. */
   readonly unreadable: readonly string[];
 }
 
-/** A run's first line is short; this is far more than the longest, bytes. */
+/** Far longer than any journal's first line. */
 const FIRST_LINE_BYTES = 1 << 20;
 
 /**
- * Runs that started in a period, UTC. With `wholeExercises` also the other runs of its exercises, which can't be verified without them.
- * Throws RUN_UNKNOWN when there is none, and says where there are some.
+ * Selects the runs that started in a period, UTC. `wholeExercises` adds the other runs of its exercises, which verification needs. Throws
+ * RUN_UNKNOWN if there are none, naming the quarters that have runs.
  */
 export function selectRuns(reportsDir: string, period: Period, wholeExercises: boolean): Selection {
   const folders = isFolder(reportsDir)

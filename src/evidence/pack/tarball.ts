@@ -4,12 +4,12 @@ import { createTarball } from "../../system/tar.ts";
 import { filesBelow } from "./files.ts";
 
 /**
- * Packs a folder into a gzipped tarball whose bytes depend on names and contents only: files in code-point order below `top`, one time for all,
- * owner 0, modes 0644. Long names get a pax header, everything else is plain ustar.
+ * Writes a reproducible gzipped tarball of a folder: files in code-point order below `top`, one mtime, owner 0, mode 0644. Long names get a pax
+ * header; the rest is plain ustar.
  */
 export function writeTarball(folder: string, file: string, top: string, mtime: Date): void {
   const files = [...filesBelow(folder)];
-  // A journal is its owner's alone where it was written; in a pack it is for whoever gets the pack. The folder is our own copy.
+  // Journals are private to their owner, but a pack's recipient must read them. This changes only the staging copy.
   for (const name of files) chmodSync(join(folder, name), 0o644);
   createTarball({ file, cwd: folder, prefix: top, mtime }, files);
 }

@@ -1,4 +1,4 @@
-// What verifying gave when a pack was made, for programs and for people.
+// Records the verification results at pack time, as JSON and as text.
 import { clip, oneLine } from "../../report/html/escape.ts";
 import { plural } from "../../text/count.ts";
 import { messageJson, messageText } from "../../text/say.ts";

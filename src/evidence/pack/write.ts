@@ -1,4 +1,4 @@
-// A pack takes its name only when it is whole: it is built beside, and what an error leaves is taken away.
+// Builds a pack in a staging folder and renames it once it is complete. Partial output is deleted on error.
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { errorOf } from "../../core/errors.ts";
@@ -24,19 +24,19 @@ export interface WriteRequest {
   readonly out: string;
   readonly keys: readonly KnownKey[];
   readonly drills: readonly KnownDrill[];
-  /** `salts`: absolute; null: beside the pack. */
+  /** `salts` is an absolute path, or null to write the file beside the pack. */
   readonly redact: { readonly fields: ReadonlySet<RedactField>; readonly words: readonly string[]; readonly salts: string | null } | null;
 }
 
 export interface WrittenPack extends Packed {
   readonly out: string;
-  /** The owner's file; null without redaction. */
+  /** Path of the private salts file; null without redaction. */
   readonly salts: string | null;
 }
 
 const TARBALL = /\.(?:tar\.gz|tgz)$/;
 
-/** Writes a pack. Throws RUN_UNKNOWN for an empty period, USAGE when something has the name already, DATA_DIR_UNUSABLE when it cannot be written. */
+/** Writes a pack. Throws RUN_UNKNOWN for an empty period, USAGE if the path exists, DATA_DIR_UNUSABLE if it cannot be written. */
 export function writePack({ reportsDir, period, out, keys, drills, redact }: WriteRequest): WrittenPack {
   if (existsSync(out)) throw errorOf("USAGE", say`"${out}" already exists`, say`name another path with --out`);
   const selection = selectRuns(reportsDir, period, redact === null);
@@ -62,7 +62,7 @@ export function writePack({ reportsDir, period, out, keys, drills, redact }: Wri
     });
     if (packed.runs.length === 0)
       throw errorOf("RUN_UNKNOWN", say`no run of ${period.name} can be packed: ${messageText(packed.leftOut[0]?.why ?? "")}`);
-    // First the salts: a redacted pack without them could never be disclosed.
+    // Write the salts first: without them, redacted values could never be disclosed.
     if (salts !== null) writeSalts(salts, secret, tokens.disclosures());
     finish(staging, out, basename(stem), packed);
     return { ...packed, out, salts };
@@ -82,7 +82,7 @@ export function writePack({ reportsDir, period, out, keys, drills, redact }: Wri
 }
 
 function discard(path: string): void {
-  // What is not there need not go; and of a path through a file rmSync says so, which would hide why nothing was written.
+  // rmSync throws for a path that leads through a file, which would hide the original error.
   if (existsSync(path)) rmSync(path, { recursive: true, force: true });
 }
 
@@ -105,7 +105,7 @@ function finish(staging: string, out: string, top: string, { runs }: Packed): vo
   fsyncFolder(dirname(out));
 }
 
-/** Of a period that is over, its last day, so that packing it again gives the same bytes; else today. */
+/** The last day of a past period, so that repacking gives the same bytes; otherwise today. */
 function asOf(period: Period): string {
   const today = wallNow().toISOString();
   return today < period.until ? today.slice(0, 10) : lastDayOf(period);

@@ -1,12 +1,12 @@
-// A redacted copy of a chained file (a journal or the ledger). What is not touched stays byte for byte; a line that is touched says so, and states the
-// digest of the line it stands for, so that the chain can still be followed. docs/evidence.md has the design and its limits.
+// Redacts a hash-chained file (a journal or the ledger). Unaffected lines are kept verbatim. A changed line is marked with the original's digest, so
+// the chain can still be verified. See docs/evidence.md for the design and its limits.
 import type { RedactionMark } from "../../core/records/redaction-mark.ts";
 import { sha256 } from "../../util/digest.ts";
 import { isObject, type Json, parseJson } from "../../util/json.ts";
 
 export interface RedactedLines {
   readonly text: string;
-  /** Of the original lines, in order. */
+  /** Digests of the original lines, in order. */
   readonly digests: readonly string[];
   readonly lines: number;
   readonly redactedLines: number;
@@ -16,11 +16,11 @@ export interface RedactedLines {
 export interface LineRedaction {
   readonly replace: (text: string, tokenOf: (value: string) => string) => string;
   readonly tokenOf: (value: string) => string;
-  /** Examples of lost keys are numbers: they are taken out, not replaced. */
+  /** Examples of lost keys are numbers, so they are dropped instead of replaced. */
   readonly dropLostExamples: boolean;
 }
 
-/** Values that code compares with words of its own: a replacement would make another event of the line. */
+/** Keys whose values the code compares with constants. Replacing one would change the event's meaning. */
 const OURS: ReadonlySet<string> = new Set([
   "seq",
   "ts",
@@ -44,13 +44,13 @@ const OURS: ReadonlySet<string> = new Set([
   "controls",
   "schema",
 ]);
-/** Of these only some values are ours: elsewhere the same key holds a sentence or a name. */
+/** Keys where only these values are constants; in other events they hold a sentence or a name. */
 const OURS_AMONG: Readonly<Record<string, ReadonlySet<string>>> = {
   what: new Set(["dataVerified", "redundancyRestored", "normalRestored", "redundancyLost"]),
   by: new Set(["signal", "stop", "guard", "error"]),
   connection: new Set(["new", "kept"]),
 };
-/** Objects whose keys are other people's names. */
+/** Objects whose keys are user-supplied names. */
 const OPEN_MAPS: ReadonlySet<string> = new Set([
   "hashes",
   "parameters",
@@ -63,7 +63,7 @@ const OPEN_MAPS: ReadonlySet<string> = new Set([
   "sources",
 ]);
 
-/** Redacts every line of a chained file whose chain holds. Throws when a line is not a JSON object. */
+/** Redacts every line of a file with an intact hash chain. Throws if a line is not a JSON object. */
 export function redactLines(text: string, redaction: LineRedaction): RedactedLines {
   const out: string[] = [];
   const digests: string[] = [];
@@ -99,7 +99,7 @@ function redactLine(line: string, digest: string, redaction: LineRedaction): { r
     return redacted?.text ?? inner;
   };
   const walk = (inner: Json, key: string, open: boolean): Json => {
-    // "customers@shop.example.org" is no e-mail address, and objectives find the probe by its first part.
+    // "customers@shop.example.org" is not an e-mail address, and objectives find the probe by its first part.
     if (typeof inner === "string" && key === "probe" && !open) return inner.split("@").map(text).join("@");
     if (typeof inner === "string") return !open && isOurs(key, inner) ? inner : text(inner);
     if (Array.isArray(inner)) {
@@ -113,13 +113,13 @@ function redactLine(line: string, digest: string, redaction: LineRedaction): { r
     const free = open || OPEN_MAPS.has(key);
     return Object.fromEntries(Object.entries(inner).map(([name, each]) => [free ? text(name) : name, walk(each, name, free)]));
   };
-  // A merged ledger's line carries a line of a source, whose chain is followed by marks of its own.
+  // A merged ledger's line wraps a source line, which needs its own redaction mark to keep the source's chain verifiable.
   const copy =
     typeof value["source"] === "string" && typeof value["line"] === "string"
       ? { ...value, line: carried(value["line"]) }
       : walk(value as Json, "", false);
   if (values === 0) return null;
-  // The salt of a line is there to keep its digest from being guessed: whoever has the copy must not have it.
+  // Drop the line's salt: with it, a recipient could guess the original from its digest.
   const { salt: _salt, ...rest } = copy as Readonly<Record<string, Json>>;
   return { text: JSON.stringify({ ...rest, redacted: { line: digest, values } satisfies RedactionMark }), values };
 }

@@ -1,4 +1,4 @@
-// Reading a redacted journal: line by line against the list of the original lines' digests, which the run's signed SHA256SUMS covers.
+// Reads a redacted journal and checks each line against the original line digests, which the run's signed SHA256SUMS covers.
 import type { RunEvent } from "../../core/records/event.ts";
 import { isMarked, markOf } from "../../core/records/redaction-mark.ts";
 import { counted, type Message, say } from "../../text/say.ts";
@@ -11,13 +11,13 @@ export interface RedactedJournal {
   readonly events: readonly RunEvent[];
   /** Digest of the last original line. */
   readonly head: string;
-  /** First thing that does not hold, naming the line; null when every line is accounted for. */
+  /** The first problem, with its line number; null if every line checks out. */
   readonly problem: Message | null;
   readonly redactedLines: number;
   readonly sealed: boolean;
 }
 
-/** events.digests as a list; null when it is not one digest a line. */
+/** Parses events.digests; null unless it has one digest per line. */
 export function parseDigests(text: string): readonly string[] | null {
   const lines = text.split("\n");
   if (lines.pop() !== "" || lines.some((line) => !/^[0-9a-f]{64}$/.test(line))) return null;
@@ -31,8 +31,8 @@ export function digestsText(events: readonly Pick<RunEvent, "prev">[], head: str
 }
 
 /**
- * Every line that is whole hashes to its digest; every redacted one states its digest, which is the listed one; every line names the digest of the one
- * before it. Never throws for content.
+ * Checks that each unchanged line hashes to its listed digest, each redacted line states it, and each line references the previous one. Bad content
+ * never throws.
  */
 export function readRedactedJournal(text: string, digests: readonly string[]): RedactedJournal {
   const events: RunEvent[] = [];

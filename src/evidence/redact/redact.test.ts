@@ -30,13 +30,13 @@ test.each([
   expect(replaced(text)).toBe(expected);
 });
 
-test("only the fields that were asked for, and words wherever they stand", () => {
+test("only the selected fields are redacted, and custom words match anywhere", () => {
   expect(replaced("ana at 10.2.3.4", { fields: new Set<RedactField>(["address"]) })).toBe("ana at #");
   expect(replaced("AcmeCorp (a.b*)", { fields: new Set(), words: ["Acme", "a.b*"] })).toBe("#Corp (#)");
   expect(replaced("ana", { fields: new Set() })).toBe("ana");
 });
 
-test("a token is a digest of salt and value; the same secret gives the same, another secret another", () => {
+test("a token is a digest of salt and value, and depends on the secret", () => {
   const tokens = makeTokens("s1");
   const token = tokens.tokenOf("ana");
   expect(tokens.tokenOf("ana")).toBe(token);
@@ -81,22 +81,22 @@ describe("a redacted journal", () => {
   const copy = redacted();
   const lines = copy.text.split("\n");
 
-  test("keeps whole what held nothing, byte for byte, and marks the rest", () => {
+  test("keeps unaffected lines verbatim and marks the rest", () => {
     expect([copy.lines, copy.redactedLines]).toEqual([5, 3]);
     expect(lines[1]).toBe(JOURNAL.split("\n")[1]);
     expect(lines[4]).toBe(JOURNAL.split("\n")[4]);
     expect(JSON.parse(lines[0] ?? "")).toMatchObject({ redacted: { line: sha256(JOURNAL.split("\n")[0] ?? ""), values: 4 } });
   });
 
-  test("holds nothing of what was removed, and nothing of the line's salt", () => {
+  test("contains neither removed values nor line salts", () => {
     expect(copy.text).not.toMatch(/ana|runner-1|lab|10\.0\.0\.1|c2FsdA|\[4,5\]/);
   });
 
-  test("leaves words that are ours, whatever names somebody has", () => {
+  test("keeps event constants even if they match a redacted name", () => {
     expect(lines[3]).toContain('"by":"signal"');
   });
 
-  test("is read against the digests of the original lines", () => {
+  test("verifies against the digests of the original lines", () => {
     const read = readRedactedJournal(copy.text, copy.digests);
     expect([read.problem, read.sealed, read.redactedLines, read.head]).toEqual([null, true, 3, copy.digests[4]]);
     expect(digestsText(read.events, read.head)).toBe(copy.digests.map((digest) => `${digest}\n`).join(""));
@@ -128,20 +128,20 @@ describe("a redacted journal", () => {
     ],
     ["another number in a redacted line", (all) => all.with(2, all[2]?.replace('"seq":2', '"seq":7') ?? ""), "line 3 is out of order"],
   ];
-  test.each(edits)("%s is found", (_name, edit, problem) => {
+  test.each(edits)("%s is detected", (_name, edit, problem) => {
     const read = readRedactedJournal(edit(copy.text.split("\n")).join("\n"), copy.digests);
     expect(messageText(read.problem ?? "")).toContain(problem);
     expect(read.sealed).toBe(false);
   });
 
-  test("a list of digests that is none is none", () => {
+  test("a malformed digest list parses as null", () => {
     expect(parseDigests("x\n")).toBeNull();
     expect(parseDigests("a".repeat(64))).toBeNull();
     expect(parseDigests("")).toEqual([]);
   });
 });
 
-test("a probe of a URL loses its host, and keeps the id that objectives know it by", () => {
+test("a URL probe loses its host but keeps the ID that objectives use", () => {
   const placed = {
     probe: "customers@shop.example.org",
     subject: "shop.example.org",

@@ -1,7 +1,7 @@
-// What is taken out of a redacted copy, and how it is found in a text. Pure: the same text gives the same replacement everywhere, so that what was equal
-// stays equal, and nothing but the secret behind the tokens tells what stood there.
+// Rules that find the values to redact in a text. Pure: equal values get equal replacements everywhere, and only the token secret can reveal the
+// originals.
 
-/** What `--redact-field` can name; each with what it covers. */
+/** The values of `--redact-field`, with what each covers. */
 export const REDACT_FIELDS = {
   operator: "who ran it, who owns the playbook, and e-mail addresses",
   host: "the runner's host name and boot id",
@@ -13,24 +13,24 @@ export const REDACT_FIELDS = {
 } as const;
 export type RedactField = keyof typeof REDACT_FIELDS;
 
-/** Names that one run or one reports folder has, each replaced wherever it stands as a word of its own. */
+/** Names from a run or reports folder, each replaced wherever it occurs as a whole word. */
 export interface RedactNames {
   readonly operator: readonly string[];
   readonly host: readonly string[];
   readonly target: readonly string[];
   readonly key: readonly string[];
-  /** Hosts that `service` probes asked. The journal has them without a scheme, so no pattern finds them. */
+  /** Hosts targeted by `service` probes. The journal stores them without a scheme, so no pattern matches them. */
   readonly address: readonly string[];
 }
 
 export interface RedactRules {
   readonly fields: ReadonlySet<RedactField>;
-  /** Further words of the user's, matched as they are. */
+  /** Extra words from the user, matched literally. */
   readonly words: readonly string[];
   readonly names: RedactNames;
 }
 
-/** Paths of APIs say what was asked, not where anything lies. */
+/** API paths identify a request, not a file location. */
 const API_PATH = /^\/(?:api|apis|livez|readyz|healthz|metrics|v2|v3)(?:\/|$)/;
 /** Standards and algorithms look like tickets. */
 const NO_TICKET = /^(?:SHA|UTF|ISO|RFC|SOC|NIST|CP|AU|AES|TLS|RSA|EC|IP|X|HTTP)-/;

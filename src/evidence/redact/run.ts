@@ -1,4 +1,4 @@
-// A redacted copy of a run's folder, and of the ledger. The design, and what it cannot do: docs/evidence.md.
+// Makes redacted copies of run folders and the ledger. See docs/evidence.md for the design and its limits.
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readJournal } from "../../journal/journal.ts";
@@ -10,7 +10,7 @@ import { redactLines } from "./lines.ts";
 import { type RedactField, type RedactNames, type RedactRules, redactText } from "./rules.ts";
 import type { Tokens } from "./tokens.ts";
 
-/** What of the original goes along unchanged: its signed list of files. */
+/** The original's signed file list, which is copied unchanged. */
 export const ORIGINAL_SUMS = `original.${SUMS_FILE}`;
 export const ORIGINAL_SIGNATURE = `original.${SUMS_SIGNATURE_FILE}`;
 
@@ -21,7 +21,7 @@ export interface Redaction {
   readonly tokens: Tokens;
 }
 
-/** Names that runs and ledger mention, collected before anything is redacted, so that one run's operator is not left in another's note. */
+/** Collects names from all runs and the ledger up front, so that one run's operator is also redacted in another run's note. */
 export function collectNames(folders: readonly string[], ledger: readonly LedgerEntry[]): RedactNames {
   const names = { operator: new Set<string>(), host: new Set<string>(), target: new Set<string>(), key: new Set<string>() };
   const addresses = new Set<string>();
@@ -48,12 +48,12 @@ export function collectNames(folders: readonly string[], ledger: readonly Ledger
   return { operator: [...names.operator], host: [...names.host], target: [...names.target], key: [...names.key], address: [...addresses] };
 }
 
-/** Of "GET https://web:8443/healthz" or "TCP web:80". */
+/** The host in "GET https://web:8443/healthz" or "TCP web:80". */
 function askedHost(request: string): string {
   return /^\S+ (?:\w+:\/\/)?([^/]+)/.exec(request)?.[1] ?? "";
 }
 
-/** Writes a redacted copy of a run's folder into a new one. Throws when a line of the journal is no JSON object. */
+/** Writes a redacted copy of a run's folder to a new folder. Throws if a journal line is not a JSON object. */
 export function redactRun(from: string, to: string, redaction: Redaction): void {
   mkdirSync(to, { recursive: true });
   const redacted = redactAll(readFileSync(join(from, "events.jsonl"), "utf8"), redaction);
@@ -66,7 +66,7 @@ export function redactRun(from: string, to: string, redaction: Redaction): void 
   for (const [name, kept] of originals) if (existsSync(join(from, name))) copyFileSync(join(from, name), join(to, kept));
   const marker = {
     schema: "firedrill.dev/redaction/v1",
-    /** Of the Firedrill that wrote these reports; missing in copies made by 0.1.0. */
+    /** The Firedrill version that wrote these reports; missing in copies made by 0.1.0. */
     version: version(),
     fields: [...redaction.fields].sort(),
     words: redaction.words.length,

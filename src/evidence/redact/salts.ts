@@ -1,4 +1,4 @@
-// The owner's file: the secret that tokens are made with, and every value that was removed. It never goes into a pack.
+// The private salts file holds the token secret and every removed value. It never goes into a pack.
 import { existsSync, readFileSync } from "node:fs";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
@@ -9,10 +9,10 @@ import { randomHex } from "../../util/random.ts";
 import type { Disclosure } from "./tokens.ts";
 
 const SCHEMA = "firedrill.dev/redaction-salts/v1";
-/** As long as the digests it hides values behind. */
+/** Same length as the digests that hide the values. */
 const SECRET_BYTES = 32;
 
-/** The secret in the file, or a fresh one when there is no file. Throws USAGE when the file is something else: it would be overwritten. */
+/** Reads the secret, or generates one if the file is missing. Throws USAGE for any other kind of file, which would be overwritten. */
 export function secretIn(file: string): string {
   if (!existsSync(file)) return randomHex(SECRET_BYTES);
   const value = parseJson(savedText(readFileSync(file)));
@@ -22,7 +22,7 @@ export function secretIn(file: string): string {
   return secret;
 }
 
-/** Writes the file anew, mode 0600. */
+/** Replaces the file, with mode 0600. */
 export function writeSalts(file: string, secret: string, values: readonly Disclosure[]): void {
   writeFileAtomic(file, `${JSON.stringify({ schema: SCHEMA, secret, values }, null, 1)}\n`, 0o600);
 }

@@ -1,17 +1,17 @@
-// What stands in the place of a removed value: a digest of salt and value. With salt and value anybody can check a disclosure; without them nothing is told.
+// A token replaces a removed value with a digest of salt and value. Given both, anyone can check a disclosure; the token alone reveals nothing.
 import { hmacSha256, sha256 } from "../../util/digest.ts";
 
 export interface Disclosure {
   readonly value: string;
-  /** 64 hex digits; another one for each value, so that disclosing one tells nothing about the others. */
+  /** 64 hex digits, unique per value, so that disclosing one reveals nothing about the others. */
   readonly salt: string;
-  /** What stands in the copy. */
+  /** The replacement in the redacted copy. */
   readonly token: string;
 }
 
 export interface Tokens {
   readonly tokenOf: (value: string) => string;
-  /** Every value that was replaced, by token. What the owner keeps. */
+  /** Every replaced value, sorted by token, for the owner to keep. */
   readonly disclosures: () => readonly Disclosure[];
 }
 

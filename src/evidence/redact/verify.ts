@@ -1,4 +1,4 @@
-// Whether a redacted copy still stands for the run that was signed: the signed list of files, the list of line digests in it, and every line.
+// Verifies a redacted copy against the signed original: the signed file list, the line digests that it covers, and every line.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { counted, type Message, say } from "../../text/say.ts";
@@ -15,7 +15,7 @@ import { parseDigests, type RedactedJournal, readRedactedJournal } from "./read.
 import { ORIGINAL_SIGNATURE, ORIGINAL_SUMS } from "./run.ts";
 
 export interface RedactedOptions {
-  /** Whose signature over the original counts; empty: not checked. */
+  /** Keys trusted to have signed the original; empty skips the check. */
   readonly keys: readonly KnownKey[];
   readonly ledger: LedgerView | null;
 }
@@ -66,13 +66,13 @@ export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): 
   };
 }
 
-/** Which version wrote the copy's reports; null where the copy does not say so, as those of 0.1.0: no older one can have made it than ran. */
+/** The version that wrote the copy's reports. Null if unrecorded, as in 0.1.0; it was then at least the version that ran the drill. */
 function madeBy(dir: string): string | null {
   const marker = textOf(dir, REDACTION_FILE);
   return marker === null ? null : (/^ "version": "([^"]*)",?$/m.exec(marker)?.[1] ?? null);
 }
 
-/** The original's list of files has to name the very list of line digests that is here. */
+/** The original's file list must match this exact list of line digests. */
 function checkOriginal(dir: string, wellFormed: boolean): Check {
   const sums = textOf(dir, ORIGINAL_SUMS);
   const name = "original";

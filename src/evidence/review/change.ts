@@ -1,4 +1,4 @@
-// A revision of a review from the one before it and what is to change. Pure: nothing that was written down is ever taken away.
+// Computes the next revision of a review. Pure, and never removes anything that was recorded.
 
 import { errorOf } from "../../core/errors.ts";
 import {
@@ -12,7 +12,7 @@ import {
 } from "../../core/records/review.ts";
 import { say } from "../../text/say.ts";
 
-/** A finding as it was read: without an id it is a new one, with a known id it changes what it gives. */
+/** A finding from the input. Without an ID it is new; with a known ID it updates the given fields. */
 export interface FindingInput {
   readonly id?: string | undefined;
   readonly title: string;
@@ -23,7 +23,7 @@ export interface FindingInput {
   readonly note?: string | undefined;
 }
 
-/** A finding that is closed or opened again. */
+/** Closes or reopens a finding. */
 export interface FindingMove {
   readonly id: string;
   readonly to: FindingStatus;
@@ -42,7 +42,7 @@ export interface ReviewChange {
   readonly moves: readonly FindingMove[];
 }
 
-/** What a review is of. */
+/** Identifies the reviewed run. */
 export type Reviewed = Pick<Review, "run" | "runDigest" | "sums">;
 
 /** The latest review, and base64 of its signature. */
@@ -51,7 +51,7 @@ export interface SignedReview {
   readonly signature: string | null;
 }
 
-/** The next revision, at `at` (ISO time). Throws USAGE for a change that makes no sense. */
+/** The next revision, at `at` (ISO time). Throws USAGE for an invalid change. */
 export function nextRevision(
   before: SignedReview | null,
   of: Reviewed,
@@ -148,7 +148,7 @@ function move(findings: readonly ReviewFinding[], change: ReviewChange, at: stri
   });
 }
 
-// A signature under "accepted" must not hide that something is open.
+// A signed "accepted" must not hide open findings.
 function refuseContradiction(decision: ReviewDecision, findings: readonly ReviewFinding[]): void {
   const open = openFindings({ findings: [...findings] }).map(({ id }) => id);
   if (decision === "accepted" && open.length > 0)

@@ -9,11 +9,11 @@ import { parseJson } from "../../util/json.ts";
 
 const REVIEW_FILE = "review.json";
 const SIGNATURE_FILE = "review.json.sig";
-/** A signature that waits for its review.json: the digest of that is the rest of its name. */
+/** Name prefix of a pending signature. The rest of the name is the digest of its review.json. */
 const WAITING = ".review.json.sig.";
-/** Larger than 200 findings in 200 revisions ever need to be in practice; keeps a hostile file from taking the index down. */
+/** Enough in practice for 200 findings in 200 revisions. Keeps a hostile file from crashing the index. */
 const MAX_BYTES = 4 * 1024 * 1024;
-/** Reports may be read by others than who ran the drill. */
+/** Other users may read reports. */
 const MODE = 0o644;
 
 export interface ReadReview {
@@ -21,11 +21,11 @@ export interface ReadReview {
   readonly review: Review | null;
   /** The bytes of review.json.sig; null when there is none. */
   readonly signature: Buffer | null;
-  /** What is wrong with the file or its chain of revisions; null when nothing is. Signatures are `verifyReview`'s. */
+  /** A problem with the file or its revision chain, or null. Signatures are checked by `verifyReview`. */
   readonly problem: Message | null;
 }
 
-/** The review of the run in a folder. Never throws for what is in the files. */
+/** Reads the review in a run's folder. Bad content never throws. */
 export function readReview(dir: string): ReadReview {
   const file = join(dir, REVIEW_FILE);
   const signature = bytesOf(join(dir, SIGNATURE_FILE));
@@ -45,14 +45,14 @@ export function readReview(dir: string): ReadReview {
     };
   }
   const review = parsed.data;
-  // A byte order mark and bytes that are not UTF-8 are no part of what we write, either.
+  // Compare bytes, so that a byte order mark or invalid UTF-8 also counts as an edit.
   if (!Buffer.from(renderReview(review)).equals(bytes))
     return { review, signature, problem: say`review.json was edited: its layout changed` };
   const chain = chainProblem(review);
   return { review, signature, problem: chain === null ? null : say`${REVIEW_FILE}: ${chain}` };
 }
 
-/** What is wrong with the chain of revisions, naming the first that does not hold; null when nothing is. */
+/** The first problem in the revision chain, or null. */
 function chainProblem(review: Review): Message | null {
   let before: Review | null = null;
   for (let revision = 1; revision <= review.history.length + 1; revision++) {
@@ -76,7 +76,7 @@ function bytesOf(file: string): Buffer | null {
   }
 }
 
-/** Writes a review and its signature. A full disk leaves both as they were; after a power cut between the two `settleReview` finishes. */
+/** Writes a review and its signature. A full disk leaves both unchanged; after a power cut between the two, `settleReview` completes the write. */
 export function writeReview(dir: string, text: string, signature: Uint8Array | null): void {
   const waiting = join(dir, `${WAITING}${sha256(text)}`);
   if (signature !== null) writeFileAtomic(waiting, signature, MODE);
@@ -85,7 +85,7 @@ export function writeReview(dir: string, text: string, signature: Uint8Array | n
   fsyncFolder(dir);
 }
 
-/** Gives a waiting signature its name when its review.json is there, and takes it away when it is not. Call before a review is changed, with the lock held. */
+/** Renames a pending signature into place if its review.json was written, else deletes it. Call with the lock held, before changing a review. */
 export function settleReview(dir: string): void {
   for (const name of readdirSync(dir).filter((one) => one.startsWith(WAITING))) {
     const text = bytesOf(join(dir, REVIEW_FILE));

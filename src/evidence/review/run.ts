@@ -15,13 +15,13 @@ import { readReview, settleReview, writeReview } from "./file.ts";
 import { type ReviewSubject, recordFileOf, reviewSubject } from "./subject.ts";
 import { signedRun } from "./verify.ts";
 
-/** A run as it is reviewed: its record, and what it is told by. */
+/** A run under review, with the digests that identify it. */
 export interface ReviewedRun {
   readonly of: Reviewed;
   readonly record: ReviewSubject;
 }
 
-/** Reads what a review is about. RUN_UNKNOWN without a run.json. */
+/** Reads the subject of a review. Throws RUN_UNKNOWN without a run.json. */
 export function reviewedRun(dir: string): ReviewedRun {
   const record = reviewSubject(dir);
   const sums = join(dir, SUMS_FILE);
@@ -37,8 +37,8 @@ export function reviewedRun(dir: string): ReviewedRun {
 }
 
 /**
- * Why one of two runs cannot have looked again at what the other found; null when it can. `isRetest`: `other` is the one that came later and has
- * to have passed; otherwise it is the earlier one.
+ * The reason one run cannot be a retest of the other, or null if it can. With `isRetest`, `other` is the later run and must have passed; otherwise
+ * it is the earlier one.
  */
 export function retestProblem(reviewed: ReviewSubject, other: ReviewSubject, isRetest: boolean): Message | null {
   const run = other.id;
@@ -54,12 +54,12 @@ export function retestProblem(reviewed: ReviewSubject, other: ReviewSubject, isR
 export interface RecordOptions {
   /** Null: the review is not signed. */
   readonly signer: Signer | null;
-  /** The run's own key may sign: on a disposable target only, and the review says so. */
+  /** Lets the run's own key sign, on a disposable target only. The review records this. */
   readonly allowSameKey: boolean;
   readonly now: Date;
 }
 
-/** Writes the next revision. Throws REVIEW_REFUSED when the review or the run is not what it was, or for a key that may not sign. */
+/** Writes the next revision. Throws REVIEW_REFUSED if the review or the run was changed, or the key may not sign. */
 export function recordReview(dir: string, run: ReviewedRun, change: ReviewChange, options: RecordOptions): Review {
   const { signer } = options;
   const sameKey = signer !== null && signedRun(dir, signer.keyId, signer.publicPem);
@@ -79,7 +79,7 @@ export function recordReview(dir: string, run: ReviewedRun, change: ReviewChange
   });
 }
 
-/** One writer at a time; a folder that cannot be written is no bug of ours. */
+/** Runs `work` under the review lock. An unwritable folder is reported as a user error. */
 function writing(dir: string, work: () => Review): Review {
   try {
     return withFileLock(join(dir, "review.json.lock"), work);

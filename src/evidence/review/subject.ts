@@ -1,4 +1,4 @@
-// What a review is about: a run, or an exercise.
+// The subject of a review, which is a run or an exercise.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ExerciseRecord, Proposal } from "../../core/records/exercise-record.ts";
@@ -9,7 +9,7 @@ import { isObject, parseJson } from "../../util/json.ts";
 
 export interface ReviewSubject extends Pick<RunRecord, "outcome" | "startedAt"> {
   readonly id: string;
-  /** Of its record's file. */
+  /** Digest of its record file. */
   readonly digest: string;
   readonly operator: string;
   readonly playbooks: readonly string[];
@@ -21,7 +21,7 @@ export function recordFileOf(dir: string): string {
   return isExercise(dir) ? "exercise.json" : "run.json";
 }
 
-/** Null where the folder has no record that can be read. */
+/** Null if the folder has no readable record. */
 export function reviewSubject(dir: string): ReviewSubject | null {
   const file = join(dir, recordFileOf(dir));
   const bytes = existsSync(file) ? readFileSync(file) : null;

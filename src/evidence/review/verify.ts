@@ -1,4 +1,4 @@
-// What holds of a review: that it is of this run, that no revision was changed or lost, who signed it, and that the run was signed by another.
+// Verifies a review: it belongs to this run, no revision was changed or lost, its signer is trusted, and a different key signed the run.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Review, renderReview, reviewAt } from "../../core/records/review.ts";
@@ -14,7 +14,7 @@ import { recordFileOf, reviewSubject } from "./subject.ts";
 
 export const NOT_REVIEWED: Message = say`whether the run was reviewed (there is no review.json)`;
 
-/** Checks review.json of a run's folder. Of `keys` those count that may sign reviews; without one, who signed is not checked. Never throws for content. */
+/** Checks review.json in a run's folder. Only `keys` with the review role count; without one, the signer is not checked. Bad content never throws. */
 export function verifyReview(dir: string, keys: readonly KnownKey[]): Checked {
   const read = readReview(dir);
   if (read.review === null && read.problem === null) return { checks: [], notChecked: [NOT_REVIEWED] };
@@ -61,7 +61,7 @@ function signatures(read: ReadReview, review: Review, keys: readonly KnownKey[])
     const bad = (what: Message): Check => ({ name, ok: false, detail: say`review.json, revision ${revision}: ${what}` });
     if (then.keyId === null || signature === null) return bad(say`not signed`);
     const { key, problem } = judgeKey(keys, then.keyId, "review", Date.parse(then.reviewedAt));
-    // What was changed is named before when it was signed: an edited time is no expiry.
+    // Report tampering first, so that an edited time is not mistaken for an expired key.
     if (key !== null && !key.publicKey.verify(Buffer.from(renderReview(then)), signature))
       return bad(say`edited, or signed with another key than it names`);
     if (problem !== null) return bad(problem);
@@ -85,8 +85,8 @@ function secondKey(dir: string, review: Review, keys: readonly KnownKey[]): Chec
 }
 
 /**
- * Whether a key signed the run in a folder: its id is in the bundle, or its public key (PEM, when there is one) verifies SHA256SUMS.sig. Not
- * by the id alone, which anybody can edit.
+ * Whether a key signed the run: its ID is in the bundle, or its public key (PEM, if given) verifies SHA256SUMS.sig. The ID alone is not enough,
+ * because it can be edited.
  */
 export function signedRun(dir: string, keyId: string, publicPem: string | null): boolean {
   const bundle = parseJson(textOf(dir, BUNDLE_FILE)?.toString("utf8") ?? "");

@@ -1,4 +1,4 @@
-// Who approved a run: somebody else than its operator, this plan, for this cluster, in time; and whether their signatures hold.
+// Verifies a run's approval: the approver is not the operator, the plan, cluster and time window match, and the signatures are valid.
 import { isOnePerson, type UsedApproval } from "../../core/records/approval.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { exerciseDigest, ruleDigest } from "../../runner/exercise/rule.ts";
@@ -9,15 +9,15 @@ import type { ApprovalSignatures, SignedThen } from "../approval/signed-then.ts"
 import type { Check, Checked } from "./check.ts";
 
 export interface ApprovalRequest {
-  /** Null: nobody looked at them. */
+  /** Null if they were not checked. */
   readonly signatures: ApprovalSignatures | null;
-  /** The allowed signers that whoever verifies gave, as messages name them; null: none. */
+  /** Display name of the verifier's allowed signers file; null if none was given. */
   readonly allowedSigners: string | null;
 }
 
 const NOT_READ: ApprovalRequest = { signatures: null, allowedSigners: null };
 
-/** Nothing to say of a run that has no approval, unless allowed signers were given and it broke something in production. */
+/** A run without an approval gets no checks, unless allowed signers were given and it injected a fault in production. */
 export function checkApproval(record: RunRecord, { signatures, allowedSigners } = NOT_READ): Checked {
   const { approval, run } = record;
   if (approval === undefined) {
@@ -48,7 +48,7 @@ export function checkApproval(record: RunRecord, { signatures, allowedSigners } 
   };
 }
 
-/** Whether the journal's plan has the digest that is written beside it; null: nobody can tell, because secrets were taken out of the plan. */
+/** Whether the journal's plan matches its recorded digest; null if unknown because secrets were redacted from the plan. */
 function planHolds({ plan, planDigest: digest }: RunRecord): boolean | null {
   if (plan !== null && planDigest(plan) === digest) return true;
   return JSON.stringify(plan).includes("[redacted") ? null : false;
@@ -72,7 +72,7 @@ function problemOf(record: RunRecord, { approved, approver, operator }: UsedAppr
   return say`the approval was valid from ${notBefore} until ${notAfter}, but the first fault was at ${new Date(at).toISOString()}`;
 }
 
-/** Unix ms by the runner's clock; null: nothing was broken. */
+/** Unix ms by the runner's clock; null if no fault was injected. */
 function firstFaultAt({ startedAt, steps }: RunRecord): number | null {
   const faults = steps.flatMap(({ faultAtMs }) => (faultAtMs === null ? [] : [faultAtMs]));
   return faults.length === 0 ? null : Date.parse(startedAt) + Math.min(...faults);

@@ -1,8 +1,8 @@
 import type { Text } from "../../text/say.ts";
 
-/** One thing that was looked at. */
+/** Result of one verification check. */
 export interface Check {
-  /** Stable, for programs: one word or two. */
+  /** Stable identifier for programs, one or two words. */
   readonly name:
     | "complete"
     | "files present"
@@ -29,7 +29,7 @@ export interface Check {
     | "review key"
     | "original";
   readonly ok: boolean;
-  /** What holds; or what does not: file, line or byte, and what is there. */
+  /** The verified fact, or the failure with its file, line or byte and the value found. */
   readonly detail: Text;
 }
 

@@ -1,4 +1,4 @@
-// Files: all there, as listed, nothing beside them, and the derived ones as the journal gives them.
+// Verifies that a run's files are present and unchanged, that none were added, and that derived files match the journal.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { some } from "../../text/lists.ts";
@@ -6,13 +6,13 @@ import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { digestFile, filesOf, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
 import type { Check, Checked } from "./check.ts";
 
-/** What Explorer leaves in a folder, and a download's mark of origin once it is copied to Linux. */
+/** Files that Explorer leaves behind, and a download's Zone.Identifier once it is copied to Linux. */
 const WINDOWS_FILE = /(^|\/)(thumbs\.db|ehthumbs\.db|desktop\.ini)$|[:\uf03a]Zone\.Identifier$/i;
 
 export interface FilesChecked {
   readonly checks: readonly Check[];
   readonly notChecked: readonly Text[];
-  /** What SHA256SUMS lists; empty when there is none that can be read. */
+  /** Digests from SHA256SUMS; empty if it is missing or unreadable. */
   readonly listed: ReadonlyMap<string, string>;
 }
 
@@ -22,7 +22,7 @@ interface Versions {
   readonly now: string;
 }
 
-/** SHA256SUMS against the folder. `rebuilt` are the files that the journal gives; a file beside SHA256SUMS may be there when it is one of them. */
+/** Checks the folder against SHA256SUMS. An unlisted file is allowed if it matches one in `rebuilt`, the files derived from the journal. */
 export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | null, sealed: boolean, versions: Versions): FilesChecked {
   if (!existsSync(join(dir, SUMS_FILE))) {
     const detail: Message = sealed
@@ -80,7 +80,7 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
   };
 }
 
-/** Of what is made later, signatures, timestamps and reviews have checks of their own; a report in a language has to be what the journal gives. */
+/** Among files added after sealing, signatures, timestamps and reviews have their own checks. A translated report must match the journal. */
 function isForeign(dir: string, name: string, rebuilt: ReadonlyMap<string, string> | null): boolean {
   if (name === SUMS_FILE || name === SUMS_SIGNATURE_FILE || /^SHA256SUMS\.ts[qr]$/.test(name)) return false;
   if (!name.startsWith("report.")) return name.startsWith(SUMS_FILE);
@@ -88,7 +88,7 @@ function isForeign(dir: string, name: string, rebuilt: ReadonlyMap<string, strin
   return text === undefined || !readFileSync(join(dir, name)).equals(Buffer.from(text));
 }
 
-/** Each file that the journal gives, byte for byte. Where another version made the run, a difference is told, and is no fault. */
+/** Compares each derived file byte for byte. If another version made the run, a difference is reported but does not fail. */
 export function checkRebuilt(dir: string, rebuilt: ReadonlyMap<string, string>, versions: Versions): Checked {
   const differences = [...rebuilt].flatMap(([name, text]) => {
     const there = existsSync(join(dir, name));
@@ -119,7 +119,7 @@ export function checkRebuilt(dir: string, rebuilt: ReadonlyMap<string, string>, 
   };
 }
 
-/** The first of some differences, and how many more there are; null when there is none. */
+/** Describes the first difference and counts the rest; null if there are none. */
 function differing(found: readonly { readonly name: string; readonly place: Message }[]): Message | null {
   const [first, ...others] = found;
   if (first === undefined) return null;
@@ -127,7 +127,7 @@ function differing(found: readonly { readonly name: string; readonly place: Mess
   return others.length === 0 ? names : say`${names} and ${others.length} more`;
 }
 
-/** Where the first byte differs; null when none does. */
+/** Position of the first differing byte, or null. */
 function firstDifference(is: Buffer, wanted: Buffer): Message | null {
   if (is.equals(wanted)) return null;
   const shorter = Math.min(is.length, wanted.length);

@@ -1,4 +1,4 @@
-// Puts together what verifying a run takes: the journal folded and rendered anew, the ledger beside it, the keys that count.
+// Gathers the inputs for verifying a run: reports rebuilt from the journal, the ledger, and the trusted keys.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
@@ -18,9 +18,9 @@ import { type VerifyResult, verifyRun } from "./verify.ts";
 
 export interface VerifyRequest {
   readonly keys: readonly KnownKey[];
-  /** Path of the ledger; null: the one beside the run's folder, where there is one. */
+  /** Path of the ledger; null uses the one beside the run's folder, if any. */
   readonly ledger: string | null;
-  /** Signatures of the approval, and whose counted; absent: nobody looked at them. */
+  /** The approval's signatures and the allowed signers; absent if they were not checked. */
   readonly approval?: ApprovalRequest;
 }
 
@@ -57,7 +57,7 @@ function unreadable({ run }: VerifyResult, name: Check["name"]): VerifyResult {
   };
 }
 
-/** Listed files that are missing, or differ even with their line endings put back. Null where no file was converted. */
+/** Listed files that are missing, or differ even with their line endings restored. Null if no file was converted. */
 function editedBesidesLineEnds(dir: string): readonly string[] | null {
   const { listed, later } = filesOf(dir);
   if (!later.includes(SUMS_FILE)) return null;

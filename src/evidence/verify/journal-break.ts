@@ -1,4 +1,4 @@
-// Why a chain does not hold at the first place where it breaks: the digests say that it does, the rest of the file hints at the reason.
+// Diagnoses the first break in a hash chain. The digests detect the break, and the rest of the file suggests its cause.
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 
 export interface ChainLine {
@@ -13,10 +13,10 @@ export interface ChainLine {
   readonly event: Readonly<Record<string, unknown>> | null;
 }
 
-/** Lines of one run agree about when the run started, but for the clock's drift; other runs started at other times. ms. */
+/** Lines of one run agree on its start time to within this clock drift. Other runs started at other times. */
 const SAME_START_MS = 2000;
 
-/** What is wrong with the line at `index`, given the digest of the line before it; null when it follows. */
+/** The problem with the line at `index`, given the previous line's digest; null if it continues the chain. */
 export function breakAt(lines: readonly ChainLine[], index: number, head: string): Message | null {
   const found = lines[index];
   if (found === undefined) return null;
@@ -33,7 +33,7 @@ export function breakAt(lines: readonly ChainLine[], index: number, head: string
   const follows = lines.findIndex((other) => other.digest === prev);
   if (follows >= 0) return say`line ${line} is out of order: it belongs after line ${follows + 1}`;
   const [first, before] = [lines[0], lines[index - 1]];
-  // Unlike both: a clock that was set during the run changes the one, an edited time in the line before the other.
+  // It must differ from both lines: a clock change during the run explains the first, and an edited time the previous one.
   if (first !== undefined && before !== undefined && startsApart(first, found) && startsApart(before, found))
     return say`line ${line} comes from another run, which started at ${startText(found)}; this one started at ${startText(first)}`;
   if (typeof seq === "number" && seq > index) return say`${counted(seq - index, "line was", "lines were")} removed before line ${line}`;
@@ -48,7 +48,7 @@ function startsApart(one: ChainLine, other: ChainLine): boolean {
   return a !== null && b !== null && Math.abs(a - b) > SAME_START_MS;
 }
 
-/** When the line's run started, Unix ms: its wall clock less its time since the start. */
+/** Start of the line's run in Unix ms: its wall-clock time minus its elapsed time. */
 function startOf({ event }: ChainLine): number | null {
   const ts = event?.["ts"];
   const atMs = event?.["atMs"];

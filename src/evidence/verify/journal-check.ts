@@ -1,4 +1,5 @@
-// Reads a journal as a stranger would: bytes, digests, numbers. It shares no code with the writer on purpose; docs/verify.py is the same again.
+// Verifies a journal independently from its bytes, digests and sequence numbers. It deliberately shares no code with the writer. docs/verify.py does
+// the same in Python.
 import { createHash } from "node:crypto";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
@@ -9,25 +10,25 @@ import { breakAt, type ChainLine } from "./journal-break.ts";
 const START = "0".repeat(64);
 
 export interface JournalCheck {
-  /** Lines whose chain holds. */
+  /** Number of lines with an intact chain. */
   readonly lines: number;
-  /** Digest of the last line that holds. */
+  /** Digest of the last intact line. */
   readonly head: string;
-  /** First thing that does not hold, naming the line; null when all of it does. */
+  /** The first problem, with its line number, or null. */
   readonly problem: Message | null;
   /** The last line is a seal that counts the lines before it. */
   readonly sealed: boolean;
-  /** What the file was at each seal: a run that was left broken and recovered later has two. */
+  /** Digest of the file at each seal. A run that was left broken and recovered later has two. */
   readonly seals: readonly { readonly line: number; readonly digest: string }[];
-  /** From the first line; null when it is not there. */
+  /** From the first line; null if missing. */
   readonly run: string | null;
   readonly ledgerHead: string | null;
   readonly toolVersion: string | null;
-  /** Of the last `run.finished`, Unix ms. */
+  /** Time of the last `run.finished`, Unix ms. */
   readonly finishedAt: number | null;
 }
 
-/** Checks a journal's bytes line by line: whole lines, numbers, the chain, one run, seals where they belong. Never throws for content. */
+/** Checks a journal for complete lines, sequence numbers, the hash chain, a single run and correctly placed seals. Bad content never throws. */
 export function checkJournal(bytes: Buffer): JournalCheck {
   const lines = chainLines(bytes);
   const whole = createHash("sha256");
@@ -77,7 +78,7 @@ function chainLines(bytes: Buffer): readonly ChainLine[] {
   return lines;
 }
 
-/** What may follow what: one run's start, first; after a seal nothing but a recovery. */
+/** A journal starts exactly one run, in its first line, and only a recovery may follow a seal. */
 function outOfPlace(lines: readonly ChainLine[], index: number): Message | null {
   const line = lines[index];
   const before = lines[index - 1];

@@ -1,34 +1,34 @@
-// The run in the ledger of attempts: announced before it began, closed with the journal that is here.
+// Verifies that the ledger opened the run before it began and closed it with this journal.
 
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import type { Checked } from "./check.ts";
 import type { JournalCheck } from "./journal-check.ts";
 
-/** What a ledger says, read and checked by whoever knows its format. */
+/** A ledger that the caller has already parsed and checked. */
 export interface LedgerView {
   readonly file: string;
-  /** First thing in it that does not hold. */
+  /** The first integrity problem. */
   readonly problem: Text | null;
   /** Lines of a redacted copy, of which only the digest is known. */
   readonly redactedLines: number;
-  /** Its lines, each with the SHA-256 that a journal's `ledgerHead` names it by. */
+  /** Its lines, each with the SHA-256 that a journal's `ledgerHead` refers to. */
   readonly lines: readonly {
     readonly digest: string;
     readonly entry: { readonly event: "opened" | "closed"; readonly run: string; readonly journalHead: string | null };
   }[];
 }
 
-/** What a run's journal says of its ledger, and what the ledger is to say of the journal. */
+/** The journal fields that the ledger must agree with. */
 export type LedgerClaim = Pick<JournalCheck, "run" | "ledgerHead" | "head">;
 
-/** The original text of redacted lines, which nobody can check here; none when no line of the file is redacted. */
+/** Notes that the original text of redacted lines can't be checked; empty if no line is redacted. */
 export function notShown(file: string, redactedLines: number): readonly Message[] {
   return redactedLines === 0
     ? []
     : [say`the original text of ${counted(redactedLines, "redacted line")} in ${file} (only digests are known)`];
 }
 
-/** The run's lines in the ledger. Without a ledger that is told as not checked. */
+/** Checks the run's ledger entries. Without a ledger, reports them as not checked. */
 export function checkLedger(ledger: LedgerView | null, journal: LedgerClaim): Checked {
   if (ledger === null)
     return { checks: [], notChecked: [say`the ledger of attempts (none was given, and none lies beside the run's folder)`] };

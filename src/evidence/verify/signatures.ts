@@ -1,4 +1,4 @@
-// Who signed: SHA256SUMS.sig and the attestation, by a key that whoever verifies brought along.
+// Verifies SHA256SUMS.sig and the attestation against the keys that the verifier supplied.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { some } from "../../text/lists.ts";
@@ -14,14 +14,14 @@ export interface SignatureRequest {
   readonly keys: readonly KnownKey[];
   /** When the run ended by its own clock, Unix ms. */
   readonly finishedAt: number | null;
-  /** What SHA256SUMS lists. */
+  /** Digests from SHA256SUMS. */
   readonly listed: ReadonlyMap<string, string>;
-  /** What this version attests of the run; null when the run cannot be rebuilt or another version made it. */
+  /** Builds the expected statement; null if the run cannot be rebuilt or another version made it. */
   readonly statement: ((keyId: string) => Statement) | null;
   readonly result: ReturnType<typeof resultOf> | null;
 }
 
-/** Signature, key and attestation. Without keys the attestation is compared with the files, and nothing is said about who made it. */
+/** Checks signature, key and attestation. Without keys, the attestation is compared with the files but its signer is not checked. */
 export function checkSignatures(dir: string, request: SignatureRequest): Checked {
   const there = [SUMS_SIGNATURE_FILE, BUNDLE_FILE].filter((name) => existsSync(join(dir, name)));
   if (there.length === 0) {
@@ -96,7 +96,7 @@ function envelopeProblem(opened: OpenedBundle | Message, key: KnownKey): Message
   return holds ? null : say`${BUNDLE_FILE}: the signature does not fit its payload`;
 }
 
-/** What the statement says, against what is here. cosign does not look at the predicate's type on every path, so it is done here. */
+/** Compares the statement with the folder. Also checks the predicate type, which cosign doesn't do on every path. */
 function contentProblem({ payload, keyId }: OpenedBundle, { listed, statement, result }: SignatureRequest): Message | null {
   const stated = parseJson(payload.toString("utf8"));
   if (!isObject(stated)) return inBundle(say`${"payload"} is missing or malformed`);

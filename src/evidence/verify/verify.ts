@@ -1,4 +1,4 @@
-// Looks whether a run's folder still is what it was: every check is made, the first that fails is named, and what was not checked is said.
+// Verifies that a run's folder is unchanged. Runs every check, and reports the first failure and anything it could not check.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorLine } from "../../core/errors.ts";
@@ -15,31 +15,31 @@ import { checkLedger, type LedgerView } from "./ledger.ts";
 import { checkSignatures } from "./signatures.ts";
 
 export interface VerifyOptions {
-  /** Whose signatures count; empty: none was given, and who signed is not checked. */
+  /** Trusted keys; if empty, the signer is not checked. */
   readonly keys: readonly KnownKey[];
   readonly ledger: LedgerView | null;
-  /** Absent: nobody looked at the approval's signatures. */
+  /** Absent if the approval's signatures were not checked. */
   readonly approval?: ApprovalRequest | undefined;
-  /** Every file that the journal in a folder gives, run.json first. Throws when it gives none. */
+  /** Rebuilds every derived file from a folder's journal, run.json first. Throws if it can't. */
   readonly rebuild: (dir: string) => ReadonlyMap<string, string>;
-  /** Of the program that rebuilds. */
+  /** Version of the program that rebuilds the files. */
   readonly version: string;
 }
 
 export interface VerifyResult {
-  /** The run's id; null when no journal says it. */
+  /** The run's ID; null if the journal doesn't have one. */
   readonly run: string | null;
   readonly ok: boolean;
-  /** Changed line endings kept it from being checked; `ok` is false. */
+  /** Converted line endings prevented verification; `ok` is false. */
   readonly unreadable?: true;
   readonly checks: readonly Check[];
-  /** Detail of the first check that does not hold. */
+  /** Detail of the first failed check. */
   readonly firstProblem: Text | null;
   /** Never empty. */
   readonly notChecked: readonly Text[];
 }
 
-/** What no file can show, whoever signs it. */
+/** Facts that no signed file can prove. */
 export const LIMITS: readonly Message[] = [
   say`the times (they come from the runner's own clock)`,
   say`who ran the drill (whoever holds the key can write and sign a run)`,
@@ -104,7 +104,7 @@ function rebuiltOf(dir: string, { rebuild }: VerifyOptions): ReadonlyMap<string,
   try {
     return rebuild(dir);
   } catch (error) {
-    // Lines with a whole chain can still hold nonsense, when somebody wrote them so.
+    // A forged journal can have an intact hash chain and still contain invalid data.
     return errorLine(error);
   }
 }
@@ -115,7 +115,7 @@ function notRebuilt(why: string): Check {
 
 function recordIn(rebuilt: ReadonlyMap<string, string>): RunRecord | null {
   const text = rebuilt.get("run.json");
-  // Made by this program a moment ago.
+  // We just generated it, so it needs no validation.
   return text === undefined ? null : (JSON.parse(text) as RunRecord);
 }
 
@@ -140,7 +140,7 @@ function sealText(lines: number, earlier: readonly number[]): Message {
     : say`sealed after ${counted(lines, "line")}; a recovery continued it after line ${earlier.join(", ")}`;
 }
 
-/** The run's id in the journal against the folder's name, where that is an id. */
+/** Compares the journal's run ID with the folder name, if that name is an ID. */
 function identityOf(dir: string, { run }: JournalCheck): Checked {
   const folder = basename(dir);
   if (run === null) return { checks: [], notChecked: [] };

@@ -1,4 +1,4 @@
-// The five questions about a backup, in words that every format shares.
+// Wording of the five backup questions, shared by all formats.
 import { formatAge } from "../../core/backup/age.ts";
 import { findingText } from "../../core/backup/headline.ts";
 import type { BackupFinding, Question } from "../../core/backup/inspection.ts";
@@ -24,14 +24,14 @@ export const ANSWER_TEXT: Readonly<Record<BackupAnswer["answer"], Text>> = {
   unknown: say`could not check`,
 };
 
-/** For signs and colours. */
+/** Selects the icon and colour. */
 export const ANSWER_VERDICT: Readonly<Record<BackupAnswer["answer"], Verdict>> = { yes: "met", no: "missed", unknown: "inconclusive" };
 
 export function backupVerdicts({ steps }: Pick<RunRecord, "steps">): readonly BackupVerdict[] {
   return steps.flatMap(({ effect }) => effect?.backup ?? []);
 }
 
-/** A sentence for each finding. Beside a "no", what did hold is left out. */
+/** One sentence per finding. A "no" answer omits the findings that passed. */
 export function evidenceSentences({ answer, findings }: BackupAnswer): readonly Text[] {
   const isShown = (each: BackupFinding): boolean => answer !== "no" || each.answer !== "yes";
   return findings

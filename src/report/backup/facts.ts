@@ -1,4 +1,4 @@
-// What was found in a backup, as names and values: the same on the terminal and in the report.
+// Backup facts as names and values, shared by the terminal and the report.
 
 import { formatAmount, rowName } from "../../core/backup/contents.ts";
 import { type BackupEvidence, type Comparison, comparisonSchema, differences } from "../../core/backup/evidence.ts";
@@ -39,7 +39,7 @@ export function rehearsedIn({ steps }: Pick<RunRecord, "steps">): readonly Rehea
   );
 }
 
-/** Whether that is all it did: what was sampled meanwhile is the frame that a drill runs in, and says nothing. */
+/** Whether the run only rehearsed backups. Samples taken meanwhile are then irrelevant. */
 export function onlyRehearsed({ run, steps }: Pick<RunRecord, "run" | "steps">): boolean {
   if (run.copyOnly === true) return true;
   const acts = steps.flatMap(({ acts }) => acts).filter(({ phase }) => phase !== "undo");
@@ -66,7 +66,7 @@ export function restoredFacts(found: Restored): readonly Fact[] {
   ];
 }
 
-/** For reports without tables: all facts, and the first things that are missing or have a note. */
+/** For reports without tables: all facts, and the first items that are missing or have a note. */
 export function allBackupFacts(record: Pick<RunRecord, "steps">): readonly Fact[] {
   const verdicts = backupVerdicts(record);
   if (verdicts.length > 0)

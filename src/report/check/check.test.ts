@@ -1,4 +1,4 @@
-// The formats of a check, made from a whole one.
+// Output formats of a check, rendered from a complete report.
 import { expect, test } from "vitest";
 import { all, parseMarkup, textOf, unsafeCharacters } from "../../../test/support/markup-check.ts";
 import { checkReady, pod, readyCluster } from "../../../test/support/ready-cluster.ts";
@@ -9,10 +9,10 @@ import { renderCheckJunit } from "./junit.ts";
 import { renderCheckSarif } from "./sarif.ts";
 import { renderCheckText } from "./text.ts";
 
-/** What a cluster may call things, as far as an API server lets it, and a little further. */
+/** A hostile object name, slightly worse than an API server would allow. */
 const HOSTILE = '<img src=x onerror=alert(1)>"\u001b[31m\u202e';
 
-/** Two findings of weight, one without, one accepted, one that could not be checked. */
+/** Two serious findings, one minor, one accepted, and one that could not be checked. */
 function broken() {
   const cluster = readyCluster();
   cluster.members.pop();
@@ -31,10 +31,10 @@ function broken() {
 const accepted = [{ finding: "pending-pods/*", until: "2027-01-31", by: "shop team", why: "waits for new nodes" }];
 const plain = { width: 100, all: false, paint: (_style: string, text: string) => text };
 
-/** A new rule changes nothing here. */
+/** Masks the rule count, so that adding a rule doesn't break snapshots. */
 const uncounted = (text: string): string => text.replace(/\d+ of \d+ rules/, "N of N rules");
 
-test("in a terminal: the worst first, each with reason and cure, then what was not checked", async () => {
+test("the terminal lists the worst findings first, with reason and fix, then what was not checked", async () => {
   const text = renderCheckText(await checkReady(broken(), { accepted }), ENGLISH, plain);
   expect(uncounted(text)).toMatchInlineSnapshot(`
     "cluster:prod  Kubernetes v1.34.4
@@ -71,7 +71,7 @@ test("in a terminal: the worst first, each with reason and cure, then what was n
   expect(unsafeCharacters(text)).toEqual([]);
 });
 
-test("a cluster without findings says so, in Chinese too", async () => {
+test("a clean cluster reports no findings, in Chinese too", async () => {
   expect(uncounted(renderCheckText(await checkReady(readyCluster()), ENGLISH, plain))).toMatchInlineSnapshot(`
     "cluster:prod  Kubernetes v1.34.4
     ✓ No findings
@@ -81,7 +81,7 @@ test("a cluster without findings says so, in Chinese too", async () => {
   expect(renderCheckText(await checkReady(readyCluster(), { language: CHINESE }), CHINESE, plain)).toContain("没有发现问题");
 });
 
-test("more findings of a rule than a screen takes are counted", async () => {
+test("a rule's excess findings are counted unless all are requested", async () => {
   const cluster = readyCluster();
   for (const node of cluster.api["/api/v1/nodes"]) node.spec.unschedulable = true;
   cluster.api["/api/v1/nodes"].push({ ...cluster.api["/api/v1/nodes"][4], metadata: { name: "w-9" } });
@@ -90,7 +90,7 @@ test("more findings of a rule than a screen takes are counted", async () => {
   expect(renderCheckText(report, ENGLISH, { ...plain, all: true })).toContain("w-9 is cordoned");
 });
 
-test("the page holds every finding, and nothing of a cluster's is markup", async () => {
+test("the page shows every finding and escapes cluster-supplied text", async () => {
   for (const text of [ENGLISH, CHINESE]) {
     const page = renderCheckHtml(await checkReady(broken(), { accepted, language: text }), text);
     const root = parseMarkup(page, true);
@@ -104,7 +104,7 @@ test("the page holds every finding, and nothing of a cluster's is markup", async
   }
 });
 
-test("JUnit fails what counts, and tells the rest", async () => {
+test("JUnit fails findings at or above the threshold and reports the rest", async () => {
   const report = await checkReady(broken(), { accepted });
   const root = parseMarkup(renderCheckJunit(report, "medium"), false);
   expect(all(root, "testcase")).toHaveLength(report.rules.length);
@@ -113,7 +113,7 @@ test("JUnit fails what counts, and tells the rest", async () => {
   expect(all(parseMarkup(renderCheckJunit(report, "high"), false), "failure")).toHaveLength(1);
 });
 
-test("SARIF knows a finding again, whatever the language and the day", async () => {
+test("SARIF fingerprints are stable across languages and dates", async () => {
   const log = JSON.parse(renderCheckSarif(await checkReady(broken(), { accepted })));
   const [run] = log.runs;
   expect(

@@ -1,4 +1,4 @@
-// Findings of a check by their rule: why it matters and what to do are said once.
+// Groups findings by rule, so that each reason and fix is shown once.
 import { type CheckedRule, type ReadinessFinding, type ReadinessReport, SEVERITIES, type Severity } from "../../core/records/readiness.ts";
 import { joinWith } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -8,7 +8,7 @@ import { SEVERITY_TEXT } from "../terms.ts";
 
 export interface FindingGroup {
   readonly rule: CheckedRule;
-  /** Of its worst finding. */
+  /** Severity of its worst finding. */
   readonly severity: Severity;
   readonly findings: readonly ReadinessFinding[];
 }
@@ -29,7 +29,7 @@ export function headlineOf(findings: readonly ReadinessFinding[]): Text {
   return findings.length === 0 ? say`No findings` : say`${say`${counted(findings.length, "finding")}`}: ${countsText(findings)}`;
 }
 
-/** How many rules found nothing, and how many could not look. */
+/** Counts the rules that passed and those that could not be fully checked. */
 export function scopeOf({ passed, rules, notChecked }: ReadinessReport): Text {
   const clean = say`${passed.length} of ${counted(rules.length, "rule")} found nothing.`;
   return notChecked.length === 0 ? clean : joinWith([clean, say`${notChecked.length} could not be checked in full.`], " ");
@@ -44,12 +44,12 @@ function countsText(findings: readonly ReadinessFinding[]): Text {
   );
 }
 
-/** Whether nothing of weight was found. */
+/** Whether all findings are low severity. */
 export function isReady(findings: readonly ReadinessFinding[]): boolean {
   return findings.every(({ severity }) => severity === "low");
 }
 
-/** What to do about a finding: its own advice, else its rule's. */
+/** Distinct fixes for a group. A finding's own fix overrides its rule's. */
 export function fixesOf({ rule, findings }: FindingGroup): readonly string[] {
   return [...new Set(findings.map(({ fix }) => fix ?? rule.fix))];
 }

@@ -1,4 +1,4 @@
-// A check as a page: the answer, the findings with reason and cure, then what was not checked.
+// Renders a check as HTML: the verdict, findings with reason and fix, then what was not checked.
 import type { ReadinessFinding, ReadinessReport, Severity } from "../../core/records/readiness.ts";
 import { concat, joinWith } from "../../text/layout.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";
@@ -16,9 +16,9 @@ const SEVERITY_MEANING_TEXT = {
 };
 
 const SIGN: Readonly<Record<Severity, string>> = { high: "✗", medium: "!", low: "·" };
-/** Classes of the style sheet: a colour each, beside a sign and a word. */
+/** CSS classes, which add colour to the icon and label. */
 const CLASS: Readonly<Record<Severity, string>> = { high: "missed", medium: "inconclusive", low: "refused" };
-/** More rows are folded. */
+/** Longer tables are collapsed. */
 const MANY = 12;
 
 export function renderCheckHtml(report: ReadinessReport, language: Language): string {
@@ -34,7 +34,7 @@ ${groupFindings(report).map(groupSection)}${rest(report)}</main>
   return htmlPage(say`Readiness of ${target}`, body, language);
 }
 
-/** The worst finding is the headline: what would fail next, not how many rules there are. */
+/** Leads with the worst finding, because the next likely failure matters more than a rule count. */
 function verdict(report: ReadinessReport): Markup {
   const { findings } = report;
   const ready = isReady(findings);
@@ -77,7 +77,7 @@ function rowOf({ what, evidence, id, expired }: ReadinessFinding): readonly Cell
   return [notes.length === 0 ? what : withNote(what, joinWith(notes, "; ")), code(id)];
 }
 
-/** What is folded: no finding is in it. */
+/** The collapsed sections, which contain no active findings. */
 function rest(report: ReadinessReport): readonly (Markup | false)[] {
   const { notChecked, accepted, unmatched, passed } = report;
   const part = (id: string, title: Text, count: number, body: readonly (Markup | false)[]): Markup | false =>

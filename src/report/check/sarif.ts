@@ -1,4 +1,4 @@
-// A check as SARIF 2.1.0, for whatever shows findings of several tools in one place.
+// Renders a check as SARIF 2.1.0, for viewers that combine findings from several scanners.
 import type { ReadinessFinding, ReadinessReport, Severity } from "../../core/records/readiness.ts";
 import { version } from "../../util/version.ts";
 import { plainText } from "../html/escape.ts";
@@ -17,7 +17,7 @@ export function renderCheckSarif(report: ReadinessReport): string {
     message: { text: plainText([finding.what, ...finding.evidence].join("\n")) },
     locations: [
       {
-        // Viewers want a file: the cluster's objects stand for one.
+        // Viewers expect a file, so the cluster object serves as its path.
         physicalLocation: { artifactLocation: { uri: uriOf([target, finding.subject]) }, region: { startLine: 1 } },
         logicalLocations: [{ fullyQualifiedName: plainText(finding.subject === "" ? target : finding.subject), kind: "resource" }],
       },

@@ -1,4 +1,4 @@
-// A check in a terminal: worst findings first, each rule's reason and cure once.
+// Renders a check for the terminal, worst findings first, with each rule's reason and fix shown once.
 import type { ReadinessReport, Severity } from "../../core/records/readiness.ts";
 import { concat } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -11,7 +11,7 @@ import { checkedTarget, type FindingGroup, fixesOf, groupFindings, headlineOf, i
 
 export interface CheckTextOptions {
   readonly width: number;
-  /** Every finding, instead of some of each rule. */
+  /** Show every finding instead of the first few per rule. */
   readonly all: boolean;
   readonly paint: (style: "bold" | "dim" | "red" | "green" | "yellow", text: string) => string;
 }

@@ -36,7 +36,7 @@ function cells(of: ClausesModel, heading: string): readonly string[] {
   return row === undefined ? [] : all(row, "td").map(textOf);
 }
 
-test("results stand under their quarter, failures too, and attempts without a result nowhere", () => {
+test("passed and failed runs are listed by quarter, and attempts without a result are omitted", () => {
   const runs = [
     run("2026-03-31"),
     run("2026-04-01", failedRecord()),
@@ -66,7 +66,7 @@ test.each([
   expect(model({ runs: [run("2026-10-01", { ...failedRecord(), steps })] }).neverExercised.includes("component")).toBe(never);
 });
 
-test("a later drill doesn't mend a past quarter, and an earlier one is named", () => {
+test("a later drill doesn't count for a past quarter, and an earlier one is named", () => {
   const past = model({ runs: [run("2026-02-01"), run("2026-10-01")] }, { period: parseQuarter("2026Q3") as Period });
   expect(past.standings[0]?.history.overdueDays).toBe(152);
   expect(cells(past, "11(6)").slice(0, 2)).toEqual([
@@ -88,7 +88,7 @@ test("a pass on staging leaves production overdue", () => {
   expect(model(input, { cluster: "cluster:prod" }).results).toHaveLength(1);
 });
 
-test("changes are those of the same cluster, the playbook and the recovery plan", () => {
+test("changes are tracked per cluster, playbook and recovery plan", () => {
   const at = (day: string, etcd: string, name: string, cluster = "prod"): IndexEntry => {
     const { dir, record } = run(day, startedAs(passedRecord(), { playbook: { name } }), cluster);
     return { dir, record: { ...record, versions: { etcd } } };
@@ -105,7 +105,7 @@ test("changes are those of the same cluster, the playbook and the recovery plan"
   ]);
 });
 
-test("an exercise's statements count only once it has drilled, and stay text", () => {
+test("an exercise's statements count only once it has run a drill, and are escaped", () => {
   const exercises = [exercise("2026-10-01", { absent: ["<script>dba</script>\u202e"] })];
   expect(cells(model({ exercises }), "26(2)(e)")[0]).toBe("none on record");
   const held = model({ exercises, runs: [run("2026-10-01")] });

@@ -15,7 +15,7 @@ export interface DrilledRun extends IndexEntry {
 export interface EvidenceKind {
   readonly title: Message;
   readonly inRun?: (run: DrilledRun) => boolean;
-  /** What the exercise's authors wrote. Firedrill checks none of it. */
+  /** Statements by the exercise's authors, which Firedrill does not check. */
   readonly stated?: (exercise: IndexExercise) => readonly string[];
   readonly inReview?: (review: ReviewSummary) => boolean;
 }
