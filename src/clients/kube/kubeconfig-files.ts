@@ -1,5 +1,5 @@
-// Kubeconfigs as kubectl reads them: KUBECONFIG may name several, and the first that knows a name decides all of it (client-go,
-// tools/clientcmd/loader.go). Paths in an entry are relative to the file it is from.
+// Reads kubeconfigs as kubectl does. KUBECONFIG may list several, and the first to define a name supplies the entire entry (client-go,
+// tools/clientcmd/loader.go). Paths are relative to the entry's file.
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { delimiter } from "node:path";
@@ -9,21 +9,21 @@ import { savedText } from "../../util/files/decode-text.ts";
 import { isObject } from "../../util/json.ts";
 import { redact } from "../../util/redact.ts";
 
-/** A cluster, user or context, and where it is written. */
+/** A cluster, user or context, and the file that defines it. */
 export interface KubeconfigEntry {
   readonly value: Readonly<Record<string, unknown>>;
   readonly file: string;
 }
 
 export interface KubeconfigFiles {
-  /** Empty when none names one. */
+  /** Empty if no file sets one. */
   readonly currentContext: string;
   readonly contexts: ReadonlyMap<string, KubeconfigEntry>;
   readonly clusters: ReadonlyMap<string, KubeconfigEntry>;
   readonly users: ReadonlyMap<string, KubeconfigEntry>;
 }
 
-/** The files of a list as KUBECONFIG has them, with their texts. Of several some may be missing; one alone may not. */
+/** Reads the files in a KUBECONFIG-style list. Missing files are skipped, but at least one must exist. */
 export async function readKubeconfigFiles(list: string): Promise<readonly { readonly file: string; readonly text: string }[]> {
   // A single file may have the separator in its name.
   const files = existsSync(list) ? [list] : [...new Set(list.split(delimiter))].filter((file) => file !== "");
@@ -42,7 +42,7 @@ export async function readKubeconfigFiles(list: string): Promise<readonly { read
   throw kubeconfigError(list, say`names no file that exists`, say`see that the paths in KUBECONFIG are right`);
 }
 
-/** Merges them. Throws KUBECONFIG_INVALID for one that is damaged, and quotes nothing of it. */
+/** Throws KUBECONFIG_INVALID for a malformed file, without quoting its content. */
 export async function mergeKubeconfigs(files: readonly { readonly file: string; readonly text: string }[]): Promise<KubeconfigFiles> {
   const { loadAll } = await import("js-yaml");
   const parsed = files.map(({ file, text }) => {
@@ -72,7 +72,7 @@ export async function mergeKubeconfigs(files: readonly { readonly file: string; 
   };
 }
 
-/** The error for a kubeconfig that cannot be used: `why` follows its name. */
+/** Builds the error for an unusable kubeconfig. `why` follows the file name. */
 export function kubeconfigError(file: string, why: Message, cure: Message): FiredrillError {
   return errorOf("KUBECONFIG_INVALID", say`kubeconfig "${file}" ${why}`, cure);
 }
@@ -83,7 +83,7 @@ export function codeOf(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).split("\n")[0]?.slice(0, 200) ?? "";
 }
 
-/** The parser's reason and line; its message also quotes the text around, which may be a key. */
+/** The parser's reason and line number. Its full message quotes nearby text, which may contain a key. */
 function damageOf(error: unknown): Text {
   if (!(error instanceof Error)) return say`it cannot be parsed`;
   const { reason, mark } = error as { reason?: unknown; mark?: { line?: unknown } };

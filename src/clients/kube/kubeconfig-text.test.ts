@@ -3,7 +3,7 @@ import { kubeconfigText, partsOfKubeconfig } from "./kubeconfig-text.ts";
 
 const parts = { name: "lab", server: "https://127.0.0.1:6443", ca: "Y2E=", cert: "Y2VydA==", key: "a2V5" };
 
-it("gives back what a kubeconfig was made of", () => {
+it("parsing a generated kubeconfig returns its parts", () => {
   expect(partsOfKubeconfig(kubeconfigText(parts))).toEqual(parts);
 });
 
@@ -12,6 +12,6 @@ it.each([
   ["a second context", (text: string) => text.replace("current-context", "- { name: other }\ncurrent-context")],
   ["no key", (text: string) => text.replace(/ +client-key-data.*\n/, "")],
   ["nothing of it", () => "apiVersion: v1\n"],
-])("is not sure of one with %s", (_what, changed) => {
+])("parsing returns null for a kubeconfig with %s", (_what, changed) => {
   expect(partsOfKubeconfig(changed(kubeconfigText(parts)))).toBeNull();
 });

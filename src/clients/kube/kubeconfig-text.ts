@@ -1,9 +1,9 @@
-/** What goes into a kubeconfig that holds all it needs. */
+/** The values of a self-contained kubeconfig. */
 export interface KubeconfigParts {
   /** Name of its cluster, its user and its context. */
   readonly name: string;
   readonly server: string;
-  /** PEM as base64, as kubeconfigs have it. */
+  /** Base64-encoded PEM. */
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
@@ -32,7 +32,7 @@ current-context: ${name}
 `;
 }
 
-/** What `kubeconfigText` made a text of; null when it did not, or somebody changed more than the values. */
+/** Inverse of `kubeconfigText`. Null if the text has another origin or was edited beyond its values. */
 export function partsOfKubeconfig(text: string): KubeconfigParts | null {
   const value = (key: string): string => new RegExp(`^ +${key}: (\\S+)$`, "m").exec(text)?.[1] ?? "";
   const parts = {
@@ -45,7 +45,7 @@ export function partsOfKubeconfig(text: string): KubeconfigParts | null {
   return kubeconfigText(parts) === text ? parts : null;
 }
 
-/** For any kind of credentials, by the fields of a kubeconfig's cluster and user. */
+/** Builds a kubeconfig from cluster and user fields, for any kind of credentials. */
 export function kubeconfigOf(cluster: object, user: object): string {
   const name = "default";
   return JSON.stringify({

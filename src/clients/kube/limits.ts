@@ -1,4 +1,4 @@
-// What the API tells against some drills, as sentences for a target's facts.
+// Drill limitations detected through the API, as sentences for a target's facts.
 
 import { FiredrillError } from "../../core/errors.ts";
 import type { RawKube } from "../../core/kube/api-signs.ts";
@@ -11,7 +11,7 @@ import { readKubeconfig } from "./config.ts";
 import { distributionOf } from "./distribution.ts";
 import { healersOf } from "./healers.ts";
 
-/** None of what cannot be read now: a cluster that is down has facts, too. */
+/** Skips anything unreadable, so that a cluster that is down still gets its facts. */
 export async function kubeLimits(kube: RawKube, connection: KubeConnection, signal: AbortSignal, byPod = false): Promise<readonly Text[]> {
   const asked: readonly Promise<readonly Text[]>[] = [
     wayLimits(connection),
@@ -30,7 +30,7 @@ export async function kubeLimits(kube: RawKube, connection: KubeConnection, sign
   return found.flat();
 }
 
-/** What the way to the API takes away from what is measured, or from being sure whom one speaks with. */
+/** Limitations of the route to the API: an unverified server identity, or a proxy that affects measurements. */
 async function wayLimits(connection: KubeConnection): Promise<readonly Text[]> {
   const { insecure, proxy } = await readKubeconfig(connection);
   const through = proxyFor(new URL(connection.front), proxy);

@@ -1,6 +1,6 @@
 const NEWLINE = 0x0a;
 
-/** Cuts a stream of bytes into lines, whatever the chunks: characters are decoded only when their line is whole. */
+/** Splits a byte stream into lines. Decodes only complete lines, so chunks may end mid-character. */
 export function lineSplitter(onLine: (line: string) => void): (chunk: Buffer) => void {
   let pieces: Buffer[] = [];
   return (chunk) => {

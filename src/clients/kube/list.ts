@@ -3,7 +3,7 @@ import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
 import { askOf, pathOf } from "./paths.ts";
 import type { KubeTransport } from "./transport.ts";
 
-/** Objects a page: kubectl's. */
+/** Objects per page, as in kubectl. */
 const PAGE = 500;
 
 interface ListBody<T> {
@@ -11,12 +11,12 @@ interface ListBody<T> {
   readonly items: readonly T[] | null;
 }
 
-/** A whole list, page by page, all of one version; or, `cached`, at once: an API server gives its cache in one piece. */
+/** Lists everything page by page at one resource version. With `cached`, the API server returns its cache in a single page. */
 export async function listAll<T extends KubeObject>(
   transport: KubeTransport,
   resource: KubeResource,
   query: KubeQuery & { readonly cached?: boolean },
-  /** Budget of the next page. */
+  /** Time left for the next page. */
   deadlineMs: () => number,
   signal: AbortSignal,
 ): Promise<KubeList<T>> {

@@ -1,17 +1,17 @@
-// Metrics pages that the Kubernetes API gives: the API servers' own, and those it fetches from kubelets and pods.
+// Fetches metrics pages through the Kubernetes API, from API servers, kubelets and pods.
 import { errorLine } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import type { MetricsPage } from "../../core/target/metrics.ts";
 import { unlessAborted } from "../../util/deferred.ts";
 
-/** Of any page. An API server of a large cluster takes seconds for its own. */
+/** Timeout per page. An API server in a large cluster takes seconds to render its own. */
 export const METRICS_MS = 15_000;
-/** Pages fetched at once, and kubelets read when none is named. */
+/** Pages fetched in parallel, and the maximum number of kubelets read when none is named. */
 const AT_ONCE = 10;
 const MAX_KUBELETS = 100;
 
-/** A page, or the reason why there is none. */
+/** Fetches a page, or returns the reason it failed. */
 export async function pageOf(process: string, read: () => Promise<string>, signal: AbortSignal): Promise<MetricsPage> {
   try {
     return { process, text: await unlessAborted(read(), signal), why: null };
@@ -21,13 +21,13 @@ export async function pageOf(process: string, read: () => Promise<string>, signa
   }
 }
 
-/** Each API server asked directly. */
+/** Fetches metrics from each API server directly. */
 export async function apiServerPages(kube: KubeClient, process: string | null, signal: AbortSignal): Promise<readonly MetricsPage[]> {
   const servers = kube.servers.filter((name) => process === null || name === process);
   return Promise.all(servers.map((server) => pageOf(server, () => getThroughApi(kube, "/metrics", server, signal), signal)));
 }
 
-/** Each kubelet through the API, which connects to it with credentials of its own. `nameOf` gives a node's kubelet its name. */
+/** Fetches kubelet metrics through the API server, which uses its own credentials. `nameOf` maps a node to its kubelet's name. */
 export async function kubeletPages(
   kube: KubeClient,
   process: string | null,
@@ -50,7 +50,7 @@ export async function kubeletPages(
   return pages;
 }
 
-/** A path of one API server, or of the front. */
+/** GETs a path from one API server, or from the front. */
 export async function getThroughApi(kube: KubeClient, path: string, server: string | null, signal: AbortSignal): Promise<string> {
   const { status, body } = await kube.raw(path, { ...(server === null ? {} : { server }), deadlineMs: METRICS_MS }, signal);
   if (status === 200) return body;

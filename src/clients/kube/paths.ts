@@ -1,9 +1,9 @@
-// Where things are in the API, and how to speak of a request for them.
+// API paths, and request descriptions for error messages.
 import { KUBE_RESOURCES, type KubeResource } from "../../core/kube/objects.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { KubeAsk } from "./errors.ts";
 
-/** What a request is about. */
+/** The target of a request. */
 export interface KubePlace {
   readonly resource: KubeResource;
   readonly namespace?: string | undefined;
@@ -30,7 +30,7 @@ export function typeOf(resource: KubeResource): { readonly apiVersion: string; r
   return { apiVersion: group === "" ? version : `${group}/${version}`, kind };
 }
 
-/** The request in words. `verb` as people say it where RBAC has another. */
+/** Describes a request for error messages. `verb` is the everyday verb, where it differs from RBAC's. */
 export function askOf(rbacVerb: string, place: KubePlace, server: string | undefined, verb: string = rbacVerb): KubeAsk {
   const { resource, namespace, name, subresource } = place;
   const full = subresource === undefined ? resource : `${resource}/${subresource}`;

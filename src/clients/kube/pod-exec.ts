@@ -1,4 +1,4 @@
-// Programs in a pod: what they write comes as bytes, however much it is.
+// Runs commands in a pod and streams their output as bytes, with no size limit.
 import { Readable } from "node:stream";
 import { errorOf } from "../../core/errors.ts";
 import type { PodCommand } from "../../core/kube/client.ts";
@@ -8,10 +8,10 @@ import { isObject, parseJson } from "../../util/json.ts";
 import { askOf, pathOf } from "./paths.ts";
 import type { KubeTransport } from "./transport.ts";
 
-/** A program that ended with an error, or that the pod does not have. */
+/** A command that failed or does not exist in the pod. */
 export class PodCommandError extends Error {
   override readonly name = "PodCommandError";
-  /** Null: it did not run. */
+  /** Null if it did not run. */
   readonly exitCode: number | null;
   constructor(message: string, exitCode: number | null) {
     super(message);
@@ -19,17 +19,17 @@ export class PodCommandError extends Error {
   }
 }
 
-/** Messages begin with a byte that says what they are (k8s.io/apimachinery, util/remotecommand/constants.go). */
+/** Each message starts with a channel byte (k8s.io/apimachinery, util/remotecommand/constants.go). */
 const PROTOCOL = "v4.channel.k8s.io";
 const [STDOUT, STDERR, STATUS] = [1, 2, 3];
 const DIAL_MS = 30_000;
-/** Load balancers close what is silent, and a program may be, for minutes. A server that answers none of these is gone. */
+/** Load balancers close idle connections, and a command may be silent for minutes. An unanswered ping means that the server is gone. */
 const PING_EVERY_MS = 20_000;
 const MAX_STDERR = 2_000;
 
 /**
- * What a program in a pod writes to its standard output. The stream ends when the program said that it ended well, and fails with a PodCommandError when it did
- * not, or with another error when the connection broke. Nothing is read ahead of who reads.
+ * Streams a pod command's stdout, with backpressure. The stream ends when the command succeeds. It fails with a PodCommandError if the command does,
+ * or with another error if the connection breaks.
  */
 export async function execInPod(
   transport: KubeTransport,
@@ -46,7 +46,7 @@ export async function execInPod(
   let isComplete = false;
   const pings = every(PING_EVERY_MS, () => {
     if (!isAlive) return output.destroy(errorOf("KUBE_UNREACHABLE", say`the connection to the pod went silent`));
-    // One that is not read from cannot answer.
+    // A paused socket cannot receive the pong.
     isAlive = socket.isPaused;
     return socket.ping();
   });
@@ -78,7 +78,7 @@ export async function execInPod(
   return output;
 }
 
-/** Null: it ended well. */
+/** Null on success. */
 function failureIn(status: string, stderr: string): PodCommandError | null {
   const said = parseJson(status);
   if (isObject(said) && said["status"] === "Success") return null;

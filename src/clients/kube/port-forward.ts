@@ -13,7 +13,7 @@ const DATA = 0;
 const DIAL_MS = 30_000;
 
 export interface Forwarder extends Disposable {
-  /** To one of the pods that are ready now, in turn. `service` is NAMESPACE/NAME. */
+  /** Dials the service's ready pods round-robin. `service` is NAMESPACE/NAME. */
   readonly dial: (service: string, port: number, signal: AbortSignal) => Promise<Duplex>;
   readonly dialPod: (namespace: string, pod: string, port: number, signal: AbortSignal) => Promise<Duplex>;
 }

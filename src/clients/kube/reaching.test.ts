@@ -1,4 +1,4 @@
-// Ways to an API server as kubeconfigs describe them: several files, proxies, names of certificates, plugins that renew what ends.
+// Kubeconfig connection options: multiple files, proxies, certificate names and credential plugins.
 
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer as createHttpServer } from "node:http";
@@ -19,7 +19,7 @@ const ALWAYS = { notBefore: new Date("2020-01-01"), notAfter: new Date("2999-01-
 const AT_ONCE = { pauseMs: 0, pluginMs: 60_000 };
 let pki: TestPki;
 let server: FakeApiServer;
-/** Its certificate is for api.example.test alone. */
+/** Its certificate is valid only for api.example.test. */
 let named: FakeApiServer;
 beforeAll(async () => {
   pki = await testPki({ named: { ...ALWAYS, dns: "api.example.test" } });
@@ -35,7 +35,7 @@ interface Parts {
   readonly user?: object;
 }
 
-/** A kubeconfig for the test's server, and a connection by it. */
+/** Writes a kubeconfig for the test server and returns a connection that uses it. */
 function written(name: string, { cluster = {}, user = { token: "t" } }: Parts, to: FakeApiServer = server): KubeConnection {
   const file = pki.file(`${name}.conf`);
   const about = { server: to.url, "certificate-authority": "ca.crt", ...cluster };
@@ -49,7 +49,7 @@ function written(name: string, { cluster = {}, user = { token: "t" } }: Parts, t
   return { kubeconfig: file, context: null, servers: [], front: to.url };
 }
 
-/** Asks for something small once, with the whole answer or the error. */
+/** Makes one small request and returns its status, or throws. */
 async function ask(connection: KubeConnection, options: { server?: string; times?: typeof AT_ONCE } = {}): Promise<number> {
   using transport = openTransport(connection, kubeCredentialSource(connection, options.times));
   return await statusOf(transport, options.server);
@@ -76,7 +76,7 @@ describe("several files, as KUBECONFIG lists them", () => {
     return pki.file(path);
   };
 
-  it("the first that knows a name decides all of it, a missing one is passed over, and paths are relative to their own file", async () => {
+  it("the first file to define a name wins, missing files are skipped, and paths are relative to their file", async () => {
     writeFileSync(pki.file("b-token"), "wrong");
     const a = file("a/config", {
       contexts: [{ name: "x", context: { cluster: "c", user: "u" } }],
@@ -94,7 +94,7 @@ describe("several files, as KUBECONFIG lists them", () => {
     expect((await found.security()).authorization).toBe("Bearer of-b");
   });
 
-  it("one that is damaged is named, and so are files of which none is there", async () => {
+  it("the error names a malformed file, or reports that no file exists", async () => {
     const good = written("good", {}).kubeconfig;
     writeFileSync(pki.file("bad.conf"), "a: [1\n");
     await expect(readKubeconfig({ kubeconfig: `${good}:${pki.file("bad.conf")}`, context: null })).rejects.toThrow(/bad\.conf" is damaged/);
@@ -102,8 +102,8 @@ describe("several files, as KUBECONFIG lists them", () => {
   });
 });
 
-describe("whose certificate it is", () => {
-  it("tls-server-name is asked for and compared, also at a node's own address", async () => {
+describe("server certificate names", () => {
+  it("tls-server-name is sent and verified, also at a node's own address", async () => {
     const connection = written("named", { cluster: { "tls-server-name": "api.example.test" } }, named);
     expect(await ask({ ...connection, servers: [{ name: "apiserver-1", url: named.url }] }, { server: "apiserver-1" })).toBe(200);
     await expect(ask(written("unnamed", {}, named))).rejects.toMatchObject({ code: "KUBE_UNAUTHORIZED", message: /not accepted/ });
@@ -114,7 +114,7 @@ describe("whose certificate it is", () => {
     expect(await ask({ ...connection, servers: [{ name: "apiserver-1", url: named.url }] }, { server: "apiserver-1" })).toBe(200);
   });
 
-  it("insecure-skip-tls-verify is followed, and said in a limit", async () => {
+  it("insecure-skip-tls-verify is honoured and reported as a limit", async () => {
     const connection = written("insecure", { cluster: { "insecure-skip-tls-verify": true, "certificate-authority": "" } }, named);
     expect(await ask(connection)).toBe(200);
     const silent = { raw: async () => ({ status: 404, body: "" }) };
@@ -126,7 +126,7 @@ describe("credential plugins", () => {
   const credential = (status: string): string =>
     `echo '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","status":${status}}'`;
 
-  it("are told what they are for, and found beside the kubeconfig", async () => {
+  it("receive the cluster info and are resolved relative to the kubeconfig", async () => {
     program("bin/plugin", `echo "$KUBERNETES_EXEC_INFO" > ${pki.file("info")}; ${credential('{"token":"\'$MINE\'"}')}`);
     const exec = {
       apiVersion: "client.authentication.k8s.io/v1beta1",
@@ -145,7 +145,7 @@ describe("credential plugins", () => {
     });
   });
 
-  it("may give a certificate", async () => {
+  it("may return a certificate", async () => {
     const pem = (name: string): string => JSON.stringify(readFileSync(pki.file(name), "utf8"));
     writeFileSync(pki.file("cert.json"), `{"status":{"clientCertificateData":${pem("tester.crt")},"clientKeyData":${pem("tester.key")}}}`);
     const connection = written("plugin-cert", { user: { exec: { command: "cat", args: [pki.file("cert.json")] } } });
@@ -153,7 +153,7 @@ describe("credential plugins", () => {
     expect(await ask(connection)).toBe(200);
   });
 
-  /** Gives token-1, token-2 and so on, each of which lasts that long. */
+  /** A plugin that returns token-1, token-2 and so on, each valid for `lifeMs`. */
   const counting = (name: string, lifeMs: number): object => {
     const count = pki.file(`${name}.count`);
     const end = new Date(wallNow().getTime() + lifeMs).toISOString();
@@ -162,7 +162,7 @@ describe("credential plugins", () => {
   };
   const tokens = (): readonly (string | undefined)[] => server.asked.map(({ headers }) => headers.authorization);
 
-  it("run again when what they gave has ended, and not before", async () => {
+  it("run again only once their credential has expired", async () => {
     const [lasting, ended] = [
       written("lasting", { user: counting("lasting", 600_000) }),
       written("ended", { user: counting("ended", -1000) }),
@@ -177,7 +177,7 @@ describe("credential plugins", () => {
     }
   });
 
-  it("run again after a 401, and the call is made once more; a second 401 is told", async () => {
+  it("run again after a 401 and the call is retried once; a second 401 is reported", async () => {
     const connection = written("revoked", { user: counting("revoked", 600_000) });
     using transport = openTransport(connection, kubeCredentialSource(connection, AT_ONCE));
     const [before, good] = [server.answer, new Set(["Bearer token-1"])];
@@ -214,7 +214,7 @@ describe("credential plugins", () => {
       /failed: cannot use \[redacted\]$/,
       /kubectl get nodes/,
     ],
-  ])("%s: one sentence with a cure, and no secret", async (name, exec, message, hint) => {
+  ])("%s: the error has a hint and leaks no secret", async (name, exec, message, hint) => {
     const error: unknown = await ask(written(name, { user: { exec } }), {
       times: { pauseMs: 0, pluginMs: name === "slow" ? 200 : 60_000 },
     }).catch((thrown: unknown) => thrown);
@@ -240,7 +240,7 @@ describe("proxies", () => {
     };
     return { port, asked, [Symbol.dispose]: close };
   };
-  /** CONNECT for whoever says the password. */
+  /** An HTTP CONNECT proxy that requires a password. */
   const httpProxy = async (): Promise<Proxy> => {
     const asked: string[] = [];
     const listener = createHttpServer();
@@ -259,7 +259,7 @@ describe("proxies", () => {
     });
     return listening(listener, asked);
   };
-  /** SOCKS 5 without a password (RFC 1928); every name leads to the test's server. */
+  /** A SOCKS 5 proxy without a password (RFC 1928) that resolves every name to the test server. */
   const socksProxy = async (): Promise<Proxy> => {
     const asked: string[] = [];
     const listener = createServer((socket) => {
@@ -279,7 +279,7 @@ describe("proxies", () => {
     return listening(listener, asked);
   };
 
-  it("http: through it, with its password, on one kept connection; said in a limit", async () => {
+  it("an HTTP proxy is used with its password on one kept-alive connection, and reported as a limit", async () => {
     using proxy = await httpProxy();
     const connection = written("by-http", { cluster: { "proxy-url": `http://joe:s3cret@127.0.0.1:${proxy.port}` } });
     using transport = openTransport(connection);
@@ -289,7 +289,7 @@ describe("proxies", () => {
     expect(messageText((await kubeLimits(silent, connection, never))[0] ?? "")).toContain(`the proxy http://127.0.0.1:${proxy.port}:`);
   });
 
-  it("socks5: names are looked up behind it", async () => {
+  it("a SOCKS 5 proxy resolves host names itself", async () => {
     using proxy = await socksProxy();
     const connection = written("by-socks", { cluster: { "proxy-url": `socks5://127.0.0.1:${proxy.port}` } }, named);
     using transport = openTransport({ ...connection, front: "https://api.example.test" });
@@ -297,7 +297,7 @@ describe("proxies", () => {
     expect(proxy.asked).toEqual(["api.example.test"]);
   });
 
-  it("one that lets nobody through, and one that is not there, are told from a server that is down", async () => {
+  it("a refusing or unreachable proxy is distinguished from a server that is down", async () => {
     using proxy = await httpProxy();
     const port = proxy.port;
     await expect(ask(written("no-password", { cluster: { "proxy-url": `http://127.0.0.1:${port}` } }))).rejects.toMatchObject({

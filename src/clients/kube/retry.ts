@@ -1,4 +1,4 @@
-// How long operations through the Kubernetes API keep trying, and which refusals pass by themselves.
+// Retries of Kubernetes API calls: the time budget, and which errors are transient.
 
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { type KubeStatus, kubeStatusOf } from "../../core/kube/status.ts";
@@ -6,11 +6,11 @@ import { type Message, say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 
-/** Longest one operation keeps trying while the API does not answer. Undo tries each operation several times. */
+/** Retry budget of one operation. Undo additionally attempts each operation several times. */
 const TRYING_BUDGET_MS = 30_000;
 const RETRY_EVERY_MS = 200;
 
-/** What stops by itself: no answer, somebody was quicker, too many requests, trouble behind the API server. */
+/** The status of a transient error: no response, a conflict, throttling or a server error. */
 export function passesByItself(error: unknown): KubeStatus | undefined {
   const status = kubeStatusOf(error);
   if (status === undefined) return undefined;
@@ -19,10 +19,7 @@ export function passesByItself(error: unknown): KubeStatus | undefined {
   return unreachable || code === 409 || code === 429 || code >= 500 ? status : undefined;
 }
 
-/**
- * Calls until it does not fail by something that passes by itself; Retry-After is waited for. Only for what may be done twice: a call
- * without an answer may have landed.
- */
+/** Retries a call on transient errors, honouring Retry-After. Use only for idempotent calls, since an unanswered one may have been applied. */
 export async function retryingCall<T>(
   what: Message,
   signal: AbortSignal,

@@ -1,4 +1,4 @@
-// WebSockets to an API server, through the agents that carry every other call.
+// WebSockets to an API server, over the same agents as all other calls.
 import type { IncomingMessage } from "node:http";
 import type { Agent } from "node:https";
 import type { WebSocket } from "ws";
@@ -9,7 +9,7 @@ export interface SocketOptions {
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
 }
 
-/** One that is open, or the server's refusal to open one. Rejects with the error of the connection, also when the signal ends it. */
+/** Returns an open socket, or the server's response if it refuses the upgrade. Rejects with the connection error, also on abort. */
 export async function dialSocket(
   url: URL,
   protocol: string,
@@ -23,7 +23,7 @@ export async function dialSocket(
   const stop = (): void => socket.terminate();
   signal.addEventListener("abort", stop, { once: true });
   socket.on("open", () => {
-    // What comes before anybody listens would be lost.
+    // Messages that arrive before a listener is attached would be lost.
     socket.pause();
     answered.resolve(socket);
   });

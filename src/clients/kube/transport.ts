@@ -1,5 +1,5 @@
-// HTTP/1.1 over our own keep-alive agents, one per server: a call is one request on one socket, with a deadline, and a socket that let us
-// wait in vain is never used again. Behind a load balancer that is how a client leaves a dead server: the next call dials anew.
+// HTTP/1.1 over one keep-alive agent per server. Each call is one request on one socket, with a deadline. A socket that timed out is never reused,
+// so behind a load balancer the next call redials and can leave a dead server.
 import type { IncomingMessage } from "node:http";
 import { type Agent, request as httpsRequest } from "node:https";
 import type { WebSocket } from "ws";
@@ -15,7 +15,7 @@ import { type KubeCredentialSource, type KubeCredentials, kubeCredentialSource }
 import { type KubeAnswer, type KubeAsk, refusedError, unansweredError } from "./errors.ts";
 import { dialSocket } from "./socket.ts";
 
-/** One request, and how to speak of it. */
+/** A request and its description for error messages. */
 export interface KubeRequest {
   readonly ask: KubeAsk;
   readonly method: "GET" | "POST" | "PATCH" | "DELETE";
@@ -23,22 +23,22 @@ export interface KubeRequest {
   readonly path: string;
   readonly contentType?: string;
   readonly body?: unknown;
-  /** Besides those of the credentials; these count. */
+  /** Extra headers, which override those of the credentials. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
 export interface KubeTransport extends Disposable {
-  /** A whole answer, whatever its status. Throws a KubeError when there is none within the deadline, or the signal's reason. */
+  /** Returns the complete response, whatever its status. Throws a KubeError if none arrives by the deadline, or the signal's reason. */
   readonly send: (request: KubeRequest, deadlineMs: number, signal: AbortSignal) => Promise<KubeAnswer>;
-  /** The object in an answer. Throws as `send` does, and for every answer that is not 2xx. */
+  /** Returns the object in the response. Throws like `send`, and on any non-2xx status. */
   readonly call: <T>(request: KubeRequest, deadlineMs: number, signal: AbortSignal) => Promise<T>;
-  /** The head of an answer; the signal ends the body too. Errors are as they come from the socket: `unanswered` makes sentences of them. */
+  /** Resolves when the headers arrive; the signal also aborts the body. Throws raw socket errors, which `unanswered` translates. */
   readonly open: (request: KubeRequest, signal: AbortSignal) => Promise<IncomingMessage>;
-  /** A WebSocket that is open. Throws as `send` does, and for every answer that is no upgrade. */
+  /** Opens a WebSocket. Throws like `send`, and if the server does not upgrade. */
   readonly upgrade: (request: KubeRequest, protocol: string, deadlineMs: number, signal: AbortSignal) => Promise<WebSocket>;
-  /** The error for a call without an answer, or with half of one. Gives up the idle sockets to that server. */
+  /** Builds the error for a missing or truncated response, and closes idle sockets to that server. */
   readonly unanswered: (request: KubeRequest, error: unknown, signal: AbortSignal) => Promise<FiredrillError>;
-  /** The error for an answer that is a refusal. */
+  /** Builds the error for a rejected request. */
   readonly refused: (request: KubeRequest, answer: KubeAnswer) => FiredrillError;
   /** Reads the kubeconfig if it has not been read. */
   readonly ready: () => Promise<void>;
@@ -52,17 +52,17 @@ interface Link {
 /** Connects to the servers of one cluster. Nothing is read or dialled before the first call. */
 export function openTransport(connection: KubeConnection, source: KubeCredentialSource = kubeCredentialSource(connection)): KubeTransport {
   const links = new Map<string, Link>();
-  /** Also those that were replaced and still carry a stream. */
+  /** Includes replaced agents that still carry a stream. */
   const agents = new Set<Agent>();
   let closed: FiredrillError | null = null;
 
-  /** The agent for these credentials; another one when certificate or key changed. */
+  /** Returns the agent for these credentials, replacing it if the certificate or key changed. */
   const agentOf = async (url: URL, credentials: KubeCredentials): Promise<Agent> => {
     const known = links.get(url.origin);
     if (known?.credentials === credentials) return known.agent;
     const keep = known?.credentials.secureContext === credentials.secureContext;
     const link = { agent: keep && known !== undefined ? known.agent : agentFor(credentials, url, urlOf(connection, null)), credentials };
-    // Before anybody waits: calls that begin together share their connections.
+    // Register before any await, so that concurrent calls share connections.
     links.set(url.origin, link);
     if (known !== undefined && !keep) closeIdle(await known.agent);
     const agent = await link.agent;
@@ -82,7 +82,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
         agent,
         signal,
         method,
-        // Said for an agent that would have to guess it, and guesses otherwise when a connection comes back.
+        // Explicit, because otherwise the agent guesses the protocol, and guesses differently when a connection is returned.
         protocol: "https:",
         hostname: hostOf(url),
         port: url.port === "" ? 443 : Number(url.port),
@@ -98,7 +98,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
       },
       answered.resolve,
     );
-    // Stays for the life of the request: what goes wrong after the head is told by the response.
+    // Stays attached for the request's lifetime. Errors after the headers surface through the response.
     sent.on("error", answered.reject);
     sent.end(payload);
     return answered.promise;
@@ -115,7 +115,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
     const credentials = await patiently(source.credentials(), signal);
     const answer = await ask(credentials);
     if (!("statusCode" in answer) || answer.statusCode !== 401) return answer;
-    // Nothing was done yet, whatever was asked for: with renewed credentials it is asked again, once.
+    // A 401 means that nothing was applied, so any request can be retried once with renewed credentials.
     const renewed = await patiently(source.instead(credentials), signal);
     if (renewed === null) return answer;
     answer.resume();
@@ -128,7 +128,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
     if (error instanceof FiredrillError) return error;
     const url = urlOf(connection, ask.server);
     const link = links.get(url.origin);
-    // Whatever else is idle may be connected to the same dead server.
+    // Other idle sockets may lead to the same dead server.
     if (link !== undefined) closeIdle(await link.agent);
     const proxy = link === undefined ? null : proxyFor(url, link.credentials.config.proxy);
     const through = proxy === null ? null : proxyName(proxy);
@@ -146,7 +146,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
     signal: AbortSignal,
     ask: (signal: AbortSignal) => Promise<T>,
   ): Promise<T> => {
-    // Not part of the deadline: reading a file and running a credential plugin says nothing about the server.
+    // Outside the deadline, because reading files and running a credential plugin is not server latency.
     await unlessAborted(source.load(), signal);
     using limit = deadline(say`${request.ask.verb} ${request.ask.what}{@wait}`, Math.max(1, deadlineMs), signal);
     try {
@@ -198,12 +198,12 @@ function urlOf({ servers, front }: KubeConnection, server: string | null): URL {
     throw errorOf("KUBE_UNREACHABLE", say`no API server is named "${server ?? ""}"`, say`API servers are ${names}`);
   }
   const url = URL.parse(text);
-  // Credentials are not sent where anybody could read them.
+  // Never send credentials unencrypted.
   if (url?.protocol !== "https:") throw errorOf("KUBE_UNREACHABLE", say`the API server's address "${text}" is not an https URL`);
   return url;
 }
 
-/** Credentials within a call's deadline. When they are what it ran out for, that is said: the server was not even asked. */
+/** Awaits credentials within a call's deadline. A timeout here blames the plugin, since the server was never contacted. */
 async function patiently<T>(credentials: Promise<T>, signal: AbortSignal): Promise<T> {
   try {
     return await unlessAborted(credentials, signal);

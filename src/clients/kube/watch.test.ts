@@ -17,7 +17,7 @@ import type { KubeQuery } from "../../core/kube/client.ts";
 import { openTransport } from "./transport.ts";
 import { openKubeWatch, type WatchTimes } from "./watch.ts";
 
-/** Streams last an hour unless a test says otherwise. */
+/** Streams last an hour unless a test overrides this. */
 const LONG: WatchTimes = { callMs: 10_000, lastsMs: [3_600_000, 3_600_000], graceMs: 1000, backoffMs: [1, 20] };
 
 let pki: TestPki;
@@ -28,7 +28,7 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => pki[Symbol.dispose]());
 
-/** What the server does next with a list and with a stream; the last one stays. */
+/** Queued server responses for lists and streams. The last one repeats. */
 interface Script {
   readonly lists: ((response: ServerResponse) => void)[];
   readonly streams: ((response: ServerResponse, asked: Asked) => void)[];
@@ -92,7 +92,7 @@ async function logged(...lines: readonly string[]): Promise<void> {
   await expect.poll(() => log, { timeout: 10_000 }).toEqual(lines);
 }
 
-it("lists, then follows from the list's version, asking for bookmarks and an end", async () => {
+it("lists, then watches from the list's version with bookmarks and a timeout", async () => {
   script.lists.splice(0, 1, listOf("5", "a"));
   script.streams.splice(0, 1, (response) => {
     response.writeHead(200);
@@ -108,7 +108,7 @@ it("lists, then follows from the list's version, asking for bookmarks and an end
   expect(Number(timeoutSeconds)).toBeLessThanOrEqual(30);
 });
 
-it("a stream that ends as agreed is followed by another from the last version, bookmarks included, without a word", async () => {
+it("a stream that ends normally resumes silently from the last version, bookmarks included", async () => {
   script.streams.splice(
     0,
     1,
@@ -120,7 +120,7 @@ it("a stream that ends as agreed is followed by another from the last version, b
   expect(it.streams()).toEqual(["1", "9"]);
 });
 
-it("lines and characters may be cut anywhere", async () => {
+it("chunks may split lines and characters anywhere", async () => {
   const bytes = Buffer.from(line("ADDED", named("dröhnend-漢字-🔥", "6")) + line("ADDED", named("b", "7")));
   script.streams.splice(0, 1, (response) => {
     response.writeHead(200);
@@ -142,7 +142,7 @@ it.each([
     (response: ServerResponse) => response.writeHead(200).write(line("ADDED", named("a", "6")) + line("ERROR", gone)),
   ],
   ["as the answer", (response: ServerResponse) => refuse(response, 410, "Expired", "too old resource version: 1 (9)")],
-])("410 %s: it lists anew", async (_how, answer) => {
+])("relists after a 410 %s", async (_how, answer) => {
   script.lists.splice(0, 1, listOf("5", "a"), listOf("20", "b"));
   script.streams.unshift(answer);
   await using it = await watching();
@@ -151,14 +151,14 @@ it.each([
   expect(log).not.toContain("lost");
 });
 
-it("a server whose store is older than what was seen is listed anew after the loss", async () => {
+it("relists after a disconnect if the server's store is older than the last seen version", async () => {
   const tooLarge = { causes: [{ reason: "ResourceVersionTooLarge", message: "Too large resource version" }] };
   script.lists.splice(
     0,
     1,
     listOf("50", "phantom"),
     (response) => {
-      // The real one waits 3 s before it says so, whatever the deadline of the watch's other calls.
+      // A real server waits 3 s before reporting this, regardless of the deadline of the watch's other calls.
       setTimeout(() => refuse(response, 504, "Timeout", "Timeout: Too large resource version: 50, current: 30", tooLarge), 2500);
     },
     listOf("30", "real"),
@@ -174,7 +174,7 @@ it("a server whose store is older than what was seen is listed anew after the lo
   expect(asked).toBe("/api/v1/pods?resourceVersion=50&resourceVersionMatch=NotOlderThan&limit=1");
 });
 
-it("a stream that neither ends nor says anything is half-open: it goes to a new connection, from the same version", async () => {
+it("a silent stream that overruns its timeout resumes on a new connection from the same version", async () => {
   script.streams.splice(
     0,
     1,
@@ -189,14 +189,14 @@ it("a stream that neither ends nor says anything is half-open: it goes to a new 
   expect(second?.connection).not.toBe(first?.connection);
 });
 
-it("a server that takes the request and never answers is lost, and tried again", async () => {
+it("a server that never answers is reported as lost and retried", async () => {
   script.streams.unshift(() => undefined);
   await using it = await watching({}, { callMs: 300 });
   await logged("sync 1 []", "lost", "connected");
   expect(it.streams()).toEqual(["1", "1"]);
 });
 
-it("a server that dies is lost once, however often it is tried, and found again when it is back", async () => {
+it("a dead server is reported as lost only once, and reconnected when it returns", async () => {
   await using it = await watching();
   await logged("sync 1 []", "connected");
   await it.server.kill();
@@ -208,7 +208,7 @@ it("a server that dies is lost once, however often it is tried, and found again 
   await logged("sync 1 []", "connected", "lost", "connected", "ADDED a");
 });
 
-it("a server that is not there at the start is lost, then found", async () => {
+it("a server that is down at the start is reported as lost, then connected", async () => {
   const server = await fakeApiServer(pki);
   await server.kill();
   const connection = pki.connection([server]);
@@ -225,7 +225,7 @@ it("a server that is not there at the start is lost, then found", async () => {
   await server[Symbol.asyncDispose]();
 });
 
-it("a refusal, an error event and a broken line are losses with a reason", async () => {
+it("a refusal, an error event and a malformed line are reported as lost, with a reason", async () => {
   const internal = { kind: "Status", code: 500, reason: "InternalError", message: "etcdserver: no leader" };
   script.streams.splice(
     0,
@@ -269,7 +269,7 @@ it("a stream that always ends at once does not spin", async () => {
   expect(it.streams().length).toBeLessThan(40);
 });
 
-it("nothing is told after it is disposed, and its connection is gone", async () => {
+it("disposing stops all callbacks and closes the connection", async () => {
   let stream: ServerResponse | undefined;
   script.streams.splice(0, 1, (response) => {
     stream = response.writeHead(200);
@@ -285,7 +285,7 @@ it("nothing is told after it is disposed, and its connection is gone", async () 
   expect(log).toEqual(["sync 1 []", "connected", "ADDED a"]);
 });
 
-it("a handler may dispose the watch: what came with the same bytes is not told", async () => {
+it("a handler may dispose the watch, which drops the remaining events in the chunk", async () => {
   await using server = await fakeApiServer(pki);
   server.answer = ({ path }, response) => {
     if (path.includes("watch=true")) response.writeHead(200).write(line("ADDED", named("a", "6")) + line("ADDED", named("b", "7")));

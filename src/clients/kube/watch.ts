@@ -1,5 +1,5 @@
-// A watch that goes on: lists, follows from there, and starts again from the last version seen whenever the stream ends, breaks or is silent
-// beyond what was agreed. Only when the server no longer has that version does it list again.
+// A self-resuming watch. It lists, watches from that version, and resumes from the last version seen whenever the stream ends, breaks or overruns
+// its timeout. It relists only if the server no longer has that version.
 
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeQuery, KubeWatchHandlers } from "../../core/kube/client.ts";
@@ -16,24 +16,24 @@ import { listAll } from "./list.ts";
 import { askOf, pathOf } from "./paths.ts";
 import { type KubeRequest, type KubeTransport, readAnswer } from "./transport.ts";
 
-/** Times of a watch, ms. */
+/** Watch timings, ms. */
 export interface WatchTimes {
-  /** Longest until a list page or the head of a stream. */
+  /** Timeout for a list page or a stream's headers. */
   readonly callMs: number;
-  /** How long a stream is asked to last: at random between the two. */
+  /** Range from which each stream's requested duration is picked at random. */
   readonly lastsMs: readonly [number, number];
-  /** A stream that is not over this long after its time is half-open. */
+  /** A stream still open this long after its timeout counts as half-open. */
   readonly graceMs: number;
-  /** First and longest pause before trying again. */
+  /** Initial and maximum retry delay. */
   readonly backoffMs: readonly [number, number];
 }
 
-/** A server that has not got a version waits 3 s for it before it says so (apiserver, cacher: blockTimeout). */
+/** A server waits 3 s for an unknown version before reporting it (apiserver, cacher: blockTimeout). */
 const CONFIRM_MS = 5000;
 
 const TIMES: WatchTimes = { callMs: 5000, lastsMs: [20_000, 30_000], graceMs: 3000, backoffMs: [50, 1000] };
 
-/** Starts at once and goes on until disposed. */
+/** Starts immediately and runs until disposed. */
 export function openKubeWatch<T extends KubeObject>(
   transport: KubeTransport,
   resource: KubeResource,
@@ -47,7 +47,7 @@ export function openKubeWatch<T extends KubeObject>(
   let version: string | null = null;
   let connected: boolean | null = null;
 
-  /** A handler's exception is a bug of its own: it must surface, and the watch must not stand still for it. */
+  /** A handler's exception is a bug. Rethrow it asynchronously, so that it surfaces without stalling the watch. */
   const tell = (call: () => void): void => {
     if (signal.aborted) return;
     try {
@@ -69,8 +69,8 @@ export function openKubeWatch<T extends KubeObject>(
     return found.resourceVersion;
   };
   /**
-   * After a loss: fails as stale when the server's store is older than what we have seen, as after a restore without a revision bump. A watch
-   * from a version that is yet to come is no error to an API server: it is silent until that version is reached. A list is refused (504).
+   * After a disconnect, fails as stale if the server's store is older than the last seen version, as after a restore without a revision bump. A
+   * watch from a future version would just stay silent, whereas a list is refused (504).
    */
   const confirm = async (seen: string): Promise<void> => {
     const { namespace, server } = query;
@@ -78,7 +78,7 @@ export function openKubeWatch<T extends KubeObject>(
     const path = pathOf(place, { resourceVersion: seen, resourceVersionMatch: "NotOlderThan", limit: 1 });
     await transport.call({ ask: askOf("list", place, server), method: "GET", path }, Math.max(times.callMs, CONFIRM_MS), signal);
   };
-  /** Takes one line of the stream; gives how the stream is to end, or null to go on. */
+  /** Handles one line of the stream. Returns the reason to end the stream, or null to continue. */
   const receive = (line: string): "stale" | FiredrillError | null => {
     const event = parseJson(line);
     const object = isObject(event) ? event["object"] : undefined;
@@ -106,7 +106,7 @@ export function openKubeWatch<T extends KubeObject>(
     });
     return { ask: askOf("watch", place, server), method: "GET", path };
   };
-  /** One stream from a version on, until the server ends it ("over") or has not got the version ("stale"). Else throws a FiredrillError. */
+  /** Streams from a version until the server ends the stream ("over") or lacks the version ("stale"). Otherwise throws a FiredrillError. */
   const follow = async (from: string): Promise<"over" | "stale"> => {
     const [shortest, longest] = times.lastsMs;
     const lastsMs = shortest + random() * (longest - shortest);
@@ -116,7 +116,7 @@ export function openKubeWatch<T extends KubeObject>(
     let life: Deadline | null = null;
     try {
       const response = await transport.open(request, ending.signal);
-      // The server counts from here.
+      // The server's timeout starts here.
       head[Symbol.dispose]();
       life = endingAfter(ending, "a watch that was to end", lastsMs + times.graceMs, signal);
       if (response.statusCode !== 200) {
@@ -158,7 +158,7 @@ export function openKubeWatch<T extends KubeObject>(
         if (isStale(kubeStatusOf(error))) version = null;
         become("lost", errorLine(error));
       }
-      // What held for a while may start again at once; what ends as soon as it starts must not spin.
+      // A long-lived stream may restart immediately, but one that ends right away must back off.
       if (monoMs() - startedMs > longestMs) backoffMs = firstMs;
       if (connected !== true || monoMs() - startedMs <= longestMs) {
         await sleep(backoffMs * (0.5 + random() / 2), signal).catch(() => undefined);
@@ -170,7 +170,7 @@ export function openKubeWatch<T extends KubeObject>(
   return { [Symbol.dispose]: () => disposed.abort(errorOf("INTERRUPTED", say`the watch is closed`)) };
 }
 
-/** A deadline that aborts `ending`, as its parent does. */
+/** A deadline that aborts `ending` when it expires or its parent aborts. */
 function endingAfter(ending: AbortController, what: string, ms: number, parent: AbortSignal): Deadline {
   const limit = deadline(what, ms, parent);
   limit.signal.addEventListener("abort", () => ending.abort(limit.signal.reason), { once: true });
@@ -182,7 +182,7 @@ function halfOpen(lastsMs: number): Error {
   return new Error(`the connection is half-open: the stream did not end after ${formatDuration(lastsMs)} as agreed`);
 }
 
-/** The version asked for is compacted away (410), or the store was set back to before it (a restore without a revision bump). */
+/** Whether the requested version was compacted (410) or is ahead of the store (after a restore without a revision bump). */
 function isStale(status: KubeStatus | undefined): boolean {
   if (status === undefined) return false;
   return (

@@ -16,7 +16,7 @@ declare module "ws" {
     pong: [];
     close: [code: number];
     error: [error: Error];
-    /** An answer that is no upgrade. */
+    /** The server did not upgrade the connection. */
     "unexpected-response": [request: unknown, response: IncomingMessage];
   }
 

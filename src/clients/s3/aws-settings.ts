@@ -1,5 +1,5 @@
-// Who asks a bucket, and where it is: from the variables and files that every S3 client reads.
-// Source: docs.aws.amazon.com/sdkref/latest/guide/settings-reference.html
+// Reads S3 credentials and endpoint from the standard AWS variables and files. Source:
+// docs.aws.amazon.com/sdkref/latest/guide/settings-reference.html
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf, errorText } from "../../core/errors.ts";
@@ -10,14 +10,14 @@ import type { Credentials } from "./sign-v4.ts";
 export type Env = Readonly<Record<string, string | undefined>>;
 
 export interface BucketAccess {
-  /** Null: none were found, and the bucket is asked without. */
+  /** Null if none were found, in which case requests are anonymous. */
   readonly credentials: Credentials | null;
   readonly region: string;
-  /** Null: Amazon's. */
+  /** Null means AWS. */
   readonly endpoint: string | null;
   /** "virtual", "path" or "auto". */
   readonly addressingStyle: string;
-  /** Null: this machine's certificate authorities. */
+  /** Null means the system's trusted CAs. */
   readonly ca: Buffer | null;
 }
 

@@ -1,4 +1,4 @@
-// Small objects below one prefix, read and written whole.
+// Reads and writes small objects under one prefix, each in a single request.
 import { createHash } from "node:crypto";
 import { errorOf } from "../../core/errors.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -11,7 +11,7 @@ import { listObjects, patiently } from "./objects.ts";
 import { bucketPlace, openBucketServer } from "./request.ts";
 
 export interface PutOptions {
-  /** The etag that it must still have; null: it must not exist. */
+  /** The ETag that the object must still have. Null means that it must not exist. */
   readonly replaces?: string | null;
   /** Under FIREDRILL_S3_LOCK, this version can't be deleted. */
   readonly isEvidence?: boolean;
@@ -19,18 +19,18 @@ export interface PutOptions {
 
 /** Keys are relative to the prefix. Every call throws BUCKET_UNREACHABLE. */
 export interface Bucket extends Disposable {
-  /** Without a slash at its end. */
+  /** Has no trailing slash. */
   readonly url: string;
   readonly now: () => Date;
-  /** What begins with `start`, less `start`; folders end in a slash. */
+  /** Keys that begin with `start`, with that prefix removed. Folders end in a slash. */
   readonly list: (start: string, signal: AbortSignal) => Promise<readonly string[]>;
   readonly get: (key: string, signal: AbortSignal) => Promise<StoredObject | null>;
-  /** The new etag; null when another writer came first. */
+  /** Returns the new ETag, or null if another writer won. */
   readonly put: (key: string, body: Buffer, options: PutOptions, signal: AbortSignal) => Promise<string | null>;
   readonly conditions: Pick<Conditions, "distrust" | "areTrusted">;
 }
 
-/** Browsers download what they don't know as text. */
+/** Browsers download files unless they recognise them as text. */
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   html: "text/html; charset=utf-8",
   json: "application/json",
@@ -38,7 +38,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   sig: "application/octet-stream",
 };
 
-/** Asks nothing yet. Throws USAGE for a wrong address or setting. */
+/** Sends no request yet. Throws USAGE for an invalid address or setting. */
 export function openBucket(address: string, env: Env): Bucket {
   const place = bucketPlace(address.trim());
   if (place === null) throw errorOf("USAGE", say`"${address}" is not the address of a bucket`, say`write it as s3://BUCKET/PREFIX`);
@@ -58,7 +58,7 @@ export function openBucket(address: string, env: Env): Bucket {
       patiently(async (inner) => {
         const headers = {
           "content-type": CONTENT_TYPES[key.split(".").at(-1) ?? ""] ?? "text/plain; charset=utf-8",
-          // A bucket with object lock takes nothing without it.
+          // Required by buckets with object lock.
           "content-md5": createHash("md5").update(body).digest("base64"),
           ...encryption,
           ...condition,

@@ -1,4 +1,4 @@
-// Writing an object only over the version that was read, also on servers that spell ETags differently or have no conditions.
+// Compare-and-swap writes, including on servers that format ETags differently or lack conditional writes.
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
@@ -9,29 +9,29 @@ export interface StoredObject {
   readonly etag: string;
 }
 
-/** The refusals that answer a condition. */
+/** Error codes that a conditional write can return. */
 export const CONDITION_CODES = ["PreconditionFailed", "ConditionalRequestConflict", "NoSuchKey", "NotImplemented"] as const;
 
 export interface PendingWrite {
   readonly address: string;
   readonly body: Buffer;
   readonly read: () => Promise<StoredObject | null>;
-  /** Gives the new ETag, or one of CONDITION_CODES. */
+  /** Returns the new ETag, or one of CONDITION_CODES. */
   readonly send: (condition: Readonly<Record<string, string>>) => Promise<{ readonly etag: string } | string>;
 }
 
 export interface Conditions {
-  /** The new ETag; null when another writer came first. `replaces`: the ETag that was read, or null for no object. */
+  /** Returns the new ETag, or null if another writer won. `replaces` is the ETag that was read, or null if the object did not exist. */
   readonly write: (write: PendingWrite, replaces: string | null, signal: AbortSignal) => Promise<string | null>;
   /** From now on, each write is checked by reading before and after it. */
   readonly distrust: () => void;
   readonly areTrusted: () => boolean;
 }
 
-/** Time for a rival that read the same version to write, so that the read-back sees it. */
+/** Time for a competing writer to finish, so that the read-back detects it. */
 const SETTLE_MS = 250;
 
-/** Learns one server's habits from its answers. */
+/** Adapts to one server's quirks based on its responses. */
 export function learnConditions(): Conditions {
   let quote: '"' | "" | null = null;
   let isImplemented = true;

@@ -1,6 +1,6 @@
-// ETags, as servers and proxies spell them.
+// Normalises ETags across servers and proxies.
 
-/** The value alone. A proxy that compresses marks an ETag as weak, and some servers leave out the quotes. */
+/** Strips quotes, which some servers omit, and the weak marker that compressing proxies add. */
 export function bareEtag(etag: string): string {
   return etag.replace(/^W\//, "").replace(/^"(.*)"$/, "$1");
 }

@@ -1,4 +1,4 @@
-// Listing a bucket, and asking again when it is busy.
+// Bucket listing, and retries for a busy server.
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
@@ -6,11 +6,11 @@ import { type BucketPlace, type BucketServer, REACH } from "./request.ts";
 import { elementsIn, textIn } from "./xml.ts";
 
 export interface ListedObject {
-  /** Of a folder, it ends in a slash. */
+  /** A folder's key ends in a slash. */
   readonly key: string;
   readonly sizeBytes: number;
   readonly modifiedAt: Date;
-  /** Empty where the server lists none. */
+  /** Empty if the server lists none. */
   readonly etag: string;
   /** Such as STANDARD or DEEP_ARCHIVE. Only a read tells whether an archived object has been restored. */
   readonly storageClass: string;
@@ -22,7 +22,7 @@ const PAUSE_MS = 1_000;
 /** A million objects. */
 const MAX_PAGES = 1_000;
 
-/** What begins with the place's key. With `folders`, what lies further down is listed as its folder. Throws BUCKET_UNREACHABLE. */
+/** Lists the objects under a key prefix. With `folders`, deeper keys are grouped into folders. Throws BUCKET_UNREACHABLE. */
 export async function listObjects(
   server: BucketServer,
   { bucket, key }: BucketPlace,
@@ -75,7 +75,7 @@ function listedIn(text: string): readonly ListedObject[] {
   });
 }
 
-/** Tries a few times. Throws BUCKET_UNREACHABLE. */
+/** Retries a few times, then throws BUCKET_UNREACHABLE. */
 export async function patiently<T>(attempt: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
   for (let failures = 1; ; failures++) {
     using limit = deadline(say`an answer of the bucket`, ANSWER_MS, signal);

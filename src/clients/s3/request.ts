@@ -1,4 +1,4 @@
-// One signed request to an S3 server, and what its refusals mean.
+// Sends signed S3 requests and interprets their errors.
 import { isIP } from "node:net";
 import { errorOf, errorText, type FiredrillError } from "../../core/errors.ts";
 import { openWebPool, webRequest } from "../../system/web-request.ts";
@@ -13,7 +13,7 @@ import { textIn } from "./xml.ts";
 
 export interface BucketPlace {
   readonly bucket: string;
-  /** A key, or what keys begin with. */
+  /** A key or key prefix. */
   readonly key: string;
 }
 
@@ -28,24 +28,24 @@ export interface BucketRequest {
   readonly headers?: Readonly<Record<string, string>>;
   /** Makes it a PUT. */
   readonly body?: Buffer;
-  /** Codes of refusals that are answers, such as NoSuchKey. */
+  /** Error codes to return instead of throwing, such as NoSuchKey. */
   readonly expected?: readonly string[];
-  /** For a read: the ETag that the object must still have, so that its parts belong together. */
+  /** The ETag that a read requires, so that all parts come from the same version. */
   readonly etag?: string | undefined;
 }
 
 export interface BucketServer extends Disposable {
-  /** Gives the code of an expected refusal. Throws BUCKET_UNREACHABLE for any other, and anything else where asking again may help. */
+  /** Returns the code of an expected error. Throws BUCKET_UNREACHABLE for other refusals; any other exception is retryable. */
   readonly ask: (place: BucketPlace, request: BucketRequest, signal: AbortSignal) => Promise<Response | string>;
-  /** The time by the server's clock, once it has answered. */
+  /** The current time by the server's clock, once it has responded. */
   readonly now: () => Date;
 }
 
 export const REACH: Message = say`check AWS_ENDPOINT_URL, and that this machine reaches it`;
 const UNTRUSTED = /self.signed certificate|issuer certificate|verify the first certificate/;
-/** The shortest life that STS gives credentials is 15 min. */
+/** STS credentials last at least 15 min. */
 const RENEW_MS = 600_000;
-/** The Date header has whole seconds, and an answer may be slow. */
+/** Clock skew tolerance. The Date header has one-second resolution, and responses may be slow. */
 const SAME_CLOCK_MS = 30_000;
 
 /** Throws BUCKET_UNREACHABLE when the settings cannot be used. */
@@ -98,7 +98,7 @@ export function openBucketServer(env: Env): BucketServer {
   return { ask, now, [Symbol.dispose]: () => pool[Symbol.dispose]() };
 }
 
-/** A server that ignores If-Match still names the version that it sends. */
+/** A server that ignores If-Match still returns the ETag of the version it sends. */
 function isOtherVersion({ status, ok, headers }: Response, etag: string): boolean {
   return status === 412 || (ok && bareEtag(headers.get("etag") ?? etag) !== etag);
 }
@@ -125,10 +125,10 @@ function untrusted(url: URL, error: unknown): FiredrillError {
   );
 }
 
-/** Alibaba OSS, Tencent COS, Huawei OBS and Volcengine TOS take buckets only as host names. */
+/** Alibaba OSS, Tencent COS, Huawei OBS and Volcengine TOS only support virtual-hosted addressing. */
 const VIRTUAL_ONLY = /\.(aliyuncs|myqcloud|myhuaweicloud|volces)\.com$/;
 
-/** The bucket is part of the host name where settings or the provider want that, else the first part of the path. */
+/** Uses virtual-hosted addressing if the settings or provider call for it, otherwise path style. */
 export function addressOf({ bucket, key }: BucketPlace, { endpoint, region, addressingStyle }: BucketAccess): URL {
   const path = key.split("/").map(encodePart).join("/");
   const server = new URL(endpoint ?? `https://s3.${region}.amazonaws.com${region.startsWith("cn-") ? ".cn" : ""}`);
@@ -144,7 +144,7 @@ const USE_VIRTUAL = say`run: aws configure set s3.addressing_style virtual`;
 const MAY_READ = say`check the name of the bucket, and that these credentials may list and read it (s3:ListBucket, s3:GetObject)`;
 const MAY_WRITE = say`check that the bucket has room, allows this encryption and lock, and that these credentials may write to it (s3:PutObject)`;
 
-/** What to do about refusals that say what is wrong. */
+/** Hints by S3 error code. */
 const CURES: Readonly<Record<string, Message>> = {
   SignatureDoesNotMatch: say`check AWS_SECRET_ACCESS_KEY, or the secret key in your AWS profile`,
   InvalidAccessKeyId: say`check AWS_ACCESS_KEY_ID, or the key in your AWS profile, and that AWS_ENDPOINT_URL is the server that it is for`,

@@ -1,11 +1,10 @@
-// AWS Signature Version 4 as S3 and everything compatible with it takes them.
-// Source: docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html
+// AWS Signature Version 4 for S3 and compatible servers. Source: docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html
 import { createHash, createHmac } from "node:crypto";
 
 export interface Credentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** Of temporary credentials; null: they are not. */
+  /** Null unless the credentials are temporary. */
   readonly sessionToken: string | null;
 }
 
@@ -65,7 +64,7 @@ function canonicalQuery({ searchParams }: URL): string {
     .join("&");
 }
 
-/** RFC 3986: also what encodeURIComponent leaves as it is. */
+/** RFC 3986 encoding, which also escapes characters that encodeURIComponent skips. */
 export function encodePart(text: string): string {
   return encodeURIComponent(text).replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
 }

@@ -17,7 +17,7 @@ const TRANSIENT_CODES: ReadonlySet<string | null> = new Set([
   "RequestLimitExceeded",
 ]);
 
-/** Null where the environment names no identity. Throws BUCKET_UNREACHABLE for a refusal, and anything else for what may pass. */
+/** Null if the environment configures no identity. Throws BUCKET_UNREACHABLE for a refusal; any other error is transient. */
 export async function workloadCredentials(env: Env, access: BucketAccess, signal: AbortSignal): Promise<Credentials | null> {
   const [tokenFile, agent] = [env["AWS_WEB_IDENTITY_TOKEN_FILE"], env["AWS_CONTAINER_CREDENTIALS_FULL_URI"]];
   if (tokenFile) return byWebIdentity(await readToken(tokenFile), env, access, signal);
