@@ -12,65 +12,65 @@ import type { Capability, Target } from "./target/target.ts";
 /** The kind of event that a drill rehearses, as `report clauses` groups them. */
 export type Scenario = "component" | "machine" | "power" | "network" | "data" | "backup" | "overload" | "dependency" | "change";
 
-/** How much of the cluster is without service while the fault is in; what guards reason about. */
+/** The share of the cluster that is down during the fault. Guards decide on this. */
 export type BlastRadius = "none" | "member" | "minority" | "majority" | "cluster";
 
 export interface ReadContext {
   readonly target: Target;
   readonly signal: AbortSignal;
-  /** Seeded; decides between equals. */
+  /** Seeded; used to break ties. */
   readonly random: () => number;
   readonly runId: string;
-  /** `fd-<run>-<step>`: what this step's leftovers are tagged with. */
+  /** `fd-<run>-<step>`, the tag on everything that this step leaves behind. */
   readonly tag: string;
-  /** True while a plan is made: what earlier steps write to files is not there yet. */
+  /** True during planning, when files written by earlier steps don't exist yet. */
   readonly ahead: boolean;
-  /** The `workload-ready` probes, whose pods `node: one` prefers. Absent under a plan that an earlier version made. */
+  /** The `workload-ready` probes, whose pods `node: one` prefers. Absent in plans from earlier versions. */
   readonly watched?: readonly ProbeSpec[];
-  /** What an earlier step of this run produced (a snapshot's path), by step name; undefined when there is no such step. */
+  /** Output of an earlier step (such as a snapshot path) by step name; undefined if there is no such step. */
   readonly output: (step: string) => Json | undefined;
 }
 
-/** What a step will do, all of it known before any of it happens. */
+/** Everything that a step will do, known before it starts. */
 export interface StepPlan {
-  /** Breaks something; in this order. */
+  /** The fault operations, in order. */
   readonly breaks: readonly Op[];
-  /** The recovery procedure that is being rehearsed; empty when the undo is the way back. */
+  /** The recovery procedure being rehearsed; empty if the undo does the recovery. */
   readonly recovers: readonly Op[];
-  /** The recorded inverse of `breaks`: legal from the moment it is recorded, idempotent, in this order. */
+  /** The recorded inverse of `breaks`, in order. Idempotent, and safe to run as soon as it is recorded. */
   readonly undo: readonly Op[];
-  /** Longest the undo may take, ms; absent: three minutes (UNDO_BUDGET_MS in runner/undo/undo.ts). */
+  /** Undo timeout in ms. Defaults to three minutes (UNDO_BUDGET_MS in runner/undo/undo.ts). */
   readonly undoWithinMs?: number;
-  /** Time that `breaks` and `recovers` get at least, besides the hold, ms. Absent: the allowance of any step. */
+  /** Minimum time budget in ms for `breaks` and `recovers`, excluding the hold. Defaults to the usual step budget. */
   readonly recoverWithinMs?: number;
-  /** Bytes of the database that its operations read and write, each pass counted: a step with much to do gets time for it. Absent: next to none. */
+  /** Database bytes that its operations read and write, over all passes. Extends the step's time budget; absent if negligible. */
   readonly dataBytes?: number;
-  /** Removes what a *completed* procedure leaves on purpose (old data folders, snapshots); runs at the end of the run. */
+  /** Removes what a *completed* procedure deliberately leaves (old data folders, snapshots). Runs at the end of the run. */
   readonly cleanup: readonly Op[];
-  /** Members without service while the fault is in. */
+  /** Members that are down during the fault. */
   readonly membersDown: readonly string[];
   /**
-   * Members that do not reach each other while the fault is in, and still reach a quorum. Those among them that are in `membersDown` are cut off from the
-   * leader: without service until somebody leads whom they reach. Absent: none.
+   * Pairs of members that can't reach each other during the fault but still reach a quorum. Any that are also in `membersDown` are cut off from the
+   * leader, and are down until a member they can reach is elected.
    */
   readonly membersApart?: readonly Pair[];
-  /** Processes of the Kubernetes layer without service while the fault is in. */
+  /** Kubernetes components that are down during the fault. */
   readonly componentsDown?: readonly string[];
-  /** Nodes that take no pods while the fault is in. */
+  /** Nodes that accept no pods during the fault. */
   readonly nodesDown?: readonly string[];
-  /** What becomes of those nodes, where all of their pods stop being ready. */
+  /** State of those nodes, if all their pods become unready. */
   readonly nodesState?: "down" | "cut off";
-  /** Pods that it deletes or evicts with nothing to pace it, as "namespace/name"; `namespace` where it may look only there. */
+  /** Pods that it deletes or evicts without pacing, as "namespace/name". `namespace` is set if it may only read that one. */
   readonly podsDown?: { readonly pods: readonly string[]; readonly namespace?: string };
-  /** What the plan foretells of the state now, one sentence each: a budget that allows nothing. */
+  /** Predictions from the current state, one sentence each, such as a budget that allows no disruption. */
   readonly notes?: readonly string[];
-  /** What the cluster has there and, as far as the drill knows, nowhere else. */
+  /** Things that exist on the victims and, as far as the drill knows, nowhere else. */
   readonly stands?: readonly AtRisk[];
-  /** What later steps may refer to. */
+  /** Output that later steps can refer to. */
   readonly output?: Json;
 }
 
-/** Everything that is without service while a step's fault is in. */
+/** Members, components and nodes that are down during a step's fault. */
 export function victimsOf(plan: StepPlan): readonly string[] {
   return [...plan.membersDown, ...(plan.componentsDown ?? []), ...(plan.nodesDown ?? [])];
 }
@@ -79,9 +79,9 @@ export interface Proof extends FromMessage {
   readonly proved: boolean;
   /** One sentence naming what changed, or what should have and did not. */
   readonly because: string;
-  /** It was carried out and did not get to its end: a finding about the cluster, which fails the run, not a doubt about the drill. */
+  /** The procedure ran but did not complete. This is a finding about the cluster and fails the run; it casts no doubt on the drill. */
   readonly failed?: boolean;
-  /** Of a rehearsal: the answers that `proved` and `failed` follow from. */
+  /** For a rehearsal, the verdict that determines `proved` and `failed`. */
   readonly backup?: BackupVerdict;
 }
 
@@ -97,44 +97,44 @@ const NO_HISTORY: BackupHistory = { subject: "", earlier: null };
 export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly id: string;
   readonly title: string;
-  /** One or two sentences: what it breaks and what it shows. */
+  /** One or two sentences on what it breaks and what it shows. */
   readonly summary: string;
   readonly needs: readonly Capability[];
   readonly blastRadius: BlastRadius;
-  /** Absent where the playbook decides what happens. */
+  /** Absent if the playbook decides what happens. */
   readonly scenario?: Scenario;
   /** Later steps may restore the snapshot that it takes: `output` names its `file`. */
   readonly takesSnapshot?: true;
-  /** It restores a backup: passed, it shows that one can be. */
+  /** It restores a backup, so a pass proves that the backup is restorable. */
   readonly restoresBackup?: true;
-  /** What that backup holds. Absent: etcd. */
+  /** Contents of that backup; defaults to etcd. */
   readonly backupOf?: "objects" | "database";
   /** Names the series of backups that it rehearses; `prove` then gets that series' history. */
   readonly backupSubject?: (params: z.output<P>) => string;
-  /** It may bring workloads or nodes that the plan can't see yet. */
+  /** It may create workloads or nodes that the plan can't see yet. */
   readonly addsObjects?: true;
   readonly params: P;
-  /** What counts as evidence that it happened, for the docs. */
+  /** The evidence that the fault took effect, for the docs. */
   readonly effect: string;
-  /** What puts it back, for the docs. */
+  /** Description of the undo, for the docs. */
   readonly undoes: string;
-  /** Looks, picks victims, touches nothing. */
+  /** Inspects the cluster and picks victims. Read-only. */
   readonly prepare: (context: ReadContext, params: z.output<P>) => Promise<S>;
   /** Pure: the same state and parameters give the same operations. */
   readonly plan: (state: S, params: z.output<P>) => StepPlan;
-  /** What its looks and its operations ask of the Kubernetes API, as far as its parameters tell. Absent: nothing. */
+  /** Kubernetes API permissions for its reads and operations, as far as they follow from its parameters. */
   readonly permissions?: (params: z.output<P>) => readonly Permission[];
-  /** What is compared before and after to prove the effect. */
+  /** Captures the state that is compared before and after to prove the effect. */
   readonly fingerprint: (context: ReadContext, state: S, params: z.output<P>) => Promise<Json>;
-  /** `before` and `after` are two fingerprints; `evidence` what the operations returned, in order. */
+  /** `before` and `after` are fingerprints; `evidence` holds the operations' results, in order. */
   readonly prove: (before: Json, after: Json, state: S, evidence: readonly Json[], params: z.output<P>, history: BackupHistory) => Proof;
-  /** "break": the effect shows when the breaking operations are done; "recover": only after the recovery procedure. */
+  /** "break": the effect is visible once the fault operations finish. "recover": only after the recovery procedure. */
   readonly proveAfter: "break" | "recover";
-  /** Longest the effect may take to show, ms; default 20 s. A lease is taken over only after it has run out. */
+  /** Timeout in ms for the effect to appear; default 20 s. For example, a lease changes hands only after it expires. */
   readonly effectWithinMs?: number;
 }
 
-/** A drill whose types are hidden, so that drills of different shapes live in one array. */
+/** A type-erased drill, so that different drills fit in one array. */
 export interface Drill {
   readonly id: string;
   readonly title: string;
@@ -166,7 +166,7 @@ export interface BoundDrill {
   readonly prove: (before: Json, after: Json, state: Json, evidence: readonly Json[], history?: BackupHistory) => Proof;
 }
 
-/** Hides a spec's type parameters; parameters are parsed exactly once, here. */
+/** Erases a spec's type parameters. Parameters are parsed exactly once, here. */
 export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSpec<P, S>): Drill {
   return {
     id: spec.id,
@@ -187,7 +187,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
     effectWithinMs: spec.effectWithinMs,
     bind: (raw) => {
       const params = spec.params.parse(raw);
-      // The only states that come back in are the ones this drill's `prepare` gave out.
+      // Every state passed in came from this drill's `prepare`.
       const own = (state: Json): S => state as S;
       return {
         permissions: spec.permissions?.(params) ?? [],

@@ -1,7 +1,7 @@
 import { type Message, messageText, say, type Text } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
 
-/** Every expected failure's code. Documented in docs/errors.md; never reused for something else. */
+/** Codes of all expected failures. They are documented in docs/errors.md and never reused. */
 export const ERROR_CODES = {
   USAGE: "The command line is wrong.",
   PLATFORM_UNSUPPORTED: "The command needs Linux.",
@@ -51,10 +51,10 @@ export const ERROR_CODES = {
 
 export type ErrorCode = keyof typeof ERROR_CODES;
 
-/** A failure we expect: what happened (with the value in quotes), and what to do next. Anything else that is thrown is a bug. */
+/** An expected failure: what happened (with the value in quotes) and what to do next. Any other exception is a bug. */
 export class FiredrillError extends Error {
   readonly code: ErrorCode;
-  /** `message` and `hint` are the English of `said` and `cure`. */
+  /** `message` and `hint` are `said` and `cure` rendered in English. */
   readonly hint: string | undefined;
   readonly said: Message;
   readonly cure: Text | undefined;
@@ -68,28 +68,28 @@ export class FiredrillError extends Error {
   }
 }
 
-/** An expected error: what is wrong, and what to do about it in the imperative. */
+/** Creates an expected error from the problem and, in the imperative, its fix. */
 export function errorOf(code: ErrorCode, what: Message, cure?: Text, cause?: unknown): FiredrillError {
   return new FiredrillError(code, what, cure, cause);
 }
 
-/** The same failure under another code, and with another cure if one is given. */
+/** Rewraps an error with another code and, optionally, another fix. */
 export function errorAs(code: ErrorCode, error: FiredrillError, cure = error.cure): FiredrillError {
   return errorOf(code, error.said, cure, error);
 }
 
-/** What any error says, without its code. */
+/** The message of any error, without its code. */
 export function errorWhat(error: unknown): Text {
   if (error instanceof FiredrillError || error instanceof DeadlineError) return error.said;
   return error instanceof Error ? error.message : String(error);
 }
 
-/** What any error says; an expected one with its code. */
+/** The message of any error, with the code if it is an expected one. */
 export function errorText(error: unknown): Text {
   return error instanceof FiredrillError ? say`${error.said} (${error.code})` : errorWhat(error);
 }
 
-/** The same with its cure, for a report that is all its reader has. */
+/** The message followed by the fix, for reports that must stand alone. */
 export function errorInFull(error: unknown, what: Text = errorText(error)): Text {
   return error instanceof FiredrillError && error.cure !== undefined ? say`${what}; ${error.cure}` : what;
 }
@@ -99,7 +99,7 @@ export function errorLine(error: unknown): string {
   return messageText(errorText(error));
 }
 
-/** What an expected error says, without its code, and what to do about it. */
+/** An expected error's message and fix, without its code. */
 export function errorAndCure({ said, cure }: FiredrillError): Message {
   return cure === undefined ? said : say`${said}; ${cure}`;
 }

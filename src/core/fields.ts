@@ -1,10 +1,10 @@
-// The field types that drills, probes and assertions are made of. Each parses text to a value and describes itself for JSON Schema.
+// Field types for the parameters of drills, probes and assertions. Each parses text and describes itself in JSON Schema.
 import { z } from "zod";
 import { DURATION_PATTERN, parseDuration } from "../util/duration.ts";
 import { parseSize, SIZE_PATTERN } from "../util/size.ts";
 import { ROLES } from "./kube/selector.ts";
 
-/** A duration with a unit; gives milliseconds. */
+/** A duration with a unit, parsed to milliseconds. */
 export function duration(): z.ZodPipe<z.ZodString, z.ZodTransform<number, string>> {
   return z
     .string({ error: 'a duration needs a unit, for example "20s" or "1m30s"' })
@@ -13,7 +13,7 @@ export function duration(): z.ZodPipe<z.ZodString, z.ZodTransform<number, string
     .transform((text) => parseDuration(text) ?? Number.NaN);
 }
 
-/** A size with a unit; gives bytes. */
+/** A size with a unit, parsed to bytes. */
 export function size(): z.ZodPipe<z.ZodString, z.ZodTransform<number, string>> {
   return z
     .string({ error: 'a size needs a unit, for example "16MiB"' })
@@ -30,20 +30,20 @@ export function memberSelector(): z.ZodString {
     .meta({ title: "member", description: `A role (${ROLES.join(", ")}) or a member's name.`, examples: ["leader"] });
 }
 
-/** A page or an API that is asked from the runner's machine. */
+/** URL of a page or API that is requested from the runner's machine. */
 export function webUrl(): z.ZodURL {
   return z.url({ protocol: /^https?$/, error: "an http or https URL is wanted" });
 }
 
-/** A URL stands in plans, journals and reports. */
+/** URLs are copied into plans, journals and reports, so they must not contain credentials. */
 export function hasPassword(url: string): boolean {
   const parsed = URL.parse(url);
   return parsed !== null && parsed.username + parsed.password !== "";
 }
 
-/** Parameters that name a snapshot: that of an earlier step or, with `files`, one on the disk. Whoever reads a playbook looks whether it is there. */
+/** Parameters that name a snapshot from an earlier step or, with `files`, on disk. The playbook loader checks that it exists. */
 export const snapshotSources: z.core.$ZodRegistry<{ readonly files: boolean }> = z.registry<{ readonly files: boolean }>();
 
-/** Which part of a run's recovery an objective binds. */
+/** The recovery milestones that an objective can apply to. */
 export const RECOVERY_KINDS = ["serviceRestored", "dataVerified", "redundancyRestored", "normalRestored"] as const;
 export type RecoveryKind = (typeof RECOVERY_KINDS)[number];

@@ -1,4 +1,4 @@
-// Values of parameters that Firedrill can look up on a cluster, so that a playbook need not assume names.
+// Parameter values that Firedrill can look up in a cluster, so that a playbook need not assume names.
 
 export const FINDABLE = [
   "app.namespace",
@@ -14,7 +14,7 @@ export const FINDABLE = [
 ] as const;
 export type Findable = (typeof FINDABLE)[number];
 
-/** The type of parameter that can hold what is found. */
+/** The parameter type that can hold the lookup's result. */
 export function typeOfFindable(find: Findable): "duration" | "string" {
   return find === "rto.measurable" ? "duration" : "string";
 }
@@ -22,8 +22,8 @@ export function typeOfFindable(find: Findable): "duration" | "string" {
 export interface Lookup {
   readonly parameter: string;
   readonly find: Findable;
-  /** The default, or what --set gave. */
+  /** The default, or the value from --set. */
   readonly value: string;
-  /** Given by --set: it stays, and narrows the search for the others. */
+  /** Set with --set. The value is kept, and narrows the other lookups. */
   readonly isSet: boolean;
 }

@@ -1,9 +1,9 @@
-// What a playbook promises, as a run records it.
+// A playbook's objectives, as a run records them.
 
 import type { RecoveryKind } from "./fields.ts";
 import type { AlarmStage } from "./records/alarm.ts";
 
-/** Promises that are judged by counting requests. Shares lie between 0 and 1, a percentile between 0 and 100. */
+/** Objectives judged by counting requests. Shares are between 0 and 1, percentiles between 0 and 100. */
 export type RequestPromise =
   | { readonly kind: "availability"; readonly atLeast: number }
   | { readonly kind: "failed-requests"; readonly limit: number }
@@ -16,17 +16,17 @@ export function countsRequests(promise: ObjectiveSpec["promise"]): promise is Re
 
 export interface ObjectiveSpec {
   readonly id: string;
-  /** What is promised. Milliseconds; writes; a share between 0 and 1. */
+  /** The goal, in milliseconds, writes, or a share between 0 and 1. */
   readonly promise:
     | { readonly kind: "rto"; readonly limitMs: number; readonly of: RecoveryKind }
     | { readonly kind: "rpo-writes"; readonly limit: number }
     | { readonly kind: "rpo-time"; readonly limitMs: number }
     | RequestPromise
-    /** The alarm `alert` gets as far as `of` within this time of the fault. */
+    /** The alarm `alert` must reach stage `of` within this time after the fault. */
     | { readonly kind: "detection"; readonly limitMs: number; readonly of: AlarmStage; readonly alert: string };
-  /** Probe ids it looks at; empty: every probe that stands for clients (etcd-write first). */
+  /** Ids of the probes to use; empty means every probe that represents clients (etcd-write first). */
   readonly probes: readonly string[];
-  /** Name of the step it binds to; null: the first fault of the run. */
+  /** Name of the step that it applies to; null means the run's first fault. */
   readonly step: string | null;
   readonly source: string | null;
   /** Left out of the verdict when its probes were skipped. */

@@ -1,4 +1,4 @@
-// Numbered rows that a probe writes to the user's own data, and what became of them.
+// Checks of the numbered rows that a probe writes to the user's own data.
 import type { FromMessage } from "../records/recorded.ts";
 
 const TYPES: ReadonlySet<string> = new Set(["postgres-ledger", "mysql-ledger", "command-ledger"]);
@@ -12,15 +12,15 @@ export type Replication = "synchronous" | "semi-synchronous" | "asynchronous";
 export interface LedgerCheck extends FromMessage {
   readonly probe: string;
   readonly everyMs: number;
-  /** As the database was set before the first fault; null where it doesn't tell. */
+  /** The database's setting before the first fault; null if unknown. */
   readonly replication: Replication | null;
-  /** False: the rows could not be read, so nothing counts as lost. */
+  /** False if the rows could not be read, in which case none counts as lost. */
   readonly complete: boolean;
   readonly problem: string | null;
   readonly acked: number;
   /** Never sent, or refused as read-only. */
   readonly failed: number;
-  /** No acknowledgement: written or not. */
+  /** Not acknowledged; may or may not have been written. */
   readonly indeterminate: number;
   /** Present without an acknowledgement. */
   readonly landed: number;
@@ -29,15 +29,15 @@ export interface LedgerCheck extends FromMessage {
   /** From the first lost acknowledgement to the last, plus one interval. */
   readonly lostMs: number;
   readonly doubled: number;
-  /** Stored before a row that was acknowledged before they were sent. */
+  /** Rows stored ahead of one that was acknowledged before they were sent. */
   readonly reordered: number;
-  /** Not seen by a read right after their acknowledgement, though they are there. */
+  /** Rows that exist but were missed by a read right after their acknowledgement. */
   readonly stale: number;
-  /** The rows' numbers, as "1-40, 52". */
+  /** Row numbers, as "1-40, 52". */
   readonly numbers: Readonly<Record<"acked" | "lost" | "doubled" | "reordered", string>>;
 }
 
-/** Over etcd's sentinel and all ledgers; null when none was read back. */
+/** Total over etcd's sentinel and all ledgers; null if none was read back. */
 export function lostWrites({
   data,
   ledgers = [],

@@ -1,4 +1,4 @@
-// Whether a restored PostgreSQL holds what it should.
+// Checks the contents of a restored PostgreSQL server.
 import { z } from "zod";
 import { counted, messageText, say } from "../../text/say.ts";
 import { parseJson } from "../../util/json.ts";
@@ -15,12 +15,12 @@ export const databaseCheck = {
 };
 export type DatabaseCheck = z.output<z.ZodObject<typeof databaseCheck>>;
 
-/** Runs `psql -c` with `psqlArgs`, and gives what it prints. The error of a failure holds what psql said. */
+/** Runs `psql -c` with `psqlArgs` and returns its output. On failure, the error contains psql's message. */
 export type Psql = (database: string, sql: string) => Promise<string>;
 
 const MAX_ANSWER_CHARS = 80;
 const MAX_FAILURE_CHARS = 200;
-/** In each database. */
+/** Per database. */
 const MAX_PROBLEMS = 20;
 /** A limit of -2 marks a database whose DROP was interrupted. */
 const LIST_DATABASES = `SELECT coalesce(json_agg(json_build_array(datname, datallowconn) ORDER BY datname), '[]') FROM pg_catalog.pg_database
@@ -30,7 +30,7 @@ const DAMAGE_STATES = /^(XX|22|58P01)/;
 /** An error at login has no SQLSTATE. */
 const DAMAGE_TEXTS = /\b(base|global|pg_tblspc|pg_xact|pg_multixact)\/\w|^database ".*" does not exist|^index ".*" (contains|is not)/;
 
-/** psql takes a name with an equals sign for settings, such as another host. */
+/** Quotes the name, because psql parses one with an equals sign as connection settings, such as another host. */
 export function psqlArgs(database: string, user: string): readonly string[] {
   return ["-XAtwq", "--set=VERBOSITY=verbose", "-U", user, "-d", `dbname='${database.replace(/['\\]/g, "\\$&")}'`];
 }
@@ -41,7 +41,7 @@ export interface DatabaseFacts {
   readonly findings: readonly BackupFinding[];
   /** Null when a database could not be opened. */
   readonly amounts: readonly Amount[] | null;
-  /** Also those without a table. */
+  /** Includes databases without tables. */
   readonly databases: readonly string[];
 }
 
@@ -91,7 +91,7 @@ export function databasePart(name: string): string {
   return `Database ${name}`;
 }
 
-/** The findings that fail a backup, as the list of what came back shows them. */
+/** Converts the findings that fail a backup into missing items. */
 export function missingThings(what: string, findings: readonly BackupFinding[]): readonly Thing[] {
   return findings.filter(({ answer }) => answer === "no").map(({ message, note }) => thing(what, "missing", message ?? note));
 }
@@ -110,7 +110,7 @@ async function readDatabase(psql: Psql, name: string): Promise<DatabaseRead> {
   }
 }
 
-/** Only the end of the text counts for an error of the connection: it begins with the command, which holds our SQL. */
+/** Connection errors start with the command, which contains our SQL, so only the end of their text is used. */
 function failureOf(error: unknown): SqlError {
   const output = errorText(error);
   const text = messageText(output);
@@ -122,7 +122,7 @@ function unreadable(name: string, error: SqlError): BackupFinding {
   const isOtherUser = /^role ".*" (does not exist|is not permitted)/.test(error.text) || error.sqlState === "42501";
   const cure = isOtherUser ? say`name the backup's superuser in the parameter "user"` : cureForLack(error.text);
   const isDamage = cure === null && (DAMAGE_STATES.test(error.sqlState) || DAMAGE_TEXTS.test(error.text));
-  // Reading calls no function on a value, so its internal errors hold none.
+  // Reading calls no function on a value, so internal errors can't contain row data.
   const why = /^(XX000)?$/.test(error.sqlState) ? error.text : describeSqlError(error);
   return isDamage
     ? finding("whole", "no", say`"${name}" is damaged: ${why}`)

@@ -1,8 +1,8 @@
-// PostgreSQL's errors: what may be shown of them, and which ones blame this machine instead of the backup.
+// Classifies PostgreSQL errors: which text is safe to show, and which errors are this machine's fault rather than the backup's.
 import { say, type Text } from "../../text/say.ts";
 
 export interface SqlError {
-  /** Empty for an error of the client or of the connection. */
+  /** Empty for client and connection errors. */
   readonly sqlState: string;
   readonly text: string;
 }
@@ -40,7 +40,7 @@ function installNewer(): Text {
   return say`install the PostgreSQL version that wrote the backup`;
 }
 
-/** The cure for what this machine lacks; null for any other error. Either answer keeps the backup from passing. */
+/** The fix for something missing on this machine; null for any other error. The backup doesn't pass in either case. */
 export function cureForLack(text: string): Text | null {
   for (const [pattern, cure] of LACKS) {
     const match = pattern.exec(text);
@@ -49,13 +49,13 @@ export function cureForLack(text: string): Text | null {
   return null;
 }
 
-/** The first error in what psql printed with VERBOSITY=verbose. */
+/** Parses the first error in psql output with VERBOSITY=verbose. */
 export function parseSqlError(output: string): SqlError | null {
   const [, sqlState = "", text] = /(?:ERROR|FATAL|PANIC): {2}(?:([0-9A-Z]{5}): )?(.*)/.exec(output) ?? [];
   return text === undefined ? null : { sqlState, text };
 }
 
-/** Fit for a report: no value of a row. */
+/** Describes an error without row values, so that it is safe for a report. */
 export function describeSqlError({ sqlState, text }: SqlError): string {
   const [beforeValue = ""] = text.split(/["':]/, 1);
   const shown = NAMES_ONLY.test(sqlState) ? text : sqlState.startsWith("P0") ? "" : beforeValue.replace(/\S*\d\S*/g, "…");

@@ -1,7 +1,7 @@
-// The SQL that reads every table of one PostgreSQL database to its end, in one round trip.
+// SQL that fully reads every table of one PostgreSQL database in one round trip.
 import { z } from "zod";
 
-/** TimescaleDB's chunks inherit from their table, and compression empties one after another. */
+/** TimescaleDB chunks inherit from their table, and compression empties them one by one. */
 const isPart = (row: string): string => `(${row}.relispartition OR ${row}.relnamespace = to_regnamespace('_timescaledb_internal'))`;
 
 /** A partition counts under its root, so that dropping last year's doesn't look like a lost table. `c` is a row of pg_class, `n` its schema. */
@@ -11,11 +11,11 @@ export const ROOT_NAME = `(WITH RECURSIVE up(id, depth) AS (
   SELECT s.nspname || '.' || r.relname FROM up JOIN pg_class r ON r.oid = up.id JOIN pg_namespace s ON s.oid = r.relnamespace
   ORDER BY depth DESC LIMIT 1)`;
 
-/** PostGIS alone brings 8,500 rows, which would hide an empty backup. */
+/** Excludes extension tables: PostGIS alone adds 8,500 rows, which would hide an empty backup. */
 export const IS_USER_TABLE = `(c.relkind IN ('r', 'm') AND n.nspname NOT IN ('pg_catalog', 'information_schema') AND NOT EXISTS (
   SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e'))`;
 
-/** The backup brings its own defaults, and some of them hide damage or rows. */
+/** Overrides the backup's own defaults, some of which hide damage or rows. */
 const SESSION = [
   "role = none",
   "search_path = pg_catalog",
@@ -81,7 +81,7 @@ END $read$;
 SELECT current_setting('firedrill.read')`;
 
 export const tablesShape = z.object({
-  /** Name and rows; a partitioned table comes once for each partition. */
+  /** Name and row count; a partitioned table appears once per partition. */
   tables: z.array(z.tuple([z.string(), z.number()])),
   /** Relation, SQLSTATE, message, and the name that it counts under. */
   problems: z.array(z.tuple([z.string(), z.string(), z.string(), z.string()])),

@@ -1,4 +1,4 @@
-// How a playbook names the front door of a database.
+// Playbook fields for connecting to a database.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import type { Permission } from "../kube/permission.ts";

@@ -4,7 +4,7 @@ export interface PersistentVolume extends KubeObject {
   readonly spec?: {
     readonly claimRef?: { readonly namespace?: string; readonly name?: string; readonly uid?: string };
     readonly persistentVolumeReclaimPolicy?: "Retain" | "Delete" | "Recycle";
-    /** Nodes that can attach it: those that fit one of the terms. Absent: all. */
+    /** Nodes that match any of the terms can attach it; all nodes if absent. */
     readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly LabelSelector[] } };
   };
 }

@@ -1,4 +1,4 @@
-// What the PostgreSQL servers in some pods say of themselves, asked with their own psql.
+// Queries the role and WAL position of PostgreSQL servers in pods, using each pod's psql.
 
 import { z } from "zod";
 import type { Text } from "../../text/say.ts";
@@ -24,7 +24,7 @@ const QUESTION =
   "SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'primary' WHEN EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming') THEN 'replica' ELSE 'apart' END," +
   " CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END - '0/0'";
 
-/** apart: a standby that follows nobody. `position` is in bytes of WAL. */
+/** apart: a standby that is not streaming. `position` is in bytes of WAL. */
 export type Server = { readonly name: string } & (
   | { readonly role: "primary" | "replica" | "apart"; readonly position: number }
   | { readonly role: "silent"; readonly why: Text }

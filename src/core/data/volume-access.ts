@@ -1,4 +1,4 @@
-// How a backup in a PersistentVolumeClaim is read: pvc://NAMESPACE/CLAIM/PATH.
+// Access to a backup in a PersistentVolumeClaim: pvc://NAMESPACE/CLAIM/PATH.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import type { Permission } from "../kube/permission.ts";
@@ -9,11 +9,11 @@ const ADDRESS = /^pvc:\/\/([a-z0-9][a-z0-9-]{0,62})\/([a-z0-9][a-z0-9.-]{0,252})
 export interface VolumePlace {
   readonly namespace: string;
   readonly claim: string;
-  /** Below the volume's root; empty: the root itself. */
+  /** Relative to the volume's root; empty for the root itself. */
   readonly path: string;
 }
 
-/** Null: it is no address of a claim. */
+/** Null if this is not a pvc:// address. */
 export function volumePlace(from: string): VolumePlace | null {
   const [, namespace, claim, path = ""] = ADDRESS.exec(from) ?? [];
   return namespace === undefined || claim === undefined ? null : { namespace, claim, path };
@@ -38,13 +38,13 @@ export const volumeAccess = z.strictObject({
 });
 export type VolumeAccess = z.output<typeof volumeAccess>;
 
-/** What reading a claim asks of the API of its cluster. */
+/** API permissions needed to read a claim. */
 export function volumePermissions({ namespace, claim }: VolumePlace): readonly Permission[] {
   const purpose = say`read a backup in a volume claim`;
   return [
     { verbs: ["get"], on: "persistentvolumeclaims", namespace, name: claim, purpose },
     { verbs: ["list", "get", "create", "delete"], on: "pods", namespace, purpose },
-    // A stream is asked for with GET, and newer API servers want to see the right to create it as well.
+    // Streams are opened with GET, but newer API servers also require `create`.
     { verbs: ["get", "create"], on: "pods/exec", namespace, purpose },
     { verbs: ["list"], on: "nodes", purpose: say`see which images the nodes have`, optional: true },
     { verbs: ["list"], on: "events", namespace, purpose: say`say why a pod does not start`, optional: true },

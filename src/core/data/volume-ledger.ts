@@ -1,5 +1,5 @@
-// The ledger that the probe volume-ledger keeps in a volume: a StatefulSet of the run's own whose pod writes numbered lines, each of them synced to the disk
-// before it counts. Whoever reads along learns of a line only then, so what was read once has to be there for ever.
+// The ledger of the volume-ledger probe. A StatefulSet created by the run writes numbered lines and syncs each to disk before publishing it, so a
+// line that was read once must never be lost.
 
 import { say } from "../../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../../util/clock.ts";
@@ -7,13 +7,13 @@ import type { KubeClient } from "../kube/client.ts";
 import type { Permission } from "../kube/permission.ts";
 import { CANARY_NAMESPACE } from "../kube/permission.ts";
 
-/** Its StatefulSet. */
+/** Name of the StatefulSet. */
 export const LEDGER = "volume-ledger";
 export const LEDGER_POD: string = `${LEDGER}-0`;
-/** Where its volume is in the pod. */
+/** Mount path of the volume in the pod. */
 export const LEDGER_MOUNT = "/ledger";
 export const LEDGER_FILE: string = `${LEDGER_MOUNT}/lines`;
-/** The last line that was synced; in memory, so that a node takes it along. */
+/** Holds the last synced line. It is in memory, so it is lost with the node. */
 export const LEDGER_SYNCED = "/dev/shm/synced";
 
 export interface LedgerLine {
@@ -23,7 +23,7 @@ export interface LedgerLine {
   readonly node: string;
 }
 
-/** A stream is asked for with GET, and newer API servers want to see the right to create it as well. */
+/** Streams are opened with GET, but newer API servers also require `create`. */
 export const READ_LEDGER: Permission = {
   verbs: ["get", "create"],
   on: "pods/exec",
@@ -31,13 +31,13 @@ export const READ_LEDGER: Permission = {
   purpose: say`read the ledger in its volume`,
 };
 
-/** Null for what was not written to its end. */
+/** Null for an incomplete line. */
 export function ledgerLine(text: string): LedgerLine | null {
   const [, number, writer, node] = /^(\d+) (\S+) (\S+)$/.exec(text) ?? [];
   return number === undefined || writer === undefined || node === undefined ? null : { number: Number(number), writer, node };
 }
 
-/** Prints each synced line as it comes. It ends by itself after half a minute: nobody may be listening any more. */
+/** Prints each synced line as it appears. Exits after 30 s in case the reader is gone. */
 const FOLLOW = `last=
 i=0
 while [ $i -lt 600 ]; do
@@ -48,12 +48,12 @@ while [ $i -lt 600 ]; do
   last=$line
   sleep 0.05
 done 2>/dev/null`;
-/** A node that is gone closes no connection. */
+/** Idle timeout, since a dead node never closes its connections. */
 const SILENT_MS = 4_000;
 const AGAIN_MS = 250;
 const STREAM_MS = 60_000;
 
-/** Reads along, whichever node the pod is on, and tells each synced line; goes on until disposed. */
+/** Reports each synced line until disposed, whichever node the pod is on. */
 export function followLedger(kube: Pick<KubeClient, "exec">, namespace: string, onLine: (line: LedgerLine) => void): Disposable {
   const ending = new AbortController();
   const read = async (): Promise<void> => {
@@ -77,7 +77,7 @@ export function followLedger(kube: Pick<KubeClient, "exec">, namespace: string, 
   };
   void (async () => {
     while (!ending.signal.aborted) {
-      // A pod that cannot be asked is what the drill is about.
+      // An unreachable pod is expected during the drill.
       await read().catch(() => undefined);
       await sleep(AGAIN_MS, ending.signal).catch(() => undefined);
     }

@@ -1,16 +1,16 @@
-// What etcd-corrupt-member leaves: known to the drill, and to whoever finds it without the run's journal.
+// The marker that etcd-corrupt-member leaves, shared by the drill and by cleanup that runs without a journal.
 
-/** Below a run's own prefix. */
+/** Relative to the run's key prefix. */
 const FOLDER = "corrupt-";
 
-/** The marker whose bytes are changed in one member's database. Its key names the member: whoever finds it knows whom to mend. */
+/** The marker whose bytes are changed in one member's database. Its key names the member to repair. */
 export type CorruptedMember = {
   /** `/firedrill/<run>/corrupt-<tag>/` */
   readonly prefix: string;
   readonly member: string;
 };
 
-/** Where every marker below a run's prefix begins. */
+/** Common prefix of all markers of a run. */
 export function corruptedFolder(runPrefix: string): string {
   return `${runPrefix}${FOLDER}`;
 }
@@ -23,7 +23,7 @@ export function markerKey({ prefix, member }: CorruptedMember): string {
   return `${prefix}${member}`;
 }
 
-/** Reads a marker's key. */
+/** Parses a marker's key. */
 export function corruptedMemberOf(key: string): CorruptedMember {
   const end = key.lastIndexOf("/") + 1;
   return { prefix: key.slice(0, end), member: key.slice(end) };

@@ -7,7 +7,7 @@ import type { ClusterView, StrayMember } from "../target/view.ts";
 
 type Membership = Pick<ClusterView, "members" | "strays">;
 
-/** Names of all voting members, and of those among them that are up. */
+/** Names of all voting members, and of those that are up. */
 export function electorateOf({ members, strays = [] }: Membership): { readonly all: readonly string[]; readonly up: readonly string[] } {
   const voters = [
     ...members
@@ -18,19 +18,19 @@ export function electorateOf({ members, strays = [] }: Membership): { readonly a
   return { all: voters.map(({ name }) => name), up: voters.filter(({ up }) => up).map(({ name }) => name) };
 }
 
-/** What is wrong with a stray member, and what to do. */
+/** Describes a stray member's problem and the fix. */
 export function strayText({ name, id, peerUrl, clientUrl, answers }: StrayMember): Message {
   if (clientUrl === null) return say`etcd member ${name} (${peerUrl}) never started: start it, or run etcdctl member remove ${id}`;
   if (answers) return say`etcd member ${name} (${peerUrl}) runs on an unknown machine: add it to etcd.hosts in the profile`;
   return say`etcd member ${name} (${peerUrl}) does not answer: bring it back, or run etcdctl member remove ${id} if it is gone for good`;
 }
 
-/** One sentence for each stray member that has a vote and cannot cast it. */
+/** One sentence for each stray voting member that is unreachable. */
 export function missingVotes({ strays = [] }: Membership): readonly Message[] {
   return strays.filter(({ learner, answers }) => !learner && !answers).map(strayText);
 }
 
-/** For drills that change the member list: etcd adds no member beside a dead one, and one left running would keep the old cluster alive. */
+/** Guards drills that change the member list: etcd won't add a member while one is dead, and a stray left running would keep the old cluster alive. */
 export function refuseStrays({ strays = [] }: Membership): void {
   if (strays.length === 0) return;
   throw errorOf(

@@ -1,33 +1,33 @@
-// What the API tells of a cluster as a whole. Whoever asks may have few permissions, and many resources are those of add-ons that are not installed.
+// Cluster-wide facts from the API. The caller may have few permissions, and many resources belong to add-ons that may not be installed.
 
 import { isObject, parseJson } from "../../util/json.ts";
 import type { KubeClient } from "./client.ts";
 
-/** All that is asked of a client here. */
+/** The only client method that this module needs. */
 export type RawKube = Pick<KubeClient, "raw">;
 
-/** An object of any kind, of which nothing is sure. */
+/** An unvalidated object of any kind. */
 export type AnyObject = Readonly<Record<string, unknown>>;
 
 export interface ApiSigns {
-  /** e.g. "v1.34.4+rke2r1"; empty when it is not told. */
+  /** e.g. "v1.34.4+rke2r1"; empty if not reported. */
   readonly gitVersion: string;
-  /** Version that the server prefers, by the group's name. */
+  /** The server's preferred version of each API group. */
   readonly groups: ReadonlyMap<string, string>;
-  /** A few of them: nodes of one cluster are marked alike. */
+  /** A sample is enough, since a cluster's nodes are labelled alike. */
   readonly nodes: readonly AnyObject[];
 }
 
 const CALL_MS = 5000;
 const NODES = 50;
 
-/** Three small questions. Throws as any call does when the API does not answer. */
+/** Makes three small requests. Throws if the API does not respond. */
 export async function readApiSigns(kube: RawKube, signal: AbortSignal): Promise<ApiSigns> {
   const [signs, nodes] = await Promise.all([readDiscovery(kube, signal), listAny(kube, `/api/v1/nodes?limit=${NODES}`, signal)]);
   return { ...signs, nodes: nodes ?? [] };
 }
 
-/** The signs that every user may read. */
+/** Reads the discovery endpoints, which every user may access. */
 export async function readDiscovery(kube: RawKube, signal: AbortSignal): Promise<Omit<ApiSigns, "nodes">> {
   const [version, groups] = await Promise.all([read(kube, "/version", signal), read(kube, "/apis", signal)]);
   return {
@@ -38,7 +38,7 @@ export async function readDiscovery(kube: RawKube, signal: AbortSignal): Promise
   };
 }
 
-/** Objects at a path of the API; null when they may not be read, none when there is no such resource. */
+/** Objects at an API path; null if access is denied, empty if the resource doesn't exist. */
 export async function listAny(kube: RawKube, path: string, signal: AbortSignal): Promise<readonly AnyObject[] | null> {
   const { status, body } = await kube.raw(path, { deadlineMs: CALL_MS }, signal);
   if (status === 401 || status === 403) return null;
@@ -50,18 +50,18 @@ async function read(kube: RawKube, path: string, signal: AbortSignal): Promise<u
   return status === 200 ? parseJson(body) : undefined;
 }
 
-/** What is at a path of keys, or undefined. */
+/** The value at a path of keys, or undefined. */
 export function valueAt(value: unknown, ...keys: readonly string[]): unknown {
   return keys.reduce<unknown>((at, key) => (isObject(at) ? at[key] : undefined), value);
 }
 
-/** The same as text; empty when there is none. */
+/** The string at a path of keys, or "". */
 export function textAt(value: unknown, ...keys: readonly string[]): string {
   const found = valueAt(value, ...keys);
   return typeof found === "string" ? found : "";
 }
 
-/** The same as a list of objects. */
+/** The objects in the list at a path of keys. */
 export function objectsAt(value: unknown, ...keys: readonly string[]): readonly AnyObject[] {
   const found = valueAt(value, ...keys);
   return Array.isArray(found) ? (found as readonly unknown[]).filter(isObject) : [];

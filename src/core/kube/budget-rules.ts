@@ -1,13 +1,13 @@
-// What the eviction API makes of a pod and the budget that guards it: pkg/registry/core/pod/storage/eviction.go.
+// The eviction API's rules for a pod and its disruption budget; see pkg/registry/core/pod/storage/eviction.go.
 import { conditionOf, objectName, type Pod, type PodDisruptionBudget } from "./objects.ts";
 
-/** How many pods may go now; 0 while the controller has not looked at the budget as it is. */
+/** Disruptions allowed now; 0 until the controller has observed the budget's current generation. */
 export function allowedNow(budget: PodDisruptionBudget | undefined): number {
   const { observedGeneration = -1, disruptionsAllowed = 0 } = budget?.status ?? {};
   return observedGeneration >= (budget?.metadata.generation ?? 0) ? disruptionsAllowed : 0;
 }
 
-/** Whether the API server lets this pod go without asking any budget (canIgnorePDB). */
+/** Whether the API server evicts this pod without checking any budget (canIgnorePDB). */
 export function needsNoBudget(pod: Pod): boolean {
   const phase = pod.status?.phase;
   return pod.metadata.deletionTimestamp !== undefined || phase === "Pending" || phase === "Succeeded" || phase === "Failed";
@@ -18,8 +18,8 @@ export function isPodReady(pod: Pod): boolean {
 }
 
 /**
- * Whether a pod that is not ready goes at no cost to its budget: by its policy, or because enough others are healthy. The policy counts from Kubernetes
- * 1.27 on (in 1.26 behind a feature gate); an API server that does not know it does not keep it, so whoever reads one may rely on it.
+ * Whether an unready pod can be evicted without using its budget, by policy or because enough others are healthy. The policy applies from Kubernetes
+ * 1.27 (feature-gated in 1.26). API servers without support drop the field, so it can be trusted when present.
  */
 export function goesUnhealthy(pod: Pod, budget: PodDisruptionBudget | undefined): boolean {
   if (budget === undefined || isPodReady(pod)) return false;
@@ -27,7 +27,7 @@ export function goesUnhealthy(pod: Pod, budget: PodDisruptionBudget | undefined)
   return budget.spec?.unhealthyPodEvictionPolicy === "AlwaysAllow" || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
 }
 
-/** What would let a pod go that is not ready and that its budget keeps; empty for one that is ready. */
+/** Advice for evicting an unready pod that its budget blocks; empty for a ready pod. */
 export function unhealthyCure(pod: Pod, budget: PodDisruptionBudget): string {
   if (isPodReady(pod) || needsNoBudget(pod) || goesUnhealthy(pod, budget)) return "";
   return `unready pods count as well unless ${objectName(budget)} has unhealthyPodEvictionPolicy: AlwaysAllow (Kubernetes 1.27)`;

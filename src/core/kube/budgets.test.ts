@@ -24,7 +24,7 @@ test.each([
   expect(budgetNeed(pdb(spec), expected)).toEqual({ expected, needed });
 });
 
-test("the status counts only when it is of this generation and saw pods", () => {
+test("expectedPods is used only if the status is current and counts at least one pod", () => {
   expect(expectedByStatus(pdb({ maxUnavailable: 1 }, { expectedPods: 6, observedGeneration: 2 }))).toBe(6);
   expect(expectedByStatus(pdb({ maxUnavailable: 1 }, { expectedPods: 6, observedGeneration: 1 }))).toBe(null);
   expect(expectedByStatus(pdb({ maxUnavailable: 1 }, { expectedPods: 0, observedGeneration: 2 }))).toBe(null);

@@ -1,15 +1,15 @@
-// What a PodDisruptionBudget asks for, as the disruption controller reckons it (pkg/controller/disruption, getExpectedPodCount).
+// Computes a PodDisruptionBudget's requirement as the disruption controller does (pkg/controller/disruption, getExpectedPodCount).
 import type { PodDisruptionBudget } from "./objects.ts";
 
-/** Pods that must be healthy, out of how many that are meant to be. */
+/** The number of pods that must be healthy, out of the expected total. */
 export interface Need {
   readonly expected: number;
   readonly needed: number;
 }
 
 /**
- * How many healthy pods a budget needs when `expected` are meant to be: their owners' replicas, or what there is for pods without one.
- * A percentage is rounded up, of `maxUnavailable` too.
+ * Healthy pods that a budget needs out of `expected`: the owners' replicas, or the actual count for pods without an owner. Percentages round up,
+ * also for `maxUnavailable`.
  */
 export function budgetNeed(budget: PodDisruptionBudget, expected: number): Need {
   const { minAvailable, maxUnavailable } = budget.spec ?? {};
@@ -17,18 +17,18 @@ export function budgetNeed(budget: PodDisruptionBudget, expected: number): Need 
   return { expected, needed: minAvailable === undefined ? 0 : scaled(minAvailable, expected) };
 }
 
-/** A number, or a percentage of `total` rounded up; 0 for what is neither. */
+/** Resolves a number, or a percentage of `total` rounded up; 0 for anything else. */
 function scaled(value: number | string, total: number): number {
   if (typeof value === "number") return value;
   const percent = /^(\d+)%$/.exec(value)?.[1];
-  // Whole numbers first: 0.07 * 100 is more than 7.
+  // Multiply first, because 0.07 * 100 is more than 7 in floating point.
   return percent === undefined ? 0 : Math.ceil((Number(percent) * total) / 100);
 }
 
-/** Pods that are meant to be, as the controller last said; null when it has not reckoned with this budget yet, or saw no pod at all. */
+/** Expected pods according to the controller; null if it hasn't observed this budget yet or saw no pods. */
 export function expectedByStatus(budget: PodDisruptionBudget): number | null {
   const { expectedPods = 0, observedGeneration } = budget.status ?? {};
   const observed = observedGeneration !== undefined && observedGeneration >= (budget.metadata.generation ?? 0);
-  // 0 also when every pod is gone: the controller finds owners through their pods.
+  // Also 0 when every pod is gone, because the controller finds owners through their pods.
   return observed && expectedPods > 0 ? expectedPods : null;
 }

@@ -10,7 +10,7 @@ const canaries: Canaries = {
   resources: { requests: {}, limits: { memory: "64Mi" } },
 };
 
-test("by default a canary's pod is what Pod Security's restricted asks for, with limits", () => {
+test("a canary pod has limits and meets the restricted Pod Security Standard by default", () => {
   expect(canaryPodSpec({})).toMatchObject({
     automountServiceAccountToken: false,
     securityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } },
@@ -23,7 +23,7 @@ test("by default a canary's pod is what Pod Security's restricted asks for, with
   });
 });
 
-test("a playbook's wishes are on every canary, and never in place of what a canary is found by", () => {
+test("playbook overrides apply to every canary but never replace its identifying labels", () => {
   expect(canaryMeta({ canaries }, "one", "20261121-ab12")).toEqual({
     name: "one",
     labels: { team: "platform", "app.kubernetes.io/managed-by": "firedrill", "firedrill.dev/run": "20261121-ab12" },

@@ -1,5 +1,5 @@
-// What Firedrill itself creates in a cluster to see whether it works: where that lives and what it looks like. By default it complies with the
-// Pod Security Standard "restricted" and has limits; a playbook adds what the cluster's policies ask for.
+// Placement and specs of canaries, the objects that Firedrill creates to test a cluster. By default they have limits and meet the "restricted" Pod
+// Security Standard; a playbook adds whatever else the cluster's policies require.
 import { type KubeClient, RUN_LABEL, runLabel, runNamespace } from "./client.ts";
 import type { KubeMeta, Toleration } from "./objects.ts";
 
@@ -12,9 +12,9 @@ export interface PodResources {
 
 /** `spec.canaries` of a playbook. */
 export interface CanarySpec {
-  /** One that exists, and that Firedrill neither makes nor deletes; null: one for each run. */
+  /** An existing namespace, which Firedrill neither creates nor deletes; null creates one per run. */
   readonly namespace: string | null;
-  /** Null: the pause image that the cluster's nodes have. */
+  /** Null uses the pause image that the cluster's nodes already have. */
   readonly image: string | null;
   readonly labels: Texts;
   readonly annotations: Texts;
@@ -22,25 +22,24 @@ export interface CanarySpec {
   readonly tolerations?: readonly Toleration[];
 }
 
-/** With the image that pods get. */
+/** A canary spec with the image resolved. */
 export type Canaries = CanarySpec & { readonly image: string };
 
-/** Where no node can be asked for its own, as in the local target, whose nodes pull nothing. */
+/** Fallback when no node reports its own, as in the local target, whose nodes pull nothing. */
 export const PAUSE_IMAGE = "registry.k8s.io/pause:3.10";
 export const CANARY_RESOURCES: PodResources = { requests: { cpu: "1m", memory: "1Mi" }, limits: { cpu: "10m", memory: "16Mi" } };
 export const PLAIN_CANARIES: CanarySpec = { namespace: null, image: null, labels: {}, annotations: {}, resources: CANARY_RESOURCES };
 
-/** A client knows how a run's canaries look; without a run they are plain. */
+/** The client's canary settings, or the defaults outside a run. */
 export function canariesOf({ canaries }: Pick<KubeClient, "canaries">): Canaries {
   return canaries ?? { ...PLAIN_CANARIES, image: PAUSE_IMAGE };
 }
 
-/** Where a run's canaries live. */
 export function canaryNamespace(kube: Pick<KubeClient, "canaries">, runId: string): string {
   return kube.canaries?.namespace ?? runNamespace(runId);
 }
 
-/** Labels and annotations of a canary; ours come last, as they are what it is found by. */
+/** Labels and annotations of a canary. Firedrill's labels come last, because they identify it. */
 export function canaryMeta(kube: Pick<KubeClient, "canaries">, name: string, runId: string, labels: Texts = {}): KubeMeta {
   const { labels: wanted, annotations } = canariesOf(kube);
   const ours = { "app.kubernetes.io/managed-by": "firedrill", ...labels, [RUN_LABEL]: runLabel(runId) };
@@ -53,7 +52,7 @@ interface RestrictedPod {
   readonly containers: readonly [object];
 }
 
-/** A pod that does nothing, as the standard "restricted" wants it. */
+/** An idle pod that meets the "restricted" standard. */
 export function restrictedPod(name: string, image: string, resources?: Partial<PodResources>): RestrictedPod {
   return {
     automountServiceAccountToken: false,
@@ -70,7 +69,6 @@ export function restrictedPod(name: string, image: string, resources?: Partial<P
   };
 }
 
-/** The spec of a canary's pod. */
 export function canaryPodSpec(kube: Pick<KubeClient, "canaries">): Readonly<Record<string, unknown>> {
   const { image, resources, tolerations } = canariesOf(kube);
   return {

@@ -1,11 +1,11 @@
-// What making canaries takes, wherever they live.
+// Permissions needed to create canaries in any namespace.
 
 import { say } from "../../text/say.ts";
 import { CANARY_NAMESPACE, FOLLOW, type Permission } from "./permission.ts";
 
 const here = { namespace: CANARY_NAMESPACE } as const;
 
-/** To write a ConfigMap of the run's own. */
+/** Write the run's own ConfigMap. */
 export const WRITE_CONFIGMAPS: Permission = {
   verbs: ["create", "patch", "delete"],
   on: "configmaps",
@@ -13,19 +13,19 @@ export const WRITE_CONFIGMAPS: Permission = {
   purpose: say`write a ConfigMap of its own`,
 };
 
-/** To write one and see watches deliver it. */
+/** Write a ConfigMap and see watches deliver it. */
 export const DELIVER_CONFIGMAPS: readonly Permission[] = [
   WRITE_CONFIGMAPS,
   { verbs: FOLLOW, on: "configmaps", ...here, purpose: say`see a watch deliver its ConfigMap` },
 ];
 
-/** To have a pod of the run's own scheduled. */
+/** Schedule the run's own pod. */
 export const SCHEDULE_PODS: readonly Permission[] = [
   { verbs: ["create", "delete", ...FOLLOW], on: "pods", ...here, purpose: say`have a pod of its own scheduled` },
   { verbs: ["get"], on: "serviceaccounts", ...here, name: "default", purpose: say`wait until the namespace takes pods` },
 ];
 
-/** To change a Deployment of the run's own, which has no pods. */
+/** Update the run's own Deployment, which has no pods. */
 export const RECONCILE_DEPLOYMENTS: readonly Permission[] = [
   { verbs: ["create", "patch", "delete", ...FOLLOW], on: "deployments", ...here, purpose: say`change a Deployment of its own` },
 ];

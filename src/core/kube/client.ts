@@ -1,13 +1,13 @@
-// Kubernetes as drills and assertions see it: the control plane's processes, and a client of its API.
+// The view of Kubernetes for drills and assertions: control plane processes and an API client.
 import type { Canaries } from "./canaries.ts";
 import type { KubeObject, KubeResource } from "./objects.ts";
 import type { KubeAccess } from "./permission.ts";
 
-/** What a process of the Kubernetes layer is. `kubelet`: whatever keeps up the heartbeat of its nodes. */
+/** Roles of Kubernetes processes. `kubelet` is any process that sends node heartbeats. */
 export const KUBE_ROLES = ["apiserver", "controller-manager", "scheduler", "kubelet"] as const;
 export type KubeRole = (typeof KUBE_ROLES)[number];
 
-/** One process of the Kubernetes layer, seen just now. */
+/** Current state of one Kubernetes process. */
 export interface KubeComponentView {
   /** e.g. "apiserver-1", "controller-manager-2", "scheduler-1", "kubelet-3". */
   readonly name: string;
@@ -15,17 +15,17 @@ export interface KubeComponentView {
   readonly running: boolean;
   readonly paused: boolean;
   readonly pid: number | null;
-  /** Field 22 of /proc/PID/stat: with the pid, the process's identity. */
+  /** Field 22 of /proc/PID/stat. Together with the pid, it identifies the process. */
   readonly startTime: string | null;
-  /** Times it ended by itself and was started again; null where nobody who is looked at counts that (a kubelet does, and tells only the API). */
+  /** Restarts after it exited by itself; null if the inspected source doesn't count them (a kubelet does, but reports only to the API). */
   readonly restarts: number | null;
-  /** API servers: where clients reach it directly. */
+  /** Direct URL of an API server. */
   readonly url: string | null;
-  /** API servers: whether /readyz says ok, within its deadline. Null for the others. */
+  /** Whether an API server's /readyz returned ok in time; null for other roles. */
   readonly ready: boolean | null;
-  /** API servers: the etcd members it is bound to. */
+  /** The etcd members that an API server is configured with. */
   readonly etcd: readonly string[];
-  /** Kubelets: the nodes whose heartbeat this process is. */
+  /** The nodes that a kubelet sends heartbeats for. */
   readonly nodes: readonly string[];
 }
 
@@ -34,7 +34,7 @@ export interface LeaseView {
   readonly name: string;
   readonly role: "controller-manager" | "scheduler";
   readonly holderIdentity: string;
-  /** Name of the component that holds it; null when that cannot be told. */
+  /** Name of the component that holds it; null if unknown. */
   readonly holder: string | null;
   readonly transitions: number;
   /** RFC 3339 with microseconds, by the holder's clock. */
@@ -44,33 +44,33 @@ export interface LeaseView {
 
 export interface KubeView {
   readonly components: readonly KubeComponentView[];
-  /** Those that could be read: none when no API server answers. */
+  /** The leases that could be read; empty if no API server responds. */
   readonly leases: readonly LeaseView[];
 }
 
-/** What a client needs to reach the API; plain data. Credentials by path only. */
+/** Plain data that a client needs to reach the API. Credentials are referenced by path only. */
 export interface KubeConnection {
-  /** A path, or several as KUBECONFIG lists them. `readKubeconfig` in clients/kube/config.ts also tells the server, for `front`. */
+  /** A path, or several in KUBECONFIG format. `readKubeconfig` in clients/kube/config.ts also returns the server, for `front`. */
   readonly kubeconfig: string;
-  /** Null: the kubeconfig's current one. */
+  /** Null uses the kubeconfig's current context. */
   readonly context: string | null;
-  /** API servers by name, each reached directly: their certificates may be for the front's host name, or its `tls-server-name`. */
+  /** Direct addresses of the API servers. Their certificates may be issued for the front's host name or its `tls-server-name`. */
   readonly servers: readonly { readonly name: string; readonly url: string }[];
-  /** What clients use: a load balancer, or the only server. */
+  /** The address that clients use: a load balancer, or the only server. */
   readonly front: string;
-  /** How a run's canaries look; its clients know it from here. */
+  /** The run's canary settings, passed on to its clients. */
   readonly canaries?: Canaries;
 }
 
 export interface KubeCall {
-  /** Name of an API server; without it the front. */
+  /** Name of an API server; defaults to the front address. */
   readonly server?: string;
-  /** Longest the call may take, ms; default 5000. */
+  /** Timeout in ms; default 5000. */
   readonly deadlineMs?: number;
 }
 
 export interface KubeQuery extends KubeCall {
-  /** Without it: all namespaces, or a resource that has none. */
+  /** Omit for all namespaces or for a cluster-scoped resource. */
   readonly namespace?: string;
   readonly labelSelector?: string;
   readonly fieldSelector?: string;
@@ -85,33 +85,33 @@ export interface KubeList<T> {
 export interface PodCommand {
   readonly namespace: string;
   readonly pod: string;
-  /** A pod of one container needs none. */
+  /** Optional for a single-container pod. */
   readonly container?: string | undefined;
   readonly argv: readonly string[];
 }
 
-/** What a watch tells. Exceptions thrown in here are bugs and are not swallowed. */
+/** Watch callbacks. Exceptions thrown in them are bugs and are not swallowed. */
 export interface KubeWatchHandlers<T> {
-  /** The whole list, at the start and again whenever history was lost (410). What is not in it any more is gone. */
+  /** Receives the full list at the start and whenever history was lost (410). Objects missing from it are gone. */
   readonly onSync?: (list: KubeList<T>) => void;
   readonly onEvent?: (type: "ADDED" | "MODIFIED" | "DELETED", object: T) => void;
-  /** Lost: no event comes until it is connected again; the watch goes on trying by itself. `why` is one line. */
+  /** After "lost", no events arrive until the watch has reconnected by itself. `why` is one line. */
   readonly onState?: (state: "connected" | "lost", why: string) => void;
 }
 
 /**
- * A client of the Kubernetes API. Every call has a deadline, is made once (no retries of its own, Retry-After is told and not waited for)
- * and fails with a FiredrillError: KUBE_UNREACHABLE (refused, reset, silent), KUBE_UNAUTHORIZED (certificate or token not accepted),
- * KUBE_FORBIDDEN (names verb and resource) or KUBE_CALL_FAILED (any other answer). See `kubeStatusOf` in kube-status.ts for code and details.
+ * A Kubernetes API client. Every call has a deadline and is made once: there are no retries, and Retry-After is reported but not awaited. Failures
+ * are FiredrillErrors: KUBE_UNREACHABLE (refused, reset, timed out), KUBE_UNAUTHORIZED (certificate or token rejected), KUBE_FORBIDDEN (names the
+ * verb and resource) or KUBE_CALL_FAILED (any other response). See `kubeErrorStatus` in status.ts for the code and details.
  */
 export interface KubeClient {
   /** Names of the API servers, in order. */
   readonly servers: readonly string[];
-  /** How canaries that are made through this client look; see `canariesOf`. */
+  /** Settings for canaries created through this client; see `canarySettings`. */
   readonly canaries?: Canaries;
   /**
-   * `cached`: from the server's watch cache as it stands (resourceVersion=0); else as new as quorum, which API servers from 1.31 on answer
-   * from a cache that has caught up (ConsistentListFromCache): only a `get` goes to etcd. Pages of 500 are joined.
+   * With `cached`, reads the server's watch cache as is (resourceVersion=0). Otherwise the list is quorum-consistent, but API servers from 1.31
+   * serve that from a caught-up cache too (ConsistentListFromCache), so only `get` goes to etcd. Joins pages of 500.
    */
   readonly list: <T extends KubeObject>(
     resource: KubeResource,
@@ -128,7 +128,7 @@ export interface KubeClient {
   readonly create: <T extends KubeObject>(
     resource: KubeResource,
     object: T,
-    /** `dryRun`: everything is asked that a real one would be asked, admission webhooks too, and nothing is stored. */
+    /** `dryRun` runs every check, including admission webhooks, but stores nothing. */
     query: KubeCall & { readonly namespace?: string; readonly dryRun?: true },
     signal: AbortSignal,
   ) => Promise<T>;
@@ -140,26 +140,29 @@ export interface KubeClient {
     query: KubeCall & { readonly namespace?: string; readonly subresource?: string },
     signal: AbortSignal,
   ) => Promise<T>;
-  /** False when it was not there. `uid`: only that very object, as a precondition. */
+  /** Returns false if the object didn't exist. `uid` is a precondition. */
   readonly remove: (
     resource: KubeResource,
     name: string,
     query: KubeCall & { readonly namespace?: string; readonly uid?: string; readonly gracePeriodSeconds?: number },
     signal: AbortSignal,
   ) => Promise<boolean>;
-  /** Asks for the eviction of a pod (policy/v1). False when it is gone, or another pod has its name. Throws as any call: 429 is a budget. */
+  /** Requests a pod's eviction (policy/v1). Returns false if it is gone or another pod has its name. A 429 error means that a budget blocked it. */
   readonly evict: (
     pod: { readonly namespace: string; readonly name: string; readonly uid: string },
     query: KubeCall & { readonly gracePeriodSeconds?: number },
     signal: AbortSignal,
   ) => Promise<boolean>;
-  /** What a program in a pod writes to its standard output, as it comes. Fails when the program or the connection did. */
+  /** Streams the standard output of a program in a pod. Fails if the program or the connection does. */
   readonly exec: (command: PodCommand, signal: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
-  /** Lists and follows. Goes on until disposed: survives 410, dropped and half-open connections, and API servers that restart. */
+  /** Lists and watches until disposed. Survives 410, dropped and half-open connections, and API server restarts. */
   readonly watch: <T extends KubeObject>(resource: KubeResource, query: KubeQuery, handlers: KubeWatchHandlers<T>) => Disposable;
-  /** Whether the API server would let this client do it. */
+  /** Whether the API server authorizes this access for the client. */
   readonly allows: (access: KubeAccess, signal: AbortSignal) => Promise<boolean>;
-  /** Any GET: status and body as they come, e.g. /readyz, /metrics, /version. Throws only when there is no answer. `as`: the user who is impersonated. With `post` it creates that object. */
+  /**
+   * GETs any path, such as /readyz, /metrics or /version, and returns the raw status and body. Throws only if there is no response. `as`
+   * impersonates a user; `post` creates that object instead.
+   */
   readonly raw: (
     path: string,
     query: KubeCall & { readonly as?: string; readonly post?: object },
@@ -175,18 +178,18 @@ export const STEP_LABEL = "firedrill.dev/step";
 export const FENCE_LABEL = "firedrill.dev/fence";
 /** On a scaled workload: how many replicas it had. */
 export const REPLICAS_ANNOTATION = "firedrill.dev/replicas";
-/** On a webhook configuration whose webhooks let requests pass for a while: those that failed closed, with their time-outs in seconds, as JSON. */
+/** On a webhook configuration that was temporarily set to fail open: JSON of the webhooks that failed closed, with their timeouts in seconds. */
 export const WEBHOOKS_ANNOTATION = "firedrill.dev/opened-webhooks";
 
-/** On a node that a step took labels from: its tag. Another one than STEP_LABEL, since another step may have cordoned the node. */
+/** On a node whose labels a step removed: the step's tag. Separate from STEP_LABEL, since another step may have cordoned the node. */
 export const UNLABELLED_LABEL = "firedrill.dev/unlabelled";
-/** On such a node: what its labels were, as JSON. */
+/** On such a node: its original labels, as JSON. */
 export const LABELS_ANNOTATION = "firedrill.dev/labels";
 
 /** On a scratch namespace: the namespace of the Velero that restores into it. */
 export const VELERO_ANNOTATION = "firedrill.dev/velero";
 
-/** On a run's namespace that the cluster refused to delete: its reason. */
+/** On a run's namespace that the cluster refused to delete: the reason. */
 export const KEPT_ANNOTATION = "firedrill.dev/kept-because";
 
 /** The value of RUN_LABEL: at most 63 characters, ending in a letter or digit, as labels must. */
@@ -200,12 +203,11 @@ export function runNamespace(runId: string): string {
   return `firedrill-${short.toLowerCase().replace(/[^a-z0-9-]/g, "")}`;
 }
 
-/** Component by name, or undefined. */
 export function componentOf(view: KubeView | null, name: string): KubeComponentView | undefined {
   return view?.components.find((component) => component.name === name);
 }
 
-/** Runs and is not paused; an API server also says that it is ready. */
+/** Whether it is running, not paused and, for an API server, ready. */
 export function isComponentUp(component: KubeComponentView): boolean {
   return component.running && !component.paused && component.ready !== false;
 }

@@ -1,7 +1,7 @@
-// What is usual on which distribution of Kubernetes. These are defaults: what a cluster says about itself comes first.
+// Conventions of Kubernetes distributions. These are defaults; what a cluster reports takes precedence.
 import { type ApiSigns, type RawKube, readApiSigns, textAt, valueAt } from "./api-signs.ts";
 
-/** Further managed services, by a part of their gitVersion or the domain of their node labels. */
+/** Other managed services, identified by part of their gitVersion or the domain of their node labels. */
 const MANAGED = [
   { name: "ACK", version: "-aliyun" },
   { name: "CCE", version: "-CCE" },
@@ -35,21 +35,21 @@ interface LeaderLease {
 }
 
 export interface Conventions {
-  /** What stores the cluster. "etcd-if-labelled": etcd if a node has the etcd role, else SQLite or an external database. */
+  /** "etcd-if-labelled" means etcd if a node has the etcd role, otherwise SQLite or an external database. */
   readonly datastore: "etcd" | "etcd-if-labelled" | "dqlite" | "provider";
   /** The command that backs up etcd. */
   readonly snapshotCommand: string;
-  /** False: the control plane is the user's, yet its machines need not be nodes. */
+  /** False if the user runs the control plane but its machines need not be nodes. */
   readonly controllersAreNodes: boolean;
   readonly leases: Readonly<Record<"controller-manager" | "scheduler", LeaderLease>>;
-  /** False: a single server runs without leader election, so it has no leases. */
+  /** False if a single server runs without leader election, and so has no leases. */
   readonly electsAlone: boolean;
-  /** What renews a kubelet's client certificate. "none": it logs in with a token. */
+  /** The way a kubelet's client certificate is renewed. "none" means that it uses a token. */
   readonly kubeletRenewal: "rotation" | "restart" | "replacement" | "manual" | "none";
   readonly dns: {
     readonly namespace: string;
     readonly workload: "deployments" | "daemonsets";
-    /** Of its pods. */
+    /** Label selector of the DNS pods. */
     readonly selector: string;
     readonly service: string;
   };
@@ -100,12 +100,12 @@ export function conventionsOf(name: DistributionName | null): Conventions {
   return { ...KUBEADM_CONVENTIONS, ...DIFFERENCES[name ?? "unknown"] };
 }
 
-/** Reads /version, /apis and, if allowed, a few nodes. Throws as any call does when the API does not answer. */
+/** Reads /version, /apis and, if allowed, a few nodes. Throws if the API does not respond. */
 export async function readConventions(kube: RawKube, signal: AbortSignal): Promise<Conventions> {
   return conventionsOf(recognise(await readApiSigns(kube, signal)));
 }
 
-/** Null: it leaves no mark of its own, as kubeadm and kubespray. */
+/** Null for distributions with no identifying marks, such as kubeadm and kubespray. */
 export function recognise({ gitVersion, groups, nodes }: ApiSigns): DistributionName | null {
   const label = (name: string): boolean => nodes.some((node) => valueAt(node, "metadata", "labels", name) !== undefined);
   if (groups.has("config.openshift.io") || groups.has("apps.openshift.io")) return "OpenShift";

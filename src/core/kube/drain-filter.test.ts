@@ -20,21 +20,21 @@ function pod(
   };
 }
 
-test("a pod that a controller recreates goes without consent", () => {
+test("a pod with a controller is evicted without consent", () => {
   for (const owner of ["ReplicaSet", "StatefulSet", "Job"]) expect(drainFilter(pod(owner), none)).toEqual({ action: "evict" });
 });
 
-test("an owner that is no controller does not count", () => {
+test("a non-controller owner does not count as a controller", () => {
   const owned = { apiVersion: "v1", kind: "ConfigMap", name: "x", uid: "1" };
   expect(drainFilter(pod(null, { meta: { ownerReferences: [owned] } }), none)).toMatchObject({ action: "refuse", consent: "force" });
 });
 
-test("a pod without a controller needs force, and nothing else helps", () => {
+test("a pod without a controller is evicted only with force", () => {
   expect(drainFilter(pod(null), { ...all, force: false })).toMatchObject({ action: "refuse", consent: "force" });
   expect(drainFilter(pod(null), only("force"))).toEqual({ action: "evict" });
 });
 
-test("an emptyDir needs its consent, which is asked before that for having no controller", () => {
+test("an emptyDir needs deleteEmptyDirData, which is checked before force", () => {
   expect(drainFilter(pod("ReplicaSet", { emptyDir: true }), { ...all, deleteEmptyDirData: false })).toEqual({
     action: "refuse",
     why: say`keeps data in the emptyDir volume "${"scratch"}"`,
@@ -44,7 +44,7 @@ test("an emptyDir needs its consent, which is asked before that for having no co
   expect(drainFilter(pod("ReplicaSet", { emptyDir: true }), only("deleteEmptyDirData"))).toEqual({ action: "evict" });
 });
 
-test("a DaemonSet's pod is refused or left, never evicted, even with force", () => {
+test("a DaemonSet pod is refused or skipped, never evicted, even with force", () => {
   expect(drainFilter(pod("DaemonSet"), { ...all, ignoreDaemonSets: false })).toMatchObject({
     action: "refuse",
     consent: "ignoreDaemonSets",
@@ -52,25 +52,25 @@ test("a DaemonSet's pod is refused or left, never evicted, even with force", () 
   expect(drainFilter(pod("DaemonSet", { emptyDir: true }), only("ignoreDaemonSets"))).toMatchObject({ action: "skip" });
 });
 
-test("a DaemonSet's pod whose DaemonSet is gone goes with force alone", () => {
+test("an orphaned DaemonSet pod needs only force", () => {
   const orphan = { daemonSetExists: () => false };
   expect(drainFilter(pod("DaemonSet"), { ...all, ...orphan, force: false })).toMatchObject({ action: "refuse", consent: "force" });
   expect(drainFilter(pod("DaemonSet"), { ...only("force"), ...orphan })).toEqual({ action: "evict" });
 });
 
-test("a static pod's mirror is left, whoever owns it", () => {
+test("a mirror pod is skipped regardless of its owner", () => {
   const meta = { annotations: { "kubernetes.io/config.mirror": "abc" } };
   expect(drainFilter(pod("Node", { meta }), none)).toMatchObject({ action: "skip" });
   expect(drainFilter(pod(null, { meta, emptyDir: true }), all)).toMatchObject({ action: "skip" });
 });
 
-test("a finished pod always goes", () => {
+test("a finished pod is always evicted", () => {
   for (const phase of ["Succeeded", "Failed"] as const) {
     expect(drainFilter(pod(null, { phase, emptyDir: true }), none)).toEqual({ action: "evict" });
     expect(drainFilter(pod("DaemonSet", { phase }), none)).toEqual({ action: "evict" });
   }
 });
 
-test("what Firedrill itself made needs no consent", () => {
+test("Firedrill's own pods are evicted without consent", () => {
   expect(drainFilter(pod(null, { meta: { labels: { [RUN_LABEL]: "r" } } }), none)).toEqual({ action: "evict" });
 });

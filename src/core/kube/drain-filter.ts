@@ -1,4 +1,4 @@
-// Which pods of a node a drain evicts, leaves alone, or may not touch: the rules of kubectl drain, in its order (kubectl/pkg/drain/filters.go).
+// Decides whether a drain evicts, skips or refuses each pod, using kubectl drain's rules in the same order (kubectl/pkg/drain/filters.go).
 
 import { type Message, say } from "../../text/say.ts";
 import { isProbingPod } from "../records/customers.ts";
@@ -6,7 +6,7 @@ import { RUN_LABEL } from "./client.ts";
 import { isNodePod } from "./node-pods.ts";
 import { isMirrorPod, type OwnerReference, type Pod } from "./objects.ts";
 
-/** What the person who drains consents to. */
+/** The drain flags that the user has opted in to. */
 export interface DrainConsent {
   readonly ignoreDaemonSets: boolean;
   readonly deleteEmptyDirData: boolean;
@@ -14,7 +14,7 @@ export interface DrainConsent {
 }
 
 export interface DrainFilterOptions extends DrainConsent {
-  /** Whether a pod's DaemonSet still exists; without it every one does. An orphan goes only with `force`. */
+  /** Whether a pod's DaemonSet still exists; assumed true if absent. Orphans are evicted only with `force`. */
   readonly daemonSetExists?: (namespace: string, name: string) => boolean;
 }
 
@@ -27,12 +27,12 @@ export type DrainVerdict =
 const EVICT: DrainVerdict = { action: "evict" };
 
 /**
- * What becomes of one pod. A pod that is terminating already is treated as any other, as kubectl does by default: the drain is not over
- * while it is there. What Firedrill itself made (a probe's canary) needs nobody's consent.
+ * Decides what a drain does with one pod. As in kubectl by default, a terminating pod is treated like any other, so the drain waits for it.
+ * Firedrill's own pods (a probe's canary) need no consent.
  */
 export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict {
   if (isNodePod(pod.metadata.name)) return { action: "skip", why: say`is how Firedrill reaches the node` };
-  // A budget that selects its labels could refuse the eviction for good.
+  // A budget that selects its labels could block the eviction forever.
   if (isProbingPod(pod)) return { action: "skip", why: say`is Firedrill's probing pod` };
   const owner = controllerOf(pod);
   const finished = pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed";
@@ -54,7 +54,7 @@ export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict
   return EVICT;
 }
 
-/** The owner that manages an object; undefined when nobody does. */
+/** The controlling owner of an object, if any. */
 export function controllerOf(pod: Pod): OwnerReference | undefined {
   return pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
 }

@@ -1,4 +1,4 @@
-// A flood of requests at the Kubernetes API: what its parts are called, and what is measured while it lasts.
+// Object names and measurements of a request flood against the Kubernetes API.
 import type { Json } from "../../util/json.ts";
 
 /** Name of the ClusterRole, its binding and the FlowSchema of a step. */
@@ -6,33 +6,33 @@ export function floodName(tag: string): string {
   return `${tag}-flood`;
 }
 
-/** Who floods. A flow schema can single this group out. */
+/** Group of the flooding clients, which a flow schema can single out. */
 export function floodGroup(tag: string): string {
   return `firedrill:flood:${tag}`;
 }
 
-/** A client that asks as anybody would, beside the flood. */
+/** Group of an ordinary client that runs alongside the flood. */
 export function bystanderGroup(tag: string): string {
   return `firedrill:bystander:${tag}`;
 }
 
-/** What one client beside the flood got. */
+/** Results of one client running alongside the flood. */
 export type Served = {
-  /** Of its requests; those without an answer count with the time they have waited. */
+  /** Unanswered requests count with the time that they have waited. */
   readonly p99Ms: number;
   readonly requests: number;
-  /** Told to come back later (429). */
+  /** Rejected with 429. */
   readonly rejected: number;
-  /** No answer in time, or a failure. */
+  /** Timed out or failed. */
   readonly failed: number;
 };
 
 /** A few seconds of a flood. */
 export type FloodWindow = {
-  /** How many clients ask at once. */
+  /** Number of concurrent clients. */
   readonly clients: number;
   readonly requestsPerS: number;
-  /** Of the flood's requests, percent. */
+  /** Percentage of the flood's requests that were rejected. */
   readonly rejectedPercent: number;
   /** Lists pods, at the priority of any user. */
   readonly ordinary: Served;
@@ -40,15 +40,15 @@ export type FloodWindow = {
   readonly leader: Served;
 };
 
-/** What starting a flood gives: when it stopped rising. */
+/** Result of starting a flood, taken when it stopped ramping up. */
 export type FloodEvidence = {
   readonly before: FloodWindow;
   readonly during: FloodWindow;
-  /** Others feel it. */
+  /** Whether other clients were affected. */
   readonly felt: boolean;
 };
 
 export function floodEvidenceOf(evidence: readonly Json[]): FloodEvidence | undefined {
-  // The only evidence of this shape is what the operation gave.
+  // Only the flood operation returns evidence of this shape.
   return evidence.find((each) => each !== null && typeof each === "object" && "felt" in each) as FloodEvidence | undefined;
 }

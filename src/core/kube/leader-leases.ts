@@ -1,4 +1,4 @@
-// Where a cluster keeps the leases of its controller manager and scheduler.
+// Locations of the controller manager and scheduler leases.
 import { say } from "../../text/say.ts";
 import { type RawKube, readDiscovery } from "./api-signs.ts";
 import type { KubeQuery, LeaseView } from "./client.ts";
@@ -9,11 +9,11 @@ export interface LeasePlace {
   readonly role: LeaseView["role"];
   readonly namespace: string;
   readonly name: string;
-  /** A healthy cluster may lack it: a single server of this distribution elects no leader. */
+  /** A healthy cluster may lack it, because this distribution skips leader election on a single server. */
   readonly isOptional: boolean;
 }
 
-/** Roles are printed without a cluster, so they name these. */
+/** Used for RBAC roles, which are printed without a cluster. */
 export const USUAL_LEASES: readonly LeasePlace[] = placesIn(conventionsOf(null));
 
 export const FIND_LEASES: readonly Permission[] = (["/version", "/apis"] as const).map((on) => ({
@@ -25,7 +25,7 @@ export const FIND_LEASES: readonly Permission[] = (["/version", "/apis"] as cons
 
 const known = new WeakMap<RawKube, readonly LeasePlace[]>();
 
-/** Asks once for each client. Throws as any call does when the API does not answer. */
+/** Cached per client. Throws if the API does not respond. */
 export async function findLeaderLeases(
   kube: RawKube,
   query: Pick<KubeQuery, "server" | "deadlineMs">,
@@ -35,7 +35,7 @@ export async function findLeaderLeases(
   if (remembered !== undefined) return remembered;
   const signs = await readDiscovery({ raw: (path, usual, within) => kube.raw(path, { ...usual, ...query }, within) }, signal);
   const places = placesIn(conventionsOf(recognise({ ...signs, nodes: [] })));
-  // A server that is starting or overloaded answers without telling.
+  // Don't cache the empty response of a server that is starting or overloaded.
   if (signs.gitVersion !== "" && signs.groups.size > 0) known.set(kube, places);
   return places;
 }

@@ -1,4 +1,4 @@
-// Service meshes, as far as they change what a connection shows.
+// Detects service meshes, which change what a connection test proves.
 import type { Pod } from "./objects.ts";
 
 const MESH_CONTAINER = /^(istio-proxy|linkerd-proxy|kuma-sidecar|consul-dataplane|envoy(-sidecar)?)$/;

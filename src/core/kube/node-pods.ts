@@ -1,4 +1,4 @@
-// The privileged pods that Firedrill reaches nodes by where there is no SSH.
+// The privileged pods that Firedrill uses to reach nodes without SSH.
 
 export const NODE_POD_PREFIX = "firedrill-node-";
 
@@ -6,7 +6,7 @@ export const NODE_POD_DEFAULTS = { namespace: "firedrill-nodes", image: "docker.
 
 export const NAMESPACE_NAME: RegExp = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
-/** Stands in for a node's name where the control plane's machines are hidden. No node can have this name. */
+/** Placeholder node name for hidden control plane machines. No real node can have it. */
 export const HIDDEN_CONTROL_PLANE = "(control plane)";
 
 /** Drills neither count nor evict these pods. */

@@ -1,8 +1,7 @@
-// The few Kubernetes objects Firedrill looks at, with the fields it looks at. Shapes as the API serves them; everything that the API may
-// leave out is optional here.
+// The Kubernetes objects and fields that Firedrill reads, in the API's shapes. Anything that the API may omit is optional.
 import type { PodTemplate } from "./pod-template.ts";
 
-/** Where a resource lives in the API. */
+/** A resource's location in the API. */
 export interface KubeResourceInfo {
   /** "" is the core group. */
   readonly group: string;
@@ -13,7 +12,7 @@ export interface KubeResourceInfo {
 
 const custom = (group: string, version: string, kind: string): KubeResourceInfo => ({ group, version, kind, namespaced: true });
 
-/** Resources by their plural name; those of add-ons with their group, as kubectl takes them. */
+/** Resources by plural name. Add-on resources include their group, as in kubectl. */
 export const KUBE_RESOURCES = {
   "applications.argoproj.io": custom("argoproj.io", "v1alpha1", "Application"),
   "appprojects.argoproj.io": custom("argoproj.io", "v1alpha1", "AppProject"),
@@ -217,7 +216,7 @@ export interface Taint {
   readonly effect: string;
 }
 
-/** Says that a node is off for certain: its pods are deleted, and its volumes detached, without waiting for it. */
+/** Taint for a node that is known to be off. Its pods are deleted and its volumes detached without waiting for it. */
 export const OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
 export interface Node extends KubeObject {
@@ -225,25 +224,25 @@ export interface Node extends KubeObject {
   readonly status?: {
     readonly conditions?: readonly Condition[];
     readonly capacity?: { readonly memory?: string };
-    /** Of the 50 largest. */
+    /** Only the 50 largest. */
     readonly images?: readonly { readonly names?: readonly string[] }[];
     readonly nodeInfo?: { readonly kubeletVersion?: string };
   };
 }
 
-/** Deployment, StatefulSet and ReplicaSet: what they have in common. */
+/** Fields shared by Deployment, StatefulSet and ReplicaSet. */
 export interface Workload extends KubeObject {
   readonly spec?: {
     readonly replicas?: number;
     readonly selector?: LabelSelector;
     readonly template?: PodTemplate;
     readonly paused?: boolean;
-    /** Of a StatefulSet. */
+    /** StatefulSet only. */
     readonly updateStrategy?: { readonly type?: string; readonly rollingUpdate?: { readonly partition?: number } };
   };
   readonly status?: {
     readonly conditions?: readonly Condition[];
-    /** Of a StatefulSet: the revisions that its pods have and get. */
+    /** StatefulSet only: the current and target revisions of its pods. */
     readonly currentRevision?: string;
     readonly updateRevision?: string;
     readonly observedGeneration?: number;
@@ -283,7 +282,7 @@ export interface PodDisruptionBudget extends KubeObject {
     readonly currentHealthy?: number;
     readonly desiredHealthy?: number;
     readonly expectedPods?: number;
-    /** Pods whose eviction was granted and that the disruption controller has not seen terminating yet, by name; when, RFC 3339. */
+    /** Eviction time (RFC 3339) by pod name, for granted evictions that the disruption controller has not yet seen terminating. */
     readonly disruptedPods?: Readonly<Record<string, string>>;
     readonly conditions?: readonly Condition[];
   };
@@ -314,14 +313,14 @@ export interface KubeEvent extends KubeObject {
   readonly reason?: string;
   readonly message?: string;
   readonly count?: number;
-  /** Events of events.k8s.io count here. */
+  /** Holds the count for events.k8s.io events. */
   readonly series?: { readonly count?: number };
   readonly involvedObject?: { readonly kind?: string; readonly namespace?: string; readonly name?: string; readonly uid?: string };
   readonly lastTimestamp?: string;
   readonly eventTime?: string;
 }
 
-/** Status of a condition; undefined when the object does not have it. */
+/** The condition of this type, if the object has it. */
 export function conditionOf(
   object: { readonly status?: { readonly conditions?: readonly Condition[] } },
   type: string,
@@ -329,12 +328,12 @@ export function conditionOf(
   return object.status?.conditions?.find((condition) => condition.type === type);
 }
 
-/** Whether the kubelet says that the node can take pods; Unknown (nobody heard of it) is not ready. */
+/** Whether the node's Ready condition is True. Unknown (no heartbeat) is not ready. */
 export function isNodeReady(node: Node): boolean {
   return conditionOf(node, "Ready")?.status === "True";
 }
 
-/** Ready, and not on its way out: what counts as healthy for a PodDisruptionBudget (pkg/controller/disruption, countHealthyPods). */
+/** Whether a pod is ready and not terminating, which a PodDisruptionBudget counts as healthy (pkg/controller/disruption, countHealthyPods). */
 export function isPodHealthy(pod: Pod): boolean {
   return pod.metadata.deletionTimestamp === undefined && conditionOf(pod, "Ready")?.status === "True";
 }
@@ -344,13 +343,13 @@ export function isMirrorPod(pod: Pod): boolean {
   return pod.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
 }
 
-/** `namespace/name`, or the bare name of what has no namespace. */
+/** `namespace/name`, or just the name of a cluster-scoped object. */
 export function objectName(object: KubeObject): string {
   const { namespace, name } = object.metadata;
   return namespace === undefined ? name : `${namespace}/${name}`;
 }
 
-/** Whether labels fit a selector; an empty selector fits everything, as for a policy/v1 budget. */
+/** Whether labels match a selector. An empty selector matches everything, as in a policy/v1 budget. */
 export function selectorFits(selector: LabelSelector | undefined, labels: Readonly<Record<string, string>> = {}): boolean {
   if (selector === undefined) return false;
   const exact = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => labels[key] === value);

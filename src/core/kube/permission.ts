@@ -1,14 +1,14 @@
-// What is asked of the Kubernetes API, as data: each part of a run says it where the part is defined. Roles are printed from it, and a run asks for all of it
+// Kubernetes API permissions as data, declared next to the code that needs them. RBAC roles are generated from them, and a run checks them all
 // before its first fault.
 
 import { type Message, messageText, say } from "../../text/say.ts";
 import { KUBE_RESOURCES, type KubeResource } from "./objects.ts";
 
-/** In the order in which a role lists them. */
+/** In the order used in roles. */
 export const KUBE_VERBS = ["get", "list", "watch", "create", "patch", "delete", "impersonate", "bind", "escalate"] as const;
 export type KubeVerb = (typeof KUBE_VERBS)[number];
 
-/** What nobody stores, and some may speak for. */
+/** Subjects that can be impersonated but are not stored. */
 export type Impersonated = "users" | "groups";
 
 /** As kubectl names it: "pods", "pods/eviction", "nodepools.karpenter.sh", "*.*" for all; or a path such as "/metrics". */
@@ -17,31 +17,31 @@ export type KubeSubject = KubeResource | Impersonated | `${KubeResource}/${strin
 export interface Permission {
   readonly verbs: readonly KubeVerb[];
   readonly on: KubeSubject;
-  /** Absent: in every namespace, or a resource that has none. */
+  /** Absent for all namespaces or for a cluster-scoped resource. */
   readonly namespace?: string | undefined;
-  /** Absent: whatever it is called. */
+  /** Absent for any name. */
   readonly name?: string | undefined;
   /** As in "needs … to …": "evict pods". */
   readonly purpose: Message;
-  /** Firedrill tries, and does without it: nobody has to grant it. */
+  /** Firedrill works without it, so it need not be granted. */
   readonly optional?: true;
 }
 
-/** One verb on one thing, as the API server asks its authorizers. */
+/** One verb on one resource, as the API server passes it to its authorizers. */
 export interface KubeAccess extends Pick<Permission, "on" | "namespace" | "name"> {
   readonly verb: KubeVerb;
 }
 
-/** Stands for the namespace of a run's canaries: the run's own, or the one that the playbook names. */
+/** Placeholder for the canary namespace: the run's own, or the one that the playbook names. */
 export const CANARY_NAMESPACE = "(canaries)";
 
-/** Where probing pods run unless the playbook names a namespace. It is fixed, so that roles need not allow pods everywhere. */
+/** Default namespace of probing pods. It is fixed so that roles need not allow pods everywhere. */
 export const PROBES_NAMESPACE = "firedrill-probes";
 
-/** What a list that is kept up to date takes. */
+/** Verbs needed to keep a list up to date. */
 export const FOLLOW: readonly KubeVerb[] = ["list", "watch"];
 
-/** API group of what a permission is on; "" is the core group. */
+/** API group of a permission's resource; "" is the core group. */
 export function groupOf(on: KubeSubject): string {
   const [resource = ""] = on.split("/");
   if (Object.hasOwn(KUBE_RESOURCES, resource)) return KUBE_RESOURCES[resource as KubeResource].group;
@@ -55,7 +55,7 @@ export function resourceOf(on: KubeSubject): string {
   return group !== "" && on.endsWith(`.${group}`) ? on.slice(0, -group.length - 1) : on;
 }
 
-/** Whether whoever has the first has the second as well. */
+/** Whether the first access implies the second. */
 export function covers(has: KubeAccess, asked: KubeAccess): boolean {
   return (
     has.verb === asked.verb &&
@@ -65,18 +65,18 @@ export function covers(has: KubeAccess, asked: KubeAccess): boolean {
   );
 }
 
-/** A permission, verb by verb. */
+/** Splits a permission into one access per verb. */
 export function accessesOf({ verbs, on, namespace, name }: Permission): readonly KubeAccess[] {
   return verbs.map((verb) => ({ verb, on, ...(namespace === undefined ? {} : { namespace }), ...(name === undefined ? {} : { name }) }));
 }
 
-/** An access, and everything that it is asked for. */
+/** An access with all the reasons for it. */
 export interface ReasonedAccess<R> {
   readonly access: KubeAccess;
   readonly reasons: readonly R[];
 }
 
-/** Each access once: what a wider one covers is a reason of that one. Without those that are optional. */
+/** Deduplicates accesses, folding narrower ones into the reasons of a wider one. Skips optional permissions. */
 export function mergeAccesses<R extends Permission>(asked: readonly R[]): readonly ReasonedAccess<R>[] {
   const all = asked
     .filter(({ optional }) => optional !== true)
@@ -99,7 +99,7 @@ export function accessText({ verb, on, namespace, name }: KubeAccess): Message {
   return isNamespaced ? say`${verb} ${what} in every namespace` : say`${verb} ${what}`;
 }
 
-/** The same in English. */
+/** `accessText` in English. */
 export function sayAccess(access: KubeAccess): string {
   return messageText(accessText(access));
 }

@@ -1,4 +1,4 @@
-// Running a program in a pod, for what it prints.
+// Runs a program in a pod and captures its output.
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { KubeClient } from "./client.ts";
@@ -11,7 +11,7 @@ interface Program {
   readonly argv: readonly string[];
   readonly container?: string | undefined;
   readonly withinMs: number;
-  /** What it prints beyond this is dropped. */
+  /** Output beyond this limit is dropped. */
   readonly maxChars?: number;
 }
 
@@ -23,7 +23,7 @@ export function execPermissions(namespace: string): readonly Permission[] {
   ];
 }
 
-/** Without a container it takes the one that kubectl would. Throws when the program fails. */
+/** Defaults to the container that kubectl would pick. Throws if the program fails. */
 export async function outputIn(
   kube: KubeClient,
   { metadata, spec }: Pod,

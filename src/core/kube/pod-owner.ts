@@ -1,6 +1,6 @@
 import { objectName, type Pod } from "./objects.ts";
 
-/** "demo/web": the Deployment where a ReplicaSet has one; a pod without a controller stands for itself. */
+/** Name of a pod's workload, as "demo/web". A ReplicaSet resolves to its Deployment; a pod without a controller is its own owner. */
 export function ownerOf(pod: Pod): string {
   const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true);
   if (owner === undefined) return objectName(pod);

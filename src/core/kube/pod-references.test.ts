@@ -19,7 +19,7 @@ test.each([
   ["Pod", spec],
   ["Deployment", { template: { spec } }],
   ["CronJob", { jobTemplate: { spec: { template: { spec } } } }],
-])("a %s lists what it requires, each once", (_kind, its) => {
+])("the references of a %s are listed without duplicates", (_kind, its) => {
   expect(listed({ spec: its })).toEqual([
     "ServiceAccount app",
     "ConfigMap settings",

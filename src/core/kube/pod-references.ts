@@ -1,4 +1,4 @@
-// The objects without which a workload's pods can't start. Pure.
+// Lists the objects that a workload's pods need in order to start. No side effects.
 import { z } from "zod";
 
 export interface PodReference {
@@ -56,8 +56,8 @@ const workload = z.object({
 const AUTOMATIC = new Set(["ServiceAccount default", "ConfigMap kube-root-ca.crt", "ConfigMap openshift-service-ca.crt"]);
 
 /**
- * What a Pod, a CronJob, or anything with `spec.template` requires, each once. Optional references are left out, and so are pull secrets,
- * since the kubelet starts a pod without them. A StatefulSet requires one claim for each template and replica.
+ * The distinct objects required by a Pod, a CronJob or anything with `spec.template`. Skips optional references and pull secrets, since the kubelet
+ * starts a pod without them. A StatefulSet requires one claim per template and replica.
  */
 export function podReferences(object: unknown): readonly PodReference[] {
   const { metadata, spec } = workload.safeParse(object).data ?? {};

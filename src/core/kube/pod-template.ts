@@ -1,4 +1,4 @@
-/** What a workload makes its pods from. */
+/** A workload's pod template. */
 export interface PodTemplate {
   readonly metadata?: { readonly labels?: Readonly<Record<string, string>> };
   readonly spec?: {

@@ -1,4 +1,4 @@
-// The namespace that a run's canaries live in. The runner removes it at the end of the run, unless the playbook names one of its own.
+// The namespace of a run's canaries. The runner deletes it at the end of the run, unless the playbook supplied it.
 
 import { type Message, say } from "../../text/say.ts";
 import { poll } from "../../util/poll.ts";
@@ -11,12 +11,12 @@ import { kubeStatusOf } from "./status.ts";
 
 const ACCOUNT_EVERY_MS = 100;
 
-/** Whether Firedrill put an object there, which makes it no workload of the cluster's. */
+/** Whether Firedrill created an object, so that it is not one of the cluster's workloads. */
 export function isOurs({ metadata }: KubeObject): boolean {
   return metadata.namespace?.startsWith("firedrill-") === true || metadata.labels?.[RUN_LABEL] !== undefined;
 }
 
-/** Makes sure that the namespace of a run's canaries exists, and gives its name. One that the playbook names has to be there. */
+/** Creates the canary namespace if needed and returns its name. One named by the playbook must already exist. */
 export async function ensureNamespace(kube: KubeClient, runId: string, signal: AbortSignal): Promise<string> {
   const name = canaryNamespace(kube, runId);
   if ((await kube.get("namespaces", name, {}, signal)) !== null) return name;
@@ -30,20 +30,20 @@ export async function ensureNamespace(kube: KubeClient, runId: string, signal: A
   try {
     await kube.create("namespaces", { metadata: canaryMeta(kube, name, runId) }, {}, signal);
   } catch (error) {
-    // Somebody of this run was quicker.
+    // Another part of this run may have created it first.
     if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw refusedByRules("namespace", error) ?? error;
   }
   return name;
 }
 
 /**
- * The error for a canary that the cluster's own rules keep out (Pod Security, a quota, a LimitRange, a policy, a webhook), with the cure: that says
- * nothing of its health. Null for any other failure.
+ * Builds the error and fix for a canary rejected by cluster policy (Pod Security, a quota, a LimitRange, an admission policy or a webhook), which is
+ * not a health problem. Null for any other failure.
  */
 export function refusedByRules(what: string, error: unknown): FiredrillError | null {
   const status = kubeStatusOf(error);
   if (status === undefined || !(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN") return null;
-  // A webhook chooses its own status, and a policy answers 422.
+  // A webhook chooses its own status code, and a policy returns 422.
   if (![400, 403, 422].includes(status.code) && !/denied (the )?request/.test(status.message)) return null;
   const refused: Message = say`the cluster's rules refuse Firedrill's ${what}: ${status.message}`;
   return errorOf(
@@ -54,7 +54,7 @@ export function refusedByRules(what: string, error: unknown): FiredrillError | n
   );
 }
 
-/** A namespace of this run that can take pods: admission refuses them until the default ServiceAccount is there. Bounded by the signal. */
+/** Returns the run's namespace once its default ServiceAccount exists; until then admission rejects pods. Only the signal bounds the wait. */
 export async function namespaceForPods(kube: KubeClient, runId: string, signal: AbortSignal): Promise<string> {
   const namespace = await ensureNamespace(kube, runId, signal);
   await poll(async () => (await kube.get("serviceaccounts", "default", { namespace }, signal)) ?? undefined, {

@@ -16,9 +16,9 @@ export function quorumOf(voters: number): number {
 }
 
 /**
- * The members a role or name stands for now, in name order. `random` decides between equals and must be seeded.
- * `minority` is the largest set whose loss keeps quorum and holds no leader; `majority` the smallest whose loss breaks it, leader included.
- * Throws NOTHING_PICKED when it fits nobody: an empty pick is an error, never a drill that does nothing.
+ * Resolves a role or name to the current members, sorted by name. `random` breaks ties and must be seeded. `minority` is the largest set without the
+ * leader whose loss keeps quorum; `majority` is the smallest, leader included, whose loss breaks it. Throws NOTHING_PICKED if no member matches, so
+ * that a drill never silently does nothing.
  */
 export function pickMembers(view: ClusterView, selector: string, random: () => number): readonly MemberView[] {
   const voters = view.members.filter((member) => !member.learner && member.unlisted !== true);

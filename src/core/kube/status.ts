@@ -1,24 +1,24 @@
-// What an API server said when it refused: kept on the error, so that nobody has to read it out of a sentence.
+// The API server's failure status, kept on the error so that callers need not parse the message.
 
 import type { Message, Text } from "../../text/say.ts";
 import { type ErrorCode, FiredrillError } from "../errors.ts";
 import type { KubeClient, KubeQuery } from "./client.ts";
 import type { KubeObject, KubeResource } from "./objects.ts";
 
-/** A failed call's answer. */
+/** Response to a failed call. */
 export interface KubeStatus {
-  /** HTTP status; 0 when there was no answer. */
+  /** HTTP status; 0 if there was no response. */
   readonly code: number;
-  /** e.g. "NotFound", "Forbidden", "TooManyRequests", "Conflict"; "" when it said none. */
+  /** e.g. "NotFound", "Forbidden", "TooManyRequests", "Conflict"; "" if none was given. */
   readonly reason: string;
   readonly message: string;
-  /** Seconds, when it said so (header Retry-After or status details). */
+  /** Seconds, from the Retry-After header or the status details. */
   readonly retryAfterS: number | null;
   /** e.g. [{ reason: "DisruptionBudget", message: "…" }]. */
   readonly causes: readonly { readonly reason: string; readonly message: string }[];
 }
 
-/** A failed call of the Kubernetes API. */
+/** A failed Kubernetes API call. */
 export class KubeError extends FiredrillError {
   readonly status: KubeStatus;
   constructor(code: ErrorCode, said: Message, status: KubeStatus, cure?: Text, cause?: unknown) {
@@ -28,12 +28,12 @@ export class KubeError extends FiredrillError {
   }
 }
 
-/** The answer behind an error; undefined when it is none of an API call. */
+/** The status behind an error; undefined if it didn't come from an API call. */
 export function kubeStatusOf(error: unknown): KubeStatus | undefined {
   return error instanceof KubeError ? error.status : undefined;
 }
 
-/** Nothing where the cluster doesn't have this resource. */
+/** Returns an empty list if the cluster doesn't serve this resource. */
 export async function listIfServed<T extends KubeObject>(
   kube: KubeClient,
   resource: KubeResource,

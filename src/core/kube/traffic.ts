@@ -1,6 +1,6 @@
-// What a node and its pods talk to, seen from inside their networks.
+// Connections of a node and its pods, as seen from inside their networks.
 
-/** The node's own network. That of a pod goes by the number of its network namespace. */
+/** Id of the node's own network. A pod's network is identified by its network namespace number. */
 export const NODE_NETWORK = "node";
 
 export type Endpoint = { readonly address: string; readonly port: number };
@@ -9,20 +9,20 @@ export interface NetworkInUse {
   readonly id: string;
   /** `namespace/name`; null for the node's own network, which pods with hostNetwork share. */
   readonly pod: string | null;
-  /** The far ends of its sockets, including TCP connections that it closed in the last minute. */
+  /** Remote ends of its sockets, including TCP connections closed in the last minute. */
   readonly peers: readonly Endpoint[];
 }
 
 export type Dialled = { readonly result: "connected" | "refused" | "silent" | "failed"; readonly ms: number };
 
 export interface TrafficReader {
-  /** Addresses of a host name, by the node's resolver. Empty when it finds none. */
+  /** Resolves a host name with the node's resolver; empty if it finds nothing. */
   readonly resolve: (node: string, name: string, signal: AbortSignal) => Promise<readonly string[]>;
   readonly networks: (node: string, signal: AbortSignal) => Promise<readonly NetworkInUse[]>;
   /** Opens a TCP connection and closes it without sending anything. */
   readonly dial: (node: string, network: string, to: Endpoint, withinMs: number, signal: AbortSignal) => Promise<Dialled>;
-  /** Addresses that carry the kubelet's way to the API, and Firedrill's way to the node. */
+  /** Addresses that the kubelet uses to reach the API, and that Firedrill uses to reach the node. */
   readonly controlAddresses: (node: string, signal: AbortSignal) => Promise<readonly string[]>;
-  /** Packets that an outage has caught, for each network in which it is in force. */
+  /** Packets matched by an outage's rules, for each network where it is active. */
   readonly caught: (node: string, tag: string, signal: AbortSignal) => Promise<{ readonly [network: string]: number }>;
 }

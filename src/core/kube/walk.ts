@@ -1,4 +1,4 @@
-// Every object of a cluster that can be deleted, a page at a time. A kind that can't be read is an error, since a guard relies on the whole.
+// Pages through every deletable object in a cluster. An unreadable kind is an error, because a guard relies on the list being complete.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
@@ -53,7 +53,7 @@ export async function walkObjects(
       .filter(({ name, verbs }) => name !== "events" && !name.includes("/") && verbs?.includes("list") && verbs.includes("delete"))
       .map(({ name, kind }) => [`${name}.${group}`, { group, kind, path: `${path}/${name}` }] as const),
   );
-  // A group names its preferred version first.
+  // A group lists its preferred version first.
   const collections = [...new Map(served.flat().toReversed()).values()];
   await mapAtOnce(collections, MAX_CALLS_AT_ONCE, async ({ path, ...type }) => {
     let from = "";

@@ -1,37 +1,37 @@
-// One API server's watch cache against what is stored. Pure, but for asking.
+// Compares one API server's watch cache with the stored objects. No side effects except reads.
 //
-// A list without a resourceVersion is not enough to compare with: since 1.31 an API server answers it from that same cache, once the cache
-// is at etcd's revision (ConsistentListFromCache); after a restore to an older revision a stale cache is "there" at once. Seen with 1.34.4:
-// the list through quorum showed 40 of 40 objects that etcd no longer had. A GET of one object goes to etcd in every version.
+// A list without a resourceVersion is not a reliable reference. Since 1.31 the API server serves it from the same cache once that reaches etcd's
+// revision (ConsistentListFromCache), which a stale cache does immediately after a restore to an older revision. On 1.34.4, a quorum list showed 40
+// of 40 objects that etcd no longer had. A single-object GET goes to etcd in every version.
 
 import type { EtcdReader } from "../target/target.ts";
 import type { KubeClient } from "./client.ts";
 import { type KubeObject, type KubeResource, objectName } from "./objects.ts";
 
-/** What is stored, by object name. `whole`: what is not in the map is not stored; else it is not known. Null: known to be absent. */
+/** Stored objects by name; null means known to be absent. A name missing from the map is absent if `whole` is set, otherwise unknown. */
 export interface Stored {
   readonly whole: boolean;
   readonly objects: ReadonlyMap<string, { readonly uid: string | null; readonly version: string } | null>;
 }
 
-/** "phantom": in the cache, not stored. "missing": stored, not in the cache. "outdated": another version than is stored. */
+/** "phantom": cached but not stored. "missing": stored but not cached. "outdated": cached in a different version. */
 export interface Difference {
   readonly kind: "phantom" | "missing" | "outdated";
   readonly what: string;
-  /** Same in the next look unless the cache moved. */
+  /** Stable across checks unless the cache changes. */
   readonly key: string;
 }
 
-/** Newest objects that are looked up one by one. After a restore to an older revision whatever is newer than it is the newest of a cache. */
+/** Number of newest objects to fetch individually. After a restore to an older revision, the stale entries are the newest in a cache. */
 const NEWEST = 100;
 const GETS_AT_ONCE = 8;
-/** Keys beyond which a whole prefix is not read from etcd. */
+/** A prefix with more keys than this is not read from etcd. */
 const MAX_KEYS = 5000;
 const PREFIX = "/registry/";
-/** Where a resource's objects are in etcd, when not under its own name (pkg/registry, storage_core.go). */
+/** etcd key names of resources that are not stored under their own name (pkg/registry, storage_core.go). */
 const ETCD_NAMES: Readonly<Partial<Record<KubeResource, string>>> = { nodes: "minions", services: "services/specs" };
 
-/** How a cache differs from what is stored. */
+/** Lists the differences between a cache and the stored objects. */
 export function compareCache(resource: KubeResource, cached: readonly KubeObject[], stored: Stored): readonly Difference[] {
   const names = new Set<string>();
   const differences: Difference[] = [];
@@ -53,7 +53,7 @@ export function compareCache(resource: KubeResource, cached: readonly KubeObject
   return differences;
 }
 
-/** What etcd itself holds; null when its keys are not where the API server's default puts them, or too many. */
+/** Reads the objects directly from etcd; null if there are too many or they are not under the default prefix. */
 export async function storedInEtcd(etcd: EtcdReader, resource: KubeResource, signal: AbortSignal): Promise<Stored | null> {
   const prefix = `${PREFIX}${ETCD_NAMES[resource] ?? resource}/`;
   if ((await etcd.count(`${PREFIX}namespaces/`, signal)) === 0 || (await etcd.count(prefix, signal)) > MAX_KEYS) return null;
@@ -63,7 +63,7 @@ export async function storedInEtcd(etcd: EtcdReader, resource: KubeResource, sig
   return { whole: true, objects: new Map(entries) };
 }
 
-/** What the API says is stored: the list through quorum, and one by one the newest objects of the caches. */
+/** Reads the stored objects through the API: a quorum list, plus a GET for each of the newest cached objects. */
 export async function storedByApi(
   kube: KubeClient,
   resource: KubeResource,

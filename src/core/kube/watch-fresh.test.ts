@@ -19,7 +19,7 @@ const ghost = (n: number): KubeObject => ({
   metadata: { name: `ghost-${n}`, namespace: "demo", uid: `ghost-${n}`, resourceVersion: String(9000 + n) },
 });
 
-/** An API server of 1.31 or later: the list through quorum comes from the stale cache as well; only a GET reaches etcd. */
+/** Mimics API servers from 1.31, where a quorum list also comes from the stale cache and only a GET reaches etcd. */
 function answersListsFromCache(kube: FakeKube): KubeClient {
   return {
     ...kube,
@@ -27,7 +27,7 @@ function answersListsFromCache(kube: FakeKube): KubeClient {
   };
 }
 
-test("fresh caches hold, and the canary is taken away", async () => {
+test("fresh caches pass, and the canary is deleted", async () => {
   const kube = cluster();
   const finding = await checkWatchCaches(kube, options, signal);
   expect(finding).toMatchObject({ ok: true });
@@ -52,7 +52,7 @@ test("phantoms, missing and outdated objects are counted and named by server", a
   });
 });
 
-test("a list through quorum that comes from the same stale cache hides nothing: newest objects are looked up in etcd", async () => {
+test("a stale quorum list hides nothing, because the newest objects are fetched individually", async () => {
   const kube = cluster();
   const real = [...kube.all<KubeObject>("configmaps")];
   for (const server of kube.servers) kube.stale.set(`${server}/configmaps`, [...real, ghost(1)]);
@@ -63,7 +63,7 @@ test("a list through quorum that comes from the same stale cache hides nothing: 
   });
 });
 
-test("etcd's own keys are the truth where they can be read", async () => {
+test("caches are compared with etcd's keys when those are readable", async () => {
   const kube = cluster();
   const kvs = kube.all<KubeObject>("configmaps").map(({ metadata }) => ({
     key: `/registry/configmaps/demo/${metadata.name}`,
@@ -83,7 +83,7 @@ test("etcd's own keys are the truth where they can be read", async () => {
   expect(kube.calls.filter((call) => call.startsWith("get"))).toEqual([]);
 });
 
-test("a cache that is ahead of etcd is from before a restore", async () => {
+test("a cache ahead of etcd's revision fails the check", async () => {
   const kube = cluster();
   const ahead: KubeClient = {
     ...kube,
@@ -98,7 +98,7 @@ test("a cache that is ahead of etcd is from before a restore", async () => {
   expect(finding.observed).toMatch(/^apiserver-3: its cache is at version 5000, which is after \d+ that etcd has only now reached$/);
 });
 
-test("a difference that is gone at the next look is none", async () => {
+test("a difference that is gone at the next check is ignored", async () => {
   const kube = cluster();
   kube.stale.set("apiserver-1/configmaps", []);
   const finding = checkWatchCaches(kube, { ...options, canary: false }, signal);
@@ -107,7 +107,7 @@ test("a difference that is gone at the next look is none", async () => {
   expect(await finding).toMatchObject({ ok: true });
 });
 
-test("a cache that is a little behind, with something else in every look, is a fresh one", async () => {
+test("a slightly lagging cache with different differences at each check counts as fresh", async () => {
   const kube = cluster();
   let lists = 0;
   const busy: KubeClient = {
@@ -121,7 +121,7 @@ test("a cache that is a little behind, with something else in every look, is a f
   expect(await checkWatchCaches(busy, { ...options, canary: false }, signal)).toMatchObject({ ok: true });
 });
 
-test("a server whose watches are deaf is named, after the canary was written three times", { timeout: 30_000 }, async () => {
+test("a server whose watches deliver nothing is named after three canary writes", { timeout: 30_000 }, async () => {
   const kube = cluster();
   kube.deaf.add("apiserver-2");
   const finding = await checkWatchCaches(kube, options, signal);
@@ -129,7 +129,7 @@ test("a server whose watches are deaf is named, after the canary was written thr
   expect(kube.calls.filter((call) => call.startsWith("patch configmaps"))).toHaveLength(2);
 });
 
-test("a server that does not answer is a finding, and so is an API that takes no write", { timeout: 30_000 }, async () => {
+test("an unreachable server and an API that rejects writes are both findings", { timeout: 30_000 }, async () => {
   const kube = cluster();
   kube.down.add("apiserver-1");
   const finding = await checkWatchCaches(kube, { ...options, canary: false }, signal);

@@ -1,5 +1,5 @@
-// Whether every API server's watch cache is what etcd holds, and delivers what is written now. Controllers, schedulers and kubelets live on
-// these caches: after a restore to an older revision they can be wrong for ever while /readyz says ok.
+// Checks that every API server's watch cache matches etcd and delivers new writes. Controllers, schedulers and kubelets depend on these caches,
+// which can stay wrong forever after a restore to an older revision while /readyz returns ok.
 
 import { joinTexts, some } from "../../text/lists.ts";
 import { counted, type Message, messageText, say, type Text } from "../../text/say.ts";
@@ -18,10 +18,10 @@ import { type KubeObject, type KubeResource, objectName } from "./objects.ts";
 import { ensureNamespace } from "./run-namespace.ts";
 import { compareCache, type Difference, storedByApi, storedInEtcd, versionNumber } from "./watch-cache.ts";
 
-/** Caches and store are read one after the other, so a difference counts only when it is the same in so many looks. */
+/** Caches and store are read sequentially, so a difference counts only if it persists for this many checks. */
 const LOOKS = 3;
 const POLL_EVERY_MS = 300;
-/** A cache that moves is a few milliseconds behind; the canary is written so often before a watch counts as deaf. */
+/** A working cache lags by a few milliseconds. The canary is written this many times before a watch counts as stalled. */
 const CANARY_WRITES = 3;
 const CANARY_WAIT_MS = 1500;
 const WATCH_OPEN_MS = 3000;
@@ -31,21 +31,21 @@ export interface WatchFreshOptions {
   readonly resources: readonly KubeResource[];
   /** Also write a ConfigMap and wait until a new watch on every server sees it. */
   readonly canary: boolean;
-  /** Whose canary it is. */
+  /** The run that owns the canary. */
   readonly runId: string;
-  /** Where etcd can be read, its keys are what the caches are compared with; else the API's own answers. */
+  /** If set, caches are compared with etcd's keys instead of the API's responses. */
   readonly etcd?: EtcdReader | null;
 }
 
 interface Problem {
-  /** Null: the API as such. */
+  /** Null for the API in general. */
   readonly server: string | null;
   readonly text: Message;
-  /** It could not be asked, which says nothing about its cache. */
+  /** The server could not be queried, so the state of its cache is unknown. */
   readonly unanswered?: true;
 }
 
-/** Looks at all API servers; what is wrong is a finding, and so is an API server that cannot be asked. */
+/** Checks all API servers. Both a stale cache and an unreachable server are findings. */
 export async function checkWatchCaches(
   kube: KubeClient,
   options: WatchFreshOptions,
@@ -69,7 +69,7 @@ export async function checkWatchCaches(
   };
 }
 
-/** Who has the same problems is named once. */
+/** Groups servers that have the same problems. */
 function problemsText(problems: readonly Problem[]): Text {
   const byServer = [...groupBy(problems, ({ server }) => server)].map(([server, of]) => ({
     server: server ?? say`the API`,
@@ -146,7 +146,7 @@ function differencesText(server: string, differences: readonly Difference[]): re
   });
 }
 
-/** Writes a canary and waits until a watch on every server delivers it. What a watch lists does not count: a list is no delivery. */
+/** Writes a canary and waits until a watch on every server delivers it as an event. Appearing in a list doesn't count. */
 async function deliver(
   kube: KubeClient,
   { runId }: WatchFreshOptions,
@@ -189,7 +189,7 @@ async function deliver(
     }
   } finally {
     using budget = deadline(say`removing the canary`, REMOVE_BUDGET_MS);
-    // The whole namespace goes at the end of the run.
+    // The namespace is deleted at the end of the run anyway.
     await kube.remove("configmaps", name, { namespace }, budget.signal).catch(() => false);
   }
   const storedAt = versionNumber(created.value.metadata.resourceVersion);
@@ -212,7 +212,7 @@ async function deliver(
 
 type Attempt<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly why: Text };
 
-/** The value, or why there is none. Only expected failures: an abort and our own faults are thrown. */
+/** Returns the value or the reason for an expected failure. Aborts and bugs are rethrown. */
 async function attempt<T>(work: Promise<T>, signal: AbortSignal): Promise<Attempt<T>> {
   try {
     return { ok: true, value: await work };

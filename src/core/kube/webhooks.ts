@@ -1,11 +1,11 @@
-// Admission webhooks, as far as they can take a cluster down: those that fail closed refuse every request that they cannot be asked about.
+// Admission webhooks that can take a cluster down: those that fail closed reject every matching request while they are unreachable.
 import type { KubeClient } from "./client.ts";
 import { type KubeObject, selectorFits, type Workload } from "./objects.ts";
 
-/** In the order in which an API server asks them. */
+/** In the order in which an API server calls them. */
 export const WEBHOOK_CONFIGURATIONS = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"] as const;
 
-/** What the API server says that it can't call, when the webhook is one of Firedrill's own. */
+/** Name of Firedrill's own dead webhook, as it appears in the API server's errors. */
 export const DEAD_WEBHOOK = "pods.webhook-outage.firedrill.dev";
 
 /** Name of the configuration that a step adds. */
@@ -13,7 +13,7 @@ export function deadWebhookName(tag: string): string {
   return `${tag}.firedrill.dev`;
 }
 
-/** What is left out has the defaults of admissionregistration.k8s.io/v1. */
+/** Omitted fields have the defaults of admissionregistration.k8s.io/v1. */
 export interface AdmissionWebhook {
   readonly name: string;
   /** Default: Fail. */

@@ -1,4 +1,4 @@
-// Whether a workload has what it should have: one rule for probes and assertions.
+// One definition of workload availability, shared by probes and assertions.
 
 import { say } from "../../text/say.ts";
 import { type KubeClient, REPLICAS_ANNOTATION } from "./client.ts";
@@ -11,14 +11,14 @@ export type WorkloadKind = (typeof WORKLOAD_KINDS)[number];
 
 export interface WorkloadStatus {
   readonly available: number;
-  /** What it should have. Of one that a drill scaled down: what it had before, for that is what its users expect. */
+  /** Desired replicas. If a drill scaled the workload down, this is the original count, which its users still expect. */
   readonly desired: number;
-  /** Its controller has seen the newest specification. */
+  /** Its controller has observed the latest spec. */
   readonly observed: boolean;
   readonly selector?: LabelSelector | undefined;
 }
 
-/** How a workload stands by its own status. Replicas that are not set are one (apps/v1 defaulting). */
+/** Reads a workload's availability from its status. Replicas default to 1, as in apps/v1. */
 export function standingOf(kind: WorkloadKind, object: KubeObject): WorkloadStatus {
   const { metadata, spec, status } = object as Workload & DaemonSet;
   const before = Number(metadata.annotations?.[REPLICAS_ANNOTATION] ?? 0);
@@ -31,16 +31,16 @@ export function standingOf(kind: WorkloadKind, object: KubeObject): WorkloadStat
   };
 }
 
-/** It has at least what it should have, and its controller is up to date. */
+/** Whether all desired replicas are available and the controller is up to date. */
 export function isWhole({ available, desired, observed }: WorkloadStatus): boolean {
   return observed && available >= desired;
 }
 
 export type Labels = Readonly<Record<string, string>>;
-/** How many ready pods of one namespace a selector fits. */
+/** Counts the ready pods in one namespace that match a selector. */
 export type ReadyPods = (selector: LabelSelector) => number;
 
-/** Remembers its counts, because a probe asks ten times a second. */
+/** Caches its counts, because a probe calls it ten times a second. */
 export function countReadyPods(pods: readonly Labels[]): ReadyPods {
   const counts = new WeakMap<LabelSelector, number>();
   return (selector) => {
@@ -50,7 +50,7 @@ export function countReadyPods(pods: readonly Labels[]): ReadyPods {
   };
 }
 
-/** A status can be older than a fault, so no more pods count as available than are ready now. */
+/** Caps `available` at the pods that are ready now, since a status can predate a fault. */
 export function cappedByPods(standing: WorkloadStatus, ready: ReadyPods | null): WorkloadStatus {
   const { available, selector } = standing;
   return ready === null || selector === undefined ? standing : { ...standing, available: Math.min(available, ready(selector)) };
@@ -76,7 +76,7 @@ export interface WorkloadQuery {
   readonly name?: string | undefined;
 }
 
-/** Without Firedrill's own. */
+/** Excludes Firedrill's own workloads. */
 export async function listWorkloads(
   kube: KubeClient,
   { kinds, namespace, name }: WorkloadQuery,

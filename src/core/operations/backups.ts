@@ -1,4 +1,4 @@
-// Booting a backup by itself, on the runner's machine.
+// Operations that boot a backup in isolation on the runner's machine.
 import { z } from "zod";
 import { type BackupEvidence, backupEvidence, comparisonSchema } from "../backup/evidence.ts";
 import { databaseCheck } from "../data/database-check.ts";
@@ -12,15 +12,15 @@ export const backupOperations = [
     role: "offline",
     data: {
       tag,
-      /** A file, a folder of which the newest is taken, s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH. */
+      /** A file, a folder (its newest file is used), s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH. */
       from: z.string().min(1),
-      /** How a claim is read. */
+      /** Options for reading a claim. */
       volume: volumeAccess.optional(),
       /** A shell command that writes the backup to standard output; with it, `from` may be any address. */
       fetch: z.string().min(1).optional(),
-      /** The keys that are kept for the day of a restore: a folder or a token file on the runner's machine. */
+      /** The keys kept for a real restore: a folder or a token file on the runner's machine. */
       kit: z.string().min(1).optional(),
-      /** Whether one is started on a backup of Kubernetes. */
+      /** Whether to start an API server on a Kubernetes backup. */
       apiServer: z.boolean(),
       /** A file on the runner's machine. */
       encryptionConfig: z.string().nullable(),
@@ -33,7 +33,7 @@ export const backupOperations = [
     },
     part: "backup",
   }),
-  /** Restores a PostgreSQL backup into a server that listens on no port, and asks it. */
+  /** Restores a PostgreSQL backup into a server that listens on no port, and queries it. */
   operation("backup.restoreDatabase", {
     role: "offline",
     data: {
@@ -44,18 +44,18 @@ export const backupOperations = [
       ...databaseCheck,
       /** A shell command that writes a dump to standard output. */
       fetch: z.string().min(1).optional(),
-      /** The live original, as libpq takes it, without a password. It is only read. */
+      /** libpq connection string of the live original, without a password. Used read-only. */
       against: z.string().min(1).optional(),
       timeoutMs: z.number().positive(),
     },
     permissions: null,
     part: "backup",
   }),
-  /** Removes what a rehearsal that was killed has left. */
+  /** Removes the leftovers of a killed rehearsal. */
   operation("backup.discard", { role: "offline", data: { tag }, permissions: null }),
 ] as const;
 
-/** What a rehearsal found in a backup; null for any other operation. */
+/** The results of a backup rehearsal; null for any other operation. */
 export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvidence | null {
   return op.op === "backup.rehearse" ? backupEvidence(evidence) : null;
 }

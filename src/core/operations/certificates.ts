@@ -7,7 +7,7 @@ import { isLeft } from "./undone.ts";
 export const certificateOperations = [
   operation("pki.copyAside", { role: "change", data: { node, tag }, permissions: null, part: null, procedure: true }),
   operation("pki.renew", { role: "change", data: { node }, permissions: null, part: "certificates", procedure: true }),
-  /** The API server's certificate, signed again by the same authority with dates that are over. Refuses without a copy under this tag. */
+  /** Re-signs the API server's certificate with the same CA and expired dates. Refuses unless a copy exists under this tag. */
   operation("pki.expire", {
     role: "fault",
     data: { node, tag, serial: z.string().regex(/^[1-7][0-9A-F]{15}$/) },
@@ -15,7 +15,7 @@ export const certificateOperations = [
     part: null,
     fault: (op) => say`the API server's certificate on ${op.node} expired`,
   }),
-  /** Puts the copy back byte for byte, with modes and owners; nothing when there is none. */
+  /** Restores the copy byte for byte, with modes and owners. Does nothing if there is no copy. */
   operation("pki.bringBack", {
     role: "undo",
     data: { node, tag },
@@ -28,7 +28,7 @@ export const certificateOperations = [
     },
   }),
   operation("pki.discardAside", { role: "change", data: { node, tag }, permissions: null, part: null, procedure: true }),
-  /** Until the servers on a node present these certificates, by the names in NodeCertificate. */
+  /** Waits until the servers on a node present these certificates, named as in NodeCertificate. */
   operation("wait.served", {
     role: "wait",
     data: {

@@ -1,4 +1,4 @@
-// The escape hatches: a program on the runner's machine, and a person.
+// Custom operations: run a program on the runner's machine, or prompt a person.
 import { z } from "zod";
 import { isObject } from "../../util/json.ts";
 import { FiredrillError } from "../errors.ts";
@@ -13,9 +13,9 @@ export const customOperations = [
     data: {
       argv: z.array(z.string()).min(1),
       timeoutMs: z.number().positive(),
-      /** With the kubeconfig of the shell that starts the run in place of the target's. */
+      /** Use the kubeconfig of the shell that started the run instead of the target's. */
       inheritKubeconfig: z.literal(true).optional(),
-      /** Absent in what was recorded before there were any: the command then gets the environment of whoever carries it out. */
+      /** Absent in older records, where the command inherits the environment of the process that runs it. */
       surroundings: surroundingsSchema.optional(),
     },
     permissions: null,
@@ -25,12 +25,12 @@ export const customOperations = [
   operation("manual.prompt", { role: "prompt", data: { text: z.string(), timeoutMs: z.number().positive() }, permissions: null }),
 ] as const;
 
-/** Whether it is a command that can run without its target. One recorded without surroundings would reach whatever cluster this shell is set to. */
+/** Whether a command can run without its target. One recorded without `surroundings` would reach whatever cluster this shell is set to. */
 export function isStandaloneCommand(op: Op): op is OpOf<"command.run"> {
   return op.op === "command.run" && op.surroundings !== undefined;
 }
 
-/** Exit code of a program that is only asked; another one than 0 is an answer. null when it gave none (ended by a signal). */
+/** Runs a check command and returns its exit code; non-zero is a result, not an error. Null if it was killed by a signal. */
 export async function commandExit(
   target: Target,
   command: Pick<OpOf<"command.run">, "argv" | "timeoutMs" | "inheritKubeconfig">,
@@ -41,7 +41,7 @@ export async function commandExit(
     const code = isObject(evidence) ? evidence["exitCode"] : undefined;
     return typeof code === "number" ? code : 0;
   } catch (error) {
-    // `command.run` fails for any code but 0, and says which.
+    // `command.run` fails on a non-zero code, and includes it in the message.
     if (!(error instanceof FiredrillError) || error.code !== "TOOL_FAILED") throw error;
     const code = /exit code (-?\d+)/.exec(error.message)?.[1];
     return code === undefined ? null : Number(code);

@@ -65,7 +65,7 @@ export const resetOperations = [
     part: "backup",
     snapshot: "restored",
   }),
-  /** Starts a member that has no data, and waits until it votes in the cluster of `first`. Not idempotent, so no undo holds it. */
+  /** Starts a member that has no data, and waits until it votes in the cluster of `first`. Not idempotent, so never part of an undo. */
   operation("data.rejoin", {
     role: "change",
     data: { member, first: member },
@@ -76,8 +76,8 @@ export const resetOperations = [
 ] as const;
 
 /**
- * Not by an older copy of the data folder: the member has voted and acknowledged entries since, and a voter that forgets what it acknowledged breaks
- * raft (its leader makes it panic with "tocommit is out of range"). What differs is taken out of every member's history instead.
+ * Removes the corrupted key from every member's history. Restoring an older data folder would break raft, because the member would forget entries
+ * that it has acknowledged since (it panics with "tocommit is out of range").
  */
 export function repairCorrupted(corrupted: CorruptedMember, others: readonly string[]): readonly Op[] {
   const { prefix, member } = corrupted;
@@ -85,12 +85,12 @@ export function repairCorrupted(corrupted: CorruptedMember, others: readonly str
     { op: "etcd.disarm", alarm: "CORRUPT" },
     { op: "etcd.deletePrefix", prefix },
     { op: "etcd.compact", physical: true },
-    // Anew, because one that refuses to start is tried again at ever longer intervals.
+    // Restart it explicitly, because a member that fails to start is retried with growing backoff.
     { op: "member.stop", member, how: "kill" },
     { op: "member.start", member },
     { op: "wait.answers", members: [member, ...others], withLeader: true },
     { op: "etcd.disarm", alarm: "CORRUPT" },
-    // HashKV at exactly the compacted revision still answers with the hash taken before: move past it.
+    // HashKV at exactly the compacted revision still returns the old hash, so move past it.
     { op: "etcd.put", key: markerKey(corrupted), value: "mended" },
     { op: "etcd.deletePrefix", prefix },
   ];

@@ -1,4 +1,4 @@
-// What the definition of an operation says. The runner, the measurements and the reports ask these facts, never an operation's name.
+// The facts that define an operation. The runner, measurements and reports rely on these, never on an operation's name.
 import { z } from "zod";
 import type { Message } from "../../text/say.ts";
 import type { Permission } from "../kube/permission.ts";
@@ -14,7 +14,7 @@ export const node = z.string().min(1);
 /** Marks what a step leaves, so that it can be found without a journal: `fd-<run>-<step>`. */
 export const tag = z.string().regex(/^fd-[a-z0-9-]+$/);
 
-/** What the index of reports counts as drilled, or as never drilled. */
+/** Cluster parts that the report index counts as drilled or never drilled. */
 export type ClusterPart =
   | "etcd-member"
   | "etcd-network"
@@ -37,11 +37,11 @@ export type ClusterPart =
 
 export type Known<O> = { readonly [K in keyof O]?: O[K] | undefined };
 
-/** What an operation is mainly for, and the facts that its definition must then state, if only as null. */
+/** An operation's main role, mapped to the facts that its definition must then state, even if only as null. */
 interface RequiredByRole {
   /** Breaks something. */
   fault: "part" | "fault";
-  /** Puts something back. */
+  /** Reverses a fault. */
   undo: "undone";
   /** Any other change to the cluster: preparing, maintaining, cleaning up. */
   change: "part";
@@ -49,36 +49,36 @@ interface RequiredByRole {
   offline: never;
   /** Only waits. An undo skips it once another operation has failed. */
   wait: never;
-  /** Asks a person, who breaks nothing unless the step names victims. */
+  /** Prompts a person. Counts as a fault only if the step names victims. */
   prompt: never;
 }
 type Role = keyof RequiredByRole;
 
 export interface Facts<O> {
   readonly role: Role;
-  /** What it asks of the Kubernetes API. */
+  /** Kubernetes API permissions that it needs. */
   readonly permissions: ((op: Known<O>) => readonly Permission[]) | null;
   /** The part of a cluster that it drills. */
   readonly part?: ClusterPart | ((op: O) => ClusterPart | null) | null;
-  /** What a report calls it: a sentence to follow "after", or a hit that adds up with others. Null: the report names the step. */
+  /** Its description in a report: a clause to follow "after", or a hit that is merged with others. If null, the report names the step. */
   readonly fault?: ((op: O) => Message | Hit | null) | null;
-  /** A step that holds it, or a wait, is a procedure: a report names the step instead of its hits. */
+  /** A step that contains it, or a wait, is a procedure, so reports name the step instead of its hits. */
   readonly procedure?: true;
-  /** How to verify an undo that holds it. Null: its own success is enough. */
+  /** Verifies an undo that contains it. Null if the operation's success is enough. */
   readonly undone?: UndoCheck<O> | null;
-  /** As an undo it is safe at any moment, on each node by itself, so a timer may run it before its deadline. */
+  /** Safe as an undo at any time and on each node independently, so a timer may run it before its deadline. */
   readonly anyTime?: true;
-  /** How to notice that its fault has ended before the undo. */
+  /** Detects that its fault ended before the undo. */
   readonly ended?: EndCheck<O>;
-  /** Neighbours in a plan with the same name and batch run at once, each on another subject. Without a batch it runs alone. */
+  /** Adjacent operations with the same name and batch run concurrently, each on a different subject. Without a batch it runs alone. */
   readonly batch?: (op: O) => string | null;
-  /** The etcd member that it takes down, and that cannot lead from then on. */
+  /** The etcd member that it takes down, which can't lead from then on. */
   readonly downs?: (op: O) => string | null;
-  /** What its success shows about a snapshot. */
+  /** The snapshot state that its success proves. */
   readonly snapshot?: "taken" | "verified" | "restored";
-  /** It takes etcd back to an older revision, which Kubernetes cannot follow. */
+  /** It rewinds etcd to an older revision, which Kubernetes cannot follow. */
   readonly rewindsEtcd?: true;
-  /** What to record in its field `surroundings`, when it runs a user's command. */
+  /** The value to record in its `surroundings` field, if it runs a user's command. */
   readonly surroundings?: (op: O, run: RunSurroundings) => Surroundings | null;
 }
 
@@ -91,7 +91,7 @@ export interface Operation<Name extends string, Data extends z.ZodRawShape> {
   readonly facts: FactsAbout<Name, Data>;
 }
 
-/** Defines an operation. Once released, its name and data never change: journals and dead-men on nodes hold them. */
+/** Defines an operation. Once released, its name and data never change, because journals and undo timers on nodes store them. */
 export function operation<Name extends string, Data extends z.ZodRawShape, R extends Role>(
   name: Name,
   definition: { readonly role: R; readonly data: Data } & NoInfer<FactsAbout<Name, Data> & Record<RequiredByRole[R], unknown>>,

@@ -1,4 +1,4 @@
-// The network between a node, or some of its pods, and something that they depend on.
+// Operations on the network between a node, or some of its pods, and a dependency.
 import { z } from "zod";
 import { joinNames } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
@@ -15,14 +15,17 @@ export const outageFields = {
 };
 
 export const dependencyOperations = [
-  /** Drops, refuses or delays traffic with `addresses`: in the networks of `pods`, or without any, all that the node sends, receives and forwards. */
+  /**
+   * Drops, refuses or delays traffic with `addresses` in the networks of `pods`. Without pods, it affects everything that the node sends, receives
+   * and forwards.
+   */
   operation("dependency.cut", {
     role: "fault",
     data: {
       tag,
       node,
       pods: z.array(z.strictObject({ name: z.string().min(1), uid: z.string(), network: z.string().regex(/^\d+$/) })),
-      /** As the playbook gives them. */
+      /** As written in the playbook. */
       names: z.array(z.string().min(1)).min(1),
       addresses: z.array(z.string().min(1)).min(1),
       ...outageFields,
