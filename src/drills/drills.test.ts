@@ -1,4 +1,4 @@
-// What is special about single drills; what all of them owe is in test/drills.contract.test.ts.
+// Behaviour specific to individual drills. The contract they all share is in test/drills.contract.test.ts.
 import { expect, test } from "vitest";
 import { contextFor, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { StepPlan } from "../core/drill.ts";
@@ -30,7 +30,7 @@ async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<void> 
 
 const opNames = (ops: readonly Op[]): readonly string[] => ops.map((op) => ("member" in op ? `${op.op} ${op.member}` : op.op));
 
-test("members that were down before stay down after a restore was undone; frozen ones are frozen again", async () => {
+test("undoing a restore keeps stopped members down and refreezes frozen ones", async () => {
   const target = memoryTarget({ members: 5 });
   await perform(target, [
     { op: "member.stop", member: "m4", how: "kill" },
@@ -49,7 +49,7 @@ test("members that were down before stay down after a restore was undone; frozen
   ]);
 });
 
-test("without a leader before, undo does not wait for one that cannot come", async () => {
+test("the undo does not wait for a leader if there was none before", async () => {
   const target = memoryTarget();
   await perform(target, [
     { op: "member.stop", member: "m1", how: "kill" },
@@ -59,7 +59,7 @@ test("without a leader before, undo does not wait for one that cannot come", asy
   expect(opNames(plan.undo)).toEqual(["member.start m3"]);
 });
 
-test("a partition keeps what the links had before, and hits the side without quorum", async () => {
+test("a partition preserves existing link settings and counts the side without quorum as down", async () => {
   const target = memoryTarget({ members: 5 });
   const slow = { cut: false, delayMs: 30, jitterMs: 5, rateBytes: 1000 };
   await perform(target, [{ op: "links.set", links: [{ from: "m1", to: "m2", ...slow }] }]);
@@ -93,7 +93,7 @@ test("a partition is not proved while the isolated member still follows, or does
   expect(drill.prove(before, after, state, []).proved).toBe(true);
 });
 
-test("a cut between two members: who has lost the leader is without service, and nobody when the third leads", async () => {
+test("a cut between two members counts one that lost the leader as down, and none if the third leads", async () => {
   const links = (plan: StepPlan): readonly string[] =>
     plan.breaks.flatMap((op) => (op.op === "links.set" ? op.links.map(({ from, to }) => `${from}>${to}`) : []));
   const leader = await planOf(memoryTarget(), "etcd-partition", { isolate: "leader", from: "m3" });
@@ -106,13 +106,13 @@ test("a cut between two members: who has lost the leader is without service, and
   await expect(planOf(memoryTarget(), "etcd-partition", { isolate: "m2", from: "m2" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   expect(() => bound("etcd-partition", { from: "majority" })).toThrow(/leader, follower, one/);
 
-  // A link that was cut before counts as well: now the leader has nobody.
+  // An earlier cut counts too, so the leader now has no followers.
   const target = memoryTarget();
   await perform(target, leader.breaks);
   expect(await planOf(target, "etcd-partition", { isolate: "leader", from: "m2" })).toMatchObject({ membersDown: ["m1"] });
 });
 
-test("a single link shows for itself, and one direction leaves the other open", async () => {
+test("a single cut link needs its own proof, and a one-way cut leaves the other direction open", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-partition", { isolate: "m2", from: "leader", direction: "outgoing" });
   const look = contextFor(target);
@@ -126,14 +126,14 @@ test("a single link shows for itself, and one direction leaves the other open", 
   expect(because({ cutBesides: ["m1>m2"] })).toBe("cut as well: m1>m2");
   expect(because({ losing: { m2: { answers: true, believesLeader: "m1" } } })).toBe("m2 still follows m1");
 
-  // Who hears the leader follows it, and is of no use all the same.
+  // A member that still hears the leader follows it, but can't serve.
   const mute = bound("etcd-partition", { isolate: "m2", from: "leader", direction: "incoming" });
   const muteState = await mute.prepare(contextFor(memoryTarget()));
   const heard = { ...after, cut: ["m1>m2"], heldBack: { "m1>m2": 5 }, losing: { m2: { answers: true, believesLeader: "m1" } } };
   expect(mute.prove({ ...(before as object), heldBack: { "m1>m2": 0 } }, heard, muteState, []).proved).toBe(true);
 });
 
-test("a restarted victim is not down", async () => {
+test("a restarted victim does not count as down", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-member-crash", { member: "leader" });
   const look = contextFor(target);
@@ -146,7 +146,7 @@ test("a restarted victim is not down", async () => {
   });
 });
 
-test("filling is refused when the quota is larger than may be written, or cannot be read", async () => {
+test("etcd-nospace is refused when the quota exceeds maxFill or can't be read", async () => {
   await expect(planOf(memoryTarget({ quotaBytes: 2 * 1024 ** 3 }), "etcd-nospace")).rejects.toMatchObject({
     code: "GUARD_REFUSED",
     message: "etcd's quota is 2 GiB, and at most 64 MiB may be written",
@@ -154,7 +154,7 @@ test("filling is refused when the quota is larger than may be written, or cannot
   await expect(planOf(memoryTarget({ quotaBytes: null }), "etcd-nospace")).rejects.toMatchObject({ code: "GUARD_REFUSED" });
 });
 
-test("with a quota of its own filling is allowed: every member is restarted for it, the leader last, and again by the undo first of all", async () => {
+test("etcd-nospace with a custom quota restarts every member, leader last, and the undo begins by restarting them again", async () => {
   const target = memoryTarget({ quotaBytes: 2 * 1024 ** 3 });
   const plan = await planOf(target, "etcd-nospace", { quota: "16MiB" });
   const starts = plan.breaks.filter((op) => op.op === "member.start");
@@ -168,7 +168,7 @@ test("with a quota of its own filling is allowed: every member is restarted for 
   await expect(planOf(target, "etcd-nospace", { quota: "16MiB" })).rejects.toMatchObject({ code: "NOT_STEADY" });
 });
 
-test("a member that checks itself and refuses to start is a proof as well; one that merely does not answer yet is none", async () => {
+test("corruption is proved by a member that refuses to start, but not by one that is merely slow to answer", async () => {
   const target = memoryTarget();
   const drill = bound("etcd-corrupt-member", { member: "m2" });
   const look = contextFor(target);
@@ -199,12 +199,12 @@ test("members are defragmented with the leader last", async () => {
   expect(defrags.at(-1)).toBe("etcd.defrag m1");
 });
 
-test("the corrupt member's undo never puts an older folder under a voter that went on voting", async () => {
+test("the undo of etcd-corrupt-member never restores older data to a member that kept voting", async () => {
   const plan = await planOf(memoryTarget(), "etcd-corrupt-member");
   expect(plan.undo.some((op) => op.op.startsWith("data."))).toBe(false);
 });
 
-test("a restore takes the file from the step that is named, or a path, and nothing else", async () => {
+test("a restore accepts only a snapshot step or a path as its source", async () => {
   const target = memoryTarget();
   const outputs = { Save: { file: "/snapshots/a.db" }, Other: { evidence: [] } };
   const fileOf = async (from: string): Promise<unknown> => {
@@ -217,7 +217,7 @@ test("a restore takes the file from the step that is named, or a path, and nothi
   await expect(fileOf("Sav")).rejects.toThrow('"Sav" is neither an earlier step nor a path');
 });
 
-test("a compressed backup is unpacked to a file of the step's own, which goes whatever happens", async () => {
+test("a compressed backup is unpacked to a temporary file that is always removed", async () => {
   const plan = await planOf(memoryTarget(), "etcd-snapshot-restore", { from: "/a.gz" });
   const file = "/memory/snapshots/fd-ab12-1-unpacked.db";
   expect(plan.recovers[0]).toEqual({ op: "snapshot.unpack", backup: "/a.gz", packing: "gzip", sizeBytes: 1000, file });
@@ -226,7 +226,7 @@ test("a compressed backup is unpacked to a file of the step's own, which goes wh
   expect(plan.cleanup).toContainEqual({ op: "snapshot.remove", file });
 });
 
-test("a backup that cannot be restored ends the step before it has a plan; while planning it may still be to come", async () => {
+test("an unusable backup fails the step before planning, but a dry run tolerates it", async () => {
   const readBackup = async (): Promise<never> => {
     throw errorOf("SNAPSHOT_INVALID", say`it is empty`);
   };
@@ -236,7 +236,7 @@ test("a backup that cannot be restored ends the step before it has a plan; while
   await expect(drill.prepare({ ...look, ahead: true })).resolves.toMatchObject({ source: { file: "/a.db", packing: null } });
 });
 
-test("a restore raises the revision by default; without raising it nothing is marked", async () => {
+test("a restore bumps the revision by default, and marks nothing compacted without a bump", async () => {
   const restores = async (params: Readonly<Record<string, unknown>>): Promise<readonly unknown[]> =>
     (await planOf(memoryTarget(), "etcd-snapshot-restore", { from: "/a.db", ...params })).recovers
       .filter((op) => op.op === "data.restore")
@@ -246,7 +246,7 @@ test("a restore raises the revision by default; without raising it nothing is ma
   await expect(restores({ markCompacted: false })).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
 });
 
-test("where etcd cannot raise the revision, all members are restored from one raised copy, which goes whatever happens", async () => {
+test("if etcd can't bump the revision, all members restore from one bumped copy that is always removed", async () => {
   const target = memoryTarget({ restoreRaises: false });
   await perform(target, [{ op: "snapshot.save", member: "m1", file: "/a.db" }]);
   const plan = await planOf(target, "etcd-snapshot-restore", { from: "/a.db" });
@@ -263,7 +263,7 @@ test("where etcd cannot raise the revision, all members are restored from one ra
   );
 });
 
-test("a restore that clients of the old cluster are not told of is not proved", async () => {
+test("a restore is not proved if old watchers do not learn that their history is gone", async () => {
   const drill = bound("etcd-snapshot-restore", { from: "/a.db" });
   const target = memoryTarget();
   await perform(target, [{ op: "snapshot.save", member: "m1", file: "/a.db" }]);
@@ -279,7 +279,7 @@ test("a restore that clients of the old cluster are not told of is not proved", 
   });
 });
 
-test("--force-new-cluster is used for one start only, and the others join one after the other", async () => {
+test("--force-new-cluster is used for one start only, and the other members join one at a time", async () => {
   const plan = await planOf(memoryTarget(), "etcd-force-new-cluster", { survivor: "m3" });
   const starts = plan.recovers.filter((op) => op.op === "member.start");
   expect(starts.map((op) => [op.member, op.extraArgs ?? [], op.joining ?? false])).toEqual([
@@ -292,7 +292,7 @@ test("--force-new-cluster is used for one start only, and the others join one af
   expect(names.indexOf("etcd.memberPromote m1")).toBeLessThan(names.indexOf("etcd.memberAdd m2"));
 });
 
-test("the survivor is the leader, outlives the others, and is asked to end: nothing acknowledged is lost by our own hand", async () => {
+test("the survivor is the leader and stops last and gracefully, so no acknowledged write is lost", async () => {
   const target = memoryTarget();
   const { leader } = await target.readState(new AbortController().signal);
   const plan = await planOf(target, "etcd-force-new-cluster");
@@ -301,7 +301,7 @@ test("the survivor is the leader, outlives the others, and is asked to end: noth
   expect(stops.at(-1)?.member).toBe(leader);
 });
 
-test("the survivor's data is copied while it stands still, before it is rewritten", async () => {
+test("the survivor's data is copied while it is stopped, before it is rewritten", async () => {
   const plan = await planOf(memoryTarget(), "etcd-force-new-cluster", { survivor: "m3" });
   const own = opNames(plan.breaks).filter((name) => name.endsWith(" m3"));
   expect(own).toEqual(["member.stop m3", "data.copyAside m3", "member.start m3"]);
@@ -327,7 +327,7 @@ test("a replacement that would cost quorum is refused", async () => {
   await expect(planOf(target, "etcd-member-replace")).rejects.toMatchObject({ code: "GUARD_REFUSED" });
 });
 
-test("a snapshot is proved by every rung, a revision and a digest", () => {
+test("a snapshot is proved only with all checks passed, a revision and a digest", () => {
   const drill = bound("etcd-snapshot");
   const report = { revision: 7, sha256: "a".repeat(64), keys: 2, steps: [{ name: "trailer", ok: true, detail: "" }] };
   const proved = (own: Readonly<Record<string, Json>>): boolean => drill.prove(null, null, {}, [{}, { ...report, ...own }]).proved;
@@ -338,7 +338,7 @@ test("a snapshot is proved by every rung, a revision and a digest", () => {
   expect(drill.prove(null, null, {}, [{}]).proved).toBe(false);
 });
 
-test("a command without an effect check says so; one whose check held before proves nothing", async () => {
+test("a command is not proved without an effect check, or if the check already held before", async () => {
   const plain = bound("command", { argv: ["set", "x"] });
   const target = memoryTarget();
   expect(plain.prove(await plain.fingerprint(contextFor(target), {}), null, {}, [{}])).toMatchObject({
@@ -352,7 +352,7 @@ test("a command without an effect check says so; one whose check held before pro
   expect(checked.prove(seen(1), seen(0), {}, [])).toMatchObject({ proved: true });
 });
 
-test("a person's refusal proves nothing", () => {
+test("a manual step is not proved if the operator declines", () => {
   const drill = bound("manual", { prompt: "Do it." });
   const proved = (answer: Json): boolean => drill.prove(null, null, {}, [answer]).proved;
   expect(["done", "it is in the wiki", "note taken", { answer: "yes" }].map(proved)).toEqual([true, true, true, true]);

@@ -1,4 +1,4 @@
-// THE registration point: one import and one line a drill, sorted by id.
+// The drill registry: one import and one line per drill, sorted by id.
 import type { Drill } from "../core/drill.ts";
 import { apiOverload } from "./api-overload/index.ts";
 import { apiserverKill } from "./apiserver-kill/index.ts";

@@ -1,4 +1,4 @@
-// Nodes with machines: what is special about their drills. The rest is in test/drills.contract.test.ts.
+// Behaviour specific to drills on node machines. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
 import { machineNamed } from "../../test/support/fake-machines.ts";
@@ -17,7 +17,7 @@ const hardware = ({ hardware: found }: MemoryTarget) => {
 };
 
 describe("a machine that is frozen or off", () => {
-  test("one is a worker; a control plane takes what stands on it along, and the undo waits for it", async () => {
+  test("node: one picks a worker; a control plane node takes its components down, and the undo waits for them", async () => {
     const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
     const picked = await Promise.all(seeds.map(async (seed) => (await planOf(machines(), "node-offline", {}, seed)).nodesDown?.[0]));
     expect(new Set(picked)).toEqual(new Set(["w-1", "w-2"]));
@@ -34,7 +34,7 @@ describe("a machine that is frozen or off", () => {
     expect(worker).toMatchObject({ membersDown: [] });
   });
 
-  test("what was down before is not waited for", async () => {
+  test("the undo does not wait for components that were already down", async () => {
     const target = machines();
     await perform(target, [{ op: "member.stop", member: "cp-1", how: "kill" }, kill("scheduler-cp-1")]);
     const plan = await planOf(target, "node-offline", { node: "cp-1", how: "poweroff" });
@@ -45,7 +45,7 @@ describe("a machine that is frozen or off", () => {
     expect(plane(target).components.get("scheduler-cp-1")?.running).toBe(false);
   });
 
-  test("never two off at once, whoever is to be the second", async () => {
+  test("every drill refuses to power off a second machine", async () => {
     const target = machines();
     await perform(target, [power("w-2", "stop")]);
     for (const [id, params] of [
@@ -63,19 +63,19 @@ describe("a machine that is frozen or off", () => {
     expect(await planOf(target, "node-offline", { node: "w-1", how: "poweroff" })).toMatchObject({ nodesDown: ["w-1"] });
   });
 
-  test("needs somebody who can switch machines; the kubelet alone does not", async () => {
+  test("powering off needs power control, but pausing the kubelet does not", async () => {
     const target = memoryTarget({ kubernetes: "own", lacks: ["nodePower"] });
     await expect(planOf(target, "node-offline", { how: "poweroff" })).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
     expect(await planOf(target, "node-offline", { how: "pause" })).toMatchObject({ componentsDown: [expect.stringMatching(/^kubelet-/)] });
   });
 
-  test("a machine that can only be switched off is not frozen", async () => {
+  test("freeze is refused on a machine that can only be powered off", async () => {
     const target = memoryTarget({ kubernetes: "kubeadm", lacks: ["nodeFreeze"] });
     await expect(planOf(target, "node-offline", { how: "freeze" })).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
     expect((await planOf(target, "node-offline", { how: "poweroff" })).breaks).toHaveLength(1);
   });
 
-  test("a kubelet that is gone is not a machine that is off, and neither is one frozen", async () => {
+  test("neither a dead kubelet nor a frozen machine proves a power-off", async () => {
     const how = { node: "w-1", how: "poweroff" };
     expect(why(await proofOf(machines(), "node-offline", how, () => [kill("kubelet-w-1")]))).toBe(
       "the machine of w-1 is running, not stopped",
@@ -97,7 +97,7 @@ describe("a machine that is frozen or off", () => {
     expect(prove(seen("running", "True"), seen("stopped", "Unknown")).proved).toBe(true);
   });
 
-  test("the only control plane node takes the API along: its power is all there is to see", async () => {
+  test("losing the only control plane node is proved by its power state alone", async () => {
     const target = memoryTarget({ kubernetes: "kubeadm", members: 1 });
     const plan = await planOf(target, "node-offline", { node: "cp-1", how: "poweroff" });
     expect(plan.componentsDown).toContain("apiserver-cp-1");
@@ -106,14 +106,14 @@ describe("a machine that is frozen or off", () => {
   });
 });
 
-describe("a kubelet that is stopped", () => {
-  test("waits for its node when it is undone", async () => {
+describe("kubelet-stop", () => {
+  test("the undo waits for the node to be ready", async () => {
     const plan = await planOf(machines(), "kubelet-stop", { node: "w-1" });
     expect(names(plan.breaks)).toEqual(["component.stop kubelet-w-1"]);
     expect(names(plan.undo)).toEqual(["component.start kubelet-w-1", "wait.nodesReady"]);
   });
 
-  test("is not proved when its containers went with it, or were made anew", async () => {
+  test("is not proved if the containers stopped too or were recreated", async () => {
     const gone = await proofOf(machines(), "kubelet-stop", { node: "cp-1" }, ({ breaks }) => [...breaks, kill("scheduler-cp-1")]);
     expect(why(gone)).toBe("ended or replaced with it: kube-system/kube-scheduler-cp-1/kube-scheduler");
     const none = {
@@ -139,8 +139,8 @@ describe("a kubelet that is stopped", () => {
   });
 });
 
-describe("a reboot", () => {
-  test("is over by itself, and its undo switches on what was left off", async () => {
+describe("node-reboot", () => {
+  test("recovers by itself, and the undo powers on a machine that stayed off", async () => {
     const target = machines();
     const plan = await planOf(target, "node-reboot", { node: "cp-2" });
     expect(ops(plan.recovers)).toEqual(["wait.answers", "wait.apiReady", "wait.nodesReady"]);
@@ -148,7 +148,7 @@ describe("a reboot", () => {
     expect(machineNamed(hardware(target), "cp-2").power).toBe("running");
   });
 
-  test("is not proved without another boot, nor by pods whose containers are from before it", async () => {
+  test("is not proved without a new boot, or by containers from before the reboot", async () => {
     expect(why(await proofOf(machines(), "node-reboot", { node: "w-1" }, () => [kill("kubelet-w-1")]))).toBe("w-1 has not rebooted");
     const seen = (boot: string | null, ready: boolean, containers: readonly string[]): Json => ({
       boot,
@@ -160,14 +160,14 @@ describe("a reboot", () => {
     expect(why(prove(seen("2", true, [])))).toBe("not ready again on w-1: demo/a");
     expect(why(prove(seen("2", false, ["y"])))).toBe("not ready again on w-1: demo/a");
     expect(prove(seen("2", true, ["y"])).proved).toBe(true);
-    // Pods that were moved elsewhere meanwhile are nobody's fault.
+    // Pods that moved to another node meanwhile don't count against the proof.
     expect(prove({ boot: "2", pods: {} }).proved).toBe(true);
   });
 });
 
-describe("a network service that restarts", () => {
+describe("network-service-restart", () => {
   const id = "network-service-restart";
-  test("on a worker only its pods are gone; on a control plane what stands there as well, while the service restarts", async () => {
+  test("affects only pods on a worker, and also the components on a control plane node during a restart", async () => {
     const worker = await planOf(machines(), id, { node: "w-1" });
     expect(ops(worker.breaks)).toEqual(["routes.keep", "network.restart"]);
     expect(ops(worker.undo)).toEqual(["routes.bringBack", "wait.nodesReady", "wait.podsReached"]);
@@ -177,7 +177,7 @@ describe("a network service that restarts", () => {
     expect([ops(routes.breaks), routes.membersDown]).toEqual([["routes.keep", "routes.drop"], []]);
   });
 
-  test("is not proved by a service that was left alone, nor without a route to delete, nor while nobody is reached", async () => {
+  test("is not proved without a restart, without a route to delete, or while no pod is reachable", async () => {
     const dropped = await proofOf(machines(), id, { node: "w-1", how: "routes" }, ({ breaks, recovers }) => [...breaks, ...recovers]);
     expect(dropped).toMatchObject({ proved: true, because: "3 routes deleted on w-1; 2 pods reached from other nodes again" });
     const idle = await proofOf(machines(), id, { node: "w-1" }, ({ recovers }) => recovers);
@@ -188,7 +188,7 @@ describe("a network service that restarts", () => {
     expect(why(lost)).toBe("no pod on w-1 is reached");
   });
 
-  test("pods on one node alone cannot show anything", async () => {
+  test("is refused when only one node has pods", async () => {
     const target = machines();
     const { kube } = plane(target);
     for (const pod of kube.all<Pod>("pods"))
@@ -197,8 +197,8 @@ describe("a network service that restarts", () => {
   });
 });
 
-describe("killing a container", () => {
-  test("picks by name or by label, and says what there is", async () => {
+describe("container-kill", () => {
+  test("selects by name or label, and rejects selections that match nothing", async () => {
     const target = machines();
     const static_ = await planOf(target, "container-kill", { namespace: "kube-system", pod: "kube-apiserver-cp-2" });
     expect(static_).toMatchObject({ membersDown: [], componentsDown: ["apiserver-cp-2"] });
@@ -216,7 +216,7 @@ describe("killing a container", () => {
       await expect(planOf(target, "container-kill", params)).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
   });
 
-  test("is not proved when the pod was deleted instead, nor while nothing has taken its place", async () => {
+  test("is not proved if the pod was deleted instead or the container has not restarted", async () => {
     const params = { namespace: "demo", selector: "app=web" };
     const deleted = await proofOf(machines(), "container-kill", params, ({ breaks: [op] }) => {
       if (op?.op !== "container.kill") throw new Error("expected container.kill");
@@ -235,14 +235,14 @@ describe("killing a container", () => {
     expect(prove({ ids: ["x"], restarts: 2 }, { ids: ["y"], restarts: 3 }).proved).toBe(true);
   });
 
-  test("deleting a static pod's mirror is no drill: pod-kill refuses it", async () => {
+  test("pod-kill refuses to delete a static pod's mirror", async () => {
     const target = machines();
     const refusal = { code: "GUARD_REFUSED", hint: expect.stringMatching(/apiserver-kill or etcd-member-stop/) };
     for (const selector of ["component=kube-apiserver", "tier=control-plane"]) {
       for (const pods of ["one", "all"] as const)
         await expect(planOf(target, "pod-kill", { namespace: "kube-system", selector, pods })).rejects.toMatchObject(refusal);
     }
-    // One mirror among pods of its own kind is enough.
+    // A single mirror pod among ordinary pods is enough for a refusal.
     const mirror = plane(target)
       .kube.all<Pod>("pods")
       .find(({ metadata }) => metadata.name === "etcd-cp-1");
@@ -253,10 +253,10 @@ describe("killing a container", () => {
   });
 });
 
-describe("a node that is lost with its volumes", () => {
+describe("node-lost-with-volumes", () => {
   const id = "node-lost-with-volumes";
 
-  test("is fenced once it is off; the undo starts it before the taint goes", async () => {
+  test("fences the node once it is off, and the undo starts it before removing the taint", async () => {
     const plan = await planOf(machines(), id, { node: "w-1" });
     expect(ops(plan.breaks)).toEqual(["node.power stop", "node.fence"]);
     expect(ops(plan.undo)).toEqual(["node.power start", "node.unfence", "wait.nodesReady"]);
@@ -264,7 +264,7 @@ describe("a node that is lost with its volumes", () => {
     expect([ops(unfenced.breaks), ops(unfenced.undo)]).toEqual([["node.power stop"], ["node.power start", "wait.nodesReady"]]);
   });
 
-  test("is where the ledger's pod writes, else a worker whose pods use volumes", async () => {
+  test("picks the ledger pod's node, or else a worker whose pods use volumes", async () => {
     const target = machines();
     const { kube } = plane(target);
     for (const node of ["cp-1", "cp-2", "cp-3", "w-1"]) kube.drop("pods", "demo", `agent-${node}`);
@@ -274,7 +274,7 @@ describe("a node that is lost with its volumes", () => {
     expect(await planOf(target, id)).toMatchObject({ nodesDown: ["w-1"] });
   });
 
-  test("is refused where nothing proves that a machine is off, nobody uses a volume, or somebody has fenced it", async () => {
+  test("is refused if power-off can't be verified, no pod uses a volume, or the node is already fenced", async () => {
     const blind = memoryTarget({ kubernetes: "kubeadm", lacks: ["nodeFence"] });
     await expect(planOf(blind, id)).rejects.toMatchObject({
       code: "TARGET_LACKS_CAPABILITY",
@@ -290,7 +290,7 @@ describe("a node that is lost with its volumes", () => {
     await expect(planOf(target, id, { node: "w-2" })).rejects.toMatchObject({ message: "w-2 is already tainted as out of service" });
   });
 
-  test("is not proved without the taint that it was to get", async () => {
+  test("is not proved without the out-of-service taint", async () => {
     const proof = await proofOf(machines(), id, { node: "w-1" }, () => [power("w-1", "stop")]);
     expect(why(proof)).toBe("w-1 is not tainted as out of service");
   });

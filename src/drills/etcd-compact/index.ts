@@ -8,11 +8,11 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = {
   readonly compactRevision: number;
-  /** The revision before the one at which the drill looked can still be asked for. */
+  /** Whether the revision just before the one recorded in `prepare` is still readable. */
   readonly hasHistory: boolean;
 };
 
-/** Drops etcd's history up to now while clients work. */
+/** Compacts etcd's history to the current revision under load. */
 export const etcdCompact = defineDrill({
   id: "etcd-compact",
   scenario: "change",
@@ -36,7 +36,7 @@ export const etcdCompact = defineDrill({
   fingerprint: async (context, { asked, revision }): Promise<Seen> => {
     const { hashKV } = context.target.etcd;
     const { compactRevision } = await hashKV(asked, 0, context.signal);
-    // On a cluster without writes, HashKV at exactly the compacted revision goes on reporting the compaction before: ask for older.
+    // Without writes, HashKV at exactly the compacted revision keeps reporting the previous compaction, so ask for an older one.
     const hasHistory = await hashKV(asked, Math.max(1, revision - 1), context.signal).then(
       () => true,
       () => false,

@@ -53,11 +53,11 @@ export const etcdCorruptMember = defineDrill({
   plan: ({ member, others, servers, corrupted, marker }) => ({
     breaks: [
       { op: "etcd.put", key: markerKey(corrupted), value: marker },
-      // A linearizable read through the member: it has applied the marker. Its polite end then commits it to the file.
+      // A linearizable read through the member shows that it applied the marker. A graceful stop then flushes it to the file.
       { op: "wait.answers", members: [member, ...others], withLeader: true },
       { op: "member.stop", member, how: "term" },
       { op: "data.flip", member, marker },
-      // Not waited for: where etcd checks itself, it never answers.
+      // Don't wait for it: if etcd checks for corruption at startup, it never answers.
       { op: "member.start", member },
     ],
     recovers: [],
@@ -97,7 +97,7 @@ export const etcdCorruptMember = defineDrill({
   },
 });
 
-/** How the member that was started with changed data ended, when it did: its process is another one now, or none, and nobody answers. */
+/** Describes how the corrupted member exited, if it did: its process is gone or replaced, and it doesn't answer. */
 function endedByItself(evidence: readonly Json[], is: Seen): Message | null {
   const flipped = evidence.some((one) => isObject(one) && typeof one["flipped"] === "number" && one["flipped"] > 0);
   const start = evidence.at(-1);

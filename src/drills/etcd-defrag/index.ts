@@ -14,10 +14,10 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = { readonly [member: string]: number | null };
 
-/** What writes during the drill may add to a database that was just made small: pages that commits take while the members are done one by one. */
+/** Allowance for pages that concurrent writes add to a database while the members are defragmented in turn. */
 const GROWTH_ALLOWED_BYTES = 4 * 1024 * 1024;
 
-/** Defragments members one by one while clients work. */
+/** Defragments members one at a time under load. */
 export const etcdDefrag = defineDrill({
   id: "etcd-defrag",
   scenario: "change",
@@ -41,7 +41,7 @@ export const etcdDefrag = defineDrill({
     recovers: [],
     undo: [],
     cleanup: [],
-    // One at a time, for as long as its rewrite takes: never all of them together, so nobody counts as down.
+    // Members are only blocked one at a time, during their own rewrite, so none counts as down.
     membersDown: [],
   }),
   fingerprint: async (context, state): Promise<Seen> => {

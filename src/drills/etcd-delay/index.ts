@@ -12,7 +12,7 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = { readonly [link: string]: { readonly delayMs: number; readonly heldMs: number | null } };
 
-/** Share of the asked delay that must be seen where chunks are held: a median over two seconds still holds chunks from before the change. */
+/** Fraction of the requested delay that must be measured. The two-second median still includes chunks from before the change. */
 const SEEN_SHARE = 0.5;
 
 /** Slows the peer network between some members and the rest. */

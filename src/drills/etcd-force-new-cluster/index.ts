@@ -17,7 +17,7 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = { readonly [member: string]: { readonly id: string | null; readonly running: boolean; readonly voter: boolean } };
 
-/** Loses all members but one for good, and grows a cluster again from the survivor. */
+/** Permanently loses all members but one, then rebuilds the cluster from the survivor. */
 export const etcdForceNewCluster = defineDrill({
   id: "etcd-force-new-cluster",
   scenario: "data",
@@ -62,19 +62,19 @@ export const etcdForceNewCluster = defineDrill({
       breaks: [
         ...others.map((member): Op => ({ op: "member.stop", member, how: "kill" })),
         ...others.map((member): Op => ({ op: "data.setAside", member, tag })),
-        // After the others, since two that go on would acknowledge what it never hears of; and asked to end: killed, its log may not yet call the last
-        // acknowledged write committed, and --force-new-cluster throws that away.
+        // Stop the survivor last, or the others could acknowledge writes it never receives. Stop it gracefully: after a kill its log may not mark
+        // the last acknowledged write as committed, and --force-new-cluster would discard it.
         { op: "member.stop", member: survivor, how: "term" },
-        // The survivor's data is about to be rewritten: the copy, taken while it stands still, is the way back.
+        // The survivor's data is about to be rewritten, so copy it for the undo while it is stopped.
         { op: "data.copyAside", member: survivor, tag },
         { op: "member.start", member: survivor },
       ],
       recovers: [
-        // Killed: what it acknowledged is in its synced log, and asked politely it waits 7 s for watches to end, with the cluster down.
+        // Kill it: acknowledged writes are in its synced log, and a graceful stop would wait 7 s for watches while the cluster is down.
         { op: "member.stop", member: survivor, how: "kill" },
         { op: "member.start", member: survivor, extraArgs: ["--force-new-cluster"] },
         alone,
-        // The flag must not survive: with it, the next start would throw the other members out again.
+        // Restart without the flag, or the next start would remove the other members again.
         { op: "member.stop", member: survivor, how: "kill" },
         { op: "member.start", member: survivor },
         alone,

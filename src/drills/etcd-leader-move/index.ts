@@ -10,7 +10,7 @@ import { pickOne } from "../shared/pick.ts";
 
 type Seen = { readonly leader: string | null; readonly term: number | null };
 
-/** Hands leadership to another member, as one does before working on the leader's machine. */
+/** Transfers leadership to another member, as before maintenance on the leader's machine. */
 export const etcdLeaderMove = defineDrill({
   id: "etcd-leader-move",
   scenario: "change",

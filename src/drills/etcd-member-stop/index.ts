@@ -1,6 +1,6 @@
 import { memberDown } from "../shared/member-down.ts";
 
-/** Stops a member politely, as an upgrade or a reboot does. */
+/** Stops a member gracefully, as an upgrade or reboot does. */
 export const etcdMemberStop = memberDown({
   id: "etcd-member-stop",
   title: "Stop an etcd member gracefully",

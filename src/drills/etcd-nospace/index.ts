@@ -73,7 +73,7 @@ export const etcdNospace = defineDrill({
       { op: "etcd.disarm", alarm: "NOSPACE" },
     ],
     cleanup: [],
-    // Every process runs and reads are answered: it is writes that are refused, so nobody counts as down.
+    // All members keep running and serving reads; only writes are refused, so none counts as down.
     membersDown: [],
   }),
   fingerprint: async (context): Promise<Seen> => {
@@ -89,7 +89,7 @@ export const etcdNospace = defineDrill({
   },
 });
 
-/** Each member once more, one at a time, with these arguments or with its own. */
+/** Restarts the members one at a time, with `extraArgs` or else their original arguments. */
 function restarted(members: readonly string[], extraArgs: string[] | undefined): readonly Op[] {
   return members.flatMap((member): readonly Op[] => [
     { op: "member.stop", member, how: "term" },

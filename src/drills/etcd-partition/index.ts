@@ -16,18 +16,18 @@ import { unproved } from "../shared/unproved.ts";
 type Seen = {
   readonly leader: string | null;
   readonly cut: readonly string[];
-  /** Chunks and connection attempts (packets, where it is a packet filter that cuts) held back on these links, ever. */
+  /** Cumulative count of chunks and connection attempts blocked on these links, or of packets with a packet filter. */
   readonly blocked: number;
-  /** The same for each link. */
+  /** The same count per link. */
   readonly heldBack: { readonly [link: string]: number };
-  /** Links between the same members that this step leaves open, and that are cut. */
+  /** Links between the same members that are cut although this step leaves them open. */
   readonly cutBesides: readonly string[];
-  /** What all these links carried during the fingerprint itself; null where nobody counts that. */
+  /** Bytes that these links carried while the fingerprint was taken; null if the target doesn't count them. */
   readonly movedBytes: number | null;
   readonly losing: { readonly [member: string]: { readonly answers: boolean; readonly believesLeader: string | null } };
 };
 
-/** How long the links are watched for a fingerprint: a leader sends heartbeats every 100 ms by default. */
+/** Time that a fingerprint watches the links. A leader sends heartbeats every 100 ms by default. */
 const WATCHED_MS = 350;
 
 /** Cuts the peer network between some members and the rest; clients still reach both sides. */
@@ -63,7 +63,7 @@ export const etcdPartition = defineDrill({
     const sides = sidesBetween(view, namesOf(pickUp(view, isolate, context.random)), from, context.random);
     const between = linksBetween(view, sides);
     const links = linksOpened(between, sides, direction);
-    // Without answers nobody leads or follows, so a link that is cut in one direction parts its members.
+    // Raft needs replies, so even a one-way cut separates two members.
     const apart = [...links, ...view.links.filter(({ cut }) => cut)].map((link) => [link.from, link.to] as const);
     const { losing, someKeep, membersApart } = leaderlessWith(view, apart);
     return {
@@ -74,7 +74,7 @@ export const etcdPartition = defineDrill({
       servers: serversWithout(view, losing),
       someKeep,
       membersApart,
-      // Between two sides one link shows for all; a single one has to show for itself.
+      // In a full partition, blocked traffic on any link is proof enough. Otherwise each link needs its own.
       eachLink: from !== undefined || direction !== "both",
     };
   },
@@ -114,7 +114,7 @@ export const etcdPartition = defineDrill({
     if (open.length > 0) return unproved(say`not cut: ${open.join(", ")}`);
     if (is.movedBytes !== null && is.movedBytes > 0)
       return unproved(say`the cut links still carried ${is.movedBytes} bytes in ${`${WATCHED_MS} ms`}`);
-    // Where nobody counts what a link carries, what a rule held back has to show it.
+    // If carried bytes aren't counted, the blocked count has to prove the cut.
     if ((was.movedBytes ?? 0) === 0 && is.blocked <= was.blocked)
       return unproved(say`nothing was held back on the cut links, and nothing passed before`);
     const unused = state.eachLink ? is.cut.filter((name) => (is.heldBack[name] ?? 0) <= (was.heldBack[name] ?? 0)) : [];

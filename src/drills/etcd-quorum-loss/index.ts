@@ -9,7 +9,7 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = { readonly processes: { readonly [member: string]: string }; readonly leader: string | null; readonly reads: boolean };
 
-/** Takes down so many members that the rest may decide nothing. */
+/** Takes down a majority of the members, so that the rest lose quorum. */
 export const etcdQuorumLoss = defineDrill({
   id: "etcd-quorum-loss",
   scenario: "component",

@@ -18,9 +18,9 @@ import { unproved } from "../shared/unproved.ts";
 type Seen = {
   readonly clusterId: string | null;
   readonly leader: string | null;
-  /** The furthest that any member's raft log has got. Only where a restore may repeat the cluster id. */
+  /** The highest raft index of any member. Only set where a restore may reuse the cluster ID. */
   readonly raftIndex?: number;
-  /** Whether a watcher from before is told that its history is gone; null: nobody promised it, or nothing was restored yet. */
+  /** Whether an old watcher learns that its history is gone; null if that isn't expected or nothing was restored yet. */
   readonly watcherTold: boolean | null;
 };
 
@@ -128,7 +128,7 @@ export const etcdSnapshotRestore = defineDrill({
         ...(raised === null ? [] : [{ op: "snapshot.raise", snapshot, file: raised, lastSeen, bumpRevision } as const]),
         ...(resetNodes === undefined ? restoreEach() : resetAndJoin(members, raised ?? snapshot)),
         { op: "wait.answers", members, withLeader: true },
-        // All of them, and not only those that were ready: whatever kept them from it is gone with the old data.
+        // Wait for all servers, not just those that were ready: whatever blocked them went away with the old data.
         ...(stops ? startControlPlane(plane, [...plane.servers]) : []),
       ],
       // Read, unpacked and raised once; restored and opened on each member.
@@ -176,7 +176,7 @@ export const etcdSnapshotRestore = defineDrill({
   },
 });
 
-/** One at a time: etcd takes one learner. */
+/** Members join one at a time, because etcd allows only one learner. */
 function resetAndJoin([first = "", ...others]: readonly string[], snapshot: string): readonly Op[] {
   return [
     { op: "data.reset", member: first, snapshot },
@@ -192,7 +192,7 @@ function raftIndexOf({ members }: ClusterView): number {
 
 type Identity = { readonly clusterId: string | null; readonly raftIndex?: number | undefined };
 
-/** A reset derives the cluster id from the server's address, so it may come out the same. A living cluster's raft index never goes back. */
+/** A reset derives the cluster ID from the server's address, so it may not change. The raft index of a running cluster never decreases. */
 function isOther(was: Identity, is: Identity): boolean {
   return is.clusterId !== was.clusterId || (is.raftIndex ?? 0) < (was.raftIndex ?? 0);
 }

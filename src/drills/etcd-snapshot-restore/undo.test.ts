@@ -34,7 +34,7 @@ spec:
     - { name: Put it back, undo: Restore }
 `;
 
-/** Restores an older backup and undoes that, on a cluster with or without Kubernetes; says when what was written after the backup was there. */
+/** Restores an older backup and undoes the restore, with or without Kubernetes. Logs when the data written after the backup was present. */
 async function restoreAndUndo(kubernetes: boolean) {
   const target = memoryTarget(kubernetes ? { kubernetes: "own" } : {});
   const perform = (op: Op): Promise<unknown> => target.perform(op, signal);
@@ -76,7 +76,7 @@ async function restoreAndUndo(kubernetes: boolean) {
   return { log, context, events: readJournal(journal.file).events };
 }
 
-test("undoing a completed restore brings back what was written after the backup, measured to its end and on record first", async () => {
+test("undoing a completed restore brings back later writes, after the measurement ends and the intent is journaled", async () => {
   const { log, context, events } = await restoreAndUndo(false);
   expect(log).toEqual(["measured: gone", "undone: yes", "in the end: yes"]);
   expect([context.open, context.settled]).toEqual([[], []]);
@@ -85,12 +85,12 @@ test("undoing a completed restore brings back what was written after the backup,
   expect(events.findIndex((event) => event.type === "act" && event.data.phase === "undo")).toBeGreaterThan(reopened);
   const names = (found: readonly { readonly name: string }[]): readonly string[] => found.map(({ name }) => name);
   const stages = [reopened, reopened + 1, events.length].map((end) => events.slice(0, end));
-  // Killed in between, the run is recovered by undoing it, and the data that was set aside is no leftover.
+  // If the run is killed in between, recovery undoes the restore and doesn't treat the set-aside data as a leftover.
   expect(stages.map((until) => names(openIntents(until)))).toEqual([[], ["Restore"], []]);
   expect(stages.map((until) => names(uncleanedIntents(until)))).toEqual([["Restore"], [], []]);
 });
 
-test("under Kubernetes the backup's data stays, and the run says why", async () => {
+test("under Kubernetes the restore is not undone, and a note explains why", async () => {
   const { log, events } = await restoreAndUndo(true);
   expect(log).toEqual(["in the end: gone"]);
   expect(JSON.stringify(events.filter(({ type }) => type === "note"))).toContain("would miss changes");

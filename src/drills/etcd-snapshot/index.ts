@@ -8,7 +8,7 @@ import { isObject } from "../../util/json.ts";
 import { pickOne } from "../shared/pick.ts";
 import { unproved } from "../shared/unproved.ts";
 
-/** Takes a snapshot and checks it the hard way: by restoring it. */
+/** Takes a snapshot and verifies it by restoring it. */
 export const etcdSnapshot = defineDrill({
   id: "etcd-snapshot",
   scenario: "backup",
@@ -29,7 +29,7 @@ export const etcdSnapshot = defineDrill({
   prepare: async (context, { member }) => {
     const view = await context.target.readState(context.signal);
     const sentinelPrefix = `/firedrill/${context.runId}/s/`;
-    // With the sentinel writer off there is nothing of it to look for in the file.
+    // With the sentinel writer off, the file has no sentinel keys to look for.
     const written = await context.target.etcd.count(sentinelPrefix, context.signal);
     return {
       member: pickOne(view, member, context.random).name,
@@ -44,7 +44,7 @@ export const etcdSnapshot = defineDrill({
       { op: "snapshot.verify", file, sentinelPrefix },
     ],
     recovers: [],
-    // Saved, hashed, its status read, restored, and served.
+    // Five passes: save, hash, read status, restore and serve.
     dataBytes: 5 * databaseBytes,
     undo: [{ op: "snapshot.remove", file }],
     cleanup: [{ op: "snapshot.remove", file }],

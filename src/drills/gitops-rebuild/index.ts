@@ -13,7 +13,7 @@ import { findDeletable } from "../shared/kube/namespaces.ts";
 import { namesIn, proveAllBack, withinField } from "../shared/restored.ts";
 import { refuseClosedWindows } from "./sync-windows.ts";
 
-/** A namespace's pods end gracefully. */
+/** Allows for a namespace's pods to terminate gracefully. */
 const DELETION_MS = 300_000;
 
 export const gitopsRebuild = defineDrill({
@@ -117,7 +117,7 @@ async function appliersOf(context: ReadContext, namespace: string): Promise<read
   return outside;
 }
 
-/** A sync applies a whole Application, so it would release what waits in git, or revert a fix that was made by hand. */
+/** A sync applies the whole Application, so it would roll out changes pending in git or revert a manual fix. */
 function refusePendingChanges(appliers: readonly Applier[], namespaces: readonly string[], accept: readonly string[]): void {
   for (const { name, object } of appliers) {
     const pending = appliedOutside(object, namespaces).filter(

@@ -1,4 +1,4 @@
-// Argo CD's sync windows. A sync that one blocks stays pending, and fires when the window opens.
+// Argo CD sync windows. A blocked sync stays pending and runs when the window opens.
 
 import type { Applier, ApplierObject } from "../../core/backup/gitops.ts";
 import type { ReadContext } from "../../core/drill.ts";
@@ -50,7 +50,7 @@ export async function refuseClosedWindows(context: ReadContext, appliers: readon
 
 function allowsSync(windows: readonly SyncWindow[], atMs: number): boolean {
   const isManual = ({ manualSync }: SyncWindow): boolean => manualSync === true;
-  // A window that can't be read counts against the sync.
+  // An unparsable window is assumed to block the sync.
   const denying = windows.filter((window) => window.kind === "deny" && isActive(window, atMs) !== false);
   if (denying.length > 0) return denying.every(isManual);
   const allowing = windows.filter(({ kind }) => kind === "allow");

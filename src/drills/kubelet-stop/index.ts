@@ -13,11 +13,11 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = NodeSaid & {
   readonly components: ComponentSeen;
-  /** Which container each "namespace/pod/container" is. */
+  /** Container identity by "namespace/pod/container". */
   readonly containers: { readonly [container: string]: string };
 };
 
-/** Stops a node's kubelet while everything that it started goes on. */
+/** Stops a node's kubelet while its containers keep running. */
 export const kubeletStop = defineDrill({
   id: "kubelet-stop",
   scenario: "component",

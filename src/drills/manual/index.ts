@@ -6,7 +6,7 @@ import { say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
 
-/** Asks a person to do something, and records what they say. */
+/** Asks an operator to do something and records the answer. */
 export const manual = defineDrill({
   id: "manual",
   title: "Have a person do something",

@@ -77,7 +77,7 @@ export const namespaceDelete = defineDrill({
       recovers: [...unpack, { op: "etcd.restoreNamespace", namespace, snapshot: unpacked ?? backup, kept }],
       dataBytes: 2 * databaseBytes,
       undo: [{ op: "etcd.bringNamespaceBack", namespace, file: kept }, ...remove],
-      // A deletion that has begun ends first.
+      // A deletion in progress has to finish first.
       undoWithinMs: 600_000,
       cleanup: [{ op: "snapshot.remove", file: kept }, ...remove],
       membersDown: [],
@@ -111,7 +111,7 @@ function refuseLasting({ target }: ReadContext): void {
   }
 }
 
-/** A snapshot of etcd has claims, not what is in them. */
+/** An etcd snapshot contains the claims, but not the data in their volumes. */
 async function refuseLostVolumes(context: ReadContext, namespace: string): Promise<void> {
   const { items } = await kubeOf(context).list<PersistentVolume>("persistentvolumes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   const lost = items.filter(({ spec }) => spec?.claimRef?.namespace === namespace && spec.persistentVolumeReclaimPolicy !== "Retain");

@@ -23,23 +23,23 @@ import { unproved } from "../shared/unproved.ts";
 import { isCutWay, isDeaf, membersParted, PORT_NAMES, pickSides, resolvePorts, type Way, waysBetween } from "./sides.ts";
 
 type Seen = {
-  /** "a>b:6443" to whether it was reached. */
+  /** Whether each path ("a>b:6443") was reachable. */
   readonly reached: { readonly [way: string]: boolean };
   /** Packets that rules with this step's tag have dropped, by node; -1 where there is no such rule. */
   readonly packets: { readonly [node: string]: number };
   readonly leader: string | null;
-  /** Members that still follow somebody they should not, among those left without a quorum. */
+  /** Members left without quorum that still wrongly follow a leader. */
   readonly led: readonly string[];
-  /** Those among them that know no leader. */
+  /** Members left without quorum that know no leader. */
   readonly leaderless: readonly string[];
-  /** By isolated node, while everything is cut. */
+  /** Per isolated node; only set for a full cut. */
   readonly pods?: { readonly [node: string]: PodsTried | null };
 };
 
 const REACH_WITHIN_MS = 1_000;
-/** Ways are tried one after the other on a node, each up to its deadline, and an election may lie between. */
+/** A node tries its paths in sequence, each up to its deadline, and an election may happen in between. */
 const CUT_WITHIN_MS = 45_000;
-/** Why a cut of these connections cannot be shown: none of them was possible before. */
+/** Messages for a cut that can't be proved because none of its connections worked before. */
 const BLIND = {
   both: (nodes: Text) => say`nothing was reachable both ways between ${nodes} and the others before, so nothing shows that it is cut`,
   outgoing: (nodes: Text) => say`${nodes} reached none of the others before, so nothing shows that outgoing connections are cut`,
@@ -110,7 +110,7 @@ export const networkPartition = defineDrill({
       ways.map((way) => way.from),
       context.signal,
     );
-    // Waiting for every peer would take a pod on each.
+    // Waiting for every peer would need a pod on each.
     const touched = view.hiddenApi === undefined ? [...sides.isolated, ...sides.peers] : sides.isolated;
     const ready = await readyNodes(context);
     const controlPlanes =
@@ -124,14 +124,14 @@ export const networkPartition = defineDrill({
       losing,
       parted,
       membersApart,
-      // With nobody left who has a quorum there is no new leader to wait for.
+      // If no side keeps quorum, there is no new leader to wait for.
       someKeep,
       servers: serversWithout(view, losing),
       wasReady: namesOf(componentsOf(view, "apiserver").filter(isComponentUp)),
       nodes: touched.filter((node) => ready.has(node)),
       members: namesOf(view.members.filter((member) => isUp(member) && touched.includes(machineOfMember(member) ?? ""))),
       hadLeader: view.leader !== null,
-      // A worker that reaches no control plane may still be heard through a load balancer; counted as lost all the same.
+      // A worker cut off from all control plane nodes may still report through a load balancer, but counts as lost anyway.
       lostNodes: sides.isolated.filter(
         (node) =>
           direction !== "incoming" &&
@@ -171,7 +171,7 @@ export const networkPartition = defineDrill({
         return [wayName(way), await machines.reaches(from, to, port, REACH_WITHIN_MS, context.signal)] as const;
       }),
     );
-    // Only now: the attempts themselves are packets for the rules to drop.
+    // Read the counters after the attempts, which generate packets for the rules to drop.
     const view = await context.target.readState(context.signal);
     const dropped = (node: string): number => machineOf(view, node)?.cuts.find((cut) => cut.tag === tag)?.packets ?? -1;
     const believes = Object.fromEntries(losing.map((name) => [name, memberOf(view, name)?.believesLeader ?? null]));
@@ -213,7 +213,7 @@ export const networkPartition = defineDrill({
   },
 });
 
-/** Other cuts are about the control plane, which is on the hosts' network. */
+/** Other cuts target the control plane, which uses the host network. */
 function cutsEverything({ from, ports }: { readonly from: string; readonly ports: readonly unknown[] }): boolean {
   return from === "all" && ports.length === 0;
 }
@@ -222,7 +222,7 @@ function wayName({ from, to, port }: Way): string {
   return `${from}>${to}:${port}`;
 }
 
-/** Whether ways that were open before can show that a node is cut: one of them, and its way back where both directions are. */
+/** Whether the previously open paths can prove that a node is cut off. A two-way cut also needs the return path. */
 function shows(ways: readonly Way[], node: string, direction: Opened): boolean {
   if (direction !== "both") return ways.some(({ from, to }) => from === node || to === node);
   return ways.some(

@@ -1,4 +1,4 @@
-// Who is cut off from whom, and who of etcd is left without a quorum by it.
+// Determines the two sides of a partition, and which etcd members lose quorum.
 
 import { errorOf } from "../../core/errors.ts";
 import type { Pair } from "../../core/etcd/partition.ts";
@@ -17,7 +17,7 @@ const ETCD_PEER_PORT = 2380;
 const API_PORT = 6443;
 const HTTPS_PORT = 443;
 const KUBELET_PORT = 10_250;
-/** Reachability is tried from shells on the nodes: enough pairs to show it, few enough to be done in seconds. */
+/** Reachability is tested from shells on the nodes. This many pairs are enough for proof and take only seconds. */
 const MAX_PAIRS = 6;
 
 export type Sides = { readonly isolated: readonly string[]; readonly peers: readonly string[] };
@@ -25,12 +25,12 @@ export type Sides = { readonly isolated: readonly string[]; readonly peers: read
 /** A TCP port of one node, tried from another. */
 export type Way = { readonly from: string; readonly to: string; readonly port: number };
 
-/** The nodes on both sides; an error when one of them is empty. `one-worker` is among `preferred` where it can be. */
+/** Picks the nodes on both sides, and throws if either is empty. `one-worker` comes from `preferred` if possible. */
 export function pickSides(view: ClusterView, isolate: string, from: string, random: () => number, preferred?: ReadonlySet<string>): Sides {
   const machines = (view.machines ?? []).filter(({ power }) => power === "running");
   const first = pickIsolated(view, machines, isolate, random);
   const holding = machines.filter((each) => preferred?.has(each.name) === true && isWorker(each) && each.closed !== true);
-  // The seed's first pick stays where it can, so that pods which move elsewhere don't change a plan.
+  // Keep the seeded first pick if possible, so that pods moving between nodes don't change the plan.
   const keepsFirst = isolate !== "one-worker" || holding.length === 0 || holding.some(({ name }) => first.includes(name));
   const isolated = keepsFirst ? first : sample(holding, 1, random).map(({ name }) => name);
   const others = machines.filter(({ name }) => !isolated.includes(name));
@@ -90,11 +90,11 @@ export function resolvePorts(
   ports: readonly (number | (typeof PORT_NAMES)[number])[],
 ): readonly number[] {
   if (ports.every((port) => typeof port === "number")) return ports;
-  // A front on this machine is a tunnel, whose port no node uses.
+  // A front on localhost is a tunnel, whose port no node uses.
   const fronts = front === undefined || isLocalHost(hostOf(front)) ? [] : [portOf(front) ?? HTTPS_PORT];
   const orUsual = (found: readonly number[], usual: number): readonly number[] => (found.length > 0 ? found : [usual]);
   const servers = componentsOf(view, "apiserver").flatMap(({ url }) => portOf(url ?? "") ?? []);
-  // No name may resolve to nothing: a cut without ports drops everything.
+  // Every name must resolve to a port, because a cut without ports drops everything.
   const named = {
     apiserver: [...orUsual(servers, view.hiddenApi?.port ?? API_PORT), ...fronts],
     kubelet: [KUBELET_PORT],
@@ -103,7 +103,7 @@ export function resolvePorts(
   return [...new Set(ports.flatMap((port) => (typeof port === "number" ? port : named[port])))];
 }
 
-/** Members of etcd that no longer reach each other. None when peer traffic is not cut. */
+/** Pairs of etcd members that can no longer reach each other. Empty if peer traffic is not cut. */
 export function membersParted(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Pair[] {
   const on = (machines: readonly string[]): readonly MemberView[] => machines.flatMap((machine) => membersOn(view, machine));
   const isCut = (member: MemberView): boolean => ports.length === 0 || ports.includes(peerPort(member));
@@ -114,12 +114,12 @@ function peerPort({ peerUrl }: MemberView): number {
   return portOf(peerUrl) ?? ETCD_PEER_PORT;
 }
 
-/** Whether connections that are opened this way are cut. */
+/** Whether connections opened along this path are cut. */
 export function isCutWay({ from }: Way, isolated: readonly string[], direction: Opened): boolean {
   return direction === "both" || isolated.includes(from) === (direction === "outgoing");
 }
 
-/** Whether a member cannot hear another any more: etcd sends over connections that the receiver has opened. */
+/** Whether a member no longer receives from another. etcd sends over connections that the receiver opened. */
 export function isDeaf(parted: readonly Pair[], direction: Opened, name: string, other: string): boolean {
   return parted.some(
     ([isolated, peer]) =>
@@ -128,7 +128,7 @@ export function isDeaf(parted: readonly Pair[], direction: Opened, name: string,
   );
 }
 
-/** Ways between the two sides, both directions of each pair, at ports that are open on such nodes. */
+/** Test paths between the two sides, in both directions for each pair, on ports that such nodes listen on. */
 export function waysBetween(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Way[] {
   const rows = peers.filter((peer) => canEnter(view, peer)).flatMap((peer) => isolated.map((node) => [node, peer] as const));
   const between = rows.slice(0, Math.max(MAX_PAIRS, isolated.length)).flatMap(([a, b]) => [
@@ -137,7 +137,7 @@ export function waysBetween(view: ClusterView, { isolated, peers }: Sides, ports
   ]);
   const port = view.hiddenApi?.port;
   if (port === undefined || !peers.includes(HIDDEN_CONTROL_PLANE) || (ports.length > 0 && !ports.includes(port))) return between;
-  // Nothing can be tried from a hidden control plane.
+  // Connections can't be tested from a hidden control plane.
   return [...isolated.map((from) => ({ from, to: HIDDEN_CONTROL_PLANE, port })), ...between];
 }
 

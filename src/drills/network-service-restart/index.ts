@@ -13,18 +13,18 @@ import { unproved } from "../shared/unproved.ts";
 import { pickReached } from "./pods.ts";
 
 type Seen = {
-  /** Which start of its network service a node is in; null where it has none. */
+  /** Identifies the current start of the node's network service; null if it has none. */
   readonly start: string | null;
-  /** Addresses of the picked pods that are reached. */
+  /** Addresses of the selected pods that are reachable. */
   readonly reached: readonly string[];
 };
 
 const DIAL_MS = 1_000;
 const REACHED_AFTER_UNDO_MS = 60_000;
-/** The service starts, what stood on the node comes back, and then its pods are reached. */
+/** Time for the service to start, the node's components to recover, and its pods to become reachable. */
 const UNDO_MS = 300_000;
 
-/** Restarts what looks after a node's network, and waits until its pods are reached again by themselves. */
+/** Restarts a node's network service and waits until its pods become reachable again without help. */
 export const networkServiceRestart = defineDrill({
   id: "network-service-restart",
   scenario: "network",
@@ -71,9 +71,9 @@ export const networkServiceRestart = defineDrill({
       recovers: [reached(within), ...waitBack(standing)],
       undo: [{ op: "routes.bringBack", node, tag }, ...waitBack(standing), reached(REACHED_AFTER_UNDO_MS)],
       undoWithinMs: UNDO_MS,
-      // Pods may be reached while other routes are still missing.
+      // Pods may be reachable while other routes are still missing.
       cleanup: [{ op: "routes.bringBack", node, tag }],
-      // Without its routes a node still talks to others; while its network is set up anew it may not.
+      // Without its pod routes a node still reaches the others, but it may not while its network is reconfigured.
       membersDown: service === null ? [] : standing.members,
       componentsDown: service === null ? [] : standing.components,
       nodesDown: [node],
@@ -118,7 +118,7 @@ async function serviceOf(context: ReadContext, node: string): Promise<string> {
   );
 }
 
-/** What the operations said under this name; 0 when none did. */
+/** The number that the operations reported under this name; 0 if none did. */
 function numberIn(evidence: readonly Json[], name: string): number {
   const found = evidence.flatMap((each) => (isObject(each) && typeof each[name] === "number" ? [each[name]] : []));
   return found[0] ?? 0;

@@ -1,4 +1,4 @@
-// Pods on a node, and pods elsewhere that reach them: what is tried before a drill and after it.
+// Picks pods on a node, and pods elsewhere that reach them, to test connectivity before and after a drill.
 import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { isPodHealthy, type Pod } from "../../core/kube/objects.ts";
@@ -15,13 +15,13 @@ type ReachedPods = {
 
 const MAX_PODS = 5;
 const MAX_OBSERVERS = 2;
-/** Nodes that are asked for an observer: enough for some to have pods, few on a large cluster. */
+/** Maximum nodes searched for an observer: enough that some have pods, but few on a large cluster. */
 const MAX_NODES = 10;
 const DIAL_MS = 1_000;
-/** Dialled where a pod names no port: a refusal shows as much as an answer. */
+/** Dialled if a pod declares no port. A refused connection proves reachability as well as an accepted one. */
 const ANY_PORT = 80;
 
-/** A few pods on `node`, and pods on other nodes that reach them now. Network policies may keep some from each other. */
+/** Picks a few pods on `node`, and pods on other nodes that reach them now. Network policies may block some pairs. */
 export async function pickReached(context: ReadContext, node: string, view: ClusterView): Promise<ReachedPods> {
   const candidates = (await ownNetwork(context, node)).slice(0, MAX_PODS).map((pod) => ({
     ...placeOf(pod),
@@ -44,7 +44,7 @@ export async function pickReached(context: ReadContext, node: string, view: Clus
     const observer = { ...placeOf(pod), node: other };
     const reached = await machinesOf(context).reachesPods(observer, candidates, DIAL_MS, context.signal);
     const these = (pods.length === 0 ? candidates : pods).filter(({ address }) => reached.includes(address));
-    // Each of them has to reach all, so that any one can be asked.
+    // Every observer must reach all pods, so that any of them can be used.
     if (these.length === 0 || (pods.length > 0 && these.length < pods.length)) continue;
     pods = these;
     observers.push(observer);

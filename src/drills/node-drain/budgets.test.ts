@@ -18,7 +18,7 @@ const budget = (name: string, currentHealthy: number, policy?: "AlwaysAllow" | "
 });
 const says = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): string | undefined => forecast(pods, budgets, true)[0]?.says;
 
-test("crashing pods are no obstacle where the budget lets unhealthy ones go, and are one where it does not", () => {
+test("crashing pods block a drain only if the budget does not let unhealthy pods be evicted", () => {
   const crashing = pod("Running", false);
   expect(says([crashing], [budget("cart", 0, "AlwaysAllow")])).toMatch(/lets all of its pods on the node go/);
   expect(says([crashing], [budget("cart", 2)])).toMatch(/lets all of its pods on the node go/);
@@ -32,7 +32,7 @@ test("crashing pods are no obstacle where the budget lets unhealthy ones go, and
   );
 });
 
-test.each(["Pending", "Succeeded", "Failed"] as const)("%s pods are asked of no budget, nor of two", (phase) => {
+test.each(["Pending", "Succeeded", "Failed"] as const)("%s pods are exempt from budgets, even from two overlapping ones", (phase) => {
   expect(says([pod(phase, false)], [budget("cart", 0), budget("more", 0)])).toMatch(
     /lets all of its pods on the node go: none of them is running/,
   );

@@ -1,20 +1,20 @@
-// What a drain will meet of PodDisruptionBudgets, by the rules of the eviction API.
+// Predicts how PodDisruptionBudgets will affect a drain, following the rules of the eviction API.
 import { allowedNow, goesUnhealthy, needsNoBudget, unhealthyCure } from "../../core/kube/budget-rules.ts";
 import { objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../core/kube/objects.ts";
 import { plural } from "../../text/count.ts";
 
 export type BudgetForecast = {
   readonly budget: string;
-  /** Pods of the node that it guards. */
+  /** Number of the node's pods that the budget covers. */
   readonly pods: number;
   readonly allowed: number;
-  /** One sentence on what the drain will meet. */
+  /** One sentence on how the budget will affect the drain. */
   readonly says: string;
 };
 
-/** What the budgets that guard these pods allow just now; `asked`: whether the drain asks them at all. */
+/** The disruptions currently allowed by the budgets covering these pods. `asked` is false if the drain bypasses budgets. */
 export function forecast(pods: readonly Pod[], budgets: readonly PodDisruptionBudget[], asked: boolean): readonly BudgetForecast[] {
-  // Pods that do not run yet or any more go without asking.
+  // Pending and finished pods are evicted without a budget check.
   const twice = pods.filter((pod) => !needsNoBudget(pod) && guards(pod, budgets).length > 1);
   return budgets.flatMap((budget) => {
     const guarded = pods.filter((pod) => guards(pod, [budget]).length > 0);
@@ -25,7 +25,7 @@ export function forecast(pods: readonly Pod[], budgets: readonly PodDisruptionBu
   });
 }
 
-/** Pods that no budget paces, so that all of them go at once. */
+/** Pods that no budget covers, which are therefore all evicted at once. */
 export function findUnguarded(pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly string[] {
   return pods.filter((pod) => guards(pod, budgets).length === 0).map(objectName);
 }

@@ -1,4 +1,4 @@
-// Which node is drained, and what of it would go.
+// Chooses the node to drain and the pods to evict.
 
 import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -21,7 +21,7 @@ export interface Load {
 
 type Judge = (pod: Pod) => DrainVerdict;
 
-/** The node and its pods, sorted by what a drain does with them; `stranded` have no other node. Throws DRAIN_REFUSED when it may not touch some. */
+/** Returns the node and its pods, grouped by drain action. `stranded` pods fit on no other node. Throws DRAIN_REFUSED if some may not be evicted. */
 export async function chooseNode(
   context: ReadContext,
   wanted: string,
@@ -50,11 +50,11 @@ function takesPods(node: Node): boolean {
   return isNodeReady(node) && node.spec?.unschedulable !== true;
 }
 
-/** Among nodes that are ready and take pods, the one with most to evict; those that would be refused only when there are no others. */
+/** The ready, schedulable node with the most pods to evict. Nodes whose drain would be refused are a last resort. */
 async function busiest(context: ReadContext, nodes: readonly Node[], judge: Judge): Promise<Node | undefined> {
   const able = nodes.filter(takesPods);
   const { items: pods } = await kubeOf(context).list<Pod>("pods", { cached: true, deadlineMs: LIST_WITHIN_MS }, context.signal);
-  // Canaries start after the plan, and the run must pick the same node.
+  // Ignore canaries: they start after planning, and the run must pick the same node as the plan.
   const theirs = pods.filter(({ metadata }) => metadata.labels?.[RUN_LABEL] === undefined);
   const byNode = groupBy(theirs, (pod) => pod.spec?.nodeName ?? "");
   const loads = able.map((node) => ({ node, load: sorted(byNode.get(node.metadata.name) ?? [], judge) }));

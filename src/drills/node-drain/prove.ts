@@ -9,11 +9,11 @@ import { unproved } from "../shared/unproved.ts";
 export type DrainSeen = {
   readonly exists: boolean;
   readonly unschedulable: boolean;
-  /** Of the pods that were to go, those that are there. */
+  /** Pods that should have been evicted but are still on the node. */
   readonly left: readonly string[];
 };
 
-/** Whether the node is empty. A drain that did not get to its end is a finding about the cluster: it names who stood in its way. */
+/** Proves that the node is empty. An incomplete drain is a finding about the cluster and names the blocking pods. */
 export function proveDrained(node: string, was: DrainSeen, is: DrainSeen, drained: Json | undefined, timeoutMs: number): Proof {
   if (isObject(drained) && drained["complete"] === false) {
     const blocked = blockedBy(drained["blocked"]);
@@ -39,7 +39,7 @@ export function proveDrained(node: string, was: DrainSeen, is: DrainSeen, draine
   };
 }
 
-/** "pod: why" for each pod that is left, as the drain's evidence has them. */
+/** "pod: reason" for each remaining pod, from the drain's evidence. */
 function blockedBy(blocked: unknown): readonly string[] {
   return (Array.isArray(blocked) ? blocked : []).flatMap((one: unknown) =>
     isObject(one) ? [`${String(one["pod"])}: ${String(one["why"])}`] : [],

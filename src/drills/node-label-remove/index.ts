@@ -16,7 +16,7 @@ type Seen = readonly string[];
 
 const KINDS = ["daemonsets", "deployments", "statefulsets"] as const;
 
-/** Takes a label from every node that has it. */
+/** Removes a label from every node that has it. */
 export const nodeLabelRemove = defineDrill({
   id: "node-label-remove",
   scenario: "change",

@@ -17,10 +17,10 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = NodeSaid & { readonly power: string | null; readonly fenced: boolean };
 
-/** A server takes minutes to boot, and its node is waited for before and after the taint goes. */
+/** A server takes minutes to boot, and the undo waits for its node both before and after removing the taint. */
 const UNDO_MS = 600_000;
 
-/** Switches a node off whose pods use volumes, and lets the volumes go, or does not. */
+/** Powers off a node whose pods use volumes, and optionally fences it to release them. */
 export const nodeLostWithVolumes = defineDrill({
   id: "node-lost-with-volumes",
   scenario: "machine",
@@ -82,7 +82,7 @@ export const nodeLostWithVolumes = defineDrill({
         say`see who did that; if it is no longer needed: kubectl taint node ${node} ${OUT_OF_SERVICE}-`,
       );
     const pods = (await podsOn(context, node)).filter(usesVolume).map(objectName).toSorted();
-    // The ledger is not there yet while a plan is made.
+    // The ledger pod doesn't exist yet during planning.
     if (pods.length === 0 && !ahead)
       throw errorOf(
         "NOTHING_PICKED",
@@ -142,7 +142,7 @@ async function nodeWithVolumes(context: ReadContext): Promise<string | null> {
   return sample(workers, 1, context.random)[0] ?? null;
 }
 
-/** The value of the taint that says a node is out of service; null without it. */
+/** The value of the node's out-of-service taint; null if it has none. */
 async function seeFence(context: ReadContext, node: string): Promise<string | null> {
   const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
   const taint = found?.spec?.taints?.find(({ key }) => key === OUT_OF_SERVICE);

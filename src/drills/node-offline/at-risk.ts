@@ -1,4 +1,4 @@
-// What a cluster has on some of its nodes and nowhere else: what is gone when they go together.
+// Finds what exists only on a given set of nodes, and is therefore lost if they fail together.
 
 import type { PersistentVolume } from "../../core/data/persistent-volume.ts";
 import type { ReadContext } from "../../core/drill.ts";
@@ -16,10 +16,10 @@ import { componentsOf } from "../shared/component-view.ts";
 import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 import type { StandingTogether } from "../shared/nodes.ts";
 
-/** Rows of one kind; a zone of a large cluster has thousands. */
+/** Maximum rows per kind; a zone of a large cluster has thousands. */
 const MAX_ROWS = 15;
 
-/** What finding it takes. */
+/** Permissions needed to find what is at risk. */
 export const SEE_STANDS: readonly Permission[] = (["pods", "services", "persistentvolumes"] as const).map((on) => ({
   verbs: ["list"],
   on,
@@ -33,7 +33,7 @@ interface Objects {
   readonly volumes: readonly PersistentVolume[];
 }
 
-/** Everything that it takes to say what stands on some nodes alone. */
+/** Lists the objects that `findAtRisk` needs. */
 export async function objectsThere(context: ReadContext): Promise<Objects> {
   const kube = kubeOf(context);
   const query = { deadlineMs: LIST_WITHIN_MS };
@@ -46,7 +46,10 @@ export async function objectsThere(context: ReadContext): Promise<Objects> {
   return { nodes: nodes.items, pods: pods.items, services: services.items, volumes: volumes.items };
 }
 
-/** Pure: etcd and API servers where the machines go, then ways in, workloads and volumes that are on these nodes alone. */
+/**
+ * Lists etcd members and API servers (if whole machines are lost), then the entry points, workloads and volumes that exist only on these nodes.
+ * Pure.
+ */
 export function findAtRisk(
   lost: readonly string[],
   machines: { readonly view: ClusterView; readonly standing: StandingTogether } | null,
@@ -80,7 +83,7 @@ function row(count: number, what: Message, names: readonly string[], there: Mess
   return count === 0 ? [] : [{ what, name: names.join(", "), there, fate }];
 }
 
-/** Workloads that have all of their ready pods there. A DaemonSet has some everywhere; where it has not, it counts as a way in alone. */
+/** Workloads whose ready pods are all on the lost nodes. DaemonSets normally run everywhere, so they are listed only as entry points. */
 function workloadRows(lost: readonly string[], { pods, services }: Objects): readonly AtRisk[] {
   const outside = services.filter(({ spec }) => spec?.type === "LoadBalancer" || spec?.type === "NodePort");
   const owned = groupBy(pods.filter(isWorkloadPod), ownerOf);
@@ -101,7 +104,7 @@ function workloadRows(lost: readonly string[], { pods, services }: Objects): rea
   return [...atMost(say`way in for clients`, of(true)), ...atMost(say`workload`, of(false))];
 }
 
-/** Claims that pods there use. */
+/** Claims used by pods on the lost nodes. */
 function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects): readonly AtRisk[] {
   const others = nodes.filter(({ metadata }) => !lost.includes(metadata.name));
   const used = groupBy(

@@ -34,13 +34,13 @@ type Seen = {
   readonly components: ComponentSeen;
   /** By node. */
   readonly nodes: { readonly [node: string]: NodeSaid & { readonly power: string | null; readonly dropped?: number } };
-  /** By cut node, once it is not ready. */
+  /** Per cut node; set once the node is not ready. */
   readonly pods?: { readonly [node: string]: PodsTried | null };
 };
 
 const MAX_NAMED_ITEMS = 5;
 
-/** Silences a node, or all nodes of a zone: their kubelets or their whole machines are gone, and nobody says so. */
+/** Takes a node or a whole zone offline without notice, by stopping kubelets or entire machines. */
 export const nodeOffline = defineDrill({
   id: "node-offline",
   scenario: "machine",
@@ -143,7 +143,7 @@ export const nodeOffline = defineDrill({
         ...(said[index] ?? { ready: "unknown", taints: [] }),
       },
     ]);
-    // The proof waits for the nodes' silence anyway, and each try takes seconds.
+    // Skip this until the nodes stop reporting: the proof waits for that anyway, and each attempt takes seconds.
     const isSilent = said.every(({ ready }) => ready !== "True");
     const pods = isSilent && podPaths !== undefined ? await tryAllPodPaths(context, podPaths) : null;
     return {
@@ -210,7 +210,7 @@ function eachNode(
   return nodes.map((node) => prove(was.nodes[node] ?? unseen, is.nodes[node] ?? unseen, node));
 }
 
-/** What shows it, of the first few nodes. */
+/** Joins the proofs of the first few nodes. */
 function told(proofs: readonly Proof[]): Text {
   const more = proofs.length - MAX_NAMED_ITEMS;
   const names = joinTexts(
