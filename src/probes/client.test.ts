@@ -3,7 +3,7 @@ import type { Text } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { startProbes } from "./client.ts";
 
-it("says in one error why the worker could not start", async () => {
+it("reports in a single error why the worker could not start", async () => {
   const errors: Text[] = [];
   const starting = startProbes(
     {

@@ -1,4 +1,4 @@
-// The run's side of the probe worker.
+// The runner's interface to the probe worker.
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
 import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
@@ -11,36 +11,36 @@ import { type FromWorker, type ProbeSetup, sentinelPrefix, type ToWorker } from 
 export interface ProbeEvents {
   readonly onSamples: (row: number, samples: readonly Sample[]) => void;
   readonly onSentinel: (writes: readonly SentinelWrite[]) => void;
-  /** Our own process stood still; ms since the run's start. */
+  /** Our own process stalled. Times are ms since the run started. */
   readonly onStall: (fromMs: number, toMs: number) => void;
-  /** Something in the cluster has just changed, as far as shots can tell. */
+  /** Samples indicate that the cluster has just changed. */
   readonly onChange?: () => void;
-  /** Why a shot failed before the first fault. */
+  /** The reason a sample failed before the first fault. */
   readonly onFailure?: (probe: string, why: Text) => void;
   readonly onClock?: (probe: string, errorMs: number) => void;
   readonly onLost?: (probe: string, why: Text) => void;
   readonly onLedger?: (check: LedgerCheck) => void;
-  /** Something went wrong in the worker; measuring goes on if it can. */
+  /** The worker hit an error. Measuring continues if possible. */
   readonly onError: (line: Text) => void;
 }
 
 export interface ProbeRun {
   readonly rows: readonly ProbeRow[];
-  /** Where the sentinel writer's keys are; null without one. */
+  /** Key prefix of the sentinel writer, or null without one. */
   readonly sentinelPrefix: string | null;
-  /** A fault goes in or comes out: for some seconds every shot is fired. */
+  /** Samples at the full rate for a few seconds, around the injection or undo of a fault. */
   readonly attend: () => void;
-  /** Stops sampling, waits for shots in flight and for their samples. Idempotent; when the signal aborts, the worker is ended as it is. */
+  /** Stops sampling and waits for samples in flight. Idempotent. If the signal aborts, the worker is terminated immediately. */
   readonly stop: (signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * Nothing from the runner's own command line. DEP0123: gRPC names an IP address as the TLS server name, which Node calls deprecated and
- * ignores in effect; nobody who reads our output can do anything about it.
+ * Inherits none of the runner's flags. DEP0123 is silenced because users can't act on it: gRPC passes an IP address as the TLS server name, which
+ * Node deprecates and effectively ignores.
  */
 const WORKER_ARGS = ["--disable-warning=DEP0123"];
 
-/** Starts the worker; resolves when connections are open and shot 0 is about to be fired. */
+/** Starts the worker. Resolves when connections are open and sample 0 is about to be sent. */
 export async function startProbes(options: ProbeSetup, events: ProbeEvents, signal: AbortSignal): Promise<ProbeRun> {
   signal.throwIfAborted();
   const { worker, end } = startThread(programFile("probes/worker"), {
@@ -102,7 +102,7 @@ export async function startProbes(options: ProbeSetup, events: ProbeEvents, sign
     ended.resolve();
   };
   signal.addEventListener("abort", abandon, { once: true });
-  // Nobody waits for it any more once the worker is ready.
+  // Nothing awaits this promise once the worker is ready.
   ready.promise.catch(() => undefined);
 
   const attend = (): void => worker.postMessage({ type: "attend" } satisfies ToWorker, []);

@@ -14,7 +14,7 @@ const compare = (writes: readonly SentinelWrite[], kvs: readonly ReturnType<type
   compareSentinel({ prefix: "/p/", writes, kvs, revisionNow, everyMs: 100 });
 
 describe("compareSentinel", () => {
-  it("finds nothing wrong when every acknowledged write is there", () => {
+  it("finds nothing wrong when every acknowledged write is present", () => {
     const seen = compare([write(1, WRITE.acked, 5), write(2, WRITE.failed), write(3, WRITE.indeterminate)], [kv(1, 5)]);
     expect(seen).toEqual({
       acked: 1,
@@ -38,24 +38,24 @@ describe("compareSentinel", () => {
     expect(compare(writes, [kv(2, 5)])).not.toHaveProperty("firstLost");
   });
 
-  it("counts acknowledged and absent as lost, over the time they span", () => {
+  it("counts acknowledged but missing writes as lost, with their time span", () => {
     const seen = compare([write(1, WRITE.acked, 5), write(2, WRITE.acked, 6), write(4, WRITE.acked, 7)], [kv(1, 5)]);
     expect(seen).toMatchObject({ lost: 2, lostExamples: [2, 4], lostMs: 300 });
     expect(compare([write(1, WRITE.acked, 5)], []).lostMs).toBe(100);
   });
 
-  it("tells another value and a lower revision", () => {
+  it("counts a different value or a lower revision as a mismatch", () => {
     expect(compare([write(1, WRITE.acked, 5)], [kv(1, 5, "1:99")]).mismatched).toBe(1);
     expect(compare([write(1, WRITE.acked, 5)], [kv(1, 4)]).mismatched).toBe(1);
     expect(compare([write(1, WRITE.acked, 5)], [kv(1, 9)]).mismatched).toBe(0);
     expect(compare([write(1, WRITE.indeterminate)], [kv(1, 9, "other")]).mismatched).toBe(1);
   });
 
-  it("reports what landed without an acknowledgement as information", () => {
+  it("counts unacknowledged writes that landed, without treating them as errors", () => {
     expect(compare([write(1, WRITE.indeterminate), write(2, WRITE.failed)], [kv(1, 5), kv(2, 6)])).toMatchObject({ landed: 2, lost: 0 });
   });
 
-  it("sees a revision that went backwards, also when it has been passed again since", () => {
+  it("detects a revision that went backwards, even if it has since caught up", () => {
     expect(compare([write(1, WRITE.acked, 50)], [kv(1, 50)], 49).wentBackwards).toBe(true);
     expect(compare([write(1, WRITE.acked, 50), write(2, WRITE.acked, 20)], [kv(1, 50), kv(2, 20)]).wentBackwards).toBe(true);
     // Answered out of order, but in flight together: etcd may order them either way.
@@ -77,12 +77,12 @@ describe("joinChecks", () => {
     ...part,
   });
 
-  it("adds up what was lost before and since, and takes the newest look at the cluster", () => {
+  it("sums the losses of both checks and keeps the newer cluster state", () => {
     const joined = joinChecks(check({ revisionNow: 1000 }), check({ hashes: { m1: "b" }, revisionNow: 7 }));
     expect(joined).toMatchObject({ acked: 4, present: 2, lost: 2, lostMs: 200, revisionNow: 7, hashes: { m1: "b" }, wentBackwards: false });
   });
 
-  it("forgets nothing that did not hold", () => {
+  it("keeps every failure of the earlier check", () => {
     expect(joinChecks(check({ complete: false, problem: "cut off" }), check({}))).toMatchObject({ complete: false, problem: "cut off" });
     expect(joinChecks(check({ wentBackwards: true }), check({})).wentBackwards).toBe(true);
     expect(joinChecks(check({ hashesAgree: false }), check({})).hashesAgree).toBe(false);

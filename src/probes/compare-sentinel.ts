@@ -15,7 +15,7 @@ export type SentinelComparison = Omit<SentinelCheck, "complete" | "problem" | "h
 
 const EXAMPLES = 20;
 
-/** What became of the writes, by comparing what the writer was told with what is there. Pure. */
+/** Compares the writer's acknowledgements with the keys actually stored. Pure. */
 export function compareSentinel(found: SentinelFound): SentinelComparison {
   const there = new Map(found.kvs.map((kv) => [kv.key, kv]));
   const count = { acked: 0, failed: 0, indeterminate: 0, mismatched: 0, landed: 0 };
@@ -54,7 +54,7 @@ export function compareSentinel(found: SentinelFound): SentinelComparison {
   };
 }
 
-/** What came of all writes, when those since are counted apart because older data has come back on purpose. */
+/** Merges the checks from before and after a deliberate restore of older data. */
 export function joinChecks(earlier: SentinelCheck, since: SentinelCheck): SentinelCheck {
   const { message: ownMessage, ...own } = since;
   const message = earlier.problem === null ? ownMessage : earlier.message;
@@ -79,7 +79,7 @@ export function joinChecks(earlier: SentinelCheck, since: SentinelCheck): Sentin
   };
 }
 
-/** A write that was sent after another was acknowledged got a lower revision: the cluster had forgotten, even if it has caught up since. */
+/** Whether a write sent after another's acknowledgement got a lower revision. That proves a rollback, even if the cluster has since caught up. */
 function revisionsFell(writes: readonly SentinelWrite[]): boolean {
   const acked = writes.filter((write) => write[1] === WRITE.acked);
   const bySent = acked.toSorted((a, b) => a[3] - b[3]);

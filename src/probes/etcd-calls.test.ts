@@ -25,14 +25,14 @@ async function listen(): Promise<void> {
   port = (server.address() as AddressInfo).port;
 }
 
-/** As a gRPC server ends a call that went well: a message, then the status behind it. */
+/** Ends a successful call as a gRPC server does, with a message followed by the status. */
 function reply(stream: ServerHttp2Stream, message: Buffer): void {
   stream.respond({ ":status": 200, "content-type": "application/grpc" }, { waitForTrailers: true });
   stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
   stream.end(message);
 }
 
-/** And one that did not: the status alone. */
+/** Ends a failed call, with the status only. */
 function refuse(stream: ServerHttp2Stream, code: number, text: string): void {
   stream.respond(
     { ":status": 200, "content-type": "application/grpc", "grpc-status": String(code), "grpc-message": text },
@@ -44,7 +44,7 @@ function open(): EtcdCalls {
   return openEtcdCalls({ members: [{ name: "m1", clientUrl: `http://127.0.0.1:${port}` }], tls: null, kube: null }, "m1");
 }
 
-/** How a put ended: [shot code, write code]. */
+/** The outcome of a put, as [sample code, write code]. */
 async function put(calls: EtcdCalls, deadlineMs = 2000): Promise<readonly [number, number]> {
   return calls.put("/k", "v", deadlineMs).then(
     () => [SAMPLE.ok, WRITE.acked],
@@ -55,7 +55,7 @@ async function put(calls: EtcdCalls, deadlineMs = 2000): Promise<readonly [numbe
   );
 }
 
-/** Header with cluster id 1, member id 2, revision 300 and term 7, in an answer to a put. */
+/** A put reply with cluster id 1, member id 2, revision 300 and term 7. */
 const PUT_REPLY = Buffer.from([0, 0, 0, 0, 11, 0x0a, 9, 0x08, 1, 0x10, 2, 0x18, 0xac, 0x02, 0x20, 7]);
 
 beforeEach(async () => {
@@ -65,7 +65,7 @@ beforeEach(async () => {
 });
 afterEach(() => void server.close());
 
-test("a put and a read are written as etcd reads them, and the answer's revision and term are read", async () => {
+test("puts and reads use etcd's wire format, and the reply's revision and term are parsed", async () => {
   const seen: string[] = [];
   answer = (stream, path, message) => {
     seen.push(`${path} ${message.toString("hex")}`);
@@ -77,7 +77,7 @@ test("a put and a read are written as etcd reads them, and the answer's revision
   expect(seen).toEqual(["/etcdserverpb.KV/Put 00000000070a022f6b120176", "/etcdserverpb.KV/Range 00000000060a022f6b3801"]);
 });
 
-test("lengths and numbers beyond one byte", () => {
+test("multi-byte lengths and numbers are encoded and decoded", () => {
   expect(putFrame("k".repeat(300), "").subarray(0, 9).toString("hex")).toBe("00000001310aac026b");
   expect(rangeFrame("k", false).toString("hex")).toBe("00000000030a016b");
   // Revision 2^40, an id with its highest bit set.
@@ -85,7 +85,7 @@ test("lengths and numbers beyond one byte", () => {
   expect(readHeader(Buffer.concat([Buffer.from([0, 0, 0, 0, 0, 0x0a, header.length]), header]))).toEqual({ revision: 2 ** 40, term: 0 });
 });
 
-test("what the server says of a failure decides what became of the write", async () => {
+test("the server's error message decides whether a write failed or is indeterminate", async () => {
   using calls = open();
   answer = (stream) => refuse(stream, 14, "etcdserver: no leader");
   expect(await put(calls)).toEqual([SAMPLE.noLeader, WRITE.failed]);
@@ -93,13 +93,13 @@ test("what the server says of a failure decides what became of the write", async
   expect(await put(calls)).toEqual([SAMPLE.other, WRITE.indeterminate]);
 });
 
-test("silence is a deadline, and nobody knows what became of the write", async () => {
+test("no reply is a timeout with an indeterminate write", async () => {
   using calls = open();
   answer = () => undefined;
   expect(await put(calls, 100)).toEqual([SAMPLE.deadline, WRITE.indeterminate]);
 });
 
-test("a connection that breaks under a call leaves it unknown; while nobody listens calls are refused at once; then it is there again", async () => {
+test("a dropped call is indeterminate, calls fail fast while the server is down, and they succeed after it returns", async () => {
   using calls = open();
   answer = (stream) => {
     stream.session?.destroy();

@@ -1,5 +1,5 @@
-// The calls that probes make many times a second, to one member, straight over HTTP/2. A general gRPC client takes twice the processor time for them, and
-// sends each in parts that each wake the member. Failures are named as that client names them, for `classifyEtcdError`.
+// High-frequency probe calls to one member, directly over HTTP/2. A general gRPC client needs twice the CPU time and splits each call into parts
+// that each wake the member. Errors use that client's wording, for `classifyEtcdError`.
 import { constants, type IncomingHttpHeaders, type SecureClientSessionOptions } from "node:http2";
 import { createSecureContext } from "node:tls";
 import { EtcdCallError, GRPC } from "../clients/etcd/errors.ts";
@@ -12,7 +12,7 @@ import { openLink } from "./http2-link.ts";
 
 export interface EtcdCalls extends Disposable {
   readonly put: (key: string, value: string, deadlineMs: number) => Promise<{ readonly revision: number; readonly term: number }>;
-  /** Reads a key and throws its value away. */
+  /** Reads a key and discards its value. */
   readonly read: (key: string, options: { readonly serializable: boolean }, deadlineMs: number) => Promise<void>;
 }
 
@@ -26,7 +26,7 @@ export function openEtcdCalls({ members, tls }: Connection, member: string): Etc
     const fail = (code: number, details: string): EtcdCallError => new EtcdCallError(method, member, code, details);
     using limit = deadline(method, deadlineMs);
     const answered = deferred<Buffer>();
-    // Nobody waits for it when there was no connection.
+    // Nothing awaits this promise if there was no connection.
     answered.promise.catch(() => undefined);
     let ended = false;
     let details = "No connection established within the deadline";
@@ -74,7 +74,7 @@ export function openEtcdCalls({ members, tls }: Connection, member: string): Etc
   };
 }
 
-/** gRPC escapes a message as URLs are; one that is not is taken as it stands. */
+/** gRPC percent-encodes messages. An invalid encoding is returned unchanged. */
 function plainMessage(text: string): string {
   try {
     return decodeURIComponent(text);
@@ -83,7 +83,7 @@ function plainMessage(text: string): string {
   }
 }
 
-/** Read and parsed once: that takes 10 ms, and a member that is down is dialled every 20 ms. */
+/** Built once, because it takes 10 ms and a stopped member is redialled every 20 ms. */
 function secretsOf(url: string, tls: NonNullable<Connection["tls"]>): SecureClientSessionOptions {
   return { secureContext: createSecureContext(readTlsFiles(tls)), ...serverIdentity(url) };
 }

@@ -15,8 +15,8 @@ export function rangeFrame(key: string, serializable: boolean): Buffer {
 }
 
 /**
- * Revision (field 3) and raft term (field 4) of the `ResponseHeader` that every answer begins with, as its field 1. It holds four numbers: its length takes
- * one byte.
+ * Reads revision (field 3) and raft term (field 4) from the `ResponseHeader`, field 1 of every reply. The header holds only four numbers, so its
+ * length fits in one byte.
  */
 export function readHeader(answer: Buffer): { readonly revision: number; readonly term: number } {
   const [tag, length = 0] = answer.subarray(GRPC_PREFIX_BYTES);
@@ -27,7 +27,7 @@ export function readHeader(answer: Buffer): { readonly revision: number; readonl
   return { revision: field(3), term: field(4) };
 }
 
-/** Seven bits a byte, lowest first; the highest bit says that more follow. */
+/** Seven bits per byte, lowest first. The high bit marks a continuation. */
 function varints(bytes: Uint8Array): readonly number[] {
   const found: number[] = [];
   let [value, scale] = [0, 1];
@@ -50,7 +50,7 @@ function bytesField(field: number, text: string): readonly Buffer[] {
   return [Buffer.from(head), bytes];
 }
 
-/** Not compressed (0), then the length. */
+/** The prefix is a compression flag (0) followed by the length. */
 function frame(parts: readonly Buffer[]): Buffer {
   const prefix = Buffer.alloc(GRPC_PREFIX_BYTES);
   prefix.writeUInt32BE(

@@ -5,7 +5,7 @@ import { expect, test, vi } from "vitest";
 import { sleep } from "../util/clock.ts";
 import { openLink } from "./http2-link.ts";
 
-// The clock stands still, so every connection ends as soon as it was made.
+// The clock is frozen, so every connection appears to end instantly.
 vi.mock("../util/clock.ts", async (original) => {
   const clock = await original<typeof import("../util/clock.ts")>();
   return { ...clock, monoMs: () => 0, sleep: vi.fn<typeof sleep>(clock.sleep) };

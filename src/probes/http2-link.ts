@@ -1,20 +1,20 @@
-// One HTTP/2 connection that is there whenever it can be: made again at once when it is lost, and every 20 ms while the other side refuses.
+// A self-restoring HTTP/2 connection. It reconnects immediately when lost, and every 20 ms while the peer refuses.
 import { type ClientHttp2Session, connect, type SecureClientSessionOptions } from "node:http2";
 import { errorLine } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../util/clock.ts";
 import { type Deferred, deferred } from "../util/deferred.ts";
 
-/** Our own waiting must not be measured as the member's. */
+/** Short, so that our waiting is not measured as member downtime. */
 const RECONNECT_MS = 20;
-/** An attempt that hears nothing is begun anew, before the kernel's pauses between its tries grow. */
+/** Restart an unanswered attempt before the kernel's retransmission backoff grows. */
 const CONNECT_WITHIN_MS = 3000;
-/** A peer that went away silently says nothing: it is asked. */
+/** Pings detect a peer that vanished silently. */
 const PING_EVERY_MS = 10_000;
 const PING_WITHIN_MS = 3000;
 
 export interface Link extends Disposable {
-  /** The connection, as soon as there is one; a text says why there is none. Waits only while nothing has been refused. */
+  /** The connection, or a string with the reason there is none. Waits only if no attempt has been refused. */
   readonly session: () => ClientHttp2Session | Promise<ClientHttp2Session | string> | string;
 }
 
@@ -36,7 +36,7 @@ export function openLink(url: string, options: SecureClientSessionOptions): Link
       why = errorLine(error);
     });
     session.once("close", () => over.resolve(why));
-    // What is under way is still answered; what comes next needs another connection.
+    // Calls in flight are still answered, but new ones need a new connection.
     session.once("goaway", () => over.resolve("the member is going away"));
     session.once("connect", () => {
       attempt[Symbol.dispose]();
@@ -51,7 +51,7 @@ export function openLink(url: string, options: SecureClientSessionOptions): Link
       return;
     }
     if (attempt.expired()) {
-      // Silent, which is something else than refusing.
+      // A timeout is not a refusal, so callers wait.
       if (typeof state === "string") state = deferred();
       return;
     }

@@ -1,4 +1,4 @@
-// THE registration point: one import and one line a kind of probe, sorted by id. How shots are fired is in shots/.
+// Registry of probe kinds: one import and one line each, sorted by id. Sampling is implemented in shots/.
 import type { ProbeKind } from "../core/probe.ts";
 import { apiRead } from "./kinds/api-read.ts";
 import { apiWrite } from "./kinds/api-write.ts";

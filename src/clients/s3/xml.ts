@@ -1,8 +1,8 @@
-// The few elements that S3 and STS answer with. None has attributes or nests in one of its own name.
+// Minimal XML reading for S3 and STS responses. The elements we need have no attributes and never nest in themselves.
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
-/** What is in the first element of that name. */
+/** The text of the first element with this name. */
 export function textIn(xml: string, name: string): string | null {
   const found = new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1];
   if (found === undefined) return null;
@@ -12,7 +12,7 @@ export function textIn(xml: string, name: string): string | null {
   });
 }
 
-/** What is in each element of that name. */
+/** The content of every element with this name. */
 export function elementsIn(xml: string, name: string): readonly string[] {
   return xml
     .split(`<${name}>`)

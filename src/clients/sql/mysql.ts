@@ -7,11 +7,11 @@ const MEANINGS = new Map<unknown, ReturnType<Driver["meaning"]>>([
   ["ER_NO_SUCH_TABLE", "noTable"],
 ]);
 
-/** The server's defaults and its init_connect may say otherwise. Proxies know these options, and keep them for each client. */
+/** Overrides the server's defaults and init_connect. Proxies recognise these options and keep them per client. */
 const OPTIONS = [
   // Without it an acknowledged row is never committed, and only its own connection sees it.
   "SET autocommit = 1",
-  // READ COMMITTED can't write to a binary log of statements.
+  // READ COMMITTED can't write to a statement-based binary log.
   "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ",
   "SET sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION', sql_select_limit = 18446744073709551615, sql_big_selects = 1, sql_safe_updates = 0",
 ];
@@ -20,7 +20,7 @@ export const mysql: Driver = {
   port: 3306,
   logIn: async (stream, { database, user, password, host, tls }) => {
     const client = createConnection({
-      // mysql2 gives Node no name for an address, and Node then checks the certificate against the socket's, or against "localhost".
+      // For an IP address mysql2 passes Node no server name, so Node checks the certificate against the socket's host, or "localhost".
       stream: Object.assign(stream, { _host: host }),
       host,
       database,
@@ -29,10 +29,10 @@ export const mysql: Driver = {
       ...(tls !== null && { ssl: { ...tls, verifyIdentity: tls.rejectUnauthorized } }),
       rowsAsArray: true,
       connectTimeout: 0,
-      // A server may ask a client for any of its files.
+      // Otherwise the server could request any of the client's files.
       flags: ["-LOCAL_FILES"],
     });
-    // Before the handshake, which reports a refused certificate twice.
+    // Attach before the handshake, which reports a rejected certificate twice.
     client.on("error", () => undefined);
     const connection = client.promise();
     await connection.connect();

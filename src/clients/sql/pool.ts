@@ -1,4 +1,5 @@
-// Connections through a database's front door. Nothing is ever repeated, and a connection that failed once is closed: the next one may lead elsewhere.
+// Connection pool for a database's client endpoint. Nothing is retried, and a failed connection is closed, since the next one may reach another
+// server.
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { connect } from "node:net";
@@ -16,7 +17,7 @@ import { openKube } from "../kube/client.ts";
 import { openForwarder } from "../kube/port-forward.ts";
 import type { Driver, Login, Query } from "./session.ts";
 
-/** A database that hangs must not run out of connections because of us. */
+/** We must not exhaust the connections of a database that hangs. */
 const MAX_CONNECTIONS = 8;
 
 export interface Around {
@@ -85,7 +86,7 @@ export async function openPool(engine: Engine, database: Database, around: Aroun
   };
 }
 
-/** A connection that tried several addresses has no message of its own. */
+/** An AggregateError from trying several addresses has no message of its own. */
 function reasonOf(error: unknown): string {
   return error instanceof AggregateError ? reasonOf(error.errors[0]) : error instanceof Error ? error.message : String(error);
 }

@@ -8,7 +8,7 @@ const UNDEFINED_TABLE = "42P01";
 export const postgres: Driver = {
   port: 5432,
   logIn: async (stream, { database, user, password, host, tls }) => {
-    // pg expects a socket that it has yet to connect.
+    // pg expects a socket that is not connected yet.
     const socket = Object.assign(stream, { connect: () => queueMicrotask(() => stream.emit("connect")), setNoDelay: () => stream });
     const client = new Client({
       stream: () => socket,

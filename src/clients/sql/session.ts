@@ -1,4 +1,4 @@
-// One connection to a database, whichever it is.
+// Engine-neutral interface to one database connection.
 import type { Duplex } from "node:stream";
 
 export interface Login {
@@ -7,17 +7,17 @@ export interface Login {
   readonly password: string;
   /** The name or address that the server's certificate must have. */
   readonly host: string;
-  /** Null: plain text. */
+  /** Null means no TLS. */
   readonly tls: { readonly rejectUnauthorized: boolean; readonly ca?: string } | null;
 }
 
-/** Sends one statement as plain text, which any pooler passes on, and gives its rows. */
+/** Sends one statement as plain text, which every pooler supports, and returns its rows. */
 export type Query = (sql: string) => Promise<readonly (readonly unknown[])[]>;
 
 export interface Driver {
   readonly port: number;
   readonly logIn: (stream: Duplex, login: Login) => Promise<Query>;
-  /** What an error of this driver means. */
+  /** Classifies a driver error. */
   readonly meaning: (error: unknown) => "noTls" | "readOnly" | "noTable" | null;
 }
 

@@ -1,4 +1,4 @@
-// Real programs, none of them k6.
+// These tests run real programs, but not k6.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +16,7 @@ const { signal } = new AbortController();
 const PATIENT = { timeout: 20_000 };
 const SECRET = "opensesame";
 const OK = `echo '{"ok":true}'`;
-/** Works until the file "go" exists. */
+/** Reports successes until the file "go" exists. */
 const HEALTHY = `until [ -e go ]; do ${OK}; sleep 0.02; done`;
 
 function openFeed(script: string, params = {}) {

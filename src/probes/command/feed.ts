@@ -1,4 +1,4 @@
-// The `command` probe: turns what a program prints into samples. Trouble with the program is "not sampled", never a failed request.
+// The `command` probe turns a program's output into samples. Problems with the program count as "not sampled", never as failed requests.
 import { errorOf } from "../../core/errors.ts";
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
@@ -15,13 +15,13 @@ import type { Reading, Request } from "./reading.ts";
 const TICK_MS = 100;
 /** Programs buffer their output: k6 holds a request's lines back until the next one ends. */
 const PRINT_DELAY_MS = 1000;
-/** Beyond the deadline. k6's default timeout of 60 s fits in. */
+/** Added to the deadline. Covers k6's default timeout of 60 s. */
 const MAX_LATE_MS = 120_000;
 const MAX_AHEAD_MS = 1000;
-/** Beyond the deadline and three intervals. */
+/** Added to the deadline plus three intervals. */
 const MAX_SILENCE_MS = 65_000;
 const QUIET_MS = 5000;
-/** The program has to keep its rate for this many intervals before the run goes on. */
+/** The program must hold its rate for this many intervals before the run continues. */
 const STEADY_INTERVALS = 5;
 
 const REASONS: ReadonlyMap<SampleCode, Text> = new Map<SampleCode, Text>([
@@ -74,7 +74,7 @@ export function commandFeed(context: SampleContext): Feed {
     lastProblem = say`line ${lines} of "${name}" is unreadable: ${problem}`;
     steady = null;
     context.onFailure?.(lastProblem);
-    // The line may have stood for a failed request, so ignoring it could turn a failure into a pass.
+    // The line may have described a failed request, so ignoring it could turn a failure into a pass.
     if (count(monoMs(), SAMPLE.notSampled, 0) && totals.unreadable++ === 0) running?.sink.warn(say`${lastProblem}; ${formatCure}`);
   };
   const onRequest = (request: Request): void => {

@@ -32,19 +32,19 @@ test.each([
 });
 
 test.each(["ok", "[true]", '{"ok":true', '{"ok":"false"}', '{"ok":true,"durationMs":-1}', '{"ok":true,"start":"May 5"}'])(
-  "takes %s for no request",
+  "reports a problem for %s",
   (line) => {
     expect(readRequestLine(line)).toHaveProperty("problem");
   },
 );
 
-test("k6: a request began its duration and its time to connect before its stamp", () => {
+test("k6: a request's start is its timestamp minus its duration and connect time", () => {
   expect(k6Request(k6Reader(1000), 30, 200, { status: "200" })).toMatchObject([
     { code: SAMPLE.ok, durationMs: 230, startEpochMs: END_MS - 230 },
   ]);
 });
 
-test("k6: a timeout while connecting began one timeout earlier, the script's own once that is known", () => {
+test("k6: a connect timeout is backdated by one timeout, using the script's own once known", () => {
   const read = k6Reader(1000);
   const timeout = { status: "0", error_code: "1050" };
   expect(k6Request(read, 0, 0, timeout)).toMatchObject([{ code: SAMPLE.deadline, startEpochMs: END_MS - 1000 }]);
@@ -52,7 +52,7 @@ test("k6: a timeout while connecting began one timeout earlier, the script's own
   expect(k6Request(read, 0, 0, { status: "0", error_code: "1211" })).toMatchObject([{ startEpochMs: END_MS - 3000 }]);
 });
 
-test("k6: failures get their reasons, dropped iterations are not sampled, and its summary is no request", () => {
+test("k6: failures are classified, dropped iterations are not sampled, and the summary is ignored", () => {
   const read = k6Reader(1000);
   const codeOf = (status: string, code: string) => k6Request(read, 1, 0, { status, error_code: code });
   expect([codeOf("0", "1212"), codeOf("0", "1101"), codeOf("0", "1310"), codeOf("502", "1502")].flat()).toMatchObject(
@@ -87,6 +87,6 @@ test("two empty intervals are jitter; three, and a silent end, are not sampled",
   expect([...(series.build()[0]?.codes ?? [])].map((code) => marks[code]).join("")).toBe("+..+???+????");
 });
 
-test("a command is no lifeline", () => {
+test("a command probe cannot be a lifeline", () => {
   expect(lifelineKinds(probes).map(({ id }) => id)).not.toContain("command");
 });

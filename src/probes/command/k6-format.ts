@@ -1,4 +1,4 @@
-// k6's JSON output has about ten lines for each HTTP request. They come together, `http_req_failed` last, and all carry the time at which it ended.
+// k6's JSON output has about ten consecutive lines per HTTP request. `http_req_failed` comes last, and all carry the request's end time.
 import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -11,7 +11,7 @@ export function k6Reader(deadlineMs: number): LineReader {
   /** Durations of the request whose lines are being read. */
   const parts = new Map<string, number>();
   let partsTime: unknown;
-  /** The script's own timeout, once a request has shown it. */
+  /** The script's own timeout, once a timed-out request has revealed it. */
   let timeoutMs = deadlineMs;
   return (line) => {
     // k6 prints its banner, progress and summary on the same stream.
@@ -41,7 +41,7 @@ export function k6Reader(deadlineMs: number): LineReader {
   };
 }
 
-/** By the table "Error codes" in k6's documentation. */
+/** Follows the "Error codes" table in k6's documentation. */
 function failureCode(errorCode: number, status: number): SampleCode {
   if (errorCode === 1050 || errorCode === 1211) return SAMPLE.deadline;
   if (errorCode === 1212) return SAMPLE.refused;

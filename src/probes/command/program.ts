@@ -1,4 +1,4 @@
-// The probe's program: started once, read line by line within fixed limits, and killed with everything that it started.
+// Runs the probe's program once, reads its lines within fixed limits, and kills it with all its children.
 
 import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -17,13 +17,13 @@ const MAX_LINE_CHARS = 64 * 1024;
 const WINDOW_MS = 5000;
 const MAX_WINDOW_LINES = 100_000;
 const MAX_WINDOW_CHARS = 50_000_000;
-/** What the shell exits with when it can't start a program. */
+/** The shell's exit codes for a program that it can't start. */
 const NOT_STARTED: ReadonlySet<number | null> = new Set([126, 127]);
 
 export interface ProgramEvents {
-  /** A line of standard output, trimmed; null for one that is too long. */
+  /** A trimmed line of stdout, or null if the line is too long. */
   readonly onLine: (line: string | null) => void;
-  /** No line will come any more. */
+  /** Called when no more lines will follow. */
   readonly onEnd: (what: Message, cure: Text) => void;
 }
 
@@ -92,7 +92,7 @@ export function startProgram(argv: readonly string[], context: SampleContext, ev
     }
   });
   child.on("error", notStarted);
-  // Its children would go on sending requests, and hold the pipe open.
+  // Its children would keep sending requests and hold the pipe open.
   child.on("exit", killGroup);
   child.on("close", (code, signal) => {
     if (NOT_STARTED.has(code)) notStarted();

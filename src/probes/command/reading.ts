@@ -1,4 +1,4 @@
-// What one line of a program's output can mean. Nothing here holds text of that line, which may contain secrets.
+// The parsed result of one output line. It never holds the line's text, which may contain secrets.
 import type { SampleCode } from "../../core/probe.ts";
 import type { Text } from "../../text/say.ts";
 
@@ -6,17 +6,17 @@ export interface Request {
   /** `SAMPLE.notSampled` for one that the program meant to send and could not. */
   readonly code: SampleCode;
   readonly durationMs: number;
-  /** Ms since 1970. Null: it ended when its line arrived. */
+  /** Epoch ms. If null, the request is assumed to have ended when its line arrived. */
   readonly startEpochMs: number | null;
   readonly status?: number;
 }
 
-/** Null: the line is valid, and completes no request. */
+/** Null for a valid line that completes no request. */
 export type Reading = Request | { readonly problem: Text } | null;
 
 export type LineReader = (line: string) => Reading;
 
-/** Ms since 1970 of an RFC 3339 time; NaN for anything else. */
+/** Parses an RFC 3339 time to epoch ms. Returns NaN for anything else. */
 export function parseTime(value: unknown): number {
   return typeof value === "string" && /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)$/.test(value) ? Date.parse(value) : Number.NaN;
 }

@@ -3,7 +3,7 @@ import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { through } from "./through.ts";
 
-/** Clients that read from the Kubernetes API. */
+/** Measures reads from the Kubernetes API. */
 export const apiRead: ProbeKind = defineProbe({
   id: "api-read",
   title: "Kubernetes API read",

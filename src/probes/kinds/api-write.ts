@@ -3,7 +3,7 @@ import { WRITE_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { through } from "./through.ts";
 
-/** Clients that write to the Kubernetes API. */
+/** Measures writes to the Kubernetes API. */
 export const apiWrite: ProbeKind = defineProbe({
   id: "api-write",
   title: "Kubernetes API write",

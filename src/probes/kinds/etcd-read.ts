@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
-/** Clients that read. */
 export const etcdRead: ProbeKind = defineProbe({
   id: "etcd-read",
   title: "etcd read",

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
-/** Whether the cluster could lose a member again. */
+/** Whether the cluster has regained full redundancy. */
 export const etcdRedundancy: ProbeKind = defineProbe({
   id: "etcd-redundancy",
   title: "etcd redundancy",

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
-/** Clients that watch. */
 export const etcdWatch: ProbeKind = defineProbe({
   id: "etcd-watch",
   title: "etcd watch delivery",

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
-/** Clients that write. */
 export const etcdWrite: ProbeKind = defineProbe({
   id: "etcd-write",
   title: "etcd write",

@@ -5,7 +5,7 @@ import { WORKLOAD_KINDS } from "../../core/kube/workload-status.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 
-/** Whether the Kubernetes layer could lose something again. */
+/** Whether the Kubernetes layer has regained full redundancy. */
 export const kubeRedundancy: ProbeKind = defineProbe({
   id: "kube-redundancy",
   title: "Kubernetes redundancy",

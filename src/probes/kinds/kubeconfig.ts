@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 
-/** A way in that somebody keeps for emergencies. */
+/** Checks a break-glass login. */
 export const kubeconfig: ProbeKind = defineProbe({
   id: "kubeconfig",
   title: "Login with a kubeconfig",

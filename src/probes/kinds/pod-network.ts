@@ -3,10 +3,10 @@ import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { through } from "./through.ts";
 
-/** A service's name with its port, as it stands in the path: `kube-dns:metrics`. */
+/** A service's name and port as they appear in the path: `kube-dns:metrics`. */
 const SERVICE = /^(?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+:[a-z0-9-]+)$/;
 
-/** Where a page of a service's pods is read through an API server. */
+/** The API server proxy path for a page on a service's pods. */
 export function proxied(params: Readonly<Record<string, unknown>>): {
   readonly namespace: string;
   readonly name: string;

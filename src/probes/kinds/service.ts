@@ -65,7 +65,7 @@ export function probeImage({ image }: ServiceParams): string {
 
 const here = { namespace: PROBES_NAMESPACE } as const;
 
-/** What a client pod sees of the team's application. */
+/** The application as seen from a client pod. */
 export const service: ProbeKind = defineProbe({
   id: SERVICE_PROBE,
   title: "Requests from inside the cluster",

@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** The parameter of a kind that can ask the front or each API server; see `ProbeKind.rows`. */
+/** Parameter for probes that can query either the front or each API server. See `ProbeKind.rows`. */
 export const through = z
   .enum(["front", "servers"])
   .default("front")

@@ -1,4 +1,4 @@
-// A ledger that the user's own programs keep.
+// A ledger stored by the user's own programs.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import { commandLedgerParams } from "../kinds/ledgers.ts";
 import type { SampleContext } from "../probers/prober.ts";
 import type { Store } from "./shots.ts";
 
-/** The caller's own deadline comes first. */
+/** A fallback; the caller's deadline normally expires first. */
 const TIMEOUT_MS = 60_000;
 
 export async function commandStore({ params, connection, shell }: SampleContext, signal: AbortSignal): Promise<Store> {
@@ -28,7 +28,7 @@ export async function commandStore({ params, connection, shell }: SampleContext,
   const list: Store["list"] = async (within) => {
     const lines = (await run(listing, within)).split("\n").map((line) => line.trim());
     const odd = lines.findIndex((line) => !/^\d{0,15}$/.test(line));
-    // The line itself may be anybody's data.
+    // Don't quote the line, which may contain user data.
     if (odd >= 0)
       throw errorOf("TOOL_FAILED", say`line ${odd + 1} of what list prints is not a number`, say`print one number a line, and no header`);
     return lines.filter((line) => line !== "").map(Number);

@@ -12,7 +12,7 @@ export interface LedgerWrite {
 
 type Counts = Omit<LedgerCheck, "probe" | "everyMs" | "replication" | "complete" | "problem">;
 
-/** Pure. `writes` are in the order of their numbers. `found` is null when nothing could be read; `isOrdered`: it is in the order of storing. */
+/** Pure. `writes` are sorted by number. `found` is null if nothing could be read, and is in storage order if `isOrdered`. */
 export function compareLedger(
   writes: readonly LedgerWrite[],
   found: readonly number[] | null,
