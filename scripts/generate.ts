@@ -2,9 +2,9 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { loadRegistry } from "../src/app/registry.ts";
 import { allHelp } from "../src/cli/commands/index.ts";
 import { cliPage } from "../src/cli/docs-page.ts";
-import { loadRegistry } from "../src/cli/registry.ts";
 import {
   assertionsPage,
   type DrillFiles,

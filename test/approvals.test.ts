@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import { writePlanFile } from "../src/cli/plan-file.ts";
+import { writePlanFile } from "../src/app/plan/plan-file.ts";
 import type { ApprovedPlan } from "../src/core/records/approval.ts";
 import { readApproval } from "../src/evidence/approval/approval-file.ts";
 import { countersign, readSigners, signPlan } from "../src/evidence/approval/two-people.ts";

@@ -1,6 +1,6 @@
 // What the tests on real clusters run for many minutes is a playbook that can begin.
 import { expect, test } from "vitest";
-import { loadRegistry } from "../src/cli/registry.ts";
+import { loadRegistry } from "../src/app/registry.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
 import { DRILL_CASES, POD_CASES, TOURS, tourOf } from "./support/drill-cases.ts";
 

@@ -4,7 +4,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import type { Io } from "../src/cli/io.ts";
+import type { Io } from "../src/app/io.ts";
 import { runCli } from "../src/cli/main.ts";
 import { errorOf } from "../src/core/errors.ts";
 import type { ExerciseRecord } from "../src/core/records/exercise-record.ts";
@@ -20,7 +20,7 @@ import { cliIn, keptIo } from "./support/run-cli.ts";
 let cwd: string;
 let memory: MemoryTarget;
 let differences: Partial<Target>;
-vi.mock("../src/cli/open-target.ts", async (original) => ({
+vi.mock("../src/app/target/open-target.ts", async (original) => ({
   ...(await original<object>()),
   openTarget: async () => ({ ...memory, type: "cluster", name: "shop", throwAway: false, ...differences }),
 }));

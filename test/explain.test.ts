@@ -1,6 +1,6 @@
 // The examples that `explain` prints are made from the schemas; each must be accepted when pasted into a playbook.
 import { expect, test } from "vitest";
-import { loadRegistry } from "../src/cli/registry.ts";
+import { loadRegistry } from "../src/app/registry.ts";
 import { allFields } from "../src/playbook/fields.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
 import { explainAssertion, explainDrill, explainProbe, explanationMarkdown, explanationText } from "../src/playbook/reference/explain.ts";

@@ -1,9 +1,9 @@
 // What a playbook finds on a cluster, and what it is told before any fault.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { fitToTarget, SHIPPED_PLAYBOOKS } from "../src/app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../src/app/registry.ts";
 import { workloadsAvailable } from "../src/assertions/workloads-available.ts";
-import { fitToTarget, SHIPPED_PLAYBOOKS } from "../src/cli/load-playbooks.ts";
-import { loadRegistry } from "../src/cli/registry.ts";
 import { canaryPodSpec } from "../src/core/kube/canaries.ts";
 import { type KubeClient } from "../src/core/kube/client.ts";
 import { type Node, type Pod, type Workload } from "../src/core/kube/objects.ts";

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { loadRegistry } from "../src/cli/registry.ts";
+import { loadRegistry } from "../src/app/registry.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
 import { checkBlastRadius, checkCapabilities, checkRequires } from "../src/runner/guards/guards.ts";
 import { makePlan } from "../src/runner/plan/plan.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
-import { readPlanFile, type SavedPlan } from "../src/cli/plan-file.ts";
+import { readPlanFile, type SavedPlan } from "../src/app/plan/plan-file.ts";
 import { recordOf } from "../src/evidence/reports.ts";
 import { planDigest } from "../src/runner/plan/plan.ts";
 import { listActive } from "../src/runner/state.ts";

@@ -1,10 +1,10 @@
 // One table a command: the parser, --help, docs/generated/cli.md and shell completion are made from it.
 import { parseArgs } from "node:util";
+import type { Io } from "../app/io.ts";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import type { Wanted } from "../store/pull.ts";
 import { type Message, say } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
-import type { Io } from "./io.ts";
 
 export interface OptionHelp {
   /** Long name without dashes. */

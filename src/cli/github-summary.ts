@@ -1,10 +1,10 @@
 // In a GitHub Actions job: what happened, where people look first. Nothing here may change how a command ends.
 import { appendFileSync, statSync } from "node:fs";
+import type { Io } from "../app/io.ts";
 import { errorLine } from "../core/errors.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { annotations, renderStepSummary, SUMMARY_BYTES, stepOutputs } from "../report/run/github.ts";
 import { ENGLISH, type Language } from "../text/say.ts";
-import type { Io } from "./io.ts";
 
 /** Over 1 MiB GitHub drops the summary of a step whole, with what others wrote there. Bytes. */
 const GITHUB_LIMIT_BYTES = 1024 * 1024;

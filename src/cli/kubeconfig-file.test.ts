@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import type { Io } from "../app/io.ts";
 import { kubeconfigText } from "../clients/kube/kubeconfig-text.ts";
-import type { Io } from "./io.ts";
 import { copyKubeconfig, requireOwnKubeconfig } from "./kubeconfig-file.ts";
 
 let cwd = "";

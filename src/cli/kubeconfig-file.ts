@@ -1,12 +1,12 @@
 // The file of `firedrill up --kubeconfig FILE`. What somebody else wrote there is never lost.
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
+import type { Io } from "../app/io.ts";
 import { errorOf, errorText } from "../core/errors.ts";
 import type { TargetName } from "../core/target/target-type.ts";
 import { typeOf } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
-import type { Io } from "./io.ts";
 
 /** Throws USAGE unless the file is missing, empty, or what an earlier `up` of this target wrote: before anything is made. */
 export function requireOwnKubeconfig(io: Io, target: TargetName, kubeconfig: string): void {

@@ -1,8 +1,9 @@
 // In which language a command speaks: asked for by a flag, by Firedrill's own variable, or by the locale.
+
+import type { Io } from "../app/io.ts";
 import { LANGS, type Lang, parseLang } from "../text/lang.ts";
 import { ENGLISH, type Language, say } from "../text/say.ts";
 import { type CommandHelp, type OptionHelp, type ParsedOptions, parseOptions, usage } from "./command.ts";
-import type { Io } from "./io.ts";
 
 /** Of every command that writes or shows reports. */
 export const LANG_OPTION: OptionHelp = {

@@ -3,6 +3,7 @@ import { setMaxListeners } from "node:events";
 import { fstatSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
 import { isatty } from "node:tty";
+import type { Io, Sink } from "../app/io.ts";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { messageText, say } from "../text/say.ts";
@@ -14,7 +15,6 @@ import { bucketNamed } from "./bucket/options.ts";
 import { type Command, type CommandHelp, parseOptions } from "./command.ts";
 import { findCommand, groups, splitCommand } from "./commands/index.ts";
 import { commandHelp, groupHelp, overview } from "./help.ts";
-import type { Io, Sink } from "./io.ts";
 import { requirePlatform } from "./platform.ts";
 import { renderError } from "./render-error.ts";
 import { listenForSignals } from "./signals.ts";
@@ -83,7 +83,7 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
     requirePlatform(command.help.name, process.platform);
     if (command.bucket === undefined) return await command.run(args, io);
     const url = bucketNamed(command.help, parseOptions(command.help, args), io);
-    return await (url === null ? command.run(args, io) : (await import("./bucket/as-folder.ts")).runOnBucket(command, args, url, io));
+    return await (url === null ? command.run(args, io) : (await import("../app/bucket/as-folder.ts")).runOnBucket(command, args, url, io));
   } catch (error) {
     if (asked === null) return renderError(error, io);
     const { errorLanguage } = await import("./lang.ts");

@@ -1,13 +1,13 @@
 // CI leaves one reports folder for each job. Downloaded side by side, their runs lie further down than any command reads.
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
+import type { Io } from "../app/io.ts";
 import { errorOf } from "../core/errors.ts";
 import { downloadedLedgers, ledgerFilesIn } from "../evidence/ledger/downloaded.ts";
 import { some } from "../text/lists.ts";
 import { type Language, messageText, say } from "../text/say.ts";
 import { isFolder } from "../util/files/is-folder.ts";
 import { systemCode } from "../util/files/write-error.ts";
-import type { Io } from "./io.ts";
 
 /** As deep as PIPELINE/JOB/ARTIFACT/reports. */
 const MAX_LEVELS = 4;

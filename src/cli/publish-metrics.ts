@@ -1,11 +1,11 @@
 // Gets metrics to Prometheus: through a Pushgateway, or by answering its scrapes.
 import { once } from "node:events";
 import { createServer } from "node:http";
+import type { Io } from "../app/io.ts";
 import { errorLine, errorOf, errorText } from "../core/errors.ts";
 import { webRequest } from "../system/web-request.ts";
 import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
-import type { Io } from "./io.ts";
 
 const CONTENT_TYPE = { "content-type": "text/plain; version=0.0.4; charset=utf-8" };
 const PUSH_MS = 30_000;

@@ -1,6 +1,6 @@
+import type { Io } from "../app/io.ts";
 import type { KnownKey } from "../evidence/known-keys.ts";
 import type { ParsedOptions } from "./command.ts";
-import type { Io } from "./io.ts";
 
 /** The public keys of --key, --review-key and --keys. Throws KEY_UNUSABLE. */
 export async function keysOf(io: Pick<Io, "cwd">, options: Pick<ParsedOptions, "text">): Promise<readonly KnownKey[]> {

@@ -1,8 +1,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
+import type { Io } from "../app/io.ts";
 import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
-import type { Io } from "./io.ts";
 
 /** Writes a file and the folders above it. `keep` refuses when there is one already. */
 export async function writeText(

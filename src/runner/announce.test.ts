@@ -3,7 +3,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { keptIo } from "../../test/support/run-cli.ts";
-import { webhooksFor } from "../cli/webhooks.ts";
+import { webhooksFor } from "../app/run/webhooks.ts";
 import type { EventBody, RunEvent } from "../core/records/event.ts";
 import type { WebhookFormat } from "../core/records/notice.ts";
 import { ENGLISH, messageText } from "../text/say.ts";

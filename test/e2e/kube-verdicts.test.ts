@@ -1,6 +1,6 @@
 // What drills of a control plane may not do: pass without having happened, or pass with a promise broken.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { loadRegistry } from "../../src/cli/registry.ts";
+import { loadRegistry } from "../../src/app/registry.ts";
 import type { Drill } from "../../src/core/drill.ts";
 import { drills } from "../../src/drills/index.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { SHIPPED_PLAYBOOKS } from "../../src/cli/load-playbooks.ts";
+import { SHIPPED_PLAYBOOKS } from "../../src/app/playbooks/load-playbooks.ts";
 import { EXIT } from "../../src/core/outcome.ts";
 import { deployment } from "../../src/operations/kube/sample-workloads.ts";
 import { shippedNames } from "../../src/playbook/shipped.ts";

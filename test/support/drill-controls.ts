@@ -2,7 +2,7 @@
 // recovered from, and when nobody comes the cluster puts itself back.
 import { existsSync, readdirSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { loadRegistry } from "../../src/cli/registry.ts";
+import { loadRegistry } from "../../src/app/registry.ts";
 import type { Drill } from "../../src/core/drill.ts";
 import type { RunEvent } from "../../src/core/records/event.ts";
 import type { Target } from "../../src/core/target/target.ts";

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { loadRegistry } from "../../src/cli/registry.ts";
+import { loadRegistry } from "../../src/app/registry.ts";
 import { readKubeconfig } from "../../src/clients/kube/config.ts";
 import { statusOf } from "../../src/clients/kube/errors.ts";
 import { FiredrillError } from "../../src/core/errors.ts";

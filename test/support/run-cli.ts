@@ -1,7 +1,7 @@
 // A command line, or one command of it, run in this process, in a folder, with what it prints kept.
 import { join } from "node:path";
+import type { Io } from "../../src/app/io.ts";
 import type { Command } from "../../src/cli/command.ts";
-import type { Io } from "../../src/cli/io.ts";
 import { runCli } from "../../src/cli/main.ts";
 import { FiredrillError } from "../../src/core/errors.ts";
 

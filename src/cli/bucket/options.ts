@@ -1,8 +1,9 @@
 // How a command line names a bucket, and one cluster in it.
+
+import type { Io } from "../../app/io.ts";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { CommandHelp, OptionHelp, ParsedOptions } from "../command.ts";
-import type { Io } from "../io.ts";
 
 export function reportsOption(description: string): OptionHelp {
   return {

@@ -1,4 +1,6 @@
 import { basename } from "node:path";
+import { currentExercise, SPEAKER_OPTIONS } from "../../app/exercise/find.ts";
+import type { Io } from "../../app/io.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { ANSWERS } from "../../core/records/exercise.ts";
@@ -6,8 +8,6 @@ import { recordAnswer } from "../../runner/exercise/question.ts";
 import { listActive, requestStop, runnerLives } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
-import { currentExercise, SPEAKER_OPTIONS } from "../exercise/find.ts";
-import type { Io } from "../io.ts";
 
 const MAX_REASON_LENGTH = 2000;
 

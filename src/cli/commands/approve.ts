@@ -1,4 +1,6 @@
 import { relative, resolve } from "node:path";
+import type { Io } from "../../app/io.ts";
+import type { SavedExercise, SavedPlan } from "../../app/plan/plan-file.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type ApprovedPlan, approvalTarget } from "../../core/records/approval.ts";
@@ -7,9 +9,7 @@ import { wallNow } from "../../util/clock.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";
 import { randomHex } from "../../util/random.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
 import { expectPositionals, timeFlag } from "../parse-flags.ts";
-import type { SavedExercise, SavedPlan } from "../plan-file.ts";
 
 export const help: CommandHelp = {
   name: "approve",
@@ -49,7 +49,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 1, 1);
   const file = options.positionals[0] ?? "";
   const [{ readPlanFile }, { approvalFileOf, writeApproval }, { signPlan }] = await Promise.all([
-    import("../plan-file.ts"),
+    import("../../app/plan/plan-file.ts"),
     import("../../evidence/approval/approval-file.ts"),
     import("../../evidence/approval/two-people.ts"),
   ]);

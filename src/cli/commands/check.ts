@@ -1,3 +1,8 @@
+import { type Io, paint } from "../../app/io.ts";
+import { reportsDirOf } from "../../app/run/run-many.ts";
+import { openTarget } from "../../app/target/open-target.ts";
+import { CONFIG_OPTION } from "../../app/target/target-spec.ts";
+import { namedTarget, targetRequest } from "../../app/target/use-target.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { filedUnder } from "../../core/records/bucket-records.ts";
@@ -11,13 +16,8 @@ import { wallNow } from "../../util/clock.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
-import { type Io, paint } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { openTarget } from "../open-target.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { reportsDirOf } from "../run-many.ts";
-import { CONFIG_OPTION } from "../target-spec.ts";
-import { namedTarget, targetRequest } from "../use-target.ts";
 import { writeText } from "../write-text.ts";
 
 export const help: CommandHelp = {
@@ -80,7 +80,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const failOn = severityOf(options.text("fail-on") ?? "medium");
   const sampleMs = sampleOf(options.text("sample") ?? "10s");
   const language = await languageFor(io, help, options);
-  const inputs = await import("../check-inputs.ts");
+  const inputs = await import("../../app/check/inputs.ts");
   const [baseline, backupsPath] = [options.text("baseline"), options.text("backups")];
   const accepted = baseline === undefined ? [] : await inputs.readBaseline(io, baseline);
   const backups = backupsPath === undefined ? [] : await inputs.backupsAt(io, backupsPath);
@@ -171,7 +171,7 @@ function severityOf(text: string): Severity {
 /** The cluster that was named, else the one that kubectl would use. */
 async function openChecked(io: Io, options: ParsedOptions): Promise<Target> {
   const isNamed = options.text("target") !== undefined;
-  const context = options.text("context") ?? (isNamed ? undefined : await (await import("../check-inputs.ts")).currentContext(io));
+  const context = options.text("context") ?? (isNamed ? undefined : await (await import("../../app/check/inputs.ts")).currentContext(io));
   const request = targetRequest({
     ...options,
     text: (flag) => (flag === "context" ? context : flag === "target" && !isNamed ? "cluster" : options.text(flag)),

@@ -1,12 +1,12 @@
+import type { Io } from "../../app/io.ts";
+import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
-import { SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "completion",

@@ -1,15 +1,15 @@
+import type { Io } from "../../app/io.ts";
+import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
+import { reportsDirOf, runMany, worstExit } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { concat, printLines } from "../../text/layout.ts";
 import { type Language, say } from "../../text/say.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { loadPlaybooks } from "../load-playbooks.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
-import { reportsDirOf, runMany, worstExit } from "../run-many.ts";
 import { conclude } from "./run.ts";
 
 export const help: CommandHelp = {

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type FakePrograms, fakePrograms } from "../../../test/support/fake-programs.ts";
+import type { Io } from "../../app/io.ts";
 import { kindDir, writeRecord } from "../../targets/kind/record.ts";
-import type { Io } from "../io.ts";
 import { run } from "./down.ts";
 
 let home = "";

@@ -1,3 +1,6 @@
+import type { Io } from "../../app/io.ts";
+import { destroyTarget, ownTargets } from "../../app/target/open-target.ts";
+import { parseNamed } from "../../app/target/use-target.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
@@ -6,9 +9,6 @@ import { closeActive, listActive, runnerLives } from "../../runner/state.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
-import { destroyTarget, ownTargets } from "../open-target.ts";
-import { parseNamed } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "down",
@@ -56,7 +56,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     for (const active of runs) {
       // A runner that still lives undoes its own.
       if (!runnerLives(io.home, active)) {
-        const [{ undoCommands }, { messageText }] = await Promise.all([import("../undo-commands.ts"), import("../../text/say.ts")]);
+        const [{ undoCommands }, { messageText }] = await Promise.all([
+          import("../../app/recover/undo-commands.ts"),
+          import("../../text/say.ts"),
+        ]);
         const { restored, left } = await undoCommands(io, active);
         for (const line of [...restored, ...left]) io.stdout.write(`${oneLine(messageText(line))}\n`);
       }

@@ -1,13 +1,13 @@
 import { basename, join } from "node:path";
+import type { Io } from "../../app/io.ts";
+import { CONFIG_OPTION } from "../../app/target/target-spec.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type Language, say } from "../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, shellWords, usage } from "../command.ts";
 import { copyOf } from "../init/copy.ts";
 import { type Draft, refuseExisting, writeDraft } from "../init/files.ts";
-import type { Io } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { CONFIG_OPTION } from "../target-spec.ts";
 
 export const help: CommandHelp = {
   name: "init",
@@ -120,8 +120,8 @@ async function playbook(folder: string, from: string | undefined): Promise<Draft
 
 async function exercise(io: Io, options: ParsedOptions, folder: string, language: Language): Promise<Draft> {
   const { draftExercise, suitePath } = await import("../init/exercise.ts");
-  const { namedTarget, parseTarget } = await import("../use-target.ts");
-  const { openTarget } = await import("../open-target.ts");
+  const { namedTarget, parseTarget } = await import("../../app/target/use-target.ts");
+  const { openTarget } = await import("../../app/target/open-target.ts");
   const [given = "", configFile] = [options.text("for"), options.text("config-file")];
   const named = namedTarget(parseTarget(given));
   if (named === null) throw usage(help, say`--for needs a cluster's name, such as cluster:staging (see: firedrill target list)`);

@@ -1,15 +1,15 @@
 import { realpath, stat } from "node:fs/promises";
 import { resolve } from "node:path";
+import type { Io } from "../../app/io.ts";
+import { readNamedPlaybooks, SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { targetTypes } from "../../targets/index.ts";
 import { messageText } from "../../text/say.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
-import { readNamedPlaybooks, SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "list",

@@ -1,3 +1,4 @@
+import type { Io } from "../../app/io.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { printLines } from "../../text/layout.ts";
@@ -5,7 +6,6 @@ import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { bucketNamed } from "../bucket/options.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
-import type { Io } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals, numberFlag } from "../parse-flags.ts";
 

@@ -1,15 +1,15 @@
+import type { Io } from "../../app/io.ts";
+import { fitToTarget, loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
+import { OVERRIDE_OPTIONS, specFor, targetOverrides, WHERE_OPTIONS } from "../../app/target/target-spec.ts";
+import { targetRequest, useTarget } from "../../app/target/use-target.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { relevantFacts } from "../../core/target/playbook-needs.ts";
 import { messageText } from "../../text/say.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { freshSeed } from "../../util/random.ts";
 import { type CommandHelp, parseOptions, SET_OPTION, shellWords, wordsOf } from "../command.ts";
-import type { Io } from "../io.ts";
-import { fitToTarget, loadPlaybooks, readNamedPlaybooks } from "../load-playbooks.ts";
 import { expectPositionals, numberFlag, setFlags } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
-import { OVERRIDE_OPTIONS, specFor, targetOverrides, WHERE_OPTIONS } from "../target-spec.ts";
-import { targetRequest, useTarget } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "plan",
@@ -60,7 +60,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const seed = numberFlag(options, "seed", 0, 4_294_967_295) ?? freshSeed();
   const suite = read.suites.find(({ brief }) => brief !== null) ?? read.suites[0];
   if (loaded === undefined || playbooks.length > 1 || suite?.brief != null)
-    return (await import("../exercise/plan.ts")).planExercise(io, options, { playbooks, suite, registry, seed });
+    return (await import("../../app/exercise/plan.ts")).planExercise(io, options, { playbooks, suite, registry, seed });
   const print = (line: string): void => io.stderr.write(`${line}\n`);
   const request = targetRequest(options);
   const spec = specFor(loaded, registry, targetOverrides(options), request.type);
@@ -71,7 +71,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       import("../../runner/guards/guards.ts"),
       import("../../runner/plan/preview.ts"),
       import("../../report/plan-text.ts"),
-      import("../approval-options.ts"),
+      import("../../app/run/approval.ts"),
     ]);
     const playbook = await fitToTarget(loaded, used.target, (what) => print(messageText(what)), io.interrupted);
     const facts = relevantFacts(await used.target.facts(io.interrupted), playbook, registry);
@@ -83,7 +83,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const isAllowed = findings.every(({ ok }) => ok);
     const digest = planDigest(plan);
     const out = options.text("out");
-    if (out !== undefined) (await import("../plan-file.ts")).writePlanFile(io, out, plan, digest, used.target);
+    if (out !== undefined) (await import("../../app/plan/plan-file.ts")).writePlanFile(io, out, plan, digest, used.target);
     if (json) io.stdout.write(`${JSON.stringify({ plan, digest, guards: findings })}\n`);
     else {
       const again = shellWords([...wordsOf(options, ["set"]), ...options.positionals]);

@@ -1,3 +1,6 @@
+import type { Io } from "../../app/io.ts";
+import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import { errorOf } from "../../core/errors.ts";
 import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../../core/kube/node-pods.ts";
 import type { Permission } from "../../core/kube/permission.ts";
@@ -9,13 +12,10 @@ import { CAPABILITIES } from "../../core/target/target.ts";
 import type { AskedPermission } from "../../runner/guards/permissions.ts";
 import { messageText, say } from "../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, SET_OPTION, usage } from "../command.ts";
-import type { Io } from "../io.ts";
-import { loadPlaybooks } from "../load-playbooks.ts";
 import { NODES_BY_OPTIONS, nodesByFlags } from "../nodes-by.ts";
 import { expectPositionals, setFlags } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
-import type { Subject } from "../role-manifest.ts";
-import { roleNotes } from "../role-notes.ts";
+import type { Subject } from "../rbac/role-manifest.ts";
+import { roleNotes } from "../rbac/role-notes.ts";
 
 export const help: CommandHelp = {
   name: "rbac",
@@ -97,8 +97,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   ] = await Promise.all([
     import("../../runner/guards/permissions.ts"),
     import("../../targets/index.ts"),
-    import("../roles.ts"),
-    import("../role-manifest.ts"),
+    import("../rbac/roles.ts"),
+    import("../rbac/role-manifest.ts"),
     import("../../readiness/permissions.ts"),
   ]);
   const own = async (purpose: "run" | "look"): Promise<readonly Permission[]> => (await findType("cluster")?.permissions?.(purpose)) ?? [];

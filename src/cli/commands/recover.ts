@@ -1,5 +1,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import type { Io } from "../../app/io.ts";
+import { closeLost, recoverInAnyCase } from "../../app/recover/recover-run.ts";
+import { KEY_OPTION, signerIfUsable } from "../../app/signing.ts";
+import { describedClusters } from "../../app/target/described-clusters.ts";
+import { openTarget } from "../../app/target/open-target.ts";
+import { namedTarget, parseTarget } from "../../app/target/use-target.ts";
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { filedUnder } from "../../core/records/bucket-records.ts";
@@ -14,14 +20,8 @@ import { type Language, type Message, messageJson, messageText, say, type Text }
 import { deadline } from "../../util/clock.ts";
 import { bucketNamed } from "../bucket/options.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
-import { describedClusters } from "../described-clusters.ts";
-import type { Io } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { openTarget } from "../open-target.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { closeLost, recoverInAnyCase } from "../recover-run.ts";
-import { KEY_OPTION, signerIfUsable } from "../signing.ts";
-import { namedTarget, parseTarget } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "recover",
@@ -76,7 +76,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (url === null && options.on("reports"))
     throw errorOf("USAGE", say`recover finds runs in folders by itself`, say`leave out --reports, or name s3://BUCKET/PREFIX`);
   if (url === null && !existsSync(join(io.home, "outbox"))) return recover(io, options, named);
-  const { withOpenRuns } = await import("../bucket/open-runs.ts");
+  const { withOpenRuns } = await import("../../app/bucket/open-runs.ts");
   const asksCluster = !options.on("dry-run") && !options.on("forget");
   const cluster = named === null ? null : filedUnder(targetText(named));
   return withOpenRuns(io, url, { cluster, run: wanted, asksCluster }, (inner) => recover(inner, options, named));

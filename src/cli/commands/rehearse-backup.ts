@@ -1,5 +1,13 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import type { Io } from "../../app/io.ts";
+import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
+import { type RehearsalRequest, rehearsalRequest, SNAPSHOT_FLAGS } from "../../app/rehearse/request.ts";
+import { reportsDirOf, runMany, worstExit } from "../../app/run/run-many.ts";
+import { KEY_OPTION, signerOf } from "../../app/signing.ts";
+import { CONFIG_OPTION } from "../../app/target/target-spec.ts";
+import { targetRequest } from "../../app/target/use-target.ts";
 import { volumePlace } from "../../core/data/volume-access.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -11,16 +19,8 @@ import { parseDuration } from "../../util/duration.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, shellWords, wordsOf } from "../command.ts";
-import type { Io } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { loadPlaybooks } from "../load-playbooks.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
-import { type RehearsalRequest, rehearsalRequest, SNAPSHOT_FLAGS } from "../rehearsal-request.ts";
-import { reportsDirOf, runMany, worstExit } from "../run-many.ts";
-import { KEY_OPTION, signerOf } from "../signing.ts";
-import { CONFIG_OPTION } from "../target-spec.ts";
-import { targetRequest } from "../use-target.ts";
 import { conclude } from "./run.ts";
 
 export const help: CommandHelp = {
@@ -146,7 +146,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (playbooks === null) return EXIT.usage;
   const reportsDir = reportsDirOf(io, options.text("reports"));
   const compareWith =
-    isSnapshot && options.on("against") ? await (await import("../backup-comparison.ts")).countsOfCluster(io, options) : null;
+    isSnapshot && options.on("against")
+      ? await (await import("../../app/rehearse/backup-comparison.ts")).countsOfCluster(io, options)
+      : null;
   const done = await runMany(io, {
     playbooks: playbooks.map((playbook) => withParameters(playbook, { ...wanted, ...(compareWith === null ? {} : { compareWith }) })),
     registry,

@@ -1,4 +1,12 @@
 import { relative } from "node:path";
+import type { Io } from "../../app/io.ts";
+import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
+import { APPROVAL_OPTIONS, approvalOf } from "../../app/run/approval.ts";
+import { type RunDone, reportsDirOf, runMany, worstExit } from "../../app/run/run-many.ts";
+import { KEY_OPTION, signerOf } from "../../app/signing.ts";
+import { OVERRIDE_OPTIONS, targetOverrides, WHERE_OPTIONS } from "../../app/target/target-spec.ts";
+import { targetRequest } from "../../app/target/use-target.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { filedUnder } from "../../core/records/bucket-records.ts";
@@ -7,18 +15,10 @@ import { printLines } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, type Language, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { APPROVAL_OPTIONS, approvalOf } from "../approval-options.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { loadPlaybooks, readNamedPlaybooks } from "../load-playbooks.ts";
 import { numberFlag, setFlags } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
-import { type RunDone, reportsDirOf, runMany, worstExit } from "../run-many.ts";
-import { KEY_OPTION, signerOf } from "../signing.ts";
-import { OVERRIDE_OPTIONS, targetOverrides, WHERE_OPTIONS } from "../target-spec.ts";
-import { targetRequest } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "run",
@@ -91,7 +91,7 @@ export const help: CommandHelp = {
 
 export const bucket: BucketUser = async (options, io) => {
   const planFile = options.text("plan");
-  const saved = planFile === undefined ? null : (await import("../plan-file.ts")).readPlanFile(io, planFile);
+  const saved = planFile === undefined ? null : (await import("../../app/plan/plan-file.ts")).readPlanFile(io, planFile);
   const exercise = saved !== null && "exercise" in saved ? saved : null;
   const { type, name } = exercise?.exercise.target ?? targetRequest(options);
   return { writes: { cluster: name === null ? null : filedUnder(`${type ?? ""}:${name}`), exercise: exercise?.digest } };
@@ -100,9 +100,9 @@ export const bucket: BucketUser = async (options, io) => {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const planFile = options.text("plan");
-  const approved = planFile === undefined ? null : (await import("../plan-file.ts")).readPlanFile(io, planFile);
+  const approved = planFile === undefined ? null : (await import("../../app/plan/plan-file.ts")).readPlanFile(io, planFile);
   if (approved !== null && "exercise" in approved)
-    return (await import("../exercise/run.ts")).runExercise(io, options, approved, await languageFor(io, help, options));
+    return (await import("../../app/exercise/run.ts")).runExercise(io, options, approved, await languageFor(io, help, options));
   const stray = ["step", "until", "restart"].find(options.on);
   if (stray !== undefined)
     throw errorOf(

@@ -1,10 +1,10 @@
+import type { Io } from "../../app/io.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "schema",

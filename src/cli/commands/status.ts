@@ -1,3 +1,7 @@
+import { type Io, paint } from "../../app/io.ts";
+import { describedClusters } from "../../app/target/described-clusters.ts";
+import { hostOf, isOutOfReach, openTarget } from "../../app/target/open-target.ts";
+import { parseNamed } from "../../app/target/use-target.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -13,11 +17,7 @@ import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
-import { describedClusters } from "../described-clusters.ts";
-import { type Io, paint } from "../io.ts";
-import { hostOf, isOutOfReach, openTarget } from "../open-target.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { parseNamed } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "status",

@@ -1,10 +1,10 @@
+import type { Io } from "../../app/io.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type ActiveRun, listActive, requestStop, runnerLives } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
 import { expectPositionals } from "../parse-flags.ts";
 
 export const help: CommandHelp = {

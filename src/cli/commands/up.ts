@@ -1,4 +1,8 @@
 import { resolve } from "node:path";
+import type { Io } from "../../app/io.ts";
+import { hostOf } from "../../app/target/open-target.ts";
+import { KIND_OPTIONS, withKubernetesFlag } from "../../app/target/target-spec.ts";
+import { checkName, parseTarget } from "../../app/target/use-target.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { StartRequest } from "../../core/target/target-type.ts";
@@ -6,12 +10,8 @@ import { targetTypes, typeOf } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";
 import { parseSize } from "../../util/size.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
-import type { Io } from "../io.ts";
 import { copyKubeconfig, requireOwnKubeconfig } from "../kubeconfig-file.ts";
-import { hostOf } from "../open-target.ts";
 import { expectPositionals, membersFlag, numberFlag } from "../parse-flags.ts";
-import { KIND_OPTIONS, withKubernetesFlag } from "../target-spec.ts";
-import { checkName, parseTarget } from "../use-target.ts";
 
 export const help: CommandHelp = {
   name: "up",

@@ -1,3 +1,6 @@
+import { type Io, paint } from "../../app/io.ts";
+import { parseAll, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import { errorOf } from "../../core/errors.ts";
 import { isExampleSource } from "../../core/example-source.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -6,10 +9,7 @@ import { some } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { type CommandHelp, parseOptions, SET_OPTION } from "../command.ts";
-import { type Io, paint } from "../io.ts";
-import { parseAll, readNamedPlaybooks } from "../load-playbooks.ts";
 import { setFlags } from "../parse-flags.ts";
-import { loadRegistry } from "../registry.ts";
 
 export const help: CommandHelp = {
   name: "validate",

@@ -1,5 +1,8 @@
 // Picks the drills of a first exercise by planning each against the cluster. Only looks.
 import { basename } from "node:path";
+import type { Io } from "../../app/io.ts";
+import { fitToTarget, parseAll } from "../../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import type { Node } from "../../core/kube/objects.ts";
 import { repellingTaints } from "../../core/target/obstacles.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -7,9 +10,6 @@ import { resolveDrill } from "../../runner/exercise/plan.ts";
 import { distinct } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import type { Io } from "../io.ts";
-import { fitToTarget, parseAll } from "../load-playbooks.ts";
-import { loadRegistry } from "../registry.ts";
 import { copyForExercise } from "./copy.ts";
 
 interface Candidate {

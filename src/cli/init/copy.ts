@@ -1,12 +1,12 @@
 // Shipped playbooks as the user's own.
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { Environment } from "../../core/target/environment.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
-import { SHIPPED_PLAYBOOKS } from "../load-playbooks.ts";
 
 /** `header` replaces the line that points to the package's schema. */
 export async function copyOf(wanted: string, header: string): Promise<string> {

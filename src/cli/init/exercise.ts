@@ -1,12 +1,12 @@
 // `init --for`: a first exercise for one cluster.
 import { join } from "node:path";
+import type { Io } from "../../app/io.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import { textTable } from "../../report/text-table.ts";
 import { concat, joinWith, known, printLines } from "../../text/layout.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";
-import type { Io } from "../io.ts";
 import { chooseDrills } from "./choose.ts";
 import type { Draft } from "./files.ts";
 import { NOT_CONSIDERED, suiteText } from "./suite.ts";

@@ -1,10 +1,10 @@
 // Writes what `init` drafted, with the source of the user's objectives filled in.
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Io } from "../../app/io.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { printLines } from "../../text/layout.ts";
 import { type Language, say, type Text } from "../../text/say.ts";
-import type { Io } from "../io.ts";
 import { writeText } from "../write-text.ts";
 
 export interface Draft {

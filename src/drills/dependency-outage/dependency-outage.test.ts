@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { bound, kubernetes, plane, planOf, proofOf, why } from "../../../test/support/drill-steps.ts";
 import { contextFor } from "../../../test/support/memory-target.ts";
-import { loadRegistry } from "../../cli/registry.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import type { ReadContext } from "../../core/drill.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";

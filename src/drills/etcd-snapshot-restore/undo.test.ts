@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { leaderData } from "../../../test/support/fake-cluster.ts";
 import { lastingFaults } from "../../../test/support/lasting-faults.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
-import { loadRegistry } from "../../cli/registry.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { createJournal, readJournal } from "../../journal/journal.ts";

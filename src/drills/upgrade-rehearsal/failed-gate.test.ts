@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { lastingFaults } from "../../../test/support/lasting-faults.ts";
 import { type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import { runStarted } from "../../../test/support/synthetic-run.ts";
-import { loadRegistry } from "../../cli/registry.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import { exitCode } from "../../core/outcome.ts";
 import type { Target } from "../../core/target/target.ts";
 import { createJournal, readJournal } from "../../journal/journal.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
-import { loadRegistry } from "../../cli/registry.ts";
+import { loadRegistry } from "../../app/registry.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import type { Plan } from "../../core/plan.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";

@@ -1,5 +1,5 @@
+import type { Io } from "../../../app/io.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
@@ -17,6 +17,9 @@ export const help: CommandHelp = {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
-  const [{ openPod }, { prepareIndex }] = await Promise.all([import("../../fleet/pod.ts"), import("../../fleet/prepare-index.ts")]);
+  const [{ openPod }, { prepareIndex }] = await Promise.all([
+    import("../../../app/fleet/pod.ts"),
+    import("../../../app/fleet/prepare-index.ts"),
+  ]);
   return prepareIndex(openPod(io, options.positionals[0] ?? ""));
 }

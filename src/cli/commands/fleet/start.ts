@@ -1,5 +1,5 @@
+import type { Io } from "../../../app/io.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
@@ -21,6 +21,6 @@ export const help: CommandHelp = {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
-  const [{ openPod }, { runRound }] = await Promise.all([import("../../fleet/pod.ts"), import("../../fleet/round.ts")]);
+  const [{ openPod }, { runRound }] = await Promise.all([import("../../../app/fleet/pod.ts"), import("../../../app/fleet/round.ts")]);
   return runRound(openPod(io, options.positionals[0] ?? ""));
 }

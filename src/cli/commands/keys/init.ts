@@ -1,6 +1,6 @@
+import type { Io } from "../../../app/io.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
+import type { Io } from "../../../app/io.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { refuseCrlf } from "../../../core/line-ends.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { counted, messageText, say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 

@@ -1,4 +1,6 @@
 import { join, relative } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { reportsDirOf } from "../../../app/run/run-many.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { FRAMEWORKS } from "../../../report/controls/clauses/frameworks.ts";
@@ -9,12 +11,10 @@ import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions, usage } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { PERIOD_OPTIONS, periodOf } from "../../period.ts";
 import { expectFolder } from "../../run-folder.ts";
-import { reportsDirOf } from "../../run-many.ts";
 
 const FRAMEWORK_IDS = [...new Set(FRAMEWORKS.map(({ id }) => id))];
 

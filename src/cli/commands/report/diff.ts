@@ -1,5 +1,7 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { reportsDirOf } from "../../../app/run/run-many.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
@@ -7,11 +9,9 @@ import { type Language, say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { checkNestedReports } from "../../nested-reports.ts";
 import { runFolder } from "../../run-folder.ts";
-import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report diff",

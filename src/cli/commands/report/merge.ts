@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
+import type { Io } from "../../../app/io.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions, wordsOf } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION } from "../../lang.ts";
 import { reportsFolders } from "../../nested-reports.ts";
 import { expectPositionals } from "../../parse-flags.ts";

@@ -1,16 +1,16 @@
 import { relative, resolve } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { loadRegistry } from "../../../app/registry.ts";
+import { reportsDirOf } from "../../../app/run/run-many.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RedactField } from "../../../evidence/redact/rules.ts";
 import { printLines } from "../../../text/layout.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { CLUSTER_OPTION, clustersNamed, reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { checkNestedReports } from "../../nested-reports.ts";
 import { PERIOD_OPTIONS, periodOf } from "../../period.ts";
-import { loadRegistry } from "../../registry.ts";
-import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report pack",

@@ -1,4 +1,7 @@
 import { relative } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { reportsDirOf } from "../../../app/run/run-many.ts";
+import { KEY_OPTION, sealFolder, signerOf } from "../../../app/signing.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { isExercise } from "../../../journal/exercise-journal.ts";
@@ -6,11 +9,8 @@ import { printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { runFolder } from "../../run-folder.ts";
-import { reportsDirOf } from "../../run-many.ts";
-import { KEY_OPTION, sealFolder, signerOf } from "../../signing.ts";
 
 export const help: CommandHelp = {
   name: "report render",

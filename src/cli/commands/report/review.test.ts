@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { commandIn, keptIo, type Ran } from "../../../../test/support/run-cli.ts";
+import type { Io } from "../../../app/io.ts";
 import { type Review, renderReview } from "../../../core/records/review.ts";
 import { generateKey, parseSigner } from "../../../evidence/keys.ts";
 import { type KeyRole, type KnownKey, singleKey } from "../../../evidence/known-keys.ts";
@@ -15,7 +16,6 @@ import { verifyReview } from "../../../evidence/review/verify.ts";
 import { sealRun } from "../../../evidence/seal.ts";
 import { messageText } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
-import type { Io } from "../../io.ts";
 import { help, run } from "./review.ts";
 
 const RUNS = fileURLToPath(new URL("../../../../test/fixtures/runs/", import.meta.url));

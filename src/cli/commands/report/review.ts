@@ -1,4 +1,6 @@
 import { join, relative } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { reportsDirOf } from "../../../app/run/run-many.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { Review } from "../../../core/records/review.ts";
 import type { ReviewSubject } from "../../../evidence/review/subject.ts";
@@ -8,11 +10,9 @@ import { printLines } from "../../../text/layout.ts";
 import { type Language, type Message, say } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { runFolder } from "../../run-folder.ts";
-import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report review",

@@ -1,7 +1,7 @@
+import type { Io } from "../../../app/io.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { counted, messageText, say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
@@ -20,7 +20,7 @@ export const help: CommandHelp = {
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, parseOptions(help, args), 0, 0);
-  const { sendWaiting, sendWithinMs } = await import("../../bucket/writing.ts");
+  const { sendWaiting, sendWithinMs } = await import("../../../app/bucket/writing.ts");
   const { sent, waiting } = await sendWaiting(io, sendWithinMs(io));
   if (waiting === 0) io.stdout.write(`${messageText(sent === 0 ? say`nothing to send` : say`sent ${counted(sent, "reports folder")}`)}\n`);
   return waiting === 0 ? EXIT.passed : EXIT.inconclusive;

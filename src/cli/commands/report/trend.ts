@@ -1,4 +1,6 @@
 import { relative, resolve } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { reportsDirOf } from "../../../app/run/run-many.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
@@ -6,11 +8,9 @@ import { counted, messageJson, say } from "../../../text/say.ts";
 import { CLUSTER_OPTION, clustersNamed, reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { expectFolder } from "../../run-folder.ts";
-import { reportsDirOf } from "../../run-many.ts";
 
 export const help: CommandHelp = {
   name: "report trend",

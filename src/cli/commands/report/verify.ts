@@ -1,5 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { reportsDirOf } from "../../../app/run/run-many.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { VerifyResult } from "../../../evidence/verify/verify.ts";
 import { isExercise } from "../../../journal/exercise-journal.ts";
@@ -8,10 +10,8 @@ import { concat, printLines } from "../../../text/layout.ts";
 import { counted, type Language, messageJson, messageText, say, type Text } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions, usage } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { runFolder } from "../../run-folder.ts";
-import { reportsDirOf } from "../../run-many.ts";
 
 const CHECKS_TEXT = {
   complete: say`complete`,

@@ -1,4 +1,8 @@
 import { relative } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { hostOf } from "../../../app/target/open-target.ts";
+import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
+import { checkName } from "../../../app/target/use-target.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { NODE_POD_DEFAULTS } from "../../../core/kube/node-pods.ts";
 import { EXIT } from "../../../core/outcome.ts";
@@ -6,12 +10,8 @@ import { ENVIRONMENTS } from "../../../core/target/environment.ts";
 import { isDisposableName } from "../../../targets/standalone/folders.ts";
 import { say } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { NODES_BY_OPTIONS, nodesByFlags } from "../../nodes-by.ts";
-import { hostOf } from "../../open-target.ts";
 import { expectPositionals } from "../../parse-flags.ts";
-import { CONFIG_OPTION } from "../../target-spec.ts";
-import { checkName } from "../../use-target.ts";
 
 export const help: CommandHelp = {
   name: "target add",

@@ -1,14 +1,14 @@
 import { relative } from "node:path";
+import { type Io, paint } from "../../../app/io.ts";
+import { hostOf } from "../../../app/target/open-target.ts";
+import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
+import { parseNamed } from "../../../app/target/use-target.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { Inspection } from "../../../targets/profile/inspect.ts";
 import { some } from "../../../text/lists.ts";
 import { messageText } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import { type Io, paint } from "../../io.ts";
-import { hostOf } from "../../open-target.ts";
 import { expectPositionals } from "../../parse-flags.ts";
-import { CONFIG_OPTION } from "../../target-spec.ts";
-import { parseNamed } from "../../use-target.ts";
 
 export const help: CommandHelp = {
   name: "target inspect",

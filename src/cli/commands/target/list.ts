@@ -1,4 +1,7 @@
 import { relative } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { ownTargets } from "../../../app/target/open-target.ts";
+import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { targetText, targetTypes } from "../../../targets/index.ts";
 import { allMemories } from "../../../targets/profile/memory.ts";
@@ -6,10 +9,7 @@ import { profileOf, readConfig } from "../../../targets/profile/profile.ts";
 import { rulesOf } from "../../../targets/profile/rules.ts";
 import { describedTargets } from "../../../targets/profile/standalone.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
-import { ownTargets } from "../../open-target.ts";
 import { expectPositionals } from "../../parse-flags.ts";
-import { CONFIG_OPTION } from "../../target-spec.ts";
 
 export const help: CommandHelp = {
   name: "target list",

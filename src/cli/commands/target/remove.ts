@@ -1,4 +1,7 @@
 import { relative } from "node:path";
+import type { Io } from "../../../app/io.ts";
+import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
+import { parseNamed } from "../../../app/target/use-target.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { listActive } from "../../../runner/state.ts";
@@ -7,10 +10,7 @@ import { readConfig, unknownProfile } from "../../../targets/profile/profile.ts"
 import { describedTargets } from "../../../targets/profile/standalone.ts";
 import { say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { expectPositionals } from "../../parse-flags.ts";
-import { CONFIG_OPTION } from "../../target-spec.ts";
-import { parseNamed } from "../../use-target.ts";
 
 export const help: CommandHelp = {
   name: "target remove",

@@ -1,0 +1,87 @@
+// Commands work on folders. For a bucket they get one: a copy to read, or an outbox to write to.
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, relative } from "node:path";
+import { RUN_ADDRESS } from "../../cli/bucket/options.ts";
+import { type Command, parseOptions } from "../../cli/command.ts";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { clusterPage } from "../../core/records/bucket-records.ts";
+import { ledgerFile } from "../../journal/ledger.ts";
+import { pullReports, pushChanges, type Wanted } from "../../store/pull.ts";
+import { readClusterSchedule } from "../../store/standing.ts";
+import { reword } from "../../text/layout.ts";
+import { say } from "../../text/say.ts";
+import type { Io, Sink } from "../io.ts";
+import { writeToBucket } from "./writing.ts";
+
+export async function runOnBucket(command: Command, given: readonly string[], url: string, io: Io): Promise<number> {
+  const args = given.map((arg) => (arg.startsWith(`${url}/`) ? arg.replace(RUN_ADDRESS, "$2") : arg));
+  const use = (await command.bucket?.(parseOptions(command.help, args), io)) ?? null;
+  if (use === null) return command.run(args, io);
+  using bucket = openBucket(url, io.env);
+  const run = (inner: Io, dir: string): Promise<number> => {
+    const there = args.map((arg) => (arg === url ? dir : arg === `--reports=${url}` ? `--reports=${dir}` : arg));
+    return command.run(withoutCluster(there), inner);
+  };
+  if ("reads" in use) return await readFromBucket(io, bucket, use.reads, run);
+  return await writeToBucket(io, bucket, use.writes, (inner, { reportsDir }) => asBucket(inner, reportsDir, bucket.url, run));
+}
+
+function withoutCluster(args: readonly string[]): readonly string[] {
+  return args.filter((arg, index) => !/^--cluster(=|$)/.test(arg) && args[index - 1] !== "--cluster");
+}
+
+type FolderWork = (io: Io, dir: string) => Promise<number>;
+
+/** What `work` writes into the copy goes back into the bucket. */
+export async function readFromBucket(io: Io, bucket: Bucket, wanted: Wanted, work: FolderWork): Promise<number> {
+  const dir = mkdtempSync(join(tmpdir(), "firedrill-bucket-"));
+  try {
+    const pulled = await pullReports(bucket, dir, wanted, io.interrupted);
+    const [cluster, other] = wanted.clusters ?? [];
+    if (cluster !== undefined && other === undefined && !existsSync(ledgerFile(dir)))
+      throw errorOf(
+        "RUN_UNKNOWN",
+        say`"${bucket.url}" has no cluster "${cluster}"`,
+        say`list its clusters: firedrill overdue --json ${bucket.url}`,
+      );
+    // The index of the whole bucket is the fleet's page.
+    const rename = (page: string): string =>
+      cluster === undefined ? page : page.replace(/^index(?=\.)/, clusterPage(cluster).replace(".html", ""));
+    const ofCluster = cluster !== undefined &&
+      other === undefined && { readSchedule: () => readClusterSchedule(bucket, cluster, io.interrupted) };
+    const inner = { ...io, bucket: { summariesOnly: wanted.summariesOnly === true, ...ofCluster } };
+    const code = await asBucket(inner, dir, bucket.url, work, rename("index."));
+    await pushChanges(bucket, dir, pulled, rename, io.interrupted);
+    return code;
+  } finally {
+    rmSync(dir, { recursive: true, force: true });
+  }
+}
+
+/** Wherever `work` prints or throws the folder's path, the bucket's address stands instead. */
+export async function asBucket(io: Io, dir: string, url: string, work: FolderWork, index = "index."): Promise<number> {
+  const shown = (text: string): string => withAddress(io, text, dir, url).replaceAll(`${url}/index.`, () => `${url}/${index}`);
+  try {
+    return await work({ ...rewritten(io, shown), env: { ...io.env, FIREDRILL_REPORTS: dir } }, dir);
+  } catch (error) {
+    if (!(error instanceof FiredrillError)) throw error;
+    throw errorOf(error.code, reword(error.said, shown), error.cure && reword(error.cure, shown), error);
+  }
+}
+
+export function withAddress({ cwd }: Io, text: string, dir: string, url: string): string {
+  const paths = [dir, relative(cwd, dir)].toSorted((a, b) => b.length - a.length);
+  return paths.reduce((done, path) => done.replaceAll(path, () => url), text);
+}
+
+export function rewritten(io: Io, change: (text: string) => string): Io {
+  const sink = (real: Sink): Sink => ({
+    write: (text) => real.write(change(text)),
+    get columns() {
+      return real.columns;
+    },
+  });
+  return { ...io, stdout: sink(io.stdout), stderr: sink(io.stderr) };
+}

@@ -1,0 +1,108 @@
+// Runs that another machine left open in a bucket. This home takes them up, so that `recover` treats them as its own.
+import { join } from "node:path";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
+import { errorInFull, FiredrillError } from "../../core/errors.ts";
+import { EXIT } from "../../core/outcome.ts";
+import type { Attempt } from "../../core/records/bucket-records.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
+import { takeOver } from "../../runner/claim.ts";
+import { closeActive, listActive, openActive } from "../../runner/state.ts";
+import { adoptWriter, openOutbox, outboxReports, waitingOutboxes } from "../../store/outbox.ts";
+import { AT_ONCE, readAttempts, recordNames } from "../../store/records.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { mapAtOnce } from "../../util/at-once.ts";
+import { DeadlineError, deadline } from "../../util/clock.ts";
+import type { Io } from "../io.ts";
+import { openTarget } from "../target/open-target.ts";
+import { rewritten, withAddress } from "./as-folder.ts";
+import { sendWaiting, sendWithinMs } from "./writing.ts";
+
+const FIRST_ANSWER_MS = 15_000;
+
+export interface OpenRunsRequest {
+  /** Null: all. */
+  readonly cluster: string | null;
+  readonly run?: string | undefined;
+  /** False where the cluster is not to be touched. */
+  readonly asksCluster: boolean;
+}
+
+/**
+ * Does `recover` with the bucket's open runs among this home's, then sends what it wrote. A bucket that doesn't answer delays the undo of
+ * this machine's own runs by seconds.
+ */
+export async function withOpenRuns(
+  io: Io,
+  url: string | null,
+  request: OpenRunsRequest,
+  recover: (io: Io) => Promise<number>,
+): Promise<number> {
+  const adopted: string[] = [];
+  const warn = (text: Text): void => io.stderr.write(`warning: ${messageText(text)}\n`);
+  let unread = false;
+  const orWarn = (error: unknown): void => {
+    if (!(error instanceof FiredrillError || error instanceof DeadlineError)) throw error;
+    unread = true;
+    warn(errorInFull(error));
+  };
+  const adopt = async (address: string): Promise<void> => {
+    using bucket = openBucket(address, io.env);
+    using limit = deadline(say`an answer of the bucket`, FIRST_ANSWER_MS, io.interrupted);
+    await bucket.list("fleets/", limit.signal);
+    for (const text of await adoptOpenRuns(io, bucket, request, adopted)) warn(text);
+  };
+  try {
+    if (url !== null) await adopt(url).catch(orWarn);
+    const outboxes = waitingOutboxes(io.home);
+    const shown = (text: string): string =>
+      outboxes.reduce((done, { writer, bucket }) => withAddress(io, done, outboxReports(io.home, writer), bucket), text);
+    const code = await recover(rewritten(io, shown));
+    return code === EXIT.passed && unread ? EXIT.inconclusive : code;
+  } finally {
+    // A stale copy must not be undone a second time, weeks later.
+    for (const run of adopted) closeActive(io.home, run);
+    await sendWaiting(io, sendWithinMs(io)).catch(orWarn);
+  }
+}
+
+/** Adds to `runs` as it goes. Gives why a cluster's runs were left alone. */
+async function adoptOpenRuns(io: Io, bucket: Bucket, request: OpenRunsRequest, runs: string[]): Promise<readonly Text[]> {
+  const { home, interrupted: signal } = io;
+  const own = new Set(listActive(home).map(({ run }) => run));
+  const isWanted = ({ run, openOn }: Attempt): boolean =>
+    openOn !== undefined && !own.has(run) && (request.run === undefined ? openOn.type === "cluster" : run.endsWith(request.run));
+  const names = request.cluster === null ? await recordNames(bucket, "clusters", signal) : [request.cluster];
+  const found = await mapAtOnce(names, AT_ONCE, async (name) => ({
+    name,
+    open: (await readAttempts(bucket, name, signal)).find(isWanted),
+  }));
+  const alive: Text[] = [];
+  for (const { name, open } of found) {
+    if (open?.openOn === undefined) continue;
+    const holder = request.asksCluster ? await livingRunner(io, open.run, open.openOn) : null;
+    if (holder !== null) alive.push(holder);
+    // Read again: the run may have ended while we waited for a sign of life.
+    const attempts = holder === null ? await readAttempts(bucket, name, signal) : [];
+    for (const { run, writer, playbook, openOn } of attempts.filter(isWanted)) {
+      using outbox = openOutbox(home, bucket, { writer, cluster: name, round: null });
+      if (outbox === null || openOn === undefined) continue;
+      await adoptWriter(bucket, outbox, writer, attempts, signal);
+      const journal = join(outbox.reportsDir, run, "events.jsonl");
+      openActive(home, { run, pid: 0, startTime: "", bootId: "", journal, playbook, target: { ...openOn, throwAway: false } });
+      runs.push(run);
+    }
+  }
+  return alive;
+}
+
+/** The mark on the cluster tells. One that can't be opened is left for `recover` to explain. */
+export async function livingRunner(io: Io, run: string, where: TargetName & { readonly fingerprint?: string }): Promise<Text | null> {
+  try {
+    await using target = await openTarget(io, { ...where, inAnyState: true }, io.interrupted);
+    await using _claim = await takeOver(target, run, io.user);
+    return null;
+  } catch (error) {
+    if (!(error instanceof FiredrillError)) throw error;
+    return error.code === "LOCKED" ? error.said : null;
+  }
+}

@@ -1,0 +1,95 @@
+// Running drills whose reports go to a bucket, and sending what is left over.
+
+import type { Writing } from "../../cli/command.ts";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
+import { errorOf } from "../../core/errors.ts";
+import { type Attempt, filedUnder } from "../../core/records/bucket-records.ts";
+import { approvalUsedBy, useApproval } from "../../runner/guards/used-approvals.ts";
+import { adoptWriter, newWriter, type Outbox, type OutboxLabel, openOutbox, waitingOutboxes } from "../../store/outbox.ts";
+import { proveBucket } from "../../store/prove.ts";
+import { readAttempts } from "../../store/records.ts";
+import { type Sender, startSender } from "../../store/sender.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { parseDuration } from "../../util/duration.ts";
+import type { Io } from "../io.ts";
+
+const SEND_WITHIN = "30s";
+/** For reports of earlier commands, which must not hold up this one. */
+const EARLIER_WITHIN_MS = 20_000;
+
+/** Refuses to begin when the bucket can't be written: the undo has to get there before the fault. */
+export async function writeToBucket(
+  io: Io,
+  bucket: Bucket,
+  { cluster, exercise, round }: Writing,
+  work: (io: Io, outbox: Outbox, sender: Sender) => Promise<number>,
+): Promise<number> {
+  const withinMs = sendWithinMs(io);
+  await proveWritable(io, bucket);
+  await sendWaiting(io, EARLIER_WITHIN_MS, bucket.url);
+  const earlier = cluster === null ? [] : await readAttempts(bucket, cluster, io.interrupted);
+  noteUsedApprovals(io.home, earlier);
+  const begun = exercise === undefined ? undefined : earlier.findLast((each) => each.exercise === exercise);
+  using outbox = openOutbox(io.home, bucket, { writer: begun?.writer ?? newWriter(), cluster, round: round ?? null });
+  if (outbox === null) throw errorOf("LOCKED", say`this exercise is already running`, say`see: firedrill status`);
+  if (begun !== undefined) await adoptWriter(bucket, outbox, begun.writer, earlier, io.interrupted);
+  using sender = startSender(outbox);
+  const earlierRehearsals = (signal: AbortSignal): AsyncIterable<string> =>
+    passedRehearsals(bucket, cluster ?? filedUnder("local"), signal);
+  try {
+    return await work({ ...io, bucket: { offsite: { ...sender, earlierRehearsals } } }, outbox, sender);
+  } finally {
+    tellUnsent(io, outbox, await sender.finish(withinMs));
+  }
+}
+
+async function* passedRehearsals(bucket: Bucket, cluster: string, signal: AbortSignal): AsyncIterable<string> {
+  const passed = (await readAttempts(bucket, cluster, signal)).filter(
+    ({ outcome, backup }) => outcome === "passed" && backup !== undefined,
+  );
+  for (const { run } of passed.toReversed()) yield (await bucket.get(`${run}/run.json`, signal))?.body.toString("utf8") ?? "";
+}
+
+export async function proveWritable(io: Io, bucket: Bucket): Promise<void> {
+  const warning = await proveBucket(bucket, io.interrupted);
+  if (warning !== null) io.stderr.write(`warning: ${messageText(warning)}\n`);
+}
+
+/** An approval counts once for everybody who shares the bucket. */
+function noteUsedApprovals(home: string, attempts: readonly Attempt[]): void {
+  for (const { approval } of attempts)
+    if (approval !== undefined && approvalUsedBy(home, approval.nonce) === null) useApproval(home, approval.nonce, approval.usedBy);
+}
+
+export function sendWithinMs({ env }: Io): number {
+  const text = env["FIREDRILL_SEND_WITHIN"]?.trim() || SEND_WITHIN;
+  const ms = parseDuration(text);
+  if (ms === undefined || ms === 0) throw errorOf("USAGE", say`${"FIREDRILL_SEND_WITHIN"} "${text}" is not a duration such as 400d`);
+  return ms;
+}
+
+/** Sends outboxes that no process holds, of one bucket or of all. Gives how many were sent, and how many still wait. */
+export async function sendWaiting(io: Io, withinMs: number, url?: string): Promise<{ readonly sent: number; readonly waiting: number }> {
+  const results: (boolean | null)[] = [];
+  for (const label of waitingOutboxes(io.home))
+    if (url === undefined || label.bucket === url) results.push(await sendOne(io, label, withinMs));
+  return { sent: results.filter((each) => each === true).length, waiting: results.filter((each) => each === false).length };
+}
+
+async function sendOne(io: Io, label: OutboxLabel, withinMs: number): Promise<boolean | null> {
+  using bucket = openBucket(label.bucket, io.env);
+  using outbox = openOutbox(io.home, bucket, label);
+  if (outbox === null) return null;
+  using sender = startSender(outbox);
+  const why = await sender.finish(withinMs);
+  tellUnsent(io, outbox, why);
+  return why === null;
+}
+
+function tellUnsent(io: Io, outbox: Outbox, why: Text | null): void {
+  const aside = outbox.setAsideAt();
+  const warn = (text: Text): void => io.stderr.write(`warning: ${messageText(text)}\n`);
+  if (aside !== null) warn(say`another machine has closed this run; this machine's record of it is kept in ${aside}`);
+  if (why !== null)
+    warn(say`the reports are not in the bucket yet: ${why}. They wait in ${outbox.reportsDir}; send them: firedrill report send`);
+}

@@ -1,0 +1,141 @@
+// What `firedrill check` takes besides the cluster: a baseline, a folder of backups, drills that restored one, and which cluster is meant.
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { Acceptance } from "../../core/records/readiness.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { OutsideCluster } from "../../readiness/collect.ts";
+import { groupRuns } from "../../report/history/attempts.ts";
+import type { RunSummary } from "../../report/history/summary.ts";
+import { say } from "../../text/say.ts";
+import { isFolder } from "../../util/files/is-folder.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import type { Io } from "../io.ts";
+
+const MAX_BYTES = 1024 * 1024;
+
+/** Reads a baseline. Throws USAGE with all problems of one that has any. */
+export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<readonly Acceptance[]> {
+  const path = resolve(io.cwd, file);
+  const unusable = (why: string, hint: string): FiredrillError => errorOf("USAGE", say`"${file}" ${why}`, hint);
+  const stat = statSync(path, { throwIfNoEntry: false });
+  if (stat === undefined) throw unusable("is not there", `write one: firedrill check --write-baseline ${file}`);
+  if (!stat.isFile()) throw unusable("is not a file", "name a baseline file");
+  if (stat.size > MAX_BYTES) throw unusable("is larger than 1 MiB", "check that it is a baseline");
+  const [{ decodeText }, { parseBaseline }, { renderProblems }] = await Promise.all([
+    import("../../util/files/decode-text.ts"),
+    import("../../readiness/baseline.ts"),
+    import("../../playbook/render-problem.ts"),
+  ]);
+  const decoded = decodeText(readFileSync(path));
+  if (!("text" in decoded)) throw unusable(`cannot be read: ${decoded.problem}`, decoded.hint);
+  const parsed = parseBaseline(decoded.text, file);
+  if ("accepted" in parsed) return parsed.accepted;
+  const problems = renderProblems(parsed.problems, new Map([[file, decoded.text]]), false).trimEnd();
+  throw errorOf("USAGE", say`"${file}" cannot be used as a baseline\n${problems}`, say`correct the file, and run the check again`);
+}
+
+/** Where backups are: a whole path, or the address of a bucket. */
+export function backupsPlace({ cwd }: Pick<Io, "cwd">, path: string): string {
+  return path.startsWith("s3://") ? path : resolve(cwd, path);
+}
+
+/** The newest backup at a place. Throws USAGE when there is no such folder or file, BACKUP_UNREACHABLE for a bucket that refuses; none there is a finding. */
+export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, path: string): Promise<OutsideCluster["backups"]> {
+  const from = backupsPlace(io, path);
+  if (path.startsWith("pvc://"))
+    throw errorOf(
+      "USAGE",
+      say`"${path}" takes a pod to read, and a check starts none`,
+      say`leave --backups out, and run: firedrill rehearse-backup ${path}`,
+    );
+  if (!from.startsWith("s3://") && !existsSync(from))
+    throw errorOf("USAGE", say`there is no file or folder "${path}"`, say`name where backups of etcd are kept`);
+  const { findBackup } = await import("../../backups/find.ts");
+  try {
+    const { file, dataAt, content } = await findBackup(from, io.env, io.interrupted);
+    const backup = { where: file, newestAt: dataAt.toISOString(), offCluster: null };
+    if (content.kind === "opaque") return [{ ...backup, unverified: content.why }];
+    return [content.kind === "snapshot" ? backup : { ...backup, problem: say`The newest backup is not an etcd snapshot: ${file}.` }];
+  } catch (error) {
+    if (!(error instanceof FiredrillError) || error.code !== "SNAPSHOT_INVALID") throw error;
+    return [{ where: path, newestAt: null, offCluster: null, problem: say`There is no etcd snapshot in ${path}.` }];
+  }
+}
+
+/**
+ * Runs in a reports folder that restored a backup, or failed to: one of this cluster, or one that was rehearsed alone. Whose backup that was is told by the uid of
+ * its namespace kube-system, or by the place where this cluster's backups are.
+ */
+export async function restoresOf(
+  { dir: reportsDir, summariesOnly }: { readonly dir: string; readonly summariesOnly: boolean },
+  { fingerprint, kube }: Pick<Target, "fingerprint" | "kube">,
+  backupsPath: string | null,
+  signal: AbortSignal,
+): Promise<OutsideCluster["restores"]> {
+  if (!isFolder(reportsDir)) return [];
+  const [{ buildIndex }, { drills }] = await Promise.all([import("../../evidence/reports-index.ts"), import("../../drills/index.ts")]);
+  const [{ rehearsedClusters }, { clusterUid }] = await Promise.all([
+    import("../rehearse/backup-comparison.ts"),
+    import("../../clients/kube/inventory.ts"),
+  ]);
+  // A cluster that does not answer is said elsewhere.
+  const uid = kube === null ? null : await clusterUid(kube, signal).catch(() => null);
+  signal.throwIfAborted();
+  const restoring = new Map(drills.filter(({ restoresBackup }) => restoresBackup).map(({ id, backupOf }) => [id, backupOf]));
+  const isOwn = (record: RunSummary): boolean =>
+    record.target.fingerprint === fingerprint ||
+    (backupsPath !== null && isBelow(rehearsedFrom(record), backupsPath)) ||
+    (uid !== null && rehearsedClusters(reportsDir, record.run).includes(uid));
+  const { runs, retirements } = buildIndex(reportsDir, { asOf: "", summariesOnly });
+  return groupRuns(runs, [], retirements).flatMap(({ playbook, subject, rows, retired }) => {
+    const results = rows.flatMap(({ entry }) => entry?.record ?? []).filter(({ outcome }) => outcome === "passed" || outcome === "failed");
+    const kindsOf = (record: RunSummary): readonly (string | undefined)[] =>
+      record.drills.map(({ drill, proved }) => (proved || record.outcome === "failed" ? restoring.get(drill) : undefined));
+    const restores = results.filter((record) => kindsOf(record).some((kind) => kind !== undefined));
+    const passed = restores.findLast((record) => record.outcome === "passed" && isOwn(record));
+    const last = restores.at(-1);
+    // A backup that doesn't restore can't tell whose it is; the last pass of its series can.
+    const isFailing =
+      last?.outcome === "failed" &&
+      last.isRehearsal &&
+      (isOwn(last) || (passed !== undefined && passed === restores.findLast(({ outcome }) => outcome === "passed")));
+    return [...(passed === undefined ? [] : [passed]), ...(isFailing && retired === null ? [last] : [])].map((record) => {
+      const kinds = kindsOf(record);
+      return {
+        run: record.run,
+        playbook,
+        at: record.finishedAt ?? record.startedAt,
+        ...(record.isRehearsal && retired === null && { backup: subject }),
+        ...(record.outcome === "failed" && { failure: record.text }),
+        ...(!kinds.includes("etcd") && (kinds.includes("objects") ? { isOfObjects: true as const } : { isOfDatabase: true as const })),
+      };
+    });
+  });
+}
+
+function isBelow(backup: string, place: string): boolean {
+  return `${backup}/`.startsWith(`${place.replace(/\/+$/, "")}/`);
+}
+
+/** The file or folder that `firedrill rehearse-backup` was given; empty for any other run. */
+function rehearsedFrom({ parameters }: RunSummary): string {
+  const given = parseJson(parameters);
+  return isObject(given) && typeof given["backup"] === "string" ? given["backup"] : "";
+}
+
+/** The context that kubectl would use. Throws USAGE where there is none. */
+export async function currentContext({ env }: Pick<Io, "env">): Promise<string> {
+  const hint = "name a cluster: --target local:lab, --target cluster:prod or --context CONTEXT";
+  const { mergeKubeconfigs, readKubeconfigFiles } = await import("../../clients/kube/kubeconfig-files.ts");
+  const list = env["KUBECONFIG"] ?? join(env["HOME"] ?? "", ".kube", "config");
+  const current = await readKubeconfigFiles(list)
+    .then(mergeKubeconfigs)
+    .then((merged) => merged.currentContext)
+    .catch((error: unknown) => {
+      if (error instanceof FiredrillError) throw errorOf("USAGE", say`there is no cluster to check: ${error.message}`, hint, error);
+      throw error;
+    });
+  if (current === "") throw errorOf("USAGE", say`"${list}" names no current context`, hint);
+  return current;
+}

@@ -1,0 +1,58 @@
+// Whether a plan still holds on the day: the same playbooks, the same cluster, a valid approval. Every reason against it, in one pass.
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import type { Playbook, Registry } from "../../core/playbook.ts";
+import { type Approval, approvalTarget } from "../../core/records/approval.ts";
+import type { ExercisePlan, PlannedDrill } from "../../core/records/exercise.ts";
+import type { Target } from "../../core/target/target.ts";
+import { checkApproval } from "../../runner/guards/approval-guards.ts";
+import { approvalUsedBy } from "../../runner/guards/used-approvals.ts";
+import { say, type Text } from "../../text/say.ts";
+import { wallNow } from "../../util/clock.ts";
+import type { Io } from "../io.ts";
+import { parseAll, readNamedPlaybooks } from "../playbooks/load-playbooks.ts";
+
+/** A drill's playbook as it was planned, from the working folder or from beside the plan; else why not. */
+export async function plannedPlaybook(
+  io: Io,
+  { file, set, plan }: PlannedDrill,
+  planFile: string,
+  registry: Registry,
+): Promise<{ readonly playbook: Playbook } | { readonly problem: Text }> {
+  const name = [file, join(dirname(planFile), file)].find((each) => existsSync(resolve(io.cwd, each))) ?? file;
+  const read = await readNamedPlaybooks(io, [name]);
+  const [text] = read.files;
+  if (text === undefined) return { problem: say`playbook "${file}" is gone or can't be read; run from the folder where it was planned` };
+  if (text.sha256 !== plan.playbook.sha256) return { problem: say`playbook "${file}" changed after it was planned` };
+  const [parsed = { problems: [] }] = await parseAll(io, read, registry, set);
+  return "playbook" in parsed ? parsed : { problem: say`${file}: ${parsed.problems.map(({ message }) => message).join("; ")}` };
+}
+
+/** How the cluster differs from the one that was planned for. A version that can't be read now is left to the health check. */
+export async function clusterDrift({ target: planned }: ExercisePlan, target: Target, signal: AbortSignal): Promise<readonly Text[]> {
+  if (approvalTarget(planned) !== approvalTarget(target))
+    return [say`the plan is for ${approvalTarget(planned)}, but this is ${approvalTarget(target)}`];
+  if (planned.fingerprint !== target.fingerprint)
+    return [say`${approvalTarget(target)} is now another cluster than the one that was planned for`];
+  const { versions } = await target.facts(signal);
+  return ["kubernetes", "etcd", "kubelet"].flatMap((part) => {
+    const [then, now] = [planned.versions[part], versions[part]];
+    return then === undefined || now === undefined || then === now
+      ? []
+      : [say`${part} was ${then} when the exercise was planned, and is ${now} now`];
+  });
+}
+
+/** Whether there is time for each drill is asked before each. */
+export function approvalProblems(
+  io: Io,
+  target: Target,
+  approval: Approval | null,
+  exercise: { readonly id: string; readonly digest: string; readonly planFile: string },
+): readonly Text[] {
+  const { id, digest, planFile } = exercise;
+  const usedBy = approval && approvalUsedBy(io.home, approval.approved.nonce, id);
+  return checkApproval(target, { approval, digest, planFile, longestMs: 0, now: wallNow(), usedBy }).flatMap(({ ok, message, detail }) =>
+    ok ? [] : [message ?? detail],
+  );
+}

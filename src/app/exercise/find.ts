@@ -1,0 +1,41 @@
+// Which exercise a command means.
+import { existsSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import type { OptionHelp } from "../../cli/command.ts";
+import { errorOf } from "../../core/errors.ts";
+import { lastStep } from "../../core/records/exercise.ts";
+import { exercisesIn, readExercise } from "../../journal/exercise-journal.ts";
+import { listActive } from "../../runner/state.ts";
+import { say } from "../../text/say.ts";
+import type { Io } from "../io.ts";
+
+/** Of the commands that speak into an exercise. */
+export const SPEAKER_OPTIONS: readonly OptionHelp[] = [
+  { flag: "by", value: "NAME", description: "who says so, for the report", default: "the login name" },
+  { flag: "exercise", value: "ID", description: "which exercise, by its id or the end of it", default: "the only open one" },
+  { flag: "json", description: "print the result as JSON" },
+];
+
+/** It has not finished, and no review has closed it. */
+export function canContinue(dir: string): boolean {
+  return lastStep(readExercise(dir).events).type !== "exercise.finished" && !existsSync(join(dir, "review.json"));
+}
+
+/** The folder of the exercise that is running, or whose runner died; else of the newest in `reportsDir`, if that can continue. */
+export function currentExercise(io: Io, wanted: string | undefined, reportsDir: string | null): string {
+  const fits = (dir: string): boolean => dir.endsWith(wanted ?? "");
+  const open = listActive(io.home)
+    .flatMap(({ isExercise, journal }) => (isExercise === true ? [dirname(journal)] : []))
+    .filter(fits);
+  if (open.length > 1)
+    throw errorOf(
+      "USAGE",
+      say`${open.length} exercises are open`,
+      say`name one with --exercise: ${open.map((dir) => basename(dir)).join(", ")}`,
+    );
+  const dir = open[0] ?? (reportsDir === null ? undefined : exercisesIn(reportsDir).find(fits));
+  if (dir === undefined) throw errorOf("RUN_UNKNOWN", say`no exercise is running`, say`start one with: firedrill run --plan exercise.json`);
+  if (!canContinue(dir))
+    throw errorOf("RUN_UNKNOWN", say`exercise ${basename(dir)} is over`, say`add findings with: firedrill report review`);
+  return dir;
+}

@@ -1,0 +1,262 @@
+// `firedrill run --plan` for an exercise: starts it, or continues where it stopped.
+import { hostname } from "node:os";
+import { basename, join, relative } from "node:path";
+import { type ParsedOptions, shellWords, wordsOf } from "../../cli/command.ts";
+import { tellGithub } from "../../cli/github-summary.ts";
+import { timeFlag } from "../../cli/parse-flags.ts";
+import { errorOf, FiredrillError } from "../../core/errors.ts";
+import type { Playbook, Registry } from "../../core/playbook.ts";
+import type { Approval } from "../../core/records/approval.ts";
+import { drillsLeft } from "../../core/records/exercise.ts";
+import type { Target } from "../../core/target/target.ts";
+import { readSigners } from "../../evidence/approval/two-people.ts";
+import { previousExercise, unsealExercise, writeExercise } from "../../evidence/exercise/files.ts";
+import type { Signer } from "../../evidence/keys.ts";
+import { reportPage } from "../../evidence/reports.ts";
+import { appendExercise, exercisesIn, readExercise, startExercise } from "../../journal/exercise-journal.ts";
+import { adoptCommand } from "../../report/exercise/summary.ts";
+import { exerciseSummary } from "../../report/exercise/text.ts";
+import { newRunId, runPlaybook } from "../../runner/execute.ts";
+import { closeOpenDrill, conductExercise, type DrillHooks } from "../../runner/exercise/conduct.ts";
+import { windowProblem } from "../../runner/exercise/pause.ts";
+import { digestsOf } from "../../runner/exercise/rule.ts";
+import { usedApproval } from "../../runner/guards/approval-guards.ts";
+import { listActive, runnerLives } from "../../runner/state.ts";
+import { targetText } from "../../targets/index.ts";
+import { printLines } from "../../text/layout.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Language, messageJson, say, type Text } from "../../text/say.ts";
+import { takeLock } from "../../util/files/kernel-lock.ts";
+import { makeFolder } from "../../util/files/make-folder.ts";
+import { version } from "../../util/version.ts";
+import type { Io } from "../io.ts";
+import type { SavedExercise } from "../plan/plan-file.ts";
+import { recoverInAnyCase } from "../recover/recover-run.ts";
+import { loadRegistry } from "../registry.ts";
+import { approvalOf } from "../run/approval.ts";
+import { requireReportsFolder } from "../run/reports-folder.ts";
+import { noteRefused, reportsDirOf, writeRunReports } from "../run/run-many.ts";
+import { webhooksFor } from "../run/webhooks.ts";
+import { signerOf } from "../signing.ts";
+import { targetRequest, useTarget } from "../target/use-target.ts";
+import { approvalProblems, clusterDrift, plannedPlaybook } from "./admit.ts";
+import { canContinue } from "./find.ts";
+import { openScreen, type Screen, stepPrompt } from "./screen.ts";
+
+/** What the plan has settled. */
+const PLANNED_FLAGS = ["set", "seed", "repeat", "retry"];
+/** What a continuation needs again. */
+const KEPT_FLAGS = ["plan", "context", "config-file", "reports", "approval", "operator-key", "key", "lang", "operator", "step"];
+
+interface Session extends SavedExercise {
+  readonly io: Io;
+  readonly options: ParsedOptions;
+  readonly id: string;
+  readonly dir: string;
+  readonly reportsDir: string;
+  readonly isContinued: boolean;
+  readonly operator: string;
+  readonly registry: Registry;
+  readonly signer: Signer | null;
+  readonly language: Language;
+  readonly tell: (text: Text) => void;
+}
+
+interface Admitted {
+  /** By the number of their drill. */
+  readonly playbooks: ReadonlyMap<number, Playbook>;
+  readonly approval: Approval | null;
+  readonly until: Date | null;
+}
+
+export async function runExercise(io: Io, options: ParsedOptions, saved: SavedExercise, language: Language): Promise<number> {
+  const { exercise, digest } = saved;
+  const extra = [...wordsOf(options, PLANNED_FLAGS), ...options.positionals.filter((name) => !exercise.named.includes(name))];
+  if (extra.length > 0) throw errorOf("USAGE", say`an exercise runs as it was planned`, say`leave out: ${shellWords(extra)}`);
+  const reportsDir = reportsDirOf(io, options.text("reports"));
+  requireReportsFolder(reportsDir);
+  makeFolder(join(io.home, "locks"), 0o700);
+  using lock = takeLock(join(io.home, "locks", `exercise-${digest.slice(0, 32)}.kernel.lock`));
+  if (lock === null) throw errorOf("LOCKED", say`this exercise is already running`, say`see: firedrill status`);
+  const earlier = options.on("restart") ? undefined : toContinue(reportsDir, saved);
+  const dir = earlier ?? join(reportsDir, newRunId(exercise.name));
+  const session: Session = {
+    ...saved,
+    io,
+    options,
+    id: basename(dir),
+    dir,
+    reportsDir,
+    isContinued: earlier !== undefined,
+    operator: options.text("operator") ?? io.user,
+    registry: await loadRegistry(),
+    signer: signerOf(io, options.text("key")),
+    language,
+    tell: (text) => io.stderr.write(printLines([text], language)),
+  };
+  await recoverCluster(session);
+  await hold(session);
+  return conclude(session);
+}
+
+/** The newest exercise of this plan, unless it is over. Running it all again takes --restart, so that a repeated command breaks nothing twice. */
+function toContinue(reportsDir: string, { exercise, digest }: SavedExercise): string | undefined {
+  const dir = exercisesIn(reportsDir)
+    .filter((each) => basename(each).includes(exercise.name.slice(0, 60)))
+    .find((each) => {
+      const { events } = readExercise(each);
+      // Older ones can't be of this plan, and need not be read.
+      return events[0].data.digest === digest || events[0].ts < exercise.plannedAt;
+    });
+  if (dir === undefined || readExercise(dir).events[0].data.digest !== digest) return undefined;
+  if (canContinue(dir)) return dir;
+  throw errorOf("GUARD_REFUSED", say`exercise ${basename(dir)} is over`, say`to run this plan again from its first drill, add --restart`);
+}
+
+/** Undoes what a dead runner left on this cluster. That needs no approval, so it comes before anything that may refuse. */
+async function recoverCluster({ io, exercise, signer, tell, language }: Session): Promise<void> {
+  for (const active of listActive(io.home)) {
+    if (active.target.fingerprint !== exercise.target.fingerprint || runnerLives(io.home, active)) continue;
+    const { left, unreachable } = await recoverInAnyCase(io, active, signer, tell, language);
+    if (left.length > 0)
+      throw errorOf(
+        unreachable === true ? "MACHINES_UNREACHABLE" : "LEFT_BROKEN",
+        say`the exercise can't go on: ${joinTexts(left, ";")}`,
+        say`see: firedrill status`,
+      );
+  }
+}
+
+async function hold(session: Session): Promise<void> {
+  const { io, options, exercise, language, dir } = session;
+  let screen: Screen | undefined;
+  const ask: Io["ask"] = (question, signal) => (screen ?? io).ask(question, signal);
+  const request = targetRequest(options, options.on("context") ? exercise.target.type : targetText(exercise.target));
+  await using target = (await useTarget({ ...io, ask }, request, null, session.tell, io.interrupted)).target;
+  const admitted = await admit(session, target).catch(async (error: unknown) => {
+    if (error instanceof FiredrillError && ["GUARD_REFUSED", "PLAN_DRIFTED"].includes(error.code))
+      await noteRefused(io, [exercise], { ...session, target: request }, error);
+    throw error;
+  });
+  journalSession(session, admitted);
+  const shown = { json: options.on("json"), quiet: options.on("quiet"), verbose: options.on("verbose"), language };
+  const progress = await openScreen(io, dir, shown, target.precautions !== undefined && target.kube !== null);
+  screen = progress;
+  try {
+    await conductExercise(
+      {
+        ...session,
+        home: io.home,
+        target,
+        speaker: usedApproval(admitted.approval)?.operator.name ?? session.operator,
+        until: admitted.until,
+        prompt: options.on("step") ? stepPrompt(io, progress, language) : null,
+        runDrill: ({ drill }, hooks) => runDrill(session, admitted, drill, hooks, progress),
+        onWait: (text) => progress.line({ kind: "detail", text }),
+      },
+      io.interrupted,
+    );
+  } finally {
+    await progress.end();
+  }
+}
+
+async function admit(session: Session, target: Target): Promise<Admitted> {
+  const { io, options, exercise, dir, isContinued, registry } = session;
+  const planFile = options.text("plan") ?? "";
+  const left = isContinued ? drillsLeft(readExercise(dir).events).map(({ drill }) => drill) : null;
+  const drift = [...(await clusterDrift(exercise, target, io.interrupted))];
+  const playbooks = new Map<number, Playbook>();
+  for (const [index, planned] of exercise.drills.entries()) {
+    if (left?.includes(index + 1) === false) continue;
+    const found = await plannedPlaybook(io, planned, planFile, registry);
+    if ("problem" in found) drift.push(found.problem);
+    else playbooks.set(index + 1, found.playbook);
+  }
+  if (drift.length > 0) {
+    const again = shellWords(["--target", targetText(exercise.target), "--out", planFile, ...exercise.named]);
+    throw errorOf(
+      "PLAN_DRIFTED",
+      say`the plan no longer holds: ${joinTexts(drift, ";")}`,
+      say`put that back, or plan again: firedrill plan ${again}`,
+    );
+  }
+  const signed = await approvalOf(io, options);
+  const approval = signed === null || target.approvers === undefined ? null : await readSigners(signed, target.approvers, io.interrupted);
+  if (signed !== null && approval === null)
+    session.tell(say`The cluster's profile names no allowed signers, so the approval is not checked or recorded.`);
+  const ends = [timeFlag(options, "until")?.getTime(), signed === null ? undefined : Date.parse(signed.approved.notAfter)].filter(
+    (ms) => ms !== undefined,
+  );
+  const until = ends.length === 0 ? null : new Date(Math.min(...ends));
+  const firstMs = options.on("step") ? 0 : (exercise.drills.find((_, index) => playbooks.has(index + 1))?.longestMs ?? 0);
+  const [problem = windowProblem({ target, until }, firstMs)] = approvalProblems(io, target, approval, { ...session, planFile });
+  if (problem !== null) throw errorOf("GUARD_REFUSED", say`the exercise was refused: ${problem}`);
+  return { playbooks, approval, until };
+}
+
+function journalSession({ id, dir, digest, exercise, isContinued, operator, reportsDir, signer }: Session, { approval }: Admitted): void {
+  const who = { by: operator, host: hostname(), version: version(), approval: usedApproval(approval) };
+  if (!isContinued) return startExercise(dir, { id, digest, ...who, plan: exercise, previous: previousExercise(reportsDir, exercise) });
+  unsealExercise(dir, signer);
+  closeOpenDrill(dir, true);
+  appendExercise(dir, { type: "exercise.continued", data: who });
+}
+
+async function runDrill(
+  session: Session,
+  { playbooks, approval }: Admitted,
+  drill: number,
+  hooks: DrillHooks,
+  screen: Screen,
+): Promise<void> {
+  const { io, id, exercise, digest, registry, reportsDir, operator, language } = session;
+  const { target, onStop } = hooks;
+  // From the plan's file: the journal's copy has its secrets taken out.
+  const [playbook, planned] = [playbooks.get(drill), exercise.drills[drill - 1]?.plan];
+  if (playbook === undefined || planned === undefined) throw new Error(`drill ${drill} was not admitted`);
+  const result = await runPlaybook(
+    {
+      playbook,
+      registry,
+      target,
+      home: io.home,
+      reportsDir,
+      operator,
+      version: version(),
+      seed: planned.seed,
+      approvedPlan: digest,
+      approval,
+      exercise: { part: { id, drill, ...digestsOf(exercise) }, planned, onStop },
+      repeat: null,
+      shell: io,
+      offsite: io.bucket?.offsite,
+      onEvent: (event) => {
+        hooks.onEvent(event);
+        screen.event(event);
+      },
+      webhooks: webhooksFor(io, target, language),
+    },
+    hooks.signal,
+  );
+  await writeRunReports(io, result, session, screen);
+}
+
+function conclude({ io, options, dir, signer, language, tell }: Session): number {
+  const shown = writeExercise(dir, signer, language, tell);
+  const { record, runs } = shown;
+  const { id, state, outcome, exitCode, verdict, leftBroken } = record;
+  if (options.on("json")) io.stdout.write(`${messageJson({ type: "exercise", id, state, outcome, exitCode, dir, verdict })}\n`);
+  else {
+    const next = [
+      say`Report: ${join(relative(io.cwd, dir), reportPage(language))}`,
+      ...(leftBroken ? [say`Repair it now: ${`firedrill recover --target ${targetText(record.target)} --sweep`}`] : []),
+      ...(state === "finished" ? [] : [say`To continue: firedrill run ${shellWords(wordsOf(options, KEPT_FLAGS))}`]),
+      ...(state === "finished" && record.proposals.length > 0 ? [say`To accept a proposal: ${adoptCommand(record)}`] : []),
+    ];
+    io.stdout.write(`\n${exerciseSummary(shown, io.stdout.columns)}\n${printLines(next, language)}`);
+  }
+  const records = record.drills.flatMap(({ run }) => runs.get(run ?? "") ?? []);
+  tellGithub(io, records, options.on("json"), { records, language });
+  return exitCode;
+}

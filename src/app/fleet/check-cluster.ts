@@ -1,0 +1,78 @@
+// Whether a round could drill one cluster: each playbook is planned against it, with the guards of `firedrill plan`.
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { listObjects } from "../../clients/s3/objects.ts";
+import { bucketPlace, openBucketServer } from "../../clients/s3/request.ts";
+import { errorAndCure, errorWhat, FiredrillError } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { FleetCluster } from "../../fleet/clusters.ts";
+import { fetchCredentials, profileText } from "../../fleet/credentials.ts";
+import { settingsOf } from "../../fleet/settings.ts";
+import { resolveDrill } from "../../runner/exercise/plan.ts";
+import { say, type Text } from "../../text/say.ts";
+import { DeadlineError, wallNow } from "../../util/clock.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { freshSeed } from "../../util/random.ts";
+import { fitToTarget } from "../playbooks/load-playbooks.ts";
+import { loadRegistry } from "../registry.ts";
+import { openTarget } from "../target/open-target.ts";
+import { type FleetPod, playbooksOf, podFor } from "./pod.ts";
+import { refuseUnasked } from "./run-playbooks.ts";
+
+export interface ClusterCheck {
+  readonly problems: readonly Text[];
+  /** Refusals that may be over by the next round, such as a freeze. */
+  readonly notNow: readonly Text[];
+  /** It did not answer, so nothing is known of its setup. */
+  readonly isDown: boolean;
+}
+
+const DOWN_CODES: ReadonlySet<string> = new Set(["KUBE_UNREACHABLE", "TARGET_UNREACHABLE", "MACHINES_UNREACHABLE"]);
+
+export async function checkCluster(outer: FleetPod, kube: KubeClient, listed: FleetCluster): Promise<ClusterCheck> {
+  const pod = podFor(outer, listed.name);
+  const { io, fleet } = pod;
+  const places = { ...pod, credentials: join(pod.credentials, listed.name) };
+  const configFile = join(pod.playbooks, `.${listed.name}.config.yaml`);
+  try {
+    const cluster = await fetchCredentials(kube, fleet, listed, places, io.interrupted);
+    writeFileAtomic(configFile, profileText(fleet, cluster, places));
+    await using target = await openTarget(io, { type: "cluster", name: cluster.name, configFile }, io.interrupted);
+    refuseUnasked(pod, target);
+    // A calendar that can't be read throws here; the guard would take it for a freeze.
+    target.freeze?.(wallNow(), wallNow());
+    const { problems, notNow } = await planEach(pod, target);
+    return { problems: [...problems, ...(await findSnapshotProblems(pod, cluster.name))], notNow, isDown: false };
+  } catch (error) {
+    if (error instanceof DeadlineError) return { problems: [errorWhat(error)], notNow: [], isDown: true };
+    if (!(error instanceof FiredrillError)) throw error;
+    return { problems: [errorAndCure(error)], notNow: [], isDown: DOWN_CODES.has(error.code) };
+  } finally {
+    rmSync(places.credentials, { recursive: true, force: true });
+  }
+}
+
+async function planEach(pod: FleetPod, target: Target): Promise<Pick<ClusterCheck, "problems" | "notNow">> {
+  const signal = pod.io.interrupted;
+  const [registry, facts] = [await loadRegistry(), await target.facts(signal)];
+  const [problems, notNow]: [Text[], Text[]] = [[], []];
+  for (const loaded of (await playbooksOf(pod, target.name)).playbooks) {
+    const playbook = await fitToTarget(loaded, target, () => undefined, signal);
+    const resolved = await resolveDrill({ playbook, registry, target, seed: freshSeed(), shell: pod.io }, facts, signal);
+    problems.push(...resolved.reasons.map((why) => say`${playbook.name}: ${why}`));
+    // A round reads the same Secret, so its credentials would be no better.
+    for (const { guard, message, detail } of resolved.notNow)
+      (guard === "credentials" ? problems : notNow).push(say`${playbook.name}: ${message ?? detail}`);
+  }
+  return { problems, notNow };
+}
+
+async function findSnapshotProblems({ fleet, io }: FleetPod, cluster: string): Promise<readonly Text[]> {
+  const from = settingsOf(fleet, cluster).snapshot?.from ?? "";
+  const place = bucketPlace(from);
+  if (place === null) return [];
+  using server = openBucketServer(io.env);
+  const objects = await listObjects(server, place, true, io.interrupted);
+  return objects.length > 0 ? [] : [say`there is no backup at "${from}"; correct backup in clusters.settings`];
+}

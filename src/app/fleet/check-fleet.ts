@@ -1,0 +1,62 @@
+// What `helm test` runs: everything that a round needs, looked at without breaking anything.
+
+import { renderError } from "../../cli/render-error.ts";
+import { openBucket } from "../../clients/s3/bucket.ts";
+import { EXIT } from "../../core/outcome.ts";
+import { openManagement } from "../../fleet/management.ts";
+import { withSnapshot } from "../../fleet/tries.ts";
+import { concat, printLines } from "../../text/layout.ts";
+import { counted, ENGLISH, messageText, say, type Text } from "../../text/say.ts";
+import { mapAtOnce } from "../../util/at-once.ts";
+import { proveWritable, sendWithinMs } from "../bucket/writing.ts";
+import { worstExit } from "../run/run-many.ts";
+import { signerOf } from "../signing.ts";
+import { checkCluster } from "./check-cluster.ts";
+import type { FleetPod } from "./pod.ts";
+import { surveyFleet } from "./survey.ts";
+
+const CLUSTERS_AT_ONCE = 8;
+
+export async function checkFleet(pod: FleetPod): Promise<number> {
+  const { io, fleet } = pod;
+  const print = (ok: boolean, text: Text): void => io.stdout.write(printLines([concat`${ok ? "✓" : "✗"} ${text}`], ENGLISH));
+  const steps = [
+    async () => {
+      sendWithinMs(io);
+      using bucket = openBucket(fleet.reports, io.env);
+      await proveWritable(io, bucket);
+      print(true, say`${bucket.url} can be written`);
+      return EXIT.passed;
+    },
+    async () => {
+      const signer = signerOf(io, undefined);
+      print(true, signer === null ? say`reports are not signed` : say`reports are signed with key ${signer.keyId}`);
+      return EXIT.passed;
+    },
+    () => checkClusters(pod, print),
+  ];
+  const codes: number[] = [];
+  for (const step of steps) codes.push(await step().catch((error: unknown) => renderError(error, io)));
+  return worstExit(codes);
+}
+
+async function checkClusters(pod: FleetPod, print: (ok: boolean, text: Text) => void): Promise<number> {
+  using kube = await openManagement(pod.io.env);
+  const { clusters, dropped, playbooks } = await surveyFleet(pod, kube);
+  for (const [name, why] of dropped) print(false, say`${name}: ${why}`);
+  const checks = await mapAtOnce(clusters, CLUSTERS_AT_ONCE, async (cluster) => ({
+    ...cluster,
+    ...(await checkCluster(pod, kube, cluster)),
+  }));
+  for (const { name, environment, problems, notNow } of checks) {
+    const label = `${name} (${environment})`;
+    for (const problem of problems) print(false, say`${label}: ${problem}`);
+    if (problems.length === 0) print(true, say`${label}: ${withSnapshot(pod.fleet, name, playbooks.get(name) ?? []).join(", ")}`);
+    for (const why of notNow) pod.io.stderr.write(`note: ${messageText(say`${label}: ${say`refused just now: ${why}`}`)}\n`);
+  }
+  const ready = checks.filter(({ problems }) => problems.length === 0).length;
+  // One cluster that is down must not fail an upgrade of the chart. A mistake in the setup must.
+  const isMisconfigured = dropped.size > 0 || checks.some(({ problems, isDown }) => problems.length > 0 && !isDown);
+  print(ready > 0 && !isMisconfigured, say`${ready} of ${counted(playbooks.size, "cluster")} can be drilled`);
+  return isMisconfigured ? EXIT.refused : ready > 0 ? EXIT.passed : EXIT.inconclusive;
+}

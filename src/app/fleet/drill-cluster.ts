@@ -1,0 +1,128 @@
+// One index of a wave: finishes what a dead pod left, then runs what this round still needs on one cluster.
+import { join } from "node:path";
+import { run as recover } from "../../cli/commands/recover.ts";
+import { run as rehearseBackup } from "../../cli/commands/rehearse-backup.ts";
+import { run as writeIndex } from "../../cli/commands/report/index.ts";
+import { renderError } from "../../cli/render-error.ts";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
+import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { EXIT } from "../../core/outcome.ts";
+import { type Attempt, mergeAttempts } from "../../core/records/bucket-records.ts";
+import { profileText } from "../../fleet/credentials.ts";
+import { settingsOf } from "../../fleet/settings.ts";
+import { needsTry, roundExit, SNAPSHOT_PLAYBOOK, triesOf, withSnapshot } from "../../fleet/tries.ts";
+import { exercisesIn } from "../../journal/exercise-journal.ts";
+import type { Outbox } from "../../store/outbox.ts";
+import { readAttempts, readFleetRecord } from "../../store/records.ts";
+import { CONFIG_FILE } from "../../targets/profile/profile.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { makeFolder } from "../../util/files/make-folder.ts";
+import { asBucket, readFromBucket } from "../bucket/as-folder.ts";
+import { livingRunner } from "../bucket/open-runs.ts";
+import { writeToBucket } from "../bucket/writing.ts";
+import { canContinue } from "../exercise/find.ts";
+import { noteRefused } from "../run/run-many.ts";
+import { type Assignment, type FleetPod, podFor, readAssignment } from "./pod.ts";
+import { approvedExercise, runPlaybooks } from "./run-playbooks.ts";
+
+/** A dead runner's mark on a node counts as alive for a minute. */
+const DEAD_AFTER_MS = 100_000;
+
+export async function drillCluster(outer: FleetPod): Promise<number> {
+  const assignment = readAssignment(outer);
+  const { cluster, round } = assignment;
+  const { fleet } = outer;
+  const pod = podFor(outer, cluster.name);
+  const signal = pod.io.interrupted;
+  makeFolder(pod.playbooks);
+  writeFileAtomic(join(pod.playbooks, CONFIG_FILE), profileText(fleet, cluster, pod));
+  using bucket = openBucket(fleet.reports, pod.io.env);
+  const expected = (await readFleetRecord(bucket, fleet.name, signal))?.clusters.find(({ name }) => name === cluster.name);
+  const names = withSnapshot(fleet, cluster.name, expected?.playbooks ?? []);
+  const recovered = assignment.problem === null ? await finishOpenRuns(pod, bucket, assignment) : EXIT.passed;
+  if (expected === undefined && recovered !== EXIT.leftBroken)
+    throw errorOf("USAGE", say`the record of the fleet in "${bucket.url}" does not list "${cluster.name}"`, say`start a new round`);
+  const earlier = await readAttempts(bucket, cluster.name, signal);
+  const tries = (attempts: readonly Attempt[]): readonly (readonly Attempt[])[] => names.map((name) => triesOf(attempts, round, name));
+  const todo = new Map(names.map((name) => [name, triesOf(earlier, round, name)] as const).filter(([, each]) => needsTry(each)));
+  const writing = { cluster: cluster.name, round, exercise: approvedExercise(pod) };
+  const code = await writeToBucket(pod.io, bucket, writing, async (writer, outbox) => {
+    const worked = await asBucket(writer, outbox.reportsDir, bucket.url, (io) => work({ ...pod, io }, outbox, assignment, todo, recovered));
+    if (worked !== EXIT.passed) return worked;
+    const attempts = mergeAttempts(
+      earlier,
+      outbox.attempts().map(({ attempt }) => attempt),
+    );
+    // An approval counts once, unless its exercise was cut short.
+    const isSpent = attempts.some((each) => each.round === round && each.approval !== undefined);
+    return roundExit(tries(attempts), !isSpent || exercisesIn(outbox.reportsDir).some(canContinue));
+  });
+  if (!signal.aborted) {
+    await readFromBucket(pod.io, bucket, { clusters: [cluster.name], summariesOnly: true }, (io, dir) => writeIndex([dir], io)).catch(
+      (error: unknown) => pod.io.stderr.write(`warning: ${errorLine(error)}\n`),
+    );
+  }
+  return code;
+}
+
+/** Gives the exit code of `recover`. Sweeping starts whatever is down, so it comes only when the journal wasn't enough. */
+async function finishOpenRuns({ io }: FleetPod, bucket: Bucket, { cluster, round }: Assignment): Promise<number> {
+  const attempts = await readAttempts(bucket, cluster.name, io.interrupted);
+  const open = attempts.find(({ openOn }) => openOn?.type === "cluster");
+  // An exercise also holds the cluster between its runs.
+  const held = open ?? attempts.findLast((each) => each.exercise !== undefined && each.round === round);
+  if (held === undefined) return EXIT.passed;
+  io.stdout.write(`${messageText(say`${held.run} is still open; waiting for a sign of its runner`)}\n`);
+  const untilMs = monoMs() + DEAD_AFTER_MS;
+  while ((await livingRunner(io, held.run, { type: "cluster", name: cluster.name })) !== null && monoMs() < untilMs)
+    await sleep(5_000, io.interrupted);
+  const args = ["--reports", bucket.url, "--target", `cluster:${cluster.name}`];
+  const attempt = (...more: readonly string[]): Promise<number> =>
+    recover([...args, ...more], io).catch((error: unknown) => renderError(error, io));
+  const code = await attempt();
+  return code === EXIT.leftBroken ? attempt("--sweep") : code;
+}
+
+/** Leaves a ledger line for each playbook in `todo`, whatever happens. Gives 0 where those lines say how it went. */
+async function work(
+  pod: FleetPod,
+  outbox: Outbox,
+  { cluster, problem }: Assignment,
+  todo: ReadonlyMap<string, readonly Attempt[]>,
+  recovered: number,
+): Promise<number> {
+  const { io } = pod;
+  const before = new Set(outbox.attempts().map(({ attempt }) => attempt.run));
+  const where = { target: { type: "cluster", name: cluster.name }, reportsDir: outbox.reportsDir, operator: undefined };
+  const orNote = async (names: readonly string[], step: () => Promise<unknown>): Promise<number> => {
+    if (names.length === 0 || io.interrupted.aborted) return EXIT.passed;
+    const [why, exitCode] = await step().then(
+      (): readonly [Text, number] => [say`it was left out of the plan, or the exercise ended before it`, EXIT.inconclusive],
+      (error: unknown): readonly [Text, number] => [
+        error instanceof FiredrillError ? error.said : errorLine(error),
+        renderError(error, io),
+      ],
+    );
+    const tried = new Set(outbox.attempts().flatMap(({ attempt }) => (before.has(attempt.run) ? [] : [attempt.playbook])));
+    const rest = io.interrupted.aborted ? [] : names.filter((name) => !tried.has(name)).map((name) => ({ name }));
+    // That the cluster is broken stands with the run that broke it.
+    await noteRefused(io, rest, where, why, exitCode === EXIT.refused ? undefined : { outcome: "error", exitCode: EXIT.inconclusive });
+    return exitCode === EXIT.leftBroken || exitCode === EXIT.bug ? exitCode : EXIT.passed;
+  };
+  const { snapshot } = settingsOf(pod.fleet, cluster.name);
+  const drills = new Map([...todo].filter(([name]) => snapshot === null || name !== SNAPSHOT_PLAYBOOK));
+  const drilled = await orNote([...drills.keys()], async () => {
+    if (problem !== null) throw errorOf("TARGET_UNREACHABLE", say`the pod could not be prepared: ${problem}`);
+    if (recovered !== EXIT.passed)
+      throw errorOf("TARGET_UNREACHABLE", say`an earlier run could not be undone`, say`see: firedrill overdue`);
+    await runPlaybooks(pod, cluster, drills);
+  });
+  if (recovered === EXIT.leftBroken) return recovered;
+  if (snapshot !== null && todo.has(SNAPSHOT_PLAYBOOK) && drilled === EXIT.passed) {
+    const limit = snapshot.maxAge === undefined ? [] : ["--max-age", snapshot.maxAge];
+    await orNote([SNAPSHOT_PLAYBOOK], () => rehearseBackup(["--etcd-only", ...limit, snapshot.from], io));
+  }
+  return drilled || (io.interrupted.aborted ? EXIT.interrupted : EXIT.passed);
+}

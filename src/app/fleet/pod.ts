@@ -1,0 +1,87 @@
+// What every command of a fleet finds in its pod.
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { errorOf } from "../../core/errors.ts";
+import type { FleetCluster } from "../../fleet/clusters.ts";
+import type { Places } from "../../fleet/credentials.ts";
+import { playbooksFolder } from "../../fleet/playbook-source.ts";
+import { type Fleet, readFleet, settingsOf } from "../../fleet/settings.ts";
+import type { Suite } from "../../playbook/suite.ts";
+import { say } from "../../text/say.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import type { Io } from "../io.ts";
+import { type LoadedPlaybook, loadPlaybooks, readNamedPlaybooks } from "../playbooks/load-playbooks.ts";
+import { loadRegistry } from "../registry.ts";
+
+export interface FleetPod extends Places {
+  readonly fleet: Fleet;
+  /** Where the whole source of the playbooks is fetched to. */
+  readonly source: string;
+  /** Stands in the playbooks' folder, and is known by the fleet's name. */
+  readonly io: Io;
+}
+
+export function openPod(io: Io, file: string): FleetPod {
+  const path = resolve(io.cwd, file);
+  const fleet = readFleet(path);
+  const source = join(io.cwd, "source");
+  const playbooks = playbooksFolder(fleet, source);
+  const places = { mounts: dirname(dirname(path)), source, playbooks, credentials: join(io.cwd, "credentials") };
+  return { fleet, ...places, io: { ...io, cwd: playbooks, user: `fleet ${fleet.name}` } };
+}
+
+/** A variable that the chart sets. */
+export function podVariable({ env }: Io, name: string): string {
+  const value = env[name];
+  if (value !== undefined) return value;
+  throw errorOf("USAGE", say`${name} is not set`, say`run this command in a pod of the chart: docs/fleet.md`);
+}
+
+/** From the init container to the one that drills. */
+export interface Assignment {
+  readonly cluster: FleetCluster;
+  readonly round: string;
+  /** Why its credentials or playbooks could not be fetched. */
+  readonly problem: string | null;
+}
+
+const ASSIGNMENT = "assignment.json";
+
+export function writeAssignment({ credentials }: Places, assignment: Assignment): void {
+  writeFileAtomic(join(credentials, ASSIGNMENT), JSON.stringify(assignment));
+}
+
+export function readAssignment({ credentials }: Places): Assignment {
+  const file = join(credentials, ASSIGNMENT);
+  if (existsSync(file)) return JSON.parse(readFileSync(file, "utf8")) as Assignment;
+  throw errorOf("USAGE", say`there is no file "${file}"`, say`run this command in a pod of the chart: docs/fleet.md`);
+}
+
+/** With the release of etcd's tools that the values choose for this cluster. */
+export function podFor(pod: FleetPod, cluster: string): FleetPod {
+  const { etcdTools } = settingsOf(pod.fleet, cluster);
+  return etcdTools === undefined ? pod : { ...pod, io: { ...pod.io, env: { ...pod.io.env, FIREDRILL_ASSETS: `/opt/etcd/${etcdTools}` } } };
+}
+
+export interface ClusterPlaybooks {
+  readonly playbooks: readonly LoadedPlaybook[];
+  /** A suite that describes an exercise. */
+  readonly exercise: Suite | undefined;
+}
+
+/** Prints every problem. Throws PLAYBOOK_INVALID when there is one. */
+export async function playbooksOf({ io, fleet }: FleetPod, cluster: string): Promise<ClusterPlaybooks> {
+  const { playbooks: names, set } = settingsOf(fleet, cluster);
+  const read = await readNamedPlaybooks(io, names);
+  const playbooks = await loadPlaybooks(io, read, await loadRegistry(), set, false);
+  if (playbooks === null || playbooks.length === 0)
+    throw errorOf("PLAYBOOK_INVALID", say`the playbooks ${names.join(", ")} have problems`, say`correct what is listed above`);
+  const twice = playbooks.find(({ name }, index) => playbooks.findIndex((other) => other.name === name) < index);
+  if (twice !== undefined)
+    throw errorOf(
+      "PLAYBOOK_INVALID",
+      say`two playbooks are named "${twice.name}"`,
+      say`a fleet tells results apart by name: change metadata.name`,
+    );
+  return { playbooks, exercise: read.suites.find(({ brief }) => brief !== null) };
+}

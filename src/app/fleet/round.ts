@@ -1,0 +1,146 @@
+// One round over a fleet. Its only state is its Jobs and the bucket, so another pod can take it up at any point.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
+import { errorOf } from "../../core/errors.ts";
+import { textAt } from "../../core/kube/api-signs.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import type { KubeObject, OwnerReference } from "../../core/kube/objects.ts";
+import { EXIT } from "../../core/outcome.ts";
+import type { FleetRecord } from "../../core/records/bucket-records.ts";
+import { CALL, openManagement, throughOutage } from "../../fleet/management.ts";
+import { type Fleet, settingsOf } from "../../fleet/settings.ts";
+import { hasPassedAll, triesOf, withSnapshot } from "../../fleet/tries.ts";
+import { roundOf, runWave, type Wave, waveJob } from "../../fleet/waves.ts";
+import { allFindings, standingExit } from "../../report/fleet/standing.ts";
+import { fleetLines } from "../../report/fleet/text.ts";
+import { AT_ONCE, readAttempts, readFleetRecord, updateFleetRecord } from "../../store/records.ts";
+import { OWN_LIMITS, readStanding, writeFleetPage } from "../../store/standing.ts";
+import { printLines } from "../../text/layout.ts";
+import { some } from "../../text/lists.ts";
+import { ENGLISH, say, type Text } from "../../text/say.ts";
+import { mapAtOnce } from "../../util/at-once.ts";
+import { wallNow } from "../../util/clock.ts";
+import { proveWritable, writeToBucket } from "../bucket/writing.ts";
+import { noteRefused } from "../run/run-many.ts";
+import { type FleetPod, podVariable } from "./pod.ts";
+import { type Survey, surveyFleet } from "./survey.ts";
+
+export async function runRound(pod: FleetPod): Promise<number> {
+  const { fleet, io } = pod;
+  const signal = io.interrupted;
+  const print = (...lines: readonly Text[]): void => io.stdout.write(printLines(lines, ENGLISH));
+  using kube = await openManagement(io.env);
+  using bucket = openBucket(fleet.reports, io.env);
+  await proveWritable(io, bucket);
+  const { owner, endsAtMs } = await ownJob(kube, pod);
+  const survey = await surveyFleet(pod, kube);
+  await updateFleetRecord(bucket, fleet.name, (old) => fleetRecord(fleet, survey, old, bucket.now()), signal);
+  const template = JSON.parse(readFileSync(join(pod.mounts, "fleet", "job.json"), "utf8")) as KubeObject;
+  const notDrilled = new Map<string, Text>([
+    ...survey.clusters.map(({ name }) => [name, say`its Secret appeared after its wave had begun`] as const),
+    ...survey.dropped,
+  ]);
+  const taken = new Set<string>();
+  let stoppedBy: Text | null = null;
+  for (const [index, listed] of survey.waves.entries()) {
+    // Secrets may have changed since another pod began this round.
+    const clusters = listed.filter(({ name }) => !taken.has(name));
+    if (stoppedBy !== null) for (const { name } of clusters) notDrilled.set(name, say`the fleet stopped before it: ${stoppedBy}`);
+    if (stoppedBy !== null || clusters.length === 0) continue;
+    print(
+      say`wave ${index + 1} of ${survey.waves.length}: ${some(
+        clusters.map(({ name }) => name),
+        10,
+      )}`,
+    );
+    const leftSeconds = Math.floor((endsAtMs - wallNow().getTime()) / 1000);
+    const wave: Wave = { number: index + 1, clusters, owner, namespace: fleet.namespace, leftSeconds };
+    const ended = await runWave(kube, waveJob(template, wave), signal);
+    print(ended.why);
+    for (const { name } of ended.clusters) {
+      const stuck = ended.stuck.get(name);
+      taken.add(name);
+      notDrilled.set(name, stuck === undefined ? say`its pod recorded nothing, and ${ended.why}` : say`its pod did not start: ${stuck}`);
+    }
+    if (ended.state === "stopped" || (ended.state === "not passed" && !fleet.continueAfterFailedWave)) stoppedBy = ended.why;
+  }
+  await noteNotDrilled(pod, bucket, roundOf(owner), survey, notDrilled);
+  const standing = await readStanding(bucket, OWN_LIMITS, signal);
+  print("", ...fleetLines(standing), say`Report: ${await writeFleetPage(bucket, standing, ENGLISH, signal)}`);
+  const expected = new Set((await readFleetRecord(bucket, fleet.name, signal))?.clusters.map(({ name }) => name));
+  const own = { ...standing, clusters: standing.clusters.filter(({ name }) => expected.has(name)) };
+  const passed = await mapAtOnce([...survey.playbooks], AT_ONCE, async ([name, playbooks]) =>
+    hasPassedAll(await readAttempts(bucket, name, signal).catch(() => []), roundOf(owner), withSnapshot(fleet, name, playbooks)),
+  );
+  return standingExit(own) || (allFindings(own).length > 0 || passed.includes(false) ? EXIT.failed : EXIT.passed);
+}
+
+async function ownJob(kube: KubeClient, { fleet, io }: FleetPod): Promise<{ readonly owner: OwnerReference; readonly endsAtMs: number }> {
+  const name = podVariable(io, "FIREDRILL_JOB_NAME");
+  const job = await throughOutage(() => kube.get("jobs", name, { ...CALL, namespace: fleet.namespace }, io.interrupted), io.interrupted);
+  if (job === null) throw errorOf("INTERRUPTED", say`somebody deleted the Job ${name}`);
+  const startedMs = Date.parse(textAt(job, "status", "startTime")) || wallNow().getTime();
+  const owner = { apiVersion: "batch/v1", kind: "Job", name, uid: job.metadata.uid ?? "" };
+  return { owner, endsAtMs: startedMs + fleet.deadlines.roundMinutes * 60_000 };
+}
+
+/** A cluster whose Secret vanished stays expected until it is retired. */
+export function fleetRecord(
+  fleet: Fleet,
+  { clusters, playbooks }: Pick<Survey, "clusters" | "playbooks">,
+  old: FleetRecord | null,
+  now: Date,
+): FleetRecord {
+  const { retired } = fleet.clusters;
+  const known = new Map((old?.clusters ?? []).map((each) => [each.name, each]));
+  const environments = new Map(clusters.map(({ name, environment }) => [name, environment]));
+  const listed = [...playbooks].map(([name, names]) => ({
+    name,
+    environment: environments.get(name) ?? "production",
+    playbooks: [...names],
+    hasBackup: settingsOf(fleet, name).hasBackup,
+    since: known.get(name)?.since ?? now.toISOString(),
+    isMissing: false,
+  }));
+  const missing = [...known.values()].filter(({ name }) => !playbooks.has(name) && !retired.includes(name));
+  return {
+    withinMs: fleet.overdueAfter.drill,
+    backupWithinMs: fleet.overdueAfter.backup,
+    roundMs: fleet.deadlines.roundMinutes * 60_000,
+    retired,
+    clusters: [...listed, ...missing.map((each) => ({ ...each, isMissing: true }))],
+  };
+}
+
+/** Every playbook of every cluster leaves a line in a ledger, also where no pod got to it. */
+async function noteNotDrilled(
+  { io, fleet }: FleetPod,
+  bucket: Bucket,
+  round: string,
+  survey: Survey,
+  why: ReadonlyMap<string, Text>,
+): Promise<void> {
+  const silent = await mapAtOnce([...why], AT_ONCE, async ([name, reason]) => {
+    // A record that can't be read is a finding of its own.
+    const attempts = await readAttempts(bucket, name, io.interrupted).catch(() => null);
+    const playbooks = withSnapshot(fleet, name, survey.playbooks.get(name) ?? []).filter(
+      (each) => attempts !== null && triesOf(attempts, round, each).length === 0,
+    );
+    return playbooks.length === 0 ? [] : [{ name, reason, playbooks }];
+  });
+  if (silent.flat().length === 0) return;
+  await writeToBucket(io, bucket, { cluster: null, round }, async (_io, { reportsDir }) => {
+    for (const { name, reason, playbooks } of silent.flat()) {
+      const where = { target: { type: "cluster", name }, reportsDir, operator: undefined };
+      await noteRefused(
+        io,
+        playbooks.map((each) => ({ name: each })),
+        where,
+        reason,
+        { outcome: "error", exitCode: EXIT.inconclusive },
+      );
+    }
+    return EXIT.passed;
+  });
+}

@@ -1,0 +1,108 @@
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { errorOf } from "../../core/errors.ts";
+import type { Plan } from "../../core/plan.ts";
+import { approvalTarget, type PlanOrigin } from "../../core/records/approval.ts";
+import { type ExercisePlan, isExercisePlan } from "../../core/records/exercise.ts";
+import type { Target } from "../../core/target/target.ts";
+import { digestsOf, exerciseDigest } from "../../runner/exercise/rule.ts";
+import { planDigest } from "../../runner/plan/plan.ts";
+import { messageText, say } from "../../text/say.ts";
+import { wallNow } from "../../util/clock.ts";
+import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import { decodeText } from "../../util/files/decode-text.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import { holdsSecret } from "../../util/redact.ts";
+import type { Io } from "../io.ts";
+
+/** Writes a plan with its digest, to be read by people and by `run --plan`. */
+export function writePlanFile(
+  io: Io,
+  file: string,
+  plan: Plan,
+  digest: string,
+  target: Pick<Target, "type" | "name" | "environment">,
+): void {
+  const origin: PlanOrigin = { target: approvalTarget(target), plannedBy: io.user, plannedAt: wallNow().toISOString() };
+  save(io, file, { firedrill: "plan/v1", digest, origin, plan });
+}
+
+export function writeExercisePlan(io: Io, file: string, exercise: ExercisePlan, digest: string): void {
+  save(io, file, { firedrill: "exercise-plan/v1", digest, exercise });
+}
+
+/** A plan can't be redacted: what is approved is what runs. */
+function save(io: Io, file: string, saved: object): void {
+  const hasSecret = holdsSecret(saved);
+  writeFileAtomic(resolve(io.cwd, file), `${JSON.stringify(saved, null, 2)}\n`, hasSecret ? 0o600 : 0o644);
+  if (!hasSecret) return;
+  const warning = say`"${file}" holds what looks like a password, so only you can read it. Pass secrets in the environment before you share a plan`;
+  io.stderr.write(`warning: ${messageText(warning)}\n`);
+}
+
+export interface SavedPlan {
+  readonly digest: string;
+  readonly plan: Plan;
+  readonly origin: PlanOrigin | null;
+}
+
+export interface SavedExercise {
+  readonly digest: string;
+  readonly exercise: ExercisePlan;
+}
+
+/** The digest is computed again, so that an edited file is not taken for the approved one. */
+export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
+  let text: string;
+  try {
+    const decoded = decodeText(readFileSync(resolve(io.cwd, file)));
+    text = "text" in decoded ? decoded.text.replace(/^\ufeff/, "") : "";
+  } catch (error) {
+    throw errorOf(
+      "USAGE",
+      say`the plan "${file}" cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+      say`make one with: firedrill plan --out FILE PLAYBOOK`,
+      error,
+    );
+  }
+  const value = parseJson(text);
+  const saved = isObject(value) ? savedIn(value) : null;
+  if (!isObject(value) || saved === null || typeof value["digest"] !== "string") {
+    throw errorOf("USAGE", say`"${file}" is not a plan`, say`make one with: firedrill plan --out FILE PLAYBOOK`);
+  }
+  if (saved.digest !== value["digest"]) {
+    throw errorOf(
+      "PLAN_DRIFTED",
+      say`the plan "${file}" was changed after it was made: its digest no longer holds`,
+      say`make one with: firedrill plan --out FILE PLAYBOOK`,
+    );
+  }
+  return saved;
+}
+
+function savedIn({ plan, origin, exercise }: Readonly<Record<string, unknown>>): SavedPlan | SavedExercise | null {
+  if (isPlan(plan)) return { digest: planDigest(plan), plan, origin: isOrigin(origin) ? origin : null };
+  if (!isExercisePlan(exercise) || !exercise.drills.every((drill) => isPlan(drill.plan))) return null;
+  return { digest: exerciseDigest(digestsOf(exercise)), exercise };
+}
+
+function isOrigin(value: unknown): value is PlanOrigin {
+  return isObject(value) && ["target", "plannedBy", "plannedAt"].every((field) => typeof value[field] === "string");
+}
+
+/** As far as a plan is read by others than the runner, which makes its own. */
+function isPlan(value: unknown): value is Plan {
+  if (!isObject(value)) return false;
+  const { parameters, playbook, steps, target } = value;
+  const isStep = (step: unknown): boolean =>
+    isObject(step) && ["victims", "breaks", "recovers", "undo"].every((list) => Array.isArray(step[list]));
+  const isTarget = isObject(target) && typeof target["fingerprint"] === "string" && Array.isArray(target["members"]);
+  return (
+    isTarget &&
+    isObject(playbook) &&
+    typeof playbook["name"] === "string" &&
+    isObject(parameters) &&
+    Array.isArray(steps) &&
+    steps.every(isStep)
+  );
+}

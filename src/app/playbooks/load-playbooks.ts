@@ -1,0 +1,139 @@
+import { errorText } from "../../core/errors.ts";
+import type { Playbook, Problem, Registry } from "../../core/playbook.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { PlaybookTexts } from "../../playbook/read.ts";
+import { say, type Text } from "../../text/say.ts";
+import { packageFile } from "../../util/files/package-files.ts";
+import { groupBy } from "../../util/group-by.ts";
+import type { Io } from "../io.ts";
+import { loadRegistry } from "../registry.ts";
+
+/** The folder of the playbooks that come with Firedrill. */
+export const SHIPPED_PLAYBOOKS: string = packageFile("playbooks");
+
+/** Reads every playbook named, those that come with Firedrill by their names; says which one is used where a name stands for two. */
+export async function readNamedPlaybooks(io: Io, names: readonly string[]): Promise<PlaybookTexts> {
+  const { readPlaybooks } = await import("../../playbook/read.ts");
+  const read = await readPlaybooks(names, { cwd: io.cwd, stdin: io.stdin, shipped: SHIPPED_PLAYBOOKS }, io.interrupted);
+  for (const note of read.notes) io.stderr.write(`note: ${note}\n`);
+  return read;
+}
+
+export interface LoadedPlaybook extends Playbook {
+  /** The same text with more parameters set; null when it is not valid with them. */
+  readonly withValues?: (values: Readonly<Record<string, string>>) => Promise<Playbook | null>;
+}
+
+type Values = Readonly<Record<string, string>>;
+type Checked = { readonly file: string } & ({ readonly playbook: LoadedPlaybook } | { readonly problems: readonly Problem[] });
+
+/** Parses what was read. `set` goes to each playbook that has such a parameter, and is a problem only where none has. */
+export async function parseAll(
+  io: Io,
+  { files }: Pick<PlaybookTexts, "files">,
+  registry: Registry,
+  set: Values,
+): Promise<readonly Checked[]> {
+  const [{ parsePlaybook, SET_FILE }, { withFiles }] = await Promise.all([
+    import("../../playbook/parse.ts"),
+    import("./playbook-files.ts"),
+  ]);
+  const checked: Checked[] = [];
+  for (const { file, text, sha256, preset } of files) {
+    const ownSet = /^\s+appService:/m.test(text) ? moveAppService(set) : set;
+    const parse = (values = {}): ReturnType<typeof withFiles> =>
+      withFiles(
+        parsePlaybook(text, file, registry, { set: { ...ownSet, ...values }, preset, isShared: files.length > 1 }),
+        io.cwd,
+        io.interrupted,
+      );
+    const withValues: LoadedPlaybook["withValues"] = async (values) => {
+      const again = await parse(values);
+      return "problems" in again ? null : { ...again.playbook, sha256 };
+    };
+    const parsed = await parse();
+    checked.push("problems" in parsed ? { file, ...parsed } : { file, playbook: { ...parsed.playbook, sha256, withValues } });
+  }
+  const playbooks = checked.flatMap((each) => ("playbook" in each ? [each.playbook] : []));
+  noteSameNames(io, playbooks);
+  if (playbooks.length === 0 || playbooks.length < files.length) return checked;
+  const known = new Set(playbooks.flatMap(({ parameters }) => Object.keys(parameters)));
+  const qualified = new Set(playbooks.flatMap(({ name, parameters }) => Object.keys(parameters).map((each) => `${name}.${each}`)));
+  const at = { file: SET_FILE, line: 1, column: 1, endColumn: 1, code: "unknown-parameter" } as const;
+  const problems = Object.keys(set)
+    .filter((name) => !known.has(name) && !qualified.has(name))
+    .map((name) => ({
+      ...at,
+      message: `no parameter "${name}" in any of the playbooks`,
+      hint: `they have: ${[...(name.includes(".") ? qualified : known)].join(", ") || "none"}`,
+    }));
+  return problems.length === 0 ? checked : [...checked, { file: SET_FILE, problems }];
+}
+
+/** In the DNS playbooks, the released `service` is the DNS Service. Its name has no namespace, so a suite's `service=shop/web` means the application's. */
+function moveAppService(set: Values): Values {
+  const { service = "", ...others } = set;
+  return service.includes("/") || service === "none" ? { appService: service, ...others } : set;
+}
+
+/** Reads and checks every playbook named; prints all problems of all of them and gives null when there is any. */
+export async function loadPlaybooks(
+  io: Io,
+  named: readonly string[] | PlaybookTexts,
+  registry: Registry,
+  set: Values,
+  json: boolean,
+): Promise<readonly LoadedPlaybook[] | null> {
+  const read = "files" in named ? named : await readNamedPlaybooks(io, named);
+  const checked = await parseAll(io, read, registry, set);
+  const problems = [...read.problems, ...checked.flatMap((each) => ("problems" in each ? each.problems : []))];
+  if (problems.length === 0) return checked.flatMap((each) => ("playbook" in each ? [each.playbook] : []));
+  if (json) io.stdout.write(problems.map((problem) => `${JSON.stringify({ type: "problem", ...problem })}\n`).join(""));
+  else io.stderr.write((await import("../../playbook/render-problem.ts")).renderProblems(problems, read.sources, io.color));
+  return null;
+}
+
+/** The playbook with its `find` parameters looked up on the target. */
+export async function fitToTarget(
+  playbook: LoadedPlaybook,
+  target: Target,
+  tell: (text: Text) => void,
+  signal: AbortSignal,
+): Promise<Playbook> {
+  if (playbook.lookups === undefined) return playbook;
+  const [{ lookUp }, { measurableLimits }, { gentlePace }, registry] = await Promise.all([
+    import("../../runner/plan/look-up.ts"),
+    import("../../runner/guards/measurable.ts"),
+    import("../../runner/plan/pace.ts"),
+    loadRegistry(),
+  ]);
+  // The guards that follow say what is wrong with the API, and put the attempt into the ledger.
+  const keepDefaults = (error: unknown): Readonly<Record<string, string>> => {
+    tell(say`could not look up parameters, so their defaults apply: ${errorText(error)}`);
+    return {};
+  };
+  const found = target.kube === null ? {} : await lookUp(playbook.lookups, target.kube, signal).catch(keepDefaults);
+  const limits = measurableLimits(playbook, gentlePace(playbook, registry, target).playbook);
+  const values = { ...found, ...limits };
+  const fitted = Object.keys(values).length === 0 ? null : await playbook.withValues?.(values);
+  if (fitted == null) return playbook;
+  const pairs = Object.entries(found).map(([name, value]) => `${name}=${value}`);
+  if (pairs.length > 0) tell(say`found on the cluster: ${pairs.join(" ")}; choose others with --set`);
+  for (const [name, limit] of Object.entries(limits)) {
+    const written = String(playbook.parameters[name]?.value);
+    tell(
+      say`raised ${name} from ${written} to ${limit}, because this cluster is sampled gently; to keep the limit, set gentle: false in the playbook`,
+    );
+  }
+  return fitted;
+}
+
+/** The ledger, the index and trends know a playbook by its name alone. */
+function noteSameNames(io: Io, playbooks: readonly Playbook[]): void {
+  for (const [name, same] of groupBy(playbooks, (playbook) => playbook.name)) {
+    const distinct = [...new Set(same.map(({ file }) => file))];
+    if (distinct.length === 1) continue;
+    const files = distinct.join(" and ");
+    io.stderr.write(`note: ${files} have the same name "${name}", so reports count them as one playbook; change metadata.name\n`);
+  }
+}

@@ -1,0 +1,94 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { afterAll, expect, test } from "vitest";
+import { databaseFile, snapshotOf } from "../../../test/support/backup-files.ts";
+import { parsePlaybook } from "../../playbook/parse.ts";
+import { loadRegistry } from "../registry.ts";
+import { withFiles } from "./playbook-files.ts";
+
+// DIR/books/restore.yaml, run from DIR.
+const dir = mkdtempSync(join(tmpdir(), "firedrill-files-"));
+afterAll(() => rmSync(dir, { recursive: true }));
+mkdirSync(join(dir, "books"));
+const snapshot = snapshotOf(databaseFile());
+writeFileSync(join(dir, "books", "beside.db"), snapshot);
+writeFileSync(join(dir, "books", "both.db"), snapshot);
+writeFileSync(join(dir, "both.db"), "another one");
+writeFileSync(join(dir, "started-here.db"), gzipSync(snapshot));
+writeFileSync(join(dir, "books", "empty.db"), "");
+writeFileSync(join(dir, "books", "member.db"), databaseFile());
+
+const registry = await loadRegistry();
+const SAVE = "{ name: Save, drill: etcd-snapshot }";
+const LAST = "{ name: Wait, hold: 1s }";
+
+async function read(from: string, { first = SAVE, last = LAST, file = "books/restore.yaml" } = {}) {
+  const text = `apiVersion: firedrill.dev/v1
+kind: Playbook
+metadata: { name: restore, title: Restore }
+spec:
+  method:
+    - ${first}
+    - { name: Restore, drill: etcd-snapshot-restore, with: { from: ${from} } }
+    - ${last}
+`;
+  const checked = await withFiles(parsePlaybook(text, file, registry, { set: {} }), dir, new AbortController().signal);
+  if ("problems" in checked) return checked.problems;
+  const restore = checked.playbook.method.find(({ name }) => name === "Restore");
+  return restore?.kind === "drill" ? restore.with["from"] : undefined;
+}
+
+test("a file is looked for in the playbook's folder, then where Firedrill was started; a step's name stays one", async () => {
+  expect(await read("Save")).toBe("Save");
+  expect(await read("beside.db")).toBe(join(dir, "books/beside.db"));
+  expect(await read("both.db")).toBe(join(dir, "books/both.db"));
+  expect(await read("./started-here.db")).toBe(join(dir, "started-here.db"));
+  expect(await read(join(dir, "books/beside.db"))).toBe(join(dir, "books/beside.db"));
+  expect(await read("books/beside.db", { file: "<stdin>" })).toBe(join(dir, "books/beside.db"));
+});
+
+test.each([
+  ["Sav", "unknown-step", /"Sav" is neither an earlier step that takes a snapshot nor a file/, 'did you mean "Save"?'],
+  ["Wait", "unknown-step", /step "Wait" comes later/, "move it up"],
+  [
+    "./rotated.db",
+    "unusable-file",
+    /no such file: ".*\/books\/rotated.db"/,
+    /rotated away; a relative path starts at the playbook's folder/,
+  ],
+  ["./besides.db", "unusable-file", /no such file/, /did you mean ".*\/books\/beside.db"\?/],
+  ["empty.db", "unusable-file", /is empty/, /name another backup/],
+  ["member.db", "unusable-file", /checksum .* is missing/, /etcdctl snapshot save/],
+])("%s is refused at its place", async (from, code, message, hint) => {
+  const at = `    - { name: Restore, drill: etcd-snapshot-restore, with: { from: `.length + 1;
+  expect(await read(from)).toEqual([
+    {
+      file: "books/restore.yaml",
+      line: 7,
+      column: at,
+      endColumn: at + from.length,
+      code,
+      message: expect.stringMatching(message) as string,
+      hint: expect.stringMatching(hint) as string,
+    },
+  ]);
+});
+
+test("a step that takes no snapshot gives none", async () => {
+  const found = await read("Save", { first: "{ name: Save, drill: etcd-compact }" });
+  expect(found).toMatchObject([{ code: "unknown-step", message: 'step "Save" takes no snapshot' }]);
+});
+
+test("a check of a snapshot's age names an earlier step", async () => {
+  const check = (from: string): string => `{ name: Look, check: [{ snapshot-fresh: { from: ${from}, maxAge: 1m } }] }`;
+  expect(await read("Save", { last: check("Save") })).toBe("Save");
+  expect(await read("Save", { last: check("Sav") })).toMatchObject([{ code: "unknown-step", message: 'no step called "Sav"', line: 8 }]);
+  expect(await read("Save", { last: check("Restore") })).toMatchObject([{ message: 'step "Restore" takes no snapshot' }]);
+});
+
+test("a file that a command of an earlier step may write need not be there yet", async () => {
+  const first = "{ name: Fetch it, drill: command, with: { argv: [./fetch.sh] } }";
+  expect(await read("./fetched.db", { first })).toBe(join(dir, "books/fetched.db"));
+});

@@ -1,0 +1,57 @@
+// The files that a playbook's steps take are looked at before anything else is done with it.
+import { existsSync } from "node:fs";
+import { readdir } from "node:fs/promises";
+import { basename, dirname, join, resolve } from "node:path";
+import { FiredrillError } from "../../core/errors.ts";
+import type { MethodStep, Playbook, Problem } from "../../core/playbook.ts";
+import { readBackup } from "../../operations/etcd/backup.ts";
+import type { Parsed, PlaybookFile } from "../../playbook/parse.ts";
+import { STDIN_FILE } from "../../playbook/read.ts";
+import { neither } from "../../playbook/sources.ts";
+import { didYouMean } from "../../util/did-you-mean.ts";
+
+/** The playbook with whole paths in the place of the files it names, or what is wrong with them. Gives problems as they are. */
+export async function withFiles(
+  parsed: Parsed,
+  cwd: string,
+  signal: AbortSignal,
+): Promise<{ readonly playbook: Playbook } | { readonly problems: readonly Problem[] }> {
+  if ("problems" in parsed) return parsed;
+  const { playbook, files } = parsed;
+  const problems: Problem[] = [];
+  const method: MethodStep[] = [...playbook.method];
+  for (const named of files) {
+    const path = pathOf(named.name, playbook.file, cwd);
+    const problem = named.maybeLater ? null : await problemWith(named, path, signal);
+    if (problem !== null) problems.push(problem);
+    const step = method[named.step];
+    if (step?.kind === "drill") method[named.step] = { ...step, with: { ...step.with, [named.parameter]: path } };
+  }
+  return problems.length > 0 ? { problems } : { playbook: { ...playbook, method } };
+}
+
+/** Relative to the playbook. Up to 0.1.0 it was to where Firedrill was started, and a file that is only there is still found. */
+function pathOf(name: string, playbook: string, cwd: string): string {
+  const folder = playbook === STDIN_FILE ? cwd : dirname(resolve(cwd, playbook));
+  const [here, there] = [resolve(folder, name), resolve(cwd, name)];
+  return !existsSync(here) && existsSync(there) ? there : here;
+}
+
+async function problemWith(named: PlaybookFile, path: string, signal: AbortSignal): Promise<Problem | null> {
+  if (!existsSync(path)) {
+    if (!named.name.includes("/")) return named.problem(neither(named));
+    const near = didYouMean(basename(path), await readdir(dirname(path)).catch(() => []));
+    const hint =
+      near === undefined
+        ? "check the path, and whether the backup was rotated away; a relative path starts at the playbook's folder"
+        : `did you mean "${join(dirname(path), near)}"?`;
+    return named.problem({ code: "unusable-file", message: `no such file: "${path}"`, hint });
+  }
+  try {
+    await readBackup(path, signal);
+    return null;
+  } catch (error) {
+    if (!(error instanceof FiredrillError)) throw error;
+    return named.problem({ code: "unusable-file", message: error.message, hint: error.hint });
+  }
+}

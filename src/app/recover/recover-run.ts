@@ -1,0 +1,103 @@
+// One run that ended without undoing: recovered by its journal on its target, or closed because that is gone.
+import { dirname } from "node:path";
+import { errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { Signer } from "../../evidence/keys.ts";
+import type { ActiveRun } from "../../runner/state.ts";
+import type { Recovered } from "../../runner/undo/sweep.ts";
+import { targetText } from "../../targets/index.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Language, type Message, messageText, say, type Text } from "../../text/say.ts";
+import type { Io } from "../io.ts";
+import { webhooksFor } from "../run/webhooks.ts";
+import { sealFolder } from "../signing.ts";
+import { destroyTarget, isOutOfReach } from "../target/open-target.ts";
+import { openTargetOf } from "./run-target.ts";
+
+/** What goes wrong with one run must not keep the others from being put back. */
+export async function recoverInAnyCase(
+  io: Io,
+  active: ActiveRun,
+  signer: Signer | null,
+  print: (line: Text) => void,
+  language: Language,
+): Promise<Recovered> {
+  try {
+    return await recoverOne(io, active, signer, print, language);
+  } catch (error) {
+    io.interrupted.throwIfAborted();
+    const why = error instanceof FiredrillError ? errorAndCure(error) : errorText(error);
+    return {
+      run: active.run,
+      target: targetText(active.target),
+      restored: [],
+      left: [say`${active.run}: ${why}`],
+      ...(isOutOfReach(error) && { unreachable: true }),
+      dir: null,
+    };
+  }
+}
+
+async function recoverOne(
+  io: Io,
+  active: ActiveRun,
+  signer: Signer | null,
+  print: (line: Text) => void,
+  language: Language,
+): Promise<Recovered> {
+  const { pendingOf, recoverRun } = await import("../../runner/undo/recover.ts");
+  const repaired: string[] = [];
+  const target = await openTargetOf(io, active, (what) => void repaired.push(what));
+  const where = targetText(active.target);
+  if ("gone" in target && target.gone) {
+    const { undoCommands } = await import("./undo-commands.ts");
+    const { restored, left } = await undoCommands(io, active);
+    await closeLost(io, active, say`the target is gone: ${target.why}`, signer, language);
+    print(say`${active.run}: its target ${where} no longer exists`);
+    const gone: Message = say`the target no longer exists, and nothing of it is left`;
+    return { run: active.run, target: where, restored: [gone, ...restored], left, dir: null };
+  }
+  if ("gone" in target) {
+    const pending = pendingOf(active).map((what) => messageText(what, language));
+    const left: Message = say`${target.why}; not done: ${joinTexts(pending, ";") || say`nothing to undo`}; if its machines are gone for good: firedrill recover --forget ${active.run}`;
+    return { run: active.run, target: where, restored: [], left: [left], dir: null };
+  }
+  await using opened = target;
+  const webhooks = webhooksFor(io, opened, language);
+  const reopen = async (): Promise<Target | null> => {
+    const again = await openTargetOf(io, active, () => undefined).catch(() => null);
+    return again === null || "gone" in again ? null : again;
+  };
+  const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print, webhooks, reopen };
+  const recovered = await recoverRun(active, opened, options);
+  if (recovered.dir !== null) {
+    const { reportPage, writeReports, writeTranslated } = await import("../../evidence/reports.ts");
+    const dir = dirname(recovered.dir);
+    writeReports(dir);
+    sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
+    writeTranslated(dir, language);
+    print(say`Report: ${`${dir}/${reportPage(language)}`}`);
+  }
+  if (active.target.throwAway && recovered.left.length === 0) {
+    await destroyTarget(io, { ...active.target, force: false }, io.interrupted);
+    if (opened.capabilities.has("etcd")) print(say`disposable cluster ${active.target.name} deleted`);
+  }
+  return { ...recovered, restored: [...repaired, ...recovered.restored] };
+}
+
+/** Closes a run that nobody undoes any more, and says so in its report and the ledger. */
+export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Signer | null, language: Language): Promise<void> {
+  const { closeUnrecovered } = await import("../../runner/undo/recover.ts");
+  const journal = closeUnrecovered(active, why, {
+    home: io.home,
+    operator: io.user,
+    onEvent: () => undefined,
+    onProgress: () => undefined,
+  });
+  if (journal === null) return;
+  const { writeReports, writeTranslated } = await import("../../evidence/reports.ts");
+  const dir = dirname(journal);
+  writeReports(dir);
+  sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
+  writeTranslated(dir, language);
+}

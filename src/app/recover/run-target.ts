@@ -1,0 +1,45 @@
+// The target that an unfinished run was on. Not to find it is no sign that its machines are gone: they may be on another docker, or another machine.
+import { existsSync } from "node:fs";
+import { errorText, errorWhat, FiredrillError } from "../../core/errors.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { TargetExistence } from "../../core/target/target-type.ts";
+import { readJournal } from "../../journal/journal.ts";
+import type { ActiveRun } from "../../runner/state.ts";
+import { targetText, typeOf } from "../../targets/index.ts";
+import { say } from "../../text/say.ts";
+import type { Io } from "../io.ts";
+import { hostOf, isOutOfReach, openTarget } from "../target/open-target.ts";
+
+/** Opens it, or says what became of it. Throws TARGET_UNKNOWN for a type that this version does not know, and MACHINES_UNREACHABLE. */
+export async function openTargetOf(io: Io, run: ActiveRun, repair: (repaired: string) => void): Promise<Target | TargetExistence> {
+  const { type, name, fingerprint } = run.target;
+  typeOf(run.target);
+  const { needsMachines } = await import("../../runner/undo/recover.ts");
+  try {
+    const target = await openTarget(
+      io,
+      { type, name, repair, fingerprint, inAnyState: true, needsMachines: needsMachines(run) },
+      io.interrupted,
+    );
+    if (target.fingerprint === fingerprint) return target;
+    await target[Symbol.asyncDispose]();
+    const fate = await fateOf(io, run);
+    return fate.gone
+      ? fate
+      : { gone: false, why: say`${targetText(run.target)} is now another cluster than the one of this run, and ${fate.why}` };
+  } catch (error) {
+    io.interrupted.throwIfAborted();
+    if (isOutOfReach(error)) throw error;
+    if (!(error instanceof FiredrillError) || error.code !== "TARGET_UNKNOWN") return { gone: false, why: errorText(error) };
+    const fate = await fateOf(io, run);
+    return fate.gone ? fate : { gone: false, why: say`${errorWhat(error)}, and ${fate.why}` };
+  }
+}
+
+/** What became of the target of a run, where it can be told. */
+export async function fateOf(io: Io, run: ActiveRun): Promise<TargetExistence> {
+  const { name, fingerprint } = run.target;
+  const first = existsSync(run.journal) ? readJournal(run.journal).events[0] : undefined;
+  const hostname = first?.type === "run.started" ? first.data.host.name : null;
+  return typeOf(run.target).fate(hostOf(io), { name, fingerprint, bootId: run.bootId, hostname }, io.interrupted);
+}

@@ -1,0 +1,42 @@
+// A run whose target is gone: members and nodes went with it, but what a command of the playbook's did elsewhere may still be in.
+
+import { existsSync } from "node:fs";
+import { errorText } from "../../core/errors.ts";
+import { isStandaloneCommand } from "../../core/operations/custom.ts";
+import { opsSchema } from "../../core/operations/index.ts";
+import { openIntents } from "../../core/records/open-intents.ts";
+import { readJournal } from "../../journal/journal.ts";
+import { describeCustomOp, performCustomOp } from "../../operations/custom-ops.ts";
+import type { ActiveRun } from "../../runner/state.ts";
+import { exactIntent, undoByHand } from "../../runner/undo/exact-undo.ts";
+import { type Message, say } from "../../text/say.ts";
+import { redact } from "../../util/redact.ts";
+import type { Io } from "../io.ts";
+
+const GONE = { members: [], tls: null, kube: null };
+
+/** Runs the undo commands of steps that are still in, where they can find no other cluster; one message for each. */
+export async function undoCommands(
+  io: Io,
+  run: ActiveRun,
+): Promise<{ readonly restored: readonly Message[]; readonly left: readonly Message[] }> {
+  const restored: Message[] = [];
+  const left: Message[] = [];
+  const intents = existsSync(run.journal) ? openIntents(readJournal(run.journal).events) : [];
+  for (const intent of intents) {
+    const { name } = intent;
+    const exact = exactIntent(io.home, run.run, intent);
+    if (exact === null) left.push(undoByHand(run.run, intent));
+    for (const op of opsSchema.safeParse(exact?.undo).data ?? []) {
+      if (!isStandaloneCommand(op)) continue;
+      try {
+        await performCustomOp(op, { prompt: null, connection: () => GONE, dir: io.home }, io.interrupted);
+        restored.push(say`"${name}" undone: ${redact(describeCustomOp(op))}`);
+      } catch (error) {
+        io.interrupted.throwIfAborted();
+        left.push(say`"${name}": the target is gone and the undo failed; check whether anything is left of it: ${errorText(error)}`);
+      }
+    }
+  }
+  return { restored, left };
+}

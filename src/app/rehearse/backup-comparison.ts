@@ -1,0 +1,52 @@
+// Ties a snapshot to the cluster that it came from.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { ParsedOptions } from "../../cli/command.ts";
+import type { Comparison } from "../../core/backup/evidence.ts";
+import { errorOf } from "../../core/errors.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { rehearsedIn } from "../../report/backup/facts.ts";
+import { targetText } from "../../targets/index.ts";
+import { say } from "../../text/say.ts";
+import { isObject, parseJson } from "../../util/json.ts";
+import type { Io } from "../io.ts";
+import { openTarget } from "../target/open-target.ts";
+import { namedTarget, targetRequest } from "../target/use-target.ts";
+
+/** Counts what the cluster of `--against` has. Only reads. */
+export async function countsOfCluster(io: Io, options: ParsedOptions): Promise<Comparison> {
+  const request = targetRequest({ ...options, text: (flag) => options.text(flag === "target" ? "against" : flag) });
+  const name = namedTarget(request);
+  if (name === null)
+    throw errorOf(
+      "USAGE",
+      say`--against "${options.text("against") ?? ""}" names no cluster`,
+      say`for example: --against cluster:prod, or --against cluster --context prod`,
+    );
+  const { configFile, context } = request;
+  const where = { ...(configFile === undefined ? {} : { configFile }), ...(context === undefined ? {} : { context }) };
+  await using target = await openTarget(io, { ...name, ...where }, io.interrupted);
+  const what = targetText(name);
+  if (target.kube === null) throw errorOf("USAGE", say`${what} has no Kubernetes whose objects could be counted`, say`leave --against out`);
+  const { clusterUid, countObjects } = await import("../../clients/kube/inventory.ts");
+  io.stderr.write(`counting the objects of ${what}\n`);
+  const cluster = await clusterUid(target.kube, io.interrupted);
+  return { what, cluster, objects: (await countObjects(target.kube, io.interrupted)).objects, mustMatch: true };
+}
+
+/** The clusters whose backups a run rehearsed, by the uid of their namespace kube-system. */
+export function rehearsedClusters(reportsDir: string, run: string): readonly string[] {
+  const record = parseJson(textOf(join(reportsDir, run, "run.json")));
+  if (!isObject(record) || !Array.isArray(record["steps"])) return [];
+  return rehearsedIn(record as unknown as RunRecord).flatMap(({ found: { kubernetes } }) =>
+    kubernetes?.servedInMs == null ? [] : (kubernetes.cluster ?? []),
+  );
+}
+
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, "utf8");
+  } catch {
+    return "";
+  }
+}

@@ -1,0 +1,122 @@
+// From the arguments of `rehearse-backup` to the shipped playbook that rehearses that kind of backup, with its parameters.
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import type { ParsedOptions } from "../../cli/command.ts";
+import { volumePlace } from "../../core/data/volume-access.ts";
+import { errorAs, errorOf, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
+import { parseDuration } from "../../util/duration.ts";
+import type { Io } from "../io.ts";
+
+interface Kind {
+  readonly playbook: string;
+  /** Flags that become the playbook's parameters, besides those of every kind. */
+  readonly parameters: readonly string[];
+  /** Other flags that it takes. */
+  readonly flags: readonly string[];
+  readonly needsCluster?: true;
+}
+
+const OF_EVERY_KIND = ["max-age", "ignore"];
+const IN_CLUSTER = { flags: ["target", "context"], needsCluster: true } as const;
+const QUERY = ["query", "prints", "within"];
+const DATABASE: Kind = { playbook: "data/database-restore", parameters: [...QUERY, "against", "database", "user"], flags: ["target"] };
+/** These become settings of the drill: the playbook has no parameters for them. */
+export const SNAPSHOT_FLAGS: readonly string[] = ["within", "encryption-config", "against", "etcd-only", "as-root", "context", "image"];
+const KINDS = {
+  etcd: {
+    playbook: "backup-rehearsal",
+    parameters: ["fetch", "kit"],
+    flags: ["target", ...SNAPSHOT_FLAGS],
+  },
+  velero: {
+    ...IN_CLUSTER,
+    playbook: "data/velero-restore",
+    parameters: ["namespaces", "workloads", "image", "velero", "storage-class", "within"],
+  },
+  cnpg: { ...IN_CLUSTER, playbook: "data/cnpg-restore", parameters: QUERY },
+  dump: { ...DATABASE, parameters: [...DATABASE.parameters, "fetch"] },
+  pgbackrest: DATABASE,
+  command: DATABASE,
+} satisfies Readonly<Record<string, Kind>>;
+type KindName = keyof typeof KINDS;
+
+export interface RehearsalRequest {
+  readonly kind: KindName;
+  readonly playbook: string;
+  readonly parameters: Readonly<Record<string, string>> & { readonly backup: string };
+}
+
+/** Throws USAGE for a path with nothing at it, and for a flag that is meant for another kind of backup. */
+export async function rehearsalRequest(io: Io, name: string, options: ParsedOptions): Promise<RehearsalRequest> {
+  const { kind, backup } = await identify(io, name, options);
+  const { playbook, parameters, flags, needsCluster }: Kind = KINDS[kind];
+  const ofOthers = new Set(Object.values<Kind>(KINDS).flatMap((each) => [...each.parameters, ...each.flags]));
+  const stray = [...ofOthers].filter((flag) => options.on(flag) && !parameters.includes(flag) && !flags.includes(flag));
+  if (needsCluster !== true && options.text("target")?.startsWith("standalone") === false && !stray.includes("target"))
+    stray.push("target");
+  if (stray.length > 0)
+    throw errorOf(
+      "USAGE",
+      say`${stray.map((flag) => `--${flag}`).join(", ")} can't be used with "${name}"`,
+      say`see: firedrill rehearse-backup --help`,
+    );
+  if (needsCluster === true && !options.on("target"))
+    throw errorOf("USAGE", say`"${name}" is restored in a cluster`, say`name the cluster that has it with --target`);
+  if (options.on("prints") && !options.on("query")) throw errorOf("USAGE", say`--prints has no query`, say`add --query SQL`);
+  const given = [...OF_EVERY_KIND, ...parameters].filter((flag) => options.on(flag));
+  const values = given.map(
+    (flag) => [flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()), flagValue(io, flag, options)] as const,
+  );
+  return { kind, playbook, parameters: { backup, ...Object.fromEntries(values) } };
+}
+
+function flagValue({ cwd }: Io, flag: string, options: ParsedOptions): string {
+  if (flag === "ignore") return options.list(flag).join(",");
+  const text = options.text(flag) ?? "";
+  if (flag === "max-age" && (parseDuration(text) ?? 0) === 0)
+    throw errorOf("USAGE", say`--max-age "${text}" is not a time with a unit`, say`for example: --max-age 36h, or --max-age 2d`);
+  return flag === "kit" ? existingPath(cwd, text) : text;
+}
+
+function existingPath(cwd: string, given: string): string {
+  const path = resolve(cwd, given);
+  if (!existsSync(path)) throw errorOf("USAGE", say`there is no file "${path}"`, say`correct the path`);
+  return path;
+}
+
+async function identify(io: Io, name: string, options: ParsedOptions): Promise<{ readonly kind: KindName; readonly backup: string }> {
+  const [, scheme = "", rest = ""] = /^([a-z]+):\/\/(.*)$/s.exec(name) ?? [];
+  if (scheme === "velero" || scheme === "cnpg" || scheme === "pgbackrest") return { kind: scheme, backup: name };
+  if (scheme === "command") return { kind: scheme, backup: `command://${existingPath(io.cwd, rest)}` };
+  if (scheme === "dump")
+    return { kind: scheme, backup: `dump://${isAddress(rest) ? readableAddress(rest, options) : existingPath(io.cwd, rest)}` };
+  const place = isAddress(name) ? readableAddress(name, options) : resolve(io.cwd, name);
+  const kind = await detectKind(io, place, options);
+  return { kind, backup: kind === "dump" ? `dump://${place}` : place };
+}
+
+function isAddress(name: string): boolean {
+  return /^[a-z][a-z0-9+.-]*:\/\//i.test(name);
+}
+
+function readableAddress(address: string, options: ParsedOptions): string {
+  if (address.startsWith("s3://") || volumePlace(address) !== null || options.on("fetch")) return address;
+  throw errorOf(
+    "USAGE",
+    say`"${address}" is not a backup that can be read`,
+    say`name a file, a folder, s3://BUCKET/KEY or pvc://NAMESPACE/CLAIM/PATH, or add --fetch COMMAND`,
+  );
+}
+
+/** A local path with nothing at it is a typing mistake. A bucket that can't be read is a result, which the run has to record. */
+async function detectKind(io: Io, place: string, options: ParsedOptions): Promise<"etcd" | "dump"> {
+  const { detectBackupKind } = await import("../../backups/obtain.ts");
+  try {
+    return await detectBackupKind(place, { env: io.env, fetch: options.text("fetch") }, io.interrupted);
+  } catch (error) {
+    if (!(error instanceof FiredrillError)) throw error;
+    if (error.code === "SNAPSHOT_INVALID" && !isAddress(place)) throw errorAs("USAGE", error);
+    return options.on("query") ? "dump" : "etcd";
+  }
+}

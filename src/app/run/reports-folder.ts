@@ -1,0 +1,27 @@
+import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { errorOf } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
+import { systemCode, writeHint } from "../../util/files/write-error.ts";
+import { randomHex } from "../../util/random.ts";
+
+/** Tries the folder with a real write, so that no cluster is started for a run that cannot be recorded. */
+export function requireReportsFolder(folder: string): void {
+  let existing = folder;
+  while (!existsSync(existing)) existing = dirname(existing);
+  const trial = join(existing, `.firedrill-${randomHex(4)}`);
+  try {
+    writeFileSync(trial, "\n");
+  } catch (error) {
+    const code = systemCode(error);
+    if (code === null) throw error;
+    throw errorOf(
+      "JOURNAL_UNWRITABLE",
+      say`"${folder}" cannot be written (${code})`,
+      writeHint(code, say`another folder with --reports`),
+      error,
+    );
+  } finally {
+    if (existsSync(trial)) rmSync(trial);
+  }
+}

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { smallRegistry } from "../../../test/support/small-registry.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import { parsePlaybook } from "../../playbook/parse.ts";
+import { groupsOf } from "./run-many.ts";
+
+function playbook(name: string, target: string): Playbook {
+  const text = `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: ${name}, title: t }\nspec:\n${target}  method:\n    - { name: Kill, drill: crash }\n`;
+  const result = parsePlaybook(text, `${name}.yaml`, smallRegistry, { set: {} });
+  if ("problems" in result) throw new Error(result.problems.map(({ message }) => message).join("\n"));
+  return result.playbook;
+}
+const on = (config: string): string => `  target: { type: kind, config: ${config} }\n`;
+const groups = (type: "local" | "kind", name: string | null, ...playbooks: readonly Playbook[]) =>
+  groupsOf({ playbooks, target: { type, name }, registry: smallRegistry, overrides: { members: undefined, withKubernetes: false } }).map(
+    (group) => [group.spec?.type === "kind" ? group.spec.config : "local", ...group.playbooks.map((each) => each.name)],
+  );
+
+test("playbooks for kind share one cluster of the largest layout asked for; one for another kind of cluster has its own", () => {
+  const [small, large, upgrade] = [playbook("small", on("ci-small")), playbook("large", on("ha")), playbook("upgrade", on("ha-upgrade"))];
+  expect(groups("kind", null, small, large)).toEqual([["ha", "small", "large"]]);
+  expect(groups("kind", null, small)).toEqual([["ci-small", "small"]]);
+  expect(groups("kind", null, large, upgrade, small)).toEqual([
+    ["ha", "large", "small"],
+    ["ha-upgrade", "upgrade"],
+  ]);
+});
+
+test("a named target is shared by all; throw-away local ones are not shared", () => {
+  const [a, b] = [playbook("a", ""), playbook("b", "")];
+  expect(groups("kind", "lab", a, b)).toEqual([["ha", "a", "b"]]);
+  expect(groups("local", null, a, b)).toEqual([
+    ["local", "a"],
+    ["local", "b"],
+  ]);
+});

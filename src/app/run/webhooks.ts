@@ -1,0 +1,71 @@
+// Where notices go: what the cluster's profile names, and FIREDRILL_WEBHOOK_URL. A URL stays here: no message, journal or report has it.
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { Undelivered, WEBHOOK_FORMATS, type Webhook, type WebhookFormat, type WebhookSource } from "../../core/records/notice.ts";
+import type { Target } from "../../core/target/target.ts";
+import { webhookBody } from "../../report/run/webhook-body.ts";
+import { webRequest } from "../../system/web-request.ts";
+import { type Language, say } from "../../text/say.ts";
+import { wallNow } from "../../util/clock.ts";
+import { savedText } from "../../util/files/decode-text.ts";
+import { systemCode } from "../../util/files/write-error.ts";
+import type { Io } from "../io.ts";
+
+/** Answers that say "not now". */
+const TRANSIENT: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
+
+type Surroundings = Pick<Io, "cwd" | "env">;
+
+/** Everybody who is told of a run on this target. What is wrong with one shows when it is sent to: it must not keep anything from being undone. */
+export function webhooksFor(io: Surroundings, target: Pick<Target, "webhooks">, language: Language): readonly Webhook[] {
+  const sources = [...(target.webhooks ?? []), ...ownWebhook(io.env)];
+  return sources.map(({ url, format }, index) => ({
+    name: `webhook ${index + 1} (${format})`,
+    send: (notice, signal) => post(urlOf(url, io), webhookBody(notice, knownFormat(format), language), signal),
+  }));
+}
+
+/** Of whoever starts the run, for every target. */
+function ownWebhook(env: Io["env"]): readonly { readonly url: WebhookSource["url"]; readonly format: string }[] {
+  const [file, format = "json"] = [env["FIREDRILL_WEBHOOK_URL_FILE"], env["FIREDRILL_WEBHOOK_FORMAT"]];
+  if (file !== undefined) return [{ format, url: { file } }];
+  return env["FIREDRILL_WEBHOOK_URL"] === undefined ? [] : [{ format, url: { variable: "FIREDRILL_WEBHOOK_URL" } }];
+}
+
+function knownFormat(asked: string): WebhookFormat {
+  const format = WEBHOOK_FORMATS.find((each) => each === asked);
+  if (format !== undefined) return format;
+  throw new Undelivered(say`FIREDRILL_WEBHOOK_FORMAT "${asked}" is not a format; use ${WEBHOOK_FORMATS.join(", ")}`);
+}
+
+function urlOf(source: WebhookSource["url"], { cwd, env }: Surroundings): URL {
+  const where = "variable" in source ? source.variable : `"${source.file}"`;
+  let text: string | undefined;
+  try {
+    text = "variable" in source ? env[source.variable] : savedText(readFileSync(resolve(cwd, source.file)));
+  } catch (error) {
+    throw new Undelivered(say`${where} cannot be read (${systemCode(error) ?? "unknown"})`, error);
+  }
+  if (text === undefined) throw new Undelivered(say`${where} is not set`);
+  const url = URL.parse(text.trim());
+  if (url === null || !/^https?:$/.test(url.protocol)) throw new Undelivered(say`${where} has no URL that begins with https://`);
+  return url;
+}
+
+/** Delivered when it is answered with 2xx. A redirect would hand the notice to somebody else. */
+async function post(url: URL, body: string, signal: AbortSignal): Promise<void> {
+  const headers = { "content-type": "application/json" };
+  const response = await webRequest(url, { method: "POST", headers, body, signal }).catch((error: unknown) => {
+    throw new Undelivered(say`it cannot be reached (${systemCode(error) ?? say`no connection`})`, error, 0);
+  });
+  await response.body?.cancel().catch(() => undefined);
+  if (response.ok) return;
+  const retryAfterMs = TRANSIENT.has(response.status) ? requestedPauseMs(response.headers.get("retry-after") ?? "") : null;
+  throw new Undelivered(say`it answered ${String(response.status)}`, undefined, retryAfterMs);
+}
+
+/** Retry-After holds seconds or a date (RFC 9110, 10.2.3); 0 when it holds neither. */
+function requestedPauseMs(header: string): number {
+  const ms = /^\d+(\.\d+)?$/.test(header) ? Number(header) * 1000 : Date.parse(header) - wallNow().getTime();
+  return ms > 0 ? ms : 0;
+}

@@ -1,0 +1,117 @@
+// What a throw-away target is made of: the playbook's own wishes, what its drills need, and then the command line's.
+
+import type { OptionHelp, ParsedOptions } from "../../cli/command.ts";
+import { membersFlag } from "../../cli/parse-flags.ts";
+import { errorOf } from "../../core/errors.ts";
+import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
+import { needsOf, onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
+import type { Capability } from "../../core/target/target.ts";
+import type { TargetMaker, TargetOverrides } from "../../core/target/target-type.ts";
+import { targetTypes, typeOf } from "../../targets/index.ts";
+import { say } from "../../text/say.ts";
+
+/** The options that say what a kind cluster is made of. */
+export const KIND_OPTIONS: readonly OptionHelp[] = [
+  {
+    flag: "config",
+    value: "LAYOUT",
+    description: "kind: single, ha, ha-upgrade, ci-small, or a kind configuration file",
+    default: "what the playbook says, else ha",
+  },
+  {
+    flag: "image",
+    value: "IMAGE",
+    description: "kind: the node image",
+    default: "what the playbook says, else FIREDRILL_KIND_IMAGE, else kind's own",
+  },
+];
+
+/** Of every command that takes a cluster of the user's own. */
+export const CONFIG_OPTION: OptionHelp = {
+  flag: "config-file",
+  value: "FILE",
+  description: "the file that describes your clusters",
+  default: "firedrill.config.yaml here or in a folder above",
+};
+
+/** The options of `run` and `plan` that say where an existing cluster is. */
+export const WHERE_OPTIONS: readonly OptionHelp[] = [
+  {
+    flag: "context",
+    value: "CONTEXT",
+    description: "with --target cluster: a context of your kubeconfig, where no file describes the cluster",
+  },
+  CONFIG_OPTION,
+];
+
+/** The options of `run` and `plan` that say so. */
+export const OVERRIDE_OPTIONS: readonly OptionHelp[] = [
+  {
+    flag: "members",
+    value: "N",
+    description: "etcd members of a disposable cluster: 1, 3 or 5",
+    default: "what the playbook says, else 3",
+  },
+  {
+    flag: "with",
+    value: "kubernetes",
+    description: "put a Kubernetes control plane on a disposable cluster",
+    default: "when the playbook needs one",
+  },
+  ...KIND_OPTIONS,
+];
+
+export function targetOverrides(options: ParsedOptions): TargetOverrides {
+  const overrides = { members: membersFlag(options), withKubernetes: withKubernetesFlag(options) };
+  return { ...overrides, config: options.text("config"), image: options.text("image") };
+}
+
+/** `--with kubernetes`; the only thing there is to add. */
+export function withKubernetesFlag(options: ParsedOptions): boolean {
+  const text = options.text("with");
+  if (text === undefined || text === "kubernetes") return text !== undefined;
+  throw errorOf("USAGE", say`--with "${text}" is not something to add`, say`use --with kubernetes`);
+}
+
+/** What is made for a playbook when no target is named; null where the type makes none. `type`: as the command line says, null when it says nothing. */
+export function specFor(playbook: Playbook, registry: Registry, overrides: TargetOverrides, type: string | null): TargetSpec | null {
+  const chosen = type ?? playbook.target?.type ?? (needsNoCluster(playbook, registry, overrides) ? "standalone" : targetTypes[0].type);
+  const { maker } = typeOf({ type: chosen, name: "" });
+  refuseStray(overrides, chosen, maker);
+  return maker?.specFor(playbook.target, overrides, needsKubernetes(playbook, registry)) ?? null;
+}
+
+/** Throws USAGE for a wish that only targets of another type can fulfil. */
+function refuseStray(overrides: TargetOverrides, chosen: string, maker: TargetMaker | null): void {
+  const { members, withKubernetes, config, image } = overrides;
+  const given = { members: members !== undefined, with: withKubernetes, config: config !== undefined, image: image !== undefined };
+  for (const [flag, isGiven] of Object.entries(given)) {
+    if (!isGiven || maker?.flags.includes(flag) === true) continue;
+    const other = targetTypes.find((each) => each.type !== chosen && each.maker?.flags.includes(flag) === true)?.type ?? "";
+    throw errorOf("USAGE", say`--${flag} is for a ${other} target`, maker?.instead ?? say`add --target ${other}`);
+  }
+}
+
+const WITHOUT_CLUSTER: ReadonlySet<Capability> = new Set(["backup", "command", "operator"]);
+
+/** A playbook of nothing but commands keeps its disposable cluster, which they may be meant for. */
+function needsNoCluster(playbook: Playbook, registry: Registry, { members, withKubernetes }: TargetOverrides): boolean {
+  const parts = needsOf(playbook, registry);
+  const { requires, probes, objectives } = playbook;
+  if (members !== undefined || withKubernetes || Object.values(requires).some((rule) => rule !== null)) return false;
+  if (parts.some(({ needs }) => needs.some((capability) => !WITHOUT_CLUSTER.has(capability)))) return false;
+  const watchesDatabase = probes.some(reachesDatabaseDirectly) && objectives.every((each) => each.probes.length > 0);
+  return watchesDatabase || onlyRestoresCopies(playbook, registry);
+}
+
+function reachesDatabaseDirectly({ params }: Playbook["probes"][number]): boolean {
+  return params["database"] !== undefined && ["service", "readService", "secret"].every((field) => params[field] === undefined);
+}
+
+const KUBERNETES: ReadonlySet<Capability> = new Set(["kube", "kubeProcess", "kubelet"]);
+
+function needsKubernetes(playbook: Playbook, registry: Registry): boolean {
+  const { requires } = playbook;
+  if (requires.apiServers !== null || requires.nodes !== null) return true;
+  return needsOf(playbook, registry).some(({ needs }) => needs.some((capability) => KUBERNETES.has(capability)));
+}

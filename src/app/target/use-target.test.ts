@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { smallRegistry } from "../../../test/support/small-registry.ts";
+import { parseOptions } from "../../cli/command.ts";
+import { help as runHelp } from "../../cli/commands/run.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import { parsePlaybook } from "../../playbook/parse.ts";
+import { specFor } from "./target-spec.ts";
+import { parseNamed, parseTarget, targetRequest } from "./use-target.ts";
+
+test("a target is a type, with a name or without", () => {
+  expect(parseTarget(undefined)).toEqual({ type: null, name: null });
+  expect(parseTarget("local")).toEqual({ type: "local", name: null });
+  expect(parseTarget("kind")).toEqual({ type: "kind", name: null });
+  expect(parseTarget("kind:lab")).toEqual({ type: "kind", name: "lab" });
+  expect(() => parseTarget("kind:../x")).toThrow("cannot name a target");
+  expect(() => parseTarget("k3d:x")).toThrow('"k3d:x" is not a target');
+});
+
+const asked = (...args: readonly string[]) => targetRequest(parseOptions(runHelp, args));
+
+test("a cluster of the user's own is named by a file, or by a context alone", () => {
+  expect(asked("--target", "cluster:prod", "--config-file", "f")).toEqual({ type: "cluster", name: "prod", configFile: "f" });
+  const context = "arn:aws:eks:eu-west-1:123456789012:cluster/Shop";
+  expect(asked("--target", "cluster", "--context", context)).toEqual({
+    type: "cluster",
+    name: "eks-eu-west-1-123456789012-cluster-shop",
+    context,
+  });
+  expect(() => asked("--target", "local", "--context", "prod")).toThrow("--context is for a cluster that no file describes");
+  expect(() => asked("--target", "cluster:prod", "--context", "prod")).toThrow("--context is for");
+});
+
+test("where a target must be named, its type may be left out", () => {
+  expect(parseNamed("lab")).toEqual({ type: null, name: "lab" });
+  expect(parseNamed("kind:lab")).toEqual({ type: "kind", name: "lab" });
+  expect(() => parseNamed("kind:")).toThrow('"kind:" names no target');
+});
+
+function playbook(target: string): Playbook {
+  const text = `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n${target}  method:\n    - { name: Kill, drill: crash }\n`;
+  const result = parsePlaybook(text, "p.yaml", smallRegistry, { set: {} });
+  if ("problems" in result) throw new Error(result.problems.map(({ message }) => message).join("\n"));
+  return result.playbook;
+}
+
+const none = { members: undefined, withKubernetes: false };
+
+test("the command line beats the playbook, and a playbook for another type of target says nothing about this one", () => {
+  const plain = playbook("");
+  const kind = playbook("  target: { type: kind, config: single, image: i, name: stays }\n");
+  const local = playbook("  target: { members: 5 }\n");
+  expect(specFor(plain, smallRegistry, none, null)).toMatchObject({ type: "local", members: 3 });
+  expect(specFor(plain, smallRegistry, none, "kind")).toEqual({ type: "kind", config: "ha", image: null, name: null });
+  expect(specFor(local, smallRegistry, none, "kind")).toEqual({ type: "kind", config: "ha", image: null, name: null });
+  expect(specFor(kind, smallRegistry, none, null)).toEqual({ type: "kind", config: "single", image: "i", name: "stays" });
+  expect(specFor(kind, smallRegistry, none, "local")).toMatchObject({ type: "local", members: 3 });
+  expect(specFor(kind, smallRegistry, { ...none, config: "ci-small" }, null)).toMatchObject({ config: "ci-small", image: "i" });
+  expect(specFor(local, smallRegistry, none, null)).toMatchObject({ type: "local", members: 5 });
+});
+
+test("an option for the other type of target is refused", () => {
+  expect(() => specFor(playbook(""), smallRegistry, { ...none, members: 5 }, "kind")).toThrow("--members is for a local target");
+  expect(() => specFor(playbook(""), smallRegistry, { ...none, image: "i" }, null)).toThrow("--image is for a kind target");
+});

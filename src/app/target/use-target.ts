@@ -1,0 +1,118 @@
+// From `--target` to an open target: an existing one by name, or a throw-away one that goes when the command is done.
+
+import type { ParsedOptions } from "../../cli/command.ts";
+import { errorOf } from "../../core/errors.ts";
+import type { TargetSpec } from "../../core/playbook.ts";
+import type { Target } from "../../core/target/target.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
+import { findType, targetTypes, typeOf } from "../../targets/index.ts";
+import { say, type Text } from "../../text/say.ts";
+import { deadline } from "../../util/clock.ts";
+import type { Io } from "../io.ts";
+import { destroyTarget, hostOf, openTarget } from "./open-target.ts";
+
+const DESTROY_BUDGET_MS = 180_000;
+
+export interface TargetRequest {
+  /** Null: nobody said; what the playbook asks for, else the first type there is. */
+  readonly type: string | null;
+  /** null: a throw-away one. */
+  readonly name: string | null;
+  readonly configFile?: string;
+  readonly context?: string;
+}
+
+/** What `--target`, `--context` and `--config-file` name together. */
+export function targetRequest(options: ParsedOptions, byDefault?: string): TargetRequest {
+  const request = parseTarget(options.text("target") ?? byDefault);
+  const [context, configFile] = [options.text("context"), options.text("config-file")];
+  const where = { ...request, ...(configFile === undefined ? {} : { configFile }) };
+  if (context === undefined) return where;
+  const nameOf = request.type === null ? null : (findType(request.type)?.nameByContext ?? null);
+  if (nameOf !== null && request.name === null) return { ...where, name: nameOf(context), context };
+  const type = targetTypes.find(({ nameByContext }) => nameByContext !== null)?.type ?? "";
+  throw errorOf("USAGE", say`--context is for a cluster that no file describes`, say`use --target ${type} --context ${context}`);
+}
+
+/** "local", "local:NAME", "kind", "kind:NAME", and so on for every type there is. */
+export function parseTarget(text: string | undefined): TargetRequest {
+  if (text === undefined) return { type: null, name: null };
+  const [type = "", ...rest] = text.split(":");
+  const name = rest.join(":");
+  if (findType(type) !== undefined) return { type, name: name === "" ? null : checkName(name) };
+  const forms = targetTypes.flatMap((known) => known.forms.map(({ id }) => id));
+  throw errorOf(
+    "TARGET_UNKNOWN",
+    say`"${text}" is not a target`,
+    say`use ${forms.slice(0, -1).join(", ")} or ${forms.at(-1) ?? ""} (see: firedrill list targets)`,
+  );
+}
+
+/** The target that `--target` names; where no type was said, of the first there is. */
+export function namedTarget({ type, name }: TargetRequest): TargetName | null {
+  return name === null ? null : { type: type ?? targetTypes[0].type, name };
+}
+
+/** What kind of target `firedrill` means by a name: what stands before the colon, else any. */
+export function parseNamed(text: string): { readonly type: string | null; readonly name: string } {
+  if (!text.includes(":")) return { type: null, name: text };
+  const { type, name } = parseTarget(text);
+  if (name === null) throw errorOf("USAGE", say`"${text}" names no target`, say`for example: ${type ?? "local"}:lab`);
+  return { type, name };
+}
+
+/** A target's name: becomes a folder name and part of ids. */
+export function checkName(name: string): string {
+  if (/^[a-z0-9][a-z0-9-]{0,39}$/.test(name)) return name;
+  throw errorOf("USAGE", say`"${name}" cannot name a target`, say`use up to 40 lower-case letters, digits and dashes`);
+}
+
+export interface UsedTarget {
+  readonly target: Target;
+  /** Lets go of it; a throw-away one is destroyed unless `keep`. */
+  readonly release: (keep: boolean) => Promise<void>;
+}
+
+/** Opens the asked-for target, starting a throw-away one when none is named: then `spec` says what. */
+export async function useTarget(
+  io: Io,
+  request: TargetRequest,
+  spec: TargetSpec | null,
+  onProgress: (what: Text) => void,
+  signal: AbortSignal,
+): Promise<UsedTarget> {
+  const onPrompt = (text: string, promptSignal: AbortSignal): Promise<string> => io.ask(text, promptSignal);
+  const named = namedTarget(request);
+  const { name, goes } = named === null ? await makeOne(io, request, spec, onProgress, signal) : { name: named, goes: false };
+  const { configFile, context } = request;
+  const where = { ...(configFile === undefined ? {} : { configFile }), ...(context === undefined ? {} : { context }) };
+  const target = await openTarget(io, { ...name, ...where, onPrompt }, signal);
+  return {
+    target,
+    release: async (keep) => {
+      await target[Symbol.asyncDispose]();
+      if (keep || !goes) return;
+      using budget = deadline(say`deleting the disposable cluster`, DESTROY_BUDGET_MS);
+      await destroyTarget(io, { ...name, force: false }, budget.signal);
+    },
+  };
+}
+
+/** `goes`: with the command. */
+async function makeOne(
+  io: Io,
+  { type }: TargetRequest,
+  spec: TargetSpec | null,
+  onProgress: (what: Text) => void,
+  signal: AbortSignal,
+): Promise<{ readonly name: TargetName; readonly goes: boolean }> {
+  const maker = spec === null ? null : typeOf({ type: spec.type, name: "" }).maker;
+  if (spec === null || maker === null)
+    throw errorOf(
+      "USAGE",
+      say`--target ${type ?? ""} needs a name or a context`,
+      say`for example: --target ${type ?? ""}:prod (see: firedrill target list), or --target ${type ?? ""} --context prod`,
+    );
+  const { name, stays } = await maker.forRun(hostOf(io, onProgress), spec, signal);
+  return { name: { type: spec.type, name }, goes: !stays };
+}

@@ -1,0 +1,30 @@
+// Warnings to read before the printed roles are applied: a role replaces its namesake, and some namespaces are only defaults.
+import type { Playbook } from "../../core/playbook.ts";
+import { say, type Text } from "../../text/say.ts";
+import type { Roles } from "./roles.ts";
+
+/** `set`: as `--set` gave it. */
+export function roleNotes(
+  playbooks: readonly Playbook[],
+  set: Readonly<Record<string, string>>,
+  roles: Roles,
+  name: string,
+): readonly Text[] {
+  const hasRole = (namespace: unknown): boolean => roles.byNamespace.has(String(namespace));
+  const moved = Object.entries(set).flatMap(([parameter, value]) => {
+    const names = playbooks.filter(({ parameters }) => parameters[parameter]?.value === value).map((each) => each.name);
+    if (names.length < 2 || !hasRole(value)) return [];
+    const [given, forOne] = [`--set ${parameter}=${value}`, `--set ${names[0]}.${parameter}=${value}`];
+    return [say`${given} moves the roles of all of ${names.join(", ")}; for one playbook, write ${forOne}`];
+  });
+  const guessed = playbooks.flatMap((playbook) =>
+    (playbook.lookups ?? [])
+      .filter(({ find, isSet, value }) => !isSet && /^(app|workloads)\.namespace$/.test(find) && hasRole(value))
+      .map(({ parameter, value }) => {
+        const flag = `--set ${playbook.name}.${parameter}=NAMESPACE`;
+        return say`the role for ${playbook.name} is in its default namespace "${value}"; name yours, here and for the run: ${flag}`;
+      }),
+  );
+  const replaces = say`applying these replaces earlier roles named "${name}"; list all playbooks of the account in one command, or choose another --name`;
+  return [...moved, ...guessed, replaces];
+}
