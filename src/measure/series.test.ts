@@ -10,7 +10,7 @@ const CODE_OF = new Map<string, number>([
   ["r", SAMPLE.refused],
 ]);
 
-/** One row from a picture: "." ok, "x" deadline, "r" refused, "?" not sampled, " " never reported. */
+/** Builds a row from a picture: "." ok, "x" deadline, "r" refused, "?" not sampled, " " never reported. */
 function drawn(picture: string, over: Partial<ProbeRow> = {}, latencyMs = 2): Series {
   const collector = collectSeries([row(over)]);
   const samples: Sample[] = picture
@@ -26,7 +26,7 @@ function picture(series: Series | null): string {
   return [...(series?.codes ?? [])].map((code) => [...CODE_OF].find(([, known]) => known === code)?.[0] ?? "?").join("");
 }
 
-test("shots arrive in any order and in batches; one that nobody reported was not sampled", () => {
+test("samples may arrive in any order and in batches, and an unreported one counts as not sampled", () => {
   const collector = collectSeries([row()]);
   collector.add(0, [
     [3, SAMPLE.ok, 1],
@@ -37,12 +37,12 @@ test("shots arrive in any order and in batches; one that nobody reported was not
   expect(picture(collector.build()[0] ?? null)).toBe(".r?.");
 });
 
-test("a row begins with the first shot that was reported", () => {
+test("a row begins with its first reported sample", () => {
   const series = drawn("  ..", { t0Ms: 100 });
   expect([series.t0Ms, picture(series)]).toEqual([140, ".."]);
 });
 
-test("a row that stopped reporting long before the others was not sampled since", () => {
+test("a row that stopped reporting long before the others is padded as not sampled", () => {
   const collector = collectSeries([row(), row({ row: 1, endpoint: "m2" })]);
   collector.add(
     0,
@@ -55,7 +55,7 @@ test("a row that stopped reporting long before the others was not sampled since"
   expect(collector.build().map(picture)).toEqual([".".repeat(10), `${".".repeat(5)}${"?".repeat(5)}`]);
 });
 
-test("damaged shot numbers and latencies are ignored, unknown codes count as failures", () => {
+test("invalid sample numbers and latencies are ignored, and unknown codes count as failures", () => {
   const collector = collectSeries([row()]);
   collector.add(0, [
     [-1, 0, 1],
@@ -84,18 +84,18 @@ test("any: the earliest answer counts, measured from the earliest intended start
   expect([...(anySeries([slow, fast, slowest])?.latenciesMs ?? [])]).toEqual([15]);
 });
 
-test("any: rows that started later are lined up by when shots were due", () => {
+test("any: rows that started later are aligned by due time", () => {
   const early = drawn("xxxx", {});
   const late = drawn("..", { row: 1, t0Ms: 40 });
   expect(picture(anySeries([early, late]))).toBe("??..");
 });
 
-test("any: a failure is known when the last endpoint's is", () => {
+test("any: a failure's latency is that of the last endpoint to fail", () => {
   const any = anySeries([drawn("x", {}, 1000), drawn("r", { row: 1 }, 3)]);
   expect([any?.codes[0], any?.latenciesMs[0]]).toEqual([SAMPLE.deadline, 1000]);
 });
 
-test("a shot of a stalled process is not sampled, whatever it says of latency", () => {
+test("a sample from a stalled process counts as not sampled, whatever its latency", () => {
   const collector = collectSeries([row()]);
   collector.add(
     0,

@@ -1,16 +1,16 @@
-// Samples as they arrive, in any order, into one dense array a row. A shot that nobody reported was not sampled.
+// Collects samples, in any order, into one dense array per row. An unreported sample counts as not sampled.
 
 import { SAMPLE, type SampleCode } from "../core/probe.ts";
 import type { ProbeRow, RequestCounts, Sample } from "../core/records/event.ts";
 
-/** A million shots take 9 MB; this many take 300 MB. Numbers beyond it can only come from a damaged journal. 7.7 days at 50 a second. */
+/** Enough for 7.7 days at 50 per second, using 300 MB (9 MB per million). Higher numbers can only come from a damaged journal. */
 const MAX_SAMPLES = 2 ** 25;
-/** Rows of one run stop within a shot or two of each other; only more than that is missing. */
+/** Rows of a run stop within a sample or two of each other; only a longer tail counts as missing. */
 const TAIL_SLACK_SAMPLES = 2;
-/** Beside the journal's codes: not fired on purpose, because all was well and another shot was to show it. */
+/** Extra code, not in the journal: deliberately skipped, because all was healthy and another sample would confirm it. */
 export const SPARED = 254;
 
-/** All shots of one row. Shot n was due at t0Ms + n × everyMs. */
+/** All samples of one row. Sample n was due at t0Ms + n × everyMs. */
 export interface Series {
   readonly probe: string;
   readonly type: string;
@@ -20,26 +20,26 @@ export interface Series {
   readonly deadlineMs: number;
   readonly t0Ms: number;
   readonly count: number;
-  /** SampleCode of each shot. */
+  /** SampleCode of each sample. */
   readonly codes: Uint8Array;
-  /** From the intended start; of a failure: until it was known. 0 when not sampled. */
+  /** Time from the intended start to the response, or until a failure was known. 0 if not sampled. */
   readonly latenciesMs: Float64Array;
-  /** By index, of shots that stand for several requests. */
+  /** Request counts of aggregated samples, by index. */
   readonly requests?: ReadonlyMap<number, RequestCounts>;
-  /** The most by which its times may be off, where another clock took them. */
+  /** Maximum error of the times, if another clock took them. */
   readonly clockErrorMs?: number;
-  /** Failed shots that count as not sampled, because their way led through an API that was out. */
+  /** Failed samples counted as not sampled, because they were routed through an API that was down. */
   readonly lostToApi?: number;
-  /** Number of the first shot in the journal, of a row that takes turns with others: they line up by number. */
+  /** Journal number of the first sample, for rows that take turns and are aligned by number. */
   readonly firstShot?: number;
-  /** Of the row "any": 1 where not every endpoint was asked. */
+  /** Only in the "any" row: 1 where not every endpoint was probed. */
   readonly resting?: Uint8Array;
-  /** Of the row "any": how long the endpoint took that answered first, from when it was asked itself; its turn may come before the row's. */
+  /** Only in the "any" row: latency of the first endpoint to respond, from its own start, which may precede the row's. */
   readonly answeredInMs?: Float64Array;
 }
 
 export interface SeriesCollector {
-  /** Takes one `samples` event; shots of unknown rows and impossible numbers are ignored. */
+  /** Adds one `samples` event, ignoring unknown rows and invalid sample numbers. */
   readonly add: (row: number, samples: readonly Sample[]) => void;
   /** The rows so far, in the order of their index. May be called while more are coming. */
   readonly build: () => readonly Series[];
@@ -50,7 +50,7 @@ interface Buffer {
   codes: Uint8Array;
   latenciesMs: Float64Array;
   readonly requests: Map<number, RequestCounts>;
-  /** First shot that was reported: rows begin with whichever shot comes next when they start. */
+  /** Number of the first reported sample; a row starts with whichever sample is next due. */
   first: number;
   count: number;
 }
@@ -107,7 +107,7 @@ function grow(buffer: Buffer, atLeast: number): void {
   buffer.latenciesMs = latenciesMs;
 }
 
-/** Of a row that rests between shots, more missing than it may leave out were not left out on purpose: nobody sampled. */
+/** In a row that skips samples, marks gaps longer than it may skip as not sampled. */
 function withSpared(codes: Uint8Array, oneIn: number | undefined): Uint8Array {
   if (oneIn === undefined) return codes;
   const marked = codes.slice();
@@ -120,7 +120,7 @@ function withSpared(codes: Uint8Array, oneIn: number | undefined): Uint8Array {
   return marked;
 }
 
-/** How much earlier than usual an outage may have begun whose last answer came at `fromMs`, because the next shots were spared; ms. */
+/** Extra uncertainty, in ms, of the start of an outage whose last response came at `fromMs`, because the next samples were skipped. */
 export function sparedAfterMs({ codes, resting, everyMs, t0Ms }: Series, fromMs: number): number {
   const last = Math.max(0, Math.floor((fromMs - t0Ms) / everyMs));
   let n = last + 1;
@@ -129,9 +129,8 @@ export function sparedAfterMs({ codes, resting, everyMs, t0Ms }: Series, fromMs:
 }
 
 /**
- * What a client that may use any endpoint sees: shot n is ok when any endpoint's is, at the earliest answer; failed when every endpoint
- * failed, known at the last failure. Where no endpoint is ok and one was not sampled we do not know: that one may have served. One that was
- * spared is taken to have been as its next shot found it.
+ * Combines endpoints as seen by a client that may use any of them. Sample n is ok if any endpoint's is, at the earliest response, and failed if all
+ * failed, at the last failure. It is unknown if none is ok and one was not sampled. A skipped sample takes the result of that endpoint's next one.
  */
 export function anySeries(endpoints: readonly Series[]): Series | null {
   const first = endpoints[0];
@@ -140,7 +139,7 @@ export function anySeries(endpoints: readonly Series[]): Series | null {
   const firstSample = Math.min(...endpoints.map((series) => series.firstShot ?? Number.POSITIVE_INFINITY));
   const earlierMs = ({ firstShot: own }: Series): number => (own === undefined ? 0 : (own - firstSample) * everyMs);
   const t0Ms = Math.min(...endpoints.map((series) => series.t0Ms - earlierMs(series)));
-  // Rows may start staggered, or one may start late: line them up by when their shots were due, or by their numbers.
+  // Rows may start staggered or late, so align them by due time or by sample number.
   const lined = endpoints.map((series) => {
     const offsetMs = series.t0Ms - t0Ms;
     const turns = series.firstShot !== undefined && series.count > 0;
@@ -199,13 +198,13 @@ export function anySeries(endpoints: readonly Series[]): Series | null {
   return { probe, type, endpoint: "any", everyMs, deadlineMs, t0Ms, count, codes, latenciesMs, resting, answeredInMs };
 }
 
-/** Indexes [first, end) of the shots that were due in [fromMs, toMs). */
+/** Indexes [first, end) of the samples due in [fromMs, toMs). */
 export function samplesBetween({ t0Ms, everyMs, count }: Series, fromMs: number, toMs: number): readonly [first: number, end: number] {
   const first = Math.min(count, Math.max(0, Math.ceil((fromMs - t0Ms) / everyMs)));
   return [first, Math.min(count, Math.max(first, Math.ceil((toMs - t0Ms) / everyMs)))];
 }
 
-/** Codes of the shots that were due in [fromMs, toMs). */
+/** Codes of the samples due in [fromMs, toMs). */
 export function codesBetween(series: Series, fromMs: number, toMs: number): Uint8Array {
   return series.codes.subarray(...samplesBetween(series, fromMs, toMs));
 }
@@ -213,7 +212,7 @@ export function codesBetween(series: Series, fromMs: number, toMs: number): Uint
 const ONE: Readonly<Record<"ok" | "failed" | "notSampled", RequestCounts>> = { ok: [1, 0, 0], failed: [0, 1, 0], notSampled: [0, 0, 1] };
 const NONE: RequestCounts = [0, 0, 0];
 
-/** The requests that one shot stands for. */
+/** The requests that one sample represents. */
 export function requestsAt({ codes, requests }: Series, n: number): RequestCounts {
   const code = codes[n];
   const counts = requests?.get(n);
@@ -224,7 +223,7 @@ export function requestsAt({ codes, requests }: Series, n: number): RequestCount
 
 const USUAL_REQUESTS = new WeakMap<object, number>();
 
-/** An interval that a busy program did not report may have held as many requests as its others. */
+/** Average requests per interval, assumed for intervals that a busy program did not report. */
 function usualRequests(requests: ReadonlyMap<number, RequestCounts>): number {
   const usual =
     USUAL_REQUESTS.get(requests) ??
@@ -233,7 +232,7 @@ function usualRequests(requests: ReadonlyMap<number, RequestCounts>): number {
   return usual;
 }
 
-/** How many shots that were due in [fromMs, toMs) ended like this. */
+/** Counts the samples due in [fromMs, toMs) that have this code. */
 export function countSamples(series: Series, code: SampleCode, fromMs: number, toMs: number): number {
   return codesBetween(series, fromMs, toMs).reduce((sum, each) => sum + (each === code ? 1 : 0), 0);
 }

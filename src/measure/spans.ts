@@ -4,7 +4,7 @@ export interface Span {
   readonly toMs: number;
 }
 
-/** The same time as sorted spans that neither overlap nor touch; empty ones are left out. */
+/** Merges spans into a sorted list in which none overlap or touch, dropping empty ones. */
 export function mergeSpans(spans: readonly Span[]): readonly Span[] {
   const merged: { fromMs: number; toMs: number }[] = [];
   for (const span of spans.filter(({ fromMs, toMs }) => toMs > fromMs).toSorted((a, b) => a.fromMs - b.fromMs)) {
@@ -15,7 +15,7 @@ export function mergeSpans(spans: readonly Span[]): readonly Span[] {
   return merged;
 }
 
-/** How much of [fromMs, toMs) lies in `merged` (as made by `mergeSpans`), ms. */
+/** Milliseconds of [fromMs, toMs) covered by `merged`, the output of `mergeSpans`. */
 export function overlapMs(merged: readonly Span[], fromMs: number, toMs: number): number {
   let sum = 0;
   for (let i = firstIndex(merged.length, (index) => (merged[index]?.toMs ?? 0) > fromMs); i < merged.length; i++) {
@@ -38,7 +38,7 @@ export function firstIndex(length: number, holds: (index: number) => boolean): n
   return low;
 }
 
-/** How many of the ascending `times` lie in [fromMs, toMs). */
+/** Counts the ascending `times` in [fromMs, toMs). */
 export function countBetween(times: Float64Array, fromMs: number, toMs: number): number {
   const start = firstIndex(times.length, (index) => (times[index] ?? 0) >= fromMs);
   const end = firstIndex(times.length, (index) => (times[index] ?? 0) >= toMs);

@@ -5,10 +5,10 @@ import { firstIndex } from "./spans.ts";
 import { type Timeline, tidy } from "./timeline.ts";
 
 const MAX_SEGMENTS = 2000;
-/** When room is short the worse state swallows the better one, so that a failure is never dropped from the picture. */
+/** When segments are merged the worse state wins, so that the chart never drops a failure. */
 export const SEVERITY: Readonly<Record<StripState, number>> = { ok: 0, late: 1, notSampled: 2, failed: 3 };
 
-/** A row as runs of equal state by intended start; at most 2000, the shortest good ones given up first. */
+/** Splits a row into at most 2000 segments of equal state, by intended start. The shortest good ones are merged away first. */
 export function makeStrip(timeline: Timeline): readonly StripSegment[] {
   const { series } = timeline;
   let segments = runs(timeline);
@@ -22,7 +22,7 @@ function runs(timeline: Timeline): StripSegment[] {
   let start = 0;
   let state = stateOf(timeline, 0);
   for (let n = 1; n <= series.count; n++) {
-    // What was spared is as what came before it, but was not held.
+    // A skipped sample continues the previous state, unless that is "late".
     if (n < series.count && ((series.codes[n] === SPARED && state !== "late") || stateOf(timeline, n) === state)) continue;
     segments.push({ fromMs: tidy(series.t0Ms + start * series.everyMs), toMs: tidy(series.t0Ms + n * series.everyMs), state });
     start = n;
@@ -31,7 +31,7 @@ function runs(timeline: Timeline): StripSegment[] {
   return segments;
 }
 
-/** Turns every segment up to `toleranceMs` long into its worse neighbour's state, and joins what is equal then. */
+/** Gives each segment up to `toleranceMs` long its worse neighbour's state, then joins equal segments. */
 function swallow(segments: readonly StripSegment[], toleranceMs: number): StripSegment[] {
   const joined: { fromMs: number; toMs: number; state: StripState }[] = [];
   for (const [index, segment] of segments.entries()) {

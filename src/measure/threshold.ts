@@ -1,13 +1,12 @@
 /**
- * Shortest pause between acknowledgements that counts as an interruption whatever the rate, ms. Half of etcd's default election timeout
- * (1000 ms, etcd tuning guide): a shorter pause cannot be an election, and slow disks and busy machines make pauses of 200 to 300 ms.
- * Shots that fail count whatever the pause is.
+ * Shortest pause between acknowledgements that counts as an interruption at any rate: half of etcd's default election timeout (1000 ms, etcd tuning
+ * guide). A shorter pause can't be an election, and slow disks and busy machines cause pauses of 200 to 300 ms. Failed samples always count.
  */
 const FLOOR_MS = 500;
-/** Shots that must go unanswered in a row before a pause counts. More than a member rests between two shots while members take turns. */
+/** Consecutive unanswered samples before a pause counts. Exceeds the number that a member skips while members take turns. */
 const SAMPLES = 5;
 
-/** A pause between acknowledgements longer than this is an interruption; a shorter one cannot be told from a slow disk at this rate. ms. */
+/** Pause between acknowledgements above which it is an interruption; at this rate, a shorter one looks like a slow disk. */
 export function outageThresholdMs(everyMs: number): number {
   return Math.max(SAMPLES * everyMs, FLOOR_MS);
 }

@@ -1,5 +1,5 @@
-// When requests were *answered*, in order. A server may hold requests through an election and answer them all late: by intended start
-// nothing failed, yet nobody was served meanwhile. So outages are looked for between acknowledgements.
+// Orders requests by when they were *answered*. A server may hold requests through an election and answer them all late, so that none fails although
+// no client was served. Outages are therefore found between acknowledgements.
 
 import { SAMPLE } from "../core/probe.ts";
 import { samplesElsewhere } from "../core/records/customers.ts";
@@ -10,23 +10,23 @@ import { outageThresholdMs } from "./threshold.ts";
 
 export interface Timeline {
   readonly series: Series;
-  /** When each ok shot was acknowledged, ascending; ms since the run's start. */
+  /** Acknowledgement times of ok samples, ascending; ms since the run's start. */
   readonly acksMs: Float64Array;
-  /** Intended starts of failed shots, ascending. */
+  /** Intended starts of failed samples, ascending. */
   readonly failedDueMs: Float64Array;
-  /** What we did not sample: shots never fired, and times our own process stood still. */
+  /** Unsampled time: samples never sent, and stalls of the runner. */
   readonly unsampled: readonly Span[];
-  /** End of sampling: the last shot's intended start plus one period. */
+  /** End of sampling: the last sample's intended start plus one interval. */
   readonly untilMs: number;
-  /** Gaps with a failed shot, or longer than noise; in order of time. */
+  /** Gaps that have a failed sample or exceed the noise threshold, in time order. */
   readonly outages: readonly Gap[];
-  /** The same, had nothing been answered in the time that was not sampled: every outage is within one of these. */
+  /** Outages if all unsampled time was down; each of `outages` lies within one of these. */
   readonly possible: readonly Gap[];
   /** The gap with the most sampled time; null without a success. */
   readonly longest: Gap | null;
 }
 
-/** Orders one row by acknowledgement and finds its gaps. `stalls` are times when our own process stood still. */
+/** Orders one row by acknowledgement and finds its gaps. `stalls` are times when the runner was stalled. */
 export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline {
   const { acksMs, failedDueMs } = split(series);
   const unsampled = mergeSpans([...unsampledSamples(series), ...(samplesElsewhere(series.type) ? [] : stalls)]);
@@ -55,7 +55,7 @@ export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline 
       notSampledMs: tidy(notSampledMs),
       failedShots: failedSamples,
     };
-    // Before the first success there is nothing to lose: connecting takes its time. Only failures count there, and what was not sampled.
+    // Connecting takes time, so before the first success only failures and unsampled time count.
     if (failedSamples > 0 || (durationMs > limitMs && (i > 0 || notSampledMs > 0))) possible.push(gap);
     if (failedSamples === 0 && i === 0) continue;
     if (failedSamples > 0 || durationMs - notSampledMs > limitMs) outages.push(gap);
@@ -67,12 +67,12 @@ export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline 
   return { series, acksMs, failedDueMs, unsampled, untilMs, outages, possible, longest };
 }
 
-/** Time in [fromMs, toMs) whose shots were not fired or not believed, of the probe that lost most. */
+/** Time in [fromMs, toMs) whose samples were not sent or were discarded, for the probe that lost most. */
 export function lostTime(timelines: readonly Timeline[], fromMs: number, toMs: number): number {
   return tidy(Math.max(0, ...timelines.map(({ series }) => countSamples(series, SAMPLE.notSampled, fromMs, toMs) * series.everyMs)));
 }
 
-/** To a tenth of a millisecond, as precise as samples are. */
+/** Rounds to a tenth of a millisecond, the precision of samples. */
 export function tidy(ms: number): number {
   return Math.round(ms * 10) / 10;
 }

@@ -2,18 +2,18 @@
 import type { Span } from "./yaml-problem.ts";
 
 export interface CutText {
-  /** The key whose value it is; null in a list. */
+  /** The value's key; null in a list. */
   readonly key: string | null;
   readonly message: string;
   readonly hint: string;
   readonly span: Span;
 }
 
-/** A comment has a space after its "#"; a ticket or a channel has none. */
+/** A comment has a space after its "#"; a ticket number or channel name doesn't. */
 const TAIL = /^[ \t]+#[^\s#].*/;
 const MAX_TAIL_CHARS = 200;
 
-/** What an unquoted value at `span` loses to a comment that doesn't look like one; null when it loses nothing. */
+/** Finds the text that an unquoted value at `span` loses to an unintended comment; null if there is none. */
 export function findCutText(text: string, span: Span, key: string | null): CutText | null {
   const tail = TAIL.exec(text.slice(span.end, span.end + MAX_TAIL_CHARS))?.[0].trimEnd();
   if (tail === undefined) return null;

@@ -1,4 +1,4 @@
-// A YAML file of ours that is no playbook: its text to what it says, or everything that is wrong with it, each with its place.
+// Parses a Firedrill YAML file other than a playbook, returning its value or all problems with their positions.
 import type { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
 import { isObject } from "../util/json.ts";
@@ -9,16 +9,16 @@ import { readTree, type Tree } from "./tree.ts";
 
 export interface DocumentKind<T> {
   readonly schema: z.ZodType<T>;
-  /** Its `kind`, and the key that its content is under. */
+  /** The document's `kind`, and the key that holds its content. */
   readonly kind: string;
   readonly content: string;
-  /** For a file that is something else. */
+  /** Error message for a file of another kind. */
   readonly otherwise: string;
-  /** How it begins, or what writes one. */
+  /** Hint on how such a file begins, or which command writes one. */
   readonly hint: string;
 }
 
-/** `file` is what problems name. Touches nothing but its arguments. */
+/** `file` is the name shown in problems. No side effects. */
 export function parseDocument<T>(
   text: string,
   file: string,

@@ -7,7 +7,7 @@ import { assertionParams, withinField } from "./schema/method.ts";
 
 /** A list of assertions; undefined entries have problems, already reported. */
 export function readExpectations(raw: unknown, path: Path, registry: Registry, judge: Judge): readonly (Expectation | undefined)[] {
-  // A list that is no list was reported with the shape around it.
+  // The enclosing schema has already reported a value that is not a list.
   if (!Array.isArray(raw)) return [];
   return raw.map((entry: unknown, index) => readExpectation(entry, [...path, index], registry, judge));
 }
@@ -24,7 +24,7 @@ function readExpectation(raw: unknown, path: Path, registry: Registry, judge: Ju
   const name = names[0];
   if (name === undefined || names.length > 1) {
     const message = name === undefined ? "an entry without an assertion" : `one entry with ${names.length} assertions: ${names.join(", ")}`;
-    // The usual slip: parameters indented as far as the assertion they belong to.
+    // Common mistake: parameters indented to the same level as their assertion.
     const known = names.some((key) => registry.assertions.some((assertion) => assertion.id === key));
     const hint =
       known && raw[name ?? ""] === null ? `indent the parameters further than "${name}"` : "begin each assertion with a dash of its own";

@@ -9,13 +9,13 @@ const values = new Map<string, string | number | boolean | undefined>([
   ["broken", undefined],
 ]);
 
-test("alone, an expression keeps the parameter's type; in a text it becomes text", () => {
+test("a lone expression keeps the parameter's type, and an embedded one becomes text", () => {
   expect(substitute("${{ parameters.n }}", values)).toEqual({ kind: "value", value: 3 });
   expect(substitute("  ${{parameters.on}} ", values)).toEqual({ kind: "value", value: true });
   expect(substitute("a${{ parameters.n }}b${{ parameters.hold }}", values)).toEqual({ kind: "value", value: "a3b20s" });
 });
 
-test("a parameter that is wrong itself makes the value unknown, not wrong", () => {
+test("an invalid parameter makes the value unknown without another problem", () => {
   expect(substitute("x${{ parameters.broken }}", values)).toEqual({ kind: "unknown" });
 });
 
@@ -32,7 +32,7 @@ test.each([
   expect(substitute(text, values)).toMatchObject({ kind: "problems", problems: [{ code: "bad-expression" }] });
 });
 
-test("every mistake in one text is said", () => {
+test("all mistakes in one text are reported", () => {
   const result = substitute("${{ parameters.m }} ${{ a }}", values);
   expect(result).toMatchObject({ kind: "problems", problems: [{ code: "unknown-parameter" }, { code: "bad-expression" }] });
 });
@@ -48,7 +48,7 @@ test("a text without an expression is never changed", () => {
   );
 });
 
-test("what a value holds is put in as it is, never read again", () => {
+test("substituted values are inserted literally and never re-expanded", () => {
   fc.assert(
     fc.property(fc.string(), fc.string(), fc.constantFrom("${{ parameters.n }}", "$&", "$1", "}}", "plain"), (before, after, value) => {
       fc.pre(!`${before}${after}`.includes("{") && !before.endsWith("$"));
@@ -58,7 +58,7 @@ test("what a value holds is put in as it is, never read again", () => {
   );
 });
 
-test("no text makes it throw", () => {
+test("substitute never throws", () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom("${{", "}}", " ", "parameters.", "n", "$", "{", "x")), (parts) => {
       expect(["value", "unknown", "problems"]).toContain(substitute(parts.join(""), values).kind);

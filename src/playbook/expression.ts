@@ -1,4 +1,4 @@
-// `${{ parameters.name }}` is all there is: no code, no environment, no shell in a playbook.
+// `${{ parameters.name }}` is the only expression: a playbook has no code, environment or shell.
 
 import { didYouMean } from "../util/did-you-mean.ts";
 import type { Finding, Path, Report } from "./problem.ts";
@@ -7,17 +7,17 @@ import type { Tree } from "./tree.ts";
 const ANY = /\$\{\{(?:(.*?)\}\})?/gs;
 const REFERENCE = /^\s*parameters\.([A-Za-z][A-Za-z0-9_-]*)\s*$/;
 
-/** What the JSON Schema for editors accepts in place of any scalar. */
+/** Pattern that the JSON Schema for editors accepts in place of any scalar. */
 export const EXPRESSION_PATTERN = "\\$\\{\\{\\s*parameters\\.[A-Za-z][A-Za-z0-9_-]*\\s*\\}\\}";
 
 export type ParameterValue = string | number | boolean;
 
-/** A parameter as expressions see it; `undefined` value: it has a problem of its own, already reported. */
+/** Parameter values by name; `undefined` marks one whose problem was already reported. */
 export type ParameterValues = ReadonlyMap<string, ParameterValue | undefined>;
 
 export type Substitution =
   | { readonly kind: "value"; readonly value: ParameterValue }
-  /** Refers to a parameter that is itself wrong: say nothing more about this place. */
+  /** Refers to an invalid parameter, so nothing more is reported here. */
   | { readonly kind: "unknown" }
   | { readonly kind: "problems"; readonly problems: readonly Pick<Finding, "code" | "message" | "hint" | "part">[] };
 
@@ -47,14 +47,14 @@ export function substitute(text: string, values: ParameterValues): Substitution 
   return unknown ? { kind: "unknown" } : { kind: "value", value: whole ?? replaced };
 }
 
-/** What to do about a parameter that is not declared. */
+/** Hint for an undeclared parameter. */
 export function parameterHint(name: string, values: ParameterValues): string {
   const near = didYouMean(name, [...values.keys()]);
   if (near !== undefined) return `did you mean "${near}"?`;
   return values.size === 0 ? "declare it under spec.parameters" : `the playbook declares ${[...values.keys()].join(", ")}`;
 }
 
-/** The tree as plain values with expressions replaced; `values` null leaves texts as they are. `skip` collects places not to judge. */
+/** Converts the tree to plain values and substitutes expressions, unless `values` is null. `skip` collects paths to leave out of validation. */
 export function plainValue(tree: Tree, values: ParameterValues | null, report: Report, skip: Set<string>, path: Path = []): unknown {
   switch (tree.kind) {
     case "list":
@@ -80,7 +80,7 @@ export function plainValue(tree: Tree, values: ParameterValues | null, report: R
   }
 }
 
-// A parameter's own declaration is where values come from, not where they go.
+// Parameter declarations supply values, so they take no expressions.
 function isDeclaration(path: Path): boolean {
   return path[0] === "spec" && path[1] === "parameters";
 }

@@ -29,7 +29,7 @@ export function fieldAt(path: string, registry: Registry): FieldExplanation | un
   };
 }
 
-/** Every field with fields of its own, outermost first, for the docs. */
+/** All fields that have subfields, outermost first, for the docs. */
 export function allFields(registry: Registry): readonly FieldExplanation[] {
   const names = [
     "metadata",
@@ -70,14 +70,14 @@ function walk(
   return { schema, name: parts.join(".") };
 }
 
-/** Through lists and maps to what one entry is. */
+/** Schema of one entry of a list or map. */
 function entryOf(schema: JsonSchema, root: JsonSchema): JsonSchema {
   const inner = schema["items"] ?? (isObject(schema["additionalProperties"]) ? schema["additionalProperties"] : undefined);
   return follow(isObject(inner) ? inner : schema, root);
 }
 
 function follow(schema: JsonSchema, root: JsonSchema): JsonSchema {
-  // A reference with a description of its own is wrapped: draft-07 reads nothing beside $ref.
+  // A reference with its own description is wrapped, because draft-07 ignores siblings of $ref.
   const wrapped = Array.isArray(schema["allOf"]) ? (schema["allOf"][0] as unknown) : undefined;
   const reference = (isObject(wrapped) ? wrapped : schema)["$ref"];
   if (typeof reference !== "string") return schema;
@@ -86,14 +86,14 @@ function follow(schema: JsonSchema, root: JsonSchema): JsonSchema {
   return isObject(target) ? follow(target, root) : schema;
 }
 
-/** Keys whose schema is another for every kind, said once. */
+/** Common descriptions for keys whose schema differs by kind. */
 const SHARED: Readonly<Record<string, Pick<FieldRow, "type" | "description">>> = {
   drill: { type: "id", description: "Which drill to carry out; `firedrill list drills` names them." },
   with: { type: "map", description: "The drill's own parameters; see `firedrill explain DRILL`." },
   type: { type: "id", description: "Which kind it is." },
 };
 
-// Kinds side by side (objectives, steps) give one row a key, with whatever kind has it first.
+// A union (objectives, steps) gets one row per key, taken from the first kind that has it.
 function rowsBelow(schema: JsonSchema, root: JsonSchema): readonly FieldRow[] {
   const entry = entryOf(schema, root);
   const union = Array.isArray(entry["anyOf"]) ? entry["anyOf"].filter(isObject) : [entry];

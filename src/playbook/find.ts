@@ -1,4 +1,4 @@
-// Which files a name stands for: a path, a folder, a pattern, or the name of a playbook, the user's own before one that comes with Firedrill.
+// Resolves a path, folder, pattern or playbook name to files. The user's playbooks take precedence over shipped ones.
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { Problem } from "../core/playbook.ts";
@@ -8,34 +8,34 @@ import { unreadable } from "./problem.ts";
 import { shippedNames } from "./shipped.ts";
 
 export interface PlaybookFile {
-  /** As the user would name it, and as reports do: it says something on another machine, too. */
+  /** The name that users and reports use, which is also meaningful on another machine. */
   readonly file: string;
   readonly path: string;
 }
 
-/** Where names are looked up: the folder, and what it is called in front of them ("" for the working folder). */
+/** Base folder for lookups, and the label that prefixes names in it ("" for the working folder). */
 export interface Base {
   readonly folder: string;
   readonly label: string;
-  /** The folder of the playbooks that come with Firedrill; null when none of them can be meant. */
+  /** Folder of the shipped playbooks; null if they don't apply. */
   readonly shipped: string | null;
 }
 
 export interface Found {
   readonly files: readonly PlaybookFile[];
-  /** Says which one is used where a name stands for two. */
+  /** Notes which file was chosen for an ambiguous name. */
   readonly note: string | null;
   /** From a folder or a pattern, which may hold other YAML as well. */
   readonly isListing?: boolean;
 }
 
-/** A name without an ending, as `firedrill list` prints it: leader-crash, kind/node-lost. */
+/** A name without an extension, as `firedrill list` prints it: leader-crash, kind/node-lost. */
 const NAME = /^[a-z0-9][a-z0-9-]*(\/[a-z0-9][a-z0-9-]*)*$/i;
 
-/** Where a playbook of the user's own is looked for by its name. */
+/** Locations searched for a user's playbook by name. */
 const OWN = ["", "playbooks/"].flatMap((folder) => [".yaml", ".yml"].map((ending) => ({ folder, ending })));
 
-/** The files, or why there are none. */
+/** Returns the matching files, or a problem if there are none. */
 export async function findPlaybooks(name: string, base: Base, signal: AbortSignal): Promise<Found | Problem> {
   const path = resolve(base.folder, name);
   const file = isAbsolute(name) || base.label === "" ? name : join(base.label, name);
@@ -65,7 +65,7 @@ export async function findPlaybooks(name: string, base: Base, signal: AbortSigna
 async function findByName(name: string, base: Base): Promise<Found | null> {
   if (base.shipped === null) return null;
   const names = await shippedNames(base.shipped);
-  // As reports call it: that one, whatever else there is of its name.
+  // The prefixed name that reports use always means the shipped playbook.
   const exact = name.startsWith(SHIPPED_PREFIX) ? name.slice(SHIPPED_PREFIX.length).replace(/\.yaml$/, "") : null;
   if (exact !== null) return names.includes(exact) ? found([shippedFile(exact, base.shipped)]) : null;
   if (!NAME.test(name)) return null;
@@ -94,7 +94,7 @@ function shippedFile(name: string, folder: string): PlaybookFile {
   return { file: `${SHIPPED_PREFIX}${name}.yaml`, path: join(folder, `${name}.yaml`) };
 }
 
-/** Where Firedrill is installed says nothing on another machine: a path that leads there is called by what it leads to. */
+/** Labels a path into the installation by its shipped name, since the install location means nothing on another machine. */
 function labelled({ file, path }: PlaybookFile, { shipped }: Base): PlaybookFile {
   const within = shipped === null ? ".." : relative(shipped, path);
   if (within.startsWith("..") || isAbsolute(within)) return { file, path };
@@ -106,7 +106,7 @@ async function hintFor(name: string, file: string, path: string, { shipped }: Ba
   if (near !== undefined) return `did you mean "${join(dirname(file), near)}"?`;
   if (shipped === null) return "check the path";
   const names = await shippedNames(shipped);
-  // "playbooks/leader-crash.yaml", as a checkout has it.
+  // Also recognize paths as in a checkout: "playbooks/leader-crash.yaml".
   const plain = name.replace(/^(\.\/)?(playbooks\/)?/, "").replace(/\.ya?ml$/, "");
   const known = names.includes(plain) ? plain : (names.find((each) => basename(each) === plain) ?? didYouMean(plain, names));
   return known === undefined ? "check the path, or see: firedrill list" : `did you mean "${known}", which comes with Firedrill?`;

@@ -1,4 +1,4 @@
-// Files that are not playbooks, or are meant to hurt. Each ends in problems: never in an exception, and never in a wait.
+// Malformed and malicious files must yield problems, never an exception or a hang.
 import { expect, test } from "vitest";
 import { smallRegistry } from "../../test/support/small-registry.ts";
 import { parsePlaybook } from "./parse.ts";
@@ -64,16 +64,16 @@ test.each([
   expect(codes(text)).toEqual(expected);
 });
 
-test("a staircase of 1200 keys", () => {
+test("1200 nested keys are refused as too large", () => {
   expect(codes(staircase)).toEqual([expect.stringMatching(/ too-large$/)]);
 });
 
-test("100 levels, which YAML reads and we do not", () => {
+test("100 levels of nesting are refused although they are valid YAML", () => {
   const deep = GOOD.replace("drill: crash", `drill: crash, with: ${"{ a: ".repeat(100)}1${" }".repeat(100)}`);
   expect(codes(deep).some((code) => code.endsWith("too-large"))).toBe(true);
 });
 
-test("nothing of a file reaches a prototype", () => {
+test("a __proto__ key cannot pollute prototypes", () => {
   codes(GOOD.replace("kind:", "__proto__: { polluted: true }\nkind:"));
   expect(({} as Record<string, unknown>)["polluted"]).toBeUndefined();
 });

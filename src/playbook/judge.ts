@@ -1,4 +1,4 @@
-// zod says what is wrong in its own words and without a place; this turns an issue into a finding a person can act on.
+// Turns zod's issues, which lack positions, into findings that a user can act on.
 import { z } from "zod";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
@@ -7,17 +7,17 @@ import { suggestDuration, suggestSize } from "./suggest.ts";
 
 export interface Judge {
   readonly report: Report;
-  /** Places not to judge, as JSON of their path: their value is unknown, and that has been said. */
+  /** JSON-encoded paths to skip, because their value is unknown and that was already reported. */
   readonly skip: ReadonlySet<string>;
 }
 
-/** What zod knows while it writes a message and forgets afterwards: the keys of a map, the description of a field. */
+/** Details that zod exposes only while it formats a message: a map's keys and a field's description. */
 interface Notes {
   readonly keys: Map<string, readonly string[]>;
   readonly descriptions: Map<string, string>;
 }
 
-/** Parses `value`, which stands at `path`; undefined when it has problems, all of which are reported. `code` overrides the issues' own. */
+/** Parses `value`, located at `path`. Reports all problems and returns undefined if there are any. `code` overrides the issues' codes. */
 export function checkSchema<T>(schema: z.ZodType<T>, value: unknown, path: Path, judge: Judge, code?: ProblemCode): T | undefined {
   const notes: Notes = { keys: new Map(), descriptions: new Map() };
   const result = schema.safeParse(value, {
@@ -33,7 +33,7 @@ export function checkSchema<T>(schema: z.ZodType<T>, value: unknown, path: Path,
   for (const issue of result.error.issues) {
     for (const finding of translate(issue, value, notes, path)) {
       const place = [...path, ...finding.path];
-      // One finding a place: a value with the wrong type need not also be too short.
+      // One finding per path: a value of the wrong type need not also be too short.
       const key = JSON.stringify(place);
       if (spoken.has(key) || isSkipped(place, judge.skip)) continue;
       spoken.add(key);
@@ -47,7 +47,7 @@ export function checkSchema<T>(schema: z.ZodType<T>, value: unknown, path: Path,
 /** Marks a message as zod's and not the schema's own. */
 const OWN_WORDS = "\0";
 
-/** True when the place, or something it is part of, depends on a parameter that is wrong. */
+/** Whether the path, or one of its ancestors, depends on an invalid parameter. */
 function isSkipped(path: Path, skip: ReadonlySet<string>): boolean {
   if (skip.size === 0) return false;
   return path.some((_part, index) => skip.has(JSON.stringify(path.slice(0, index + 1))));
@@ -101,12 +101,12 @@ function translate(issue: z.core.$ZodIssue, root: unknown, notes: Notes, base: P
   }
 }
 
-// What a value is called in a message; of a list entry, what the list is called.
+// A value's name in messages; a list entry takes the list's name.
 function nameOf(path: Path): string {
   return path.findLast((part) => typeof part === "string") ?? "the playbook";
 }
 
-/** A key nobody reads, with what was probably meant. */
+/** Finding for an unknown key, with a suggestion. */
 export function unknownKey(name: string, path: Path, known: readonly string[]): Finding {
   const near = didYouMean(name, known);
   const list = known.length === 0 ? "nothing goes here" : `known here: ${known.join(", ")}`;
@@ -114,7 +114,7 @@ export function unknownKey(name: string, path: Path, known: readonly string[]): 
   return { code: "unknown-key", message: `unknown key "${name}"`, hint, path: [...path, name], at: "key" };
 }
 
-// Of a union's branches the one that got furthest is the one that was meant; when none got anywhere, all are named.
+// Assume that the union branch that matched furthest was intended; if none matched at all, name them all.
 function unionFindings(
   issue: z.core.$ZodIssueInvalidUnion,
   path: Path,
@@ -166,7 +166,7 @@ function typeHint(expected: string, value: unknown, own: string | undefined): st
   return undefined;
 }
 
-// A schema's own message says what the text should have been; the unit that is missing follows from it.
+// Infers the missing unit from the schema's error message.
 function suggestFor(own: string, text: string): string | undefined {
   const isNumber = /^\d+(\.\d+)?$/.test(text);
   if (own.includes("percentage")) return isNumber && Number(text) <= 100 ? `${text}%` : undefined;
@@ -186,7 +186,7 @@ function boundMessage(issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig, 
   return `"${key}" must be ${limit}, not ${String(value)}`;
 }
 
-/** A value for a message: short, with its type where that is the point. */
+/** Short description of a value for a message, with its type where that matters. */
 export function describe(value: unknown): string {
   if (value === null || value === undefined) return "nothing";
   if (typeof value === "string") return `"${value.length > 60 ? `${value.slice(0, 57)}...` : value}"`;

@@ -1,4 +1,4 @@
-// The parts of a playbook that say what is measured: probes, sentinel, objectives.
+// Reads the measuring parts of a playbook: probes, sentinel and objectives.
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
 import type { ProbeSpec } from "../core/probe.ts";
@@ -10,7 +10,7 @@ import { acceptedMs, lifelineKinds, lifelineShape, objectiveShapes, PERCENT, pro
 
 const OBJECTIVE_KEYS = ["rto", "rpo", "availability", "detection", "failedRequests", "latency"] as const;
 
-/** Where probes stand, and which there may be. */
+/** A playbook section that holds probes, and the kinds it allows. */
 interface ProbePlace {
   readonly key: "probes" | "lifelines";
   readonly kinds: Registry["probes"];
@@ -23,7 +23,7 @@ export function readProbes(raw: unknown, registry: Registry, judge: Judge): read
   return readEach(raw, { key: "probes", kinds: registry.probes, shape: probeShape, judge });
 }
 
-/** The same of lifelines, whose ids are none of the probes'. */
+/** Like `readProbes`, for lifelines, whose ids must differ from the probes'. */
 export function readLifelines(raw: unknown, probes: unknown, registry: Registry, judge: Judge): readonly (ProbeSpec | undefined)[] {
   for (const id of isObject(raw) && isObject(probes) ? Object.keys(raw).filter((each) => Object.hasOwn(probes, each)) : []) {
     const message = `a probe and a lifeline called "${id}"`;
@@ -70,7 +70,7 @@ function readProbe(id: string, raw: unknown, { key, kinds: known, shape, judge }
   return { id, type: kind.id, everyMs: every, deadlineMs: deadline, params };
 }
 
-/** The sentinel writer; on unless it is `false`. Undefined: it has problems. */
+/** The sentinel writer's settings; it is on unless set to `false`. Undefined if they have problems. */
 export function readSentinel(raw: unknown, judge: Judge): Playbook["sentinel"] | undefined {
   if (raw === false) return null;
   const path: Path = ["spec", "sentinel"];
@@ -154,6 +154,6 @@ function rpoPromise(rpo: string): ObjectiveSpec["promise"] {
 }
 
 function share(percent: string): number {
-  // Through decimal digits: 99.9 / 100 is 0.9990000000000001 in binary.
+  // Round, because 99.9 / 100 is 0.9990000000000001 in floating point.
   return Number((Number(PERCENT.exec(percent)?.[1]) / 100).toFixed(12));
 }

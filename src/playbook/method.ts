@@ -15,7 +15,7 @@ export function readMethod(raw: unknown, registry: Registry, judge: Judge): read
   return raw.map((step: unknown, index) => readStep(step, ["spec", "method", index], registry, judge));
 }
 
-/** Which kind of step this is meant to be; `hold` beside `drill` is the drill's own. */
+/** The kind of a step; a `hold` next to `drill` belongs to the drill. */
 export function stepKind(step: Readonly<Record<string, unknown>>): (typeof KINDS)[number] | "several" | undefined {
   const present = KINDS.filter((kind) => Object.hasOwn(step, kind) && !(kind === "hold" && Object.hasOwn(step, "drill")));
   return present.length > 1 ? "several" : present[0];

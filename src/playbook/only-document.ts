@@ -1,7 +1,7 @@
-// Files that cat, Helm or kubectl put together have empty documents before and after the one that counts.
+// Files assembled by cat, Helm or kubectl can have empty documents around the real one.
 import { Composer, Document, isScalar, type LineCounter, Parser, YAMLParseError } from "yaml";
 
-/** The one document of a text that has content, or an empty one. A second one with content is an error of the first. */
+/** The only non-empty document of a text, or an empty one. A second non-empty document is added to the first's errors. */
 export function parseOnlyDocument(text: string, lines?: LineCounter): Document.Parsed {
   // uniqueKeys off: yaml compares each key with every other, which takes half a minute for a file full of keys.
   const composer = new Composer({ prettyErrors: false, uniqueKeys: false, version: "1.2", logLevel: "error" });

@@ -1,4 +1,5 @@
-// Folders hold more than playbooks. This reads the text, not the tree: a playbook with broken YAML or a typo must be reported, never skipped.
+// Detects non-playbook YAML in folders. It inspects the text, not the tree, so that a playbook with broken YAML or a typo is reported, never
+// skipped.
 
 import { createReadStream } from "node:fs";
 import { text as readText } from "node:stream/consumers";
@@ -11,7 +12,7 @@ const PLAYBOOK_SIGNS = [
   /\bkind["']?\s*:\s*["']?(?:playbook|suite)\b/i,
   /^[ \t-]*steadyState\s*:/m,
 ];
-/** Only both together: a CI job or a label may be called "drill". */
+/** Both must match, since a CI job or a label may be called "drill". */
 const METHOD_SIGNS = [/^[ \t]*method\s*:/m, /^[ \t-]*drill\s*:/m];
 const OWN_DOCUMENT = /^\ufeff?["']?(?:apiVersion["']?\s*:\s*["']?fire|kind["']?\s*:\s*["']?(?:playb|suite))/im;
 const OTHER_API = /^apiVersion\s*:\s*["']?(?!fire)\w/m;
@@ -24,7 +25,7 @@ export function isOtherYaml(text: string): boolean {
   return !PLAYBOOK_SIGNS.some((sign) => sign.test(text)) && !METHOD_SIGNS.every((sign) => sign.test(text));
 }
 
-/** The same by its start, for a file that is too large for a playbook or in another encoding. */
+/** Like `isOtherYaml`, from the start of a file that is too large for a playbook or in another encoding. */
 export async function startsAsOtherYaml(path: string): Promise<boolean> {
   const head = await readText(createReadStream(path, { end: HEAD_BYTES })).catch(() => "");
   return /^\w+:/m.test(head) && isOtherYaml(head);

@@ -11,7 +11,7 @@ interface ParameterType {
   readonly description: string;
   readonly value: z.ZodType;
   readonly example: ParameterValue;
-  /** Text from the command line to the value as YAML would have given it; undefined when it cannot be one. */
+  /** Converts command-line text to the value that YAML would give; undefined if it is invalid. */
   readonly fromText: (text: string) => ParameterValue | undefined;
 }
 
@@ -39,7 +39,7 @@ const TYPE_NAMES = Object.keys(PARAMETER_TYPES) as readonly ParameterTypeName[];
 
 const FIND = { description: "Looked up on the cluster when the default does not fit there and --set gives no value." };
 
-/** One parameter's declaration for a type, in the form the JSON Schema needs: `default` has the type's own schema. */
+/** Declaration schema for one parameter type. `default` has that type's schema, as the JSON Schema needs. */
 export function parameterSchema(type: ParameterTypeName): z.ZodObject {
   const findable = FINDABLE.filter((find) => typeOfFindable(find) === type);
   return z.strictObject({

@@ -235,7 +235,7 @@ test("reads every key", () => {
   });
 });
 
-test("after.expect is the steady state when it is not given, and nothing when it is empty", () => {
+test("after.expect defaults to the steady state, and an empty list checks nothing", () => {
   const steady = `${MINIMAL}  steadyState: [etcd-healthy]\n`;
   expect(parsed(steady).after.expect).toEqual([{ assertion: "etcd-healthy", params: {}, withinMs: 0 }]);
   expect(parsed(`${steady}  after: { expect: [] }\n`).after.expect).toEqual([]);
@@ -245,12 +245,12 @@ test("sentinel: false turns the sentinel off", () => {
   expect(parsed(`${MINIMAL}  sentinel: false\n`).sentinel).toBeNull();
 });
 
-test("parameters that drills take stay as written, so that the drill parses them itself", () => {
+test("drill parameters stay as written, for the drill to parse", () => {
   const playbook = parsed(MINIMAL.replace("drill: crash", "drill: fill, with: { upTo: 8MiB }"));
   expect(playbook.method[0]).toMatchObject({ with: { upTo: "8MiB" } });
 });
 
-test("aliases stand for the value of their anchor", () => {
+test("aliases resolve to their anchor's value", () => {
   const text = MINIMAL.replace(
     "drill: crash }",
     "drill: crash, with: &with { member: one } }\n    - { name: Again, drill: crash, with: *with }",
@@ -265,7 +265,7 @@ test("a byte order mark and Windows line ends change nothing but the digest", ()
   expect(other).not.toBe(plain);
 });
 
-test("an override names what is wrong with it, and silences what follows from it", () => {
+test("an invalid override is reported without follow-on problems", () => {
   const result = parsePlaybook(FULL, "p.yaml", smallRegistry, { set: { hold: "soon", n: "two", hld: "1s", loss: "yes" } });
   expect("problems" in result ? result.problems.map(({ file, code, message, hint }) => ({ file, code, message, hint })) : []).toEqual([
     { file: "--set", code: "bad-parameter", message: '"hold" cannot be "soon": its type is duration', hint: "for example --set hold=20s" },
@@ -282,23 +282,23 @@ function problemsOf(text: string): readonly string[] {
     : [];
 }
 
-test("an unknown key is one even where the drill itself would let it pass", () => {
+test("an unknown key is reported even if the drill's schema would allow it", () => {
   const text = MINIMAL.replace("drill: crash", "drill: fill, with: { upTo: 1MiB, uptO: 2MiB }");
   expect(problemsOf(text)).toEqual(['6:54-58 unknown key "uptO"']);
 });
 
-test("what an alias repeats is reported once, at its anchor", () => {
+test("a problem in an aliased value is reported once, at its anchor", () => {
   const text = MINIMAL.replace("drill: crash }", "drill: crash, with: &w { membr: one } }\n    - { name: Again, drill: crash, with: *w }");
   expect(problemsOf(text)).toEqual(['6:46-51 unknown key "membr"']);
 });
 
-test("a place ends before a Windows line end", () => {
+test("a problem's range ends before a Windows line ending", () => {
   const text =
     "apiVersion: firedrill.dev/v1\r\nkind: Playbook\r\nmetadata: { name: n, title: t }\r\nspec:\r\n  method:\r\n    - name: Kill\r\n";
   expect(problemsOf(text)).toEqual(["6:7-17 a step that does nothing"]);
 });
 
-test("a kind target has its own keys, and a key of the other type is a problem at its place", () => {
+test("a kind target has its own keys, and keys of a local target are reported", () => {
   const withTarget = (target: string): string => MINIMAL.replace("spec:\n", `spec:\n  target: ${target}\n`);
   expect(parsed(withTarget("{ type: kind }")).target).toEqual({ type: "kind", config: "ha", image: null, name: null });
   expect(parsed(withTarget("{ type: kind, config: single, image: kindest/node:v1.34.0, name: lab }")).target).toEqual({
@@ -326,7 +326,7 @@ test.each([
   ['image: "my image"', "an image is written"],
   ["resources: { limits: { memory: 64 MB } }", "an amount is written"],
   ["label: {}", 'unknown key "label"'],
-])("what Kubernetes would refuse of a canary is a problem at its place: %s", (canaries, message) => {
+])("canary settings that Kubernetes would refuse are reported with their position: %s", (canaries, message) => {
   const problems = problemsOf(MINIMAL.replace("spec:\n", `spec:\n  canaries: { ${canaries} }\n`));
   expect(problems).toEqual([expect.stringMatching(new RegExp(`^5:.*${message}`))]);
 });

@@ -19,35 +19,35 @@ import { checkSources, type NamedFile } from "./sources.ts";
 import { readStops, type Stops } from "./stops.ts";
 import { readTree, type Tree } from "./tree.ts";
 
-/** Larger than any playbook by a factor of a hundred. */
+/** A hundred times the size of any real playbook. */
 export const MAX_PLAYBOOK_BYTES = 1024 * 1024;
 
-/** The pseudo file that problems of `--set` overrides name. */
+/** Pseudo file name for problems in `--set` overrides. */
 export const SET_FILE = "--set";
 
 export interface ParseOptions {
   /** Overrides of parameters as text, by NAME, or by PLAYBOOK.NAME for one playbook. */
   readonly set: Readonly<Record<string, string>>;
-  /** What a suite sets, where `set` doesn't. */
+  /** Values from a suite; `set` overrides them. */
   readonly preset?: Preset | undefined;
-  /** `set` is for several playbooks, so this one need not have all of its names. */
+  /** `set` applies to several playbooks, so this one need not declare all of its names. */
   readonly isShared?: boolean;
 }
 
 export interface Preset {
   readonly set: Readonly<Record<string, string>>;
-  /** Gives a finding its place in the suite. */
+  /** Locates a finding in the suite file. */
   readonly place: (finding: Finding) => Problem;
 }
 
-/** A file that a step takes, and how a problem with it is told at its place. */
+/** A file that a step uses, with a function that locates its problems in the playbook. */
 export interface PlaybookFile extends NamedFile {
   readonly problem: (found: Pick<Finding, "code" | "message" | "hint">) => Problem;
 }
 
 export type Parsed = { readonly playbook: Playbook; readonly files: readonly PlaybookFile[] } | { readonly problems: readonly Problem[] };
 
-/** Text to a playbook with every default filled in, or every problem there is. Touches nothing but its arguments. */
+/** Parses a playbook and fills in all defaults, or returns all problems. No side effects. */
 export function parsePlaybook(text: string, file: string, registry: Registry, options: ParseOptions): Parsed {
   const size = Buffer.byteLength(text);
   if (size > MAX_PLAYBOOK_BYTES) {
@@ -61,16 +61,16 @@ export function parsePlaybook(text: string, file: string, registry: Registry, op
       ],
     };
   }
-  // Not a regular expression with a class of control characters: only NUL marks a file as binary, YAML itself refuses others.
+  // Only NUL marks a file as binary; YAML itself rejects other control characters.
   if (text.includes("\0")) return { problems: [unreadable(file, "the file is binary", "check that it is a playbook")] };
-  // The byte order mark is part of the file's digest and of nothing else.
+  // The byte order mark counts only toward the file's digest.
   const body = text.startsWith("\ufeff") ? text.slice(1) : text;
   const { tree, lines, problems: textProblems } = readTree(body);
   const problems: Problem[] = textProblems.map((found) => problemAt(found.span, found, file, body, lines));
   if (tree === null) return { problems: sortProblems(problems) };
   const report = (finding: Finding): void => {
     const span = spanOfFinding(tree, finding, body);
-    // A value that could not be read has been said to be so; that it also does not fit follows from that.
+    // An unreadable value was already reported, so skip the type or value error that follows from it.
     const isConsequence = finding.code === "wrong-type" || finding.code === "bad-value";
     if (isConsequence && textProblems.some((found) => found.span.start >= span.start && found.span.start < span.end)) return;
     problems.push(problemAt(span, finding, file, body, lines));
@@ -97,7 +97,7 @@ export function parsePlaybook(text: string, file: string, registry: Registry, op
   return { playbook: { file, sha256: sha256(text), ...parts }, files: files.map((named) => ({ ...named, problem: problem(named) })) };
 }
 
-/** PLAYBOOK.NAME wins over NAME. Another playbook's keeps its dot, and so is an unknown parameter here. */
+/** PLAYBOOK.NAME wins over NAME. Another playbook's override keeps its prefix, so it is an unknown parameter here. */
 function overridesFor(tree: Tree, set: ParseOptions["set"]): ParseOptions["set"] {
   const entries = Object.entries(set);
   if (!entries.some(([key]) => key.includes("."))) return set;
@@ -145,7 +145,7 @@ function readDocument(
     if (!skip.has(JSON.stringify(finding.path))) report(finding);
   });
   const files = checkSources({ method, expect }, registry, report);
-  // Undefined parts were reported; the caller looks at the problems before it looks at the result.
+  // Undefined parts were already reported, and the caller checks problems before it uses the result.
   if (shape === undefined || sentinel === undefined) return null;
   const measured = { probes: present(probes), lifelines: present(lifelines), objectives: present(objectives) };
   const whole = { steadyState: present(steadyState), method: present(method), ...measured };
@@ -245,7 +245,7 @@ function countRule(rule: string | number | undefined): Playbook["requires"]["mem
   return { op: match?.[1] === ">=" ? ">=" : "=", count: Number(match?.[2]) };
 }
 
-// Somebody else's YAML gets one sentence and not a line for every key that differs.
+// Another program's YAML gets one problem, not one for each mismatched key.
 function notOurs(root: unknown): Finding | null {
   if (!isObject(root)) {
     const hint = "run `firedrill init` for a playbook to start from";

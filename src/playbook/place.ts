@@ -4,7 +4,7 @@ import type { Finding, Path } from "./problem.ts";
 import { type Tree, treeAt } from "./tree.ts";
 import type { Span } from "./yaml-problem.ts";
 
-/** Where a finding stands in the text: its value, its key, or, for something missing, the entry it is missing from. */
+/** Span of a finding in the text: its value, its key or, for something missing, the enclosing entry. */
 export function spanOfFinding(tree: Tree, finding: Finding, text: string): Span {
   const path = finding.path;
   if (finding.at === "key") return keySpan(tree, path) ?? nearest(tree, path);
@@ -15,7 +15,7 @@ export function spanOfFinding(tree: Tree, finding: Finding, text: string): Span 
   return at < 0 ? span : { start: span.start + at, end: span.start + at + finding.part.length };
 }
 
-/** A problem on one line: a span that goes on is cut at the end of its first line. */
+/** Builds a single-line problem; a multi-line span is cut at the end of its first line. */
 export function problemAt(
   span: Span,
   found: Pick<Finding, "code" | "message" | "hint">,

@@ -33,7 +33,7 @@ export const PROBLEM_CODES = {
 
 export type ProblemCode = keyof typeof PROBLEM_CODES;
 
-/** From the document's root: keys and indexes. */
+/** Keys and indexes from the document's root. */
 export type Path = readonly (string | number)[];
 
 /** A problem before its place in the file is looked up. */
@@ -48,10 +48,10 @@ export interface Finding {
   readonly part?: string;
 }
 
-/** Where findings go while a playbook is read. */
+/** Receives findings while a playbook is read. */
 export type Report = (finding: Finding) => void;
 
-/** By place, then code; equal lines once. */
+/** Sorts by position, then code, and drops duplicates. */
 export function sortProblems(problems: readonly Problem[]): readonly Problem[] {
   const sorted = problems.toSorted(
     (a, b) => compare(a.file, b.file) || a.line - b.line || a.column - b.column || compare(a.code, b.code) || compare(a.message, b.message),
@@ -67,7 +67,7 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** A file that cannot be read at all, as a problem at its beginning. */
+/** A problem for a file that can't be read at all, located at its start. */
 export function unreadable(file: string, message: string, hint: string): Problem {
   return { file, line: 1, column: 1, endColumn: 1, code: "unreadable" satisfies ProblemCode, message, hint };
 }

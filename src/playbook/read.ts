@@ -17,7 +17,7 @@ export interface PlaybookText {
   /** As the user would name it. */
   readonly file: string;
   readonly text: string;
-  /** Of the file as it is on the disk, whatever its encoding. */
+  /** Digest of the file's bytes, whatever its encoding. */
   readonly sha256: string;
   readonly preset?: Preset;
 }
@@ -25,22 +25,22 @@ export interface PlaybookText {
 export interface ReadPlaces {
   readonly cwd: string;
   readonly stdin: () => Promise<Uint8Array>;
-  /** The folder of the playbooks that come with Firedrill, which are then found by their names. */
+  /** Folder of the shipped playbooks, which enables finding them by name. */
   readonly shipped?: string;
 }
 
 export interface PlaybookTexts {
   readonly files: readonly PlaybookText[];
   readonly problems: readonly Problem[];
-  /** The outermost first. */
+  /** Outermost first. */
   readonly suites: readonly Suite[];
   /** The text of each file, suites included. */
   readonly sources: ReadonlyMap<string, string>;
-  /** What the user should know of how names were understood. */
+  /** Notes for the user on how names were resolved. */
   readonly notes: readonly string[];
 }
 
-/** How a name was reached. */
+/** The chain of suites through which a name was reached. */
 interface Entry {
   /** Real paths of the suites that led here, each naming the next as a file. A folder or a pattern may hold the suite that names it. */
   readonly namedBy: readonly string[];
@@ -49,12 +49,12 @@ interface Entry {
 
 type FileKind = "read" | "other-yaml" | "open-suite";
 
-/** What standard input is called in problems. */
+/** Name of standard input in problems. */
 export const STDIN_FILE = "<stdin>";
 
 /**
- * Reads files, folders (the playbooks and suites in them), glob patterns, names of playbooks and "-" for standard input; each file once, in the order
- * given. In the place of a suite come its playbooks.
+ * Reads files, folders (the playbooks and suites in them), glob patterns, playbook names and "-" for standard input. Each file is read once, in the
+ * order given, and suites expand to their playbooks.
  */
 export async function readPlaybooks(names: readonly string[], places: ReadPlaces, signal: AbortSignal): Promise<PlaybookTexts> {
   const files = new Map<string, PlaybookText>();
@@ -70,7 +70,7 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
     const { file } = one;
     const real = await realpath(one.path).catch(() => one.path);
     if (open.has(real)) return isListing || namedBy.includes(real) ? "open-suite" : "read";
-    // With other values, the same playbook is another drill.
+    // The same playbook with different values is a separate drill.
     const key = preset === undefined ? file : `${file} ${stableStringify(preset.set)}`;
     if (seen.has(key)) return "read";
     const read = file === STDIN_FILE ? decode(await places.stdin(), file) : await readOne(one, signal);
@@ -95,7 +95,7 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
     }
     return "read";
   };
-  /** Gives the problem when the name stands for no playbook. */
+  /** Returns a problem if the name resolves to no playbook. */
   const readNamed = async (name: string, base: Base, entry: Entry): Promise<Problem | null> => {
     const found = await findPlaybooks(name, base, signal);
     if (!("files" in found)) return found;
@@ -125,7 +125,7 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
       if (problem !== null) problems.push(problem);
     }
   }
-  // Suites that reach one another through folders can still add up to nothing, and a run of nothing would pass.
+  // Suites that include each other through folders can resolve to no playbook, and an empty run would pass.
   if (names.length > 0 && files.size === 0 && problems.length === 0)
     problems.push(unreadable(names.join(", "), "its suites name only one another, and no playbook", "add a playbook to one of them"));
   return { files: [...files.values()], problems, suites, sources, notes: [...notes] };
@@ -134,7 +134,7 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
 async function readOne({ file, path }: PlaybookFile, signal: AbortSignal): Promise<PlaybookText | Problem> {
   const chunks: Buffer[] = [];
   try {
-    // `end` is inclusive: one byte over the limit is enough to know, whatever the file pretends its size to be.
+    // `end` is inclusive: one byte over the limit is enough to detect it, whatever size the file reports.
     for await (const chunk of createReadStream(path, { end: MAX_PLAYBOOK_BYTES, signal })) chunks.push(chunk as Buffer);
   } catch (error) {
     signal.throwIfAborted();

@@ -1,15 +1,18 @@
 import type { Problem } from "../core/playbook.ts";
 import { codeFrame, printable } from "../util/code-frame.ts";
 
-/** `file:line:col: message [code]`, the line with a caret, and what to do; an empty line between two. `sources`: file to text. */
+/**
+ * Renders each problem as `file:line:col: message [code]`, the source line with a caret, and a hint, separated by blank lines. `sources` maps files
+ * to their text.
+ */
 export function renderProblems(problems: readonly Problem[], sources: ReadonlyMap<string, string>, color: boolean): string {
   return problems.map((problem) => renderProblem(problem, sources.get(problem.file), color)).join("\n");
 }
 
-/** One problem, as lines that end in a newline. `text` is the file's; undefined leaves the frame out. */
+/** Renders one problem as newline-terminated lines. `text` is the file's content; undefined omits the code frame. */
 export function renderProblem(problem: Problem, text: string | undefined, color: boolean): string {
   const paint = (style: number, shown: string): string => (color ? `\u001b[${style}m${shown}\u001b[0m` : shown);
-  // A suite has a place for an entry that can't be read.
+  // An unreadable suite entry does have a position.
   const isEntry = problem.code === "unreadable" && problem.line > 1;
   const source = problem.code === "unreadable" && !isEntry ? undefined : text;
   // A problem of an unreadable file or of --set has no line worth naming.
@@ -26,7 +29,7 @@ function caret(line: string, paint: (style: number, shown: string) => string): s
   return line.replace(/\^+/, (carets) => paint(31, carets));
 }
 
-/** Problems for machines: an array of Problem, one JSON document. */
+/** Problems as one machine-readable JSON document. */
 export function problemsJson(
   problems: readonly Problem[],
   files: readonly { readonly file: string; readonly ok: boolean; readonly hints?: readonly string[] }[],

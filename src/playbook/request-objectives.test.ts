@@ -20,7 +20,7 @@ test.each([
   ["failedRequests: 2.5%, optional: true", { promise: { kind: "failed-share", atMost: 0.025 }, optional: true }],
   ["latency: 300ms", { promise: { kind: "latency", limitMs: 300, percentile: 99 } }],
   ["latency: 1s, percentile: 99.9", { promise: { kind: "latency", limitMs: 1000, percentile: 99.9 } }],
-])("%s", (objective, spec) => {
+])("parses %s", (objective, spec) => {
   expect(parse(objective)).toMatchObject({ playbook: { objectives: [spec] } });
 });
 
@@ -30,6 +30,6 @@ test.each([
   ["failedRequests: 120%", "a whole number or a percentage"],
   ["latency: 1s, percentile: 0.99", "from 50 to 100"],
   ["latency: 1s, percentile: p99", "from 50 to 100"],
-])("%s is refused with the cure", (objective, cure) => {
+])("%s is refused with a hint", (objective, cure) => {
   expect(JSON.stringify(parse(objective))).toContain(cure);
 });

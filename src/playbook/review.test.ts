@@ -13,7 +13,7 @@ function problemsOf(text: string): readonly string[] {
     .filter((line) => line.startsWith("r.yaml"));
 }
 
-test("the example is a review", () => {
+test("the example review parses", () => {
   const text = readFileSync(fileURLToPath(new URL("../../examples/review.yaml", import.meta.url)), "utf8");
   const parsed = parseReviewFile(text, "review.yaml");
   expect("review" in parsed ? parsed.review : parsed.problems).toMatchObject({
@@ -25,7 +25,7 @@ test("the example is a review", () => {
   });
 });
 
-test("every problem of a review is named with its place", () => {
+test("every problem in a review is reported with its position", () => {
   const text = `reviewer: ""
 decision: acepted
 findings:
@@ -53,7 +53,7 @@ findings:
   ]);
 });
 
-test("what is no YAML, no review or nothing at all is said in the words of reviews", () => {
+test("errors for invalid, unrelated or empty files refer to reviews, not playbooks", () => {
   expect(problemsOf("")).toEqual(["r.yaml:1:1: the file holds no review [empty]"]);
   expect(problemsOf("a: !!js/function x")).toHaveLength(1);
   const binary = parseReviewFile("a\0b", "r.yaml");

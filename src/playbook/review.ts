@@ -1,4 +1,4 @@
-// The file that `report review --file` takes: what a reviewer writes down, checked like a playbook, every problem with its place.
+// The input of `report review --file`: a reviewer's notes, validated like a playbook with positions for all problems.
 import { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
 import { DECISIONS, findingFields, findingId, MAX_COUNT, personName } from "../core/records/review.ts";
@@ -29,19 +29,19 @@ const shape = z.strictObject({
     .meta({ description: "What was found." }),
 });
 
-/** Keys whose values can't go on after a "#". */
+/** Keys with fixed-form values, which a "#" can't truncate. */
 const FIXED_FORM: ReadonlySet<string> = new Set(["decision", "id", "severity", "due"]);
 
 export type ReviewFile = Readonly<z.infer<typeof shape>>;
 
-/** Text to what it says, or every problem there is. Touches nothing but its arguments. */
+/** Parses a review, or returns all problems. No side effects. */
 export function parseReviewFile(source: string, file: string): { readonly review: ReviewFile } | { readonly problems: readonly Problem[] } {
   if (source.includes("\0")) return { problems: [unreadable(file, "the file is binary", "check that it is a review")] };
   const body = source.startsWith("\ufeff") ? source.slice(1) : source;
   const { tree, lines, problems: textProblems, cutTexts = [] } = readTree(body);
   const problems = textProblems.map((found) => problemAt(found.span, inReviewWords(found), file, body, lines));
   if (tree === null) return { problems: sortProblems(problems) };
-  // A review is signed, so a text that lost its end can't be corrected afterwards.
+  // A review is signed, so truncated text can't be corrected afterwards.
   for (const cut of cutTexts)
     if (!FIXED_FORM.has(cut.key ?? "")) problems.push(problemAt(cut.span, { ...cut, code: "yaml-syntax" }, file, body, lines));
   const report = (finding: Finding): void => void problems.push(problemAt(spanOfFinding(tree, finding, body), finding, file, body, lines));
@@ -63,7 +63,7 @@ function reportTwins({ findings }: ReviewFile, report: (finding: Finding) => voi
   }
 }
 
-// The reader of YAML speaks of playbooks, which is what it reads otherwise.
+// The YAML reader's messages refer to playbooks, so reword them for reviews.
 function inReviewWords(found: Pick<Finding, "code" | "message" | "hint">): Pick<Finding, "code" | "message" | "hint"> {
   if (found.code === "empty") return { code: "empty", message: "the file holds no review", hint: "write at least reviewer: and decision:" };
   const ours = (text: string): string => text.replaceAll("a playbook", "a review").replaceAll("playbook", "review");

@@ -1,4 +1,4 @@
-// What a schema cannot see: names that refer to one another. Works on the raw values, so that it also runs when the shape has problems.
+// Checks cross-references, which a schema can't. Works on raw values, so that it also runs when the shape has problems.
 import { isLedgerProbe } from "../core/data/data-ledger.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
@@ -12,7 +12,7 @@ interface RawStep {
   readonly undo: string | undefined;
 }
 
-/** Reports every reference within the playbook that leads nowhere, and every name given twice. */
+/** Reports dangling references and duplicate names in a playbook. */
 export function checkReferences(root: unknown, report: Report): void {
   const spec = field(root, "spec");
   const steps = listOf(field(spec, "method")).map((raw, index): RawStep => {
@@ -90,7 +90,7 @@ function checkObjectives(spec: unknown, steps: readonly RawStep[], report: Repor
   });
 }
 
-/** Whether an alarm can be seen to get as far as it should. */
+/** Checks that `spec.alerting` can observe the stage that an alarm must reach. */
 function checkAlerting(of: unknown, alerting: unknown, nothing: (key: string, message: string, hint: string) => void): void {
   const has = (key: string): boolean => field(alerting, key) !== undefined;
   const receive = "add receiver: 127.0.0.1:9099 under spec.alerting, and let Alertmanager send its webhook there";

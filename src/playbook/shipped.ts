@@ -7,19 +7,19 @@ export interface Shipped {
   /** leader-crash, kind/node-lost, suites/weekly. */
   readonly name: string;
   readonly title: string;
-  /** "" for a suite, and where none is meant. */
+  /** "" for a suite or if none is set. */
   readonly cadence: string;
   readonly text: string;
 }
 
-/** Their names, in the folder that comes with Firedrill; those of the folder itself first. */
+/** Names of the shipped playbooks and suites, top-level ones first. */
 export async function shippedNames(folder: string): Promise<readonly string[]> {
   const files = await readdir(folder, { recursive: true });
   const names = files.filter((file) => file.endsWith(".yaml")).map((file) => file.slice(0, -".yaml".length));
   return names.toSorted((a, b) => a.split("/").length - b.split("/").length || (a < b ? -1 : 1));
 }
 
-/** All of them, or those of the names given. */
+/** Reads all shipped playbooks and suites, or only the named ones. */
 export async function readShipped(folder: string, registry: Registry, only?: readonly string[]): Promise<readonly Shipped[]> {
   const [{ parsePlaybook }, { readSuite }] = await Promise.all([import("./parse.ts"), import("./suite.ts")]);
   const names = (await shippedNames(folder)).filter((name) => only === undefined || only.includes(name));

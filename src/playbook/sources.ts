@@ -1,31 +1,31 @@
-// Steps and checks that take a snapshot name the step it comes from, or a file. Names are looked up here; files are for whoever may read the disk.
+// Steps and checks that use a snapshot name either the step that takes it or a file. Step names are resolved here; the caller checks files.
 import type { z } from "zod";
 import { snapshotSources } from "../core/fields.ts";
 import type { Expectation, MethodStep, Registry } from "../core/playbook.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import type { Finding, Path, Report } from "./problem.ts";
 
-/** A file that a step of the method takes. */
+/** A file that a step of the method uses. */
 export interface NamedFile {
-  /** As the playbook has it. */
+  /** As written in the playbook. */
   readonly name: string;
   /** Index of its step in the method, and the parameter that names it. */
   readonly step: number;
   readonly parameter: string;
-  /** An earlier step runs something that may write it: it need not be there yet. */
+  /** An earlier step runs something that may write the file, so it need not exist yet. */
   readonly maybeLater: boolean;
-  /** Steps it may stand for, if it is a slip. */
+  /** Steps that may have been meant if the name is a typo. */
   readonly steps: readonly string[];
   readonly path: Path;
 }
 
-/** A step that could not be read is undefined, as is what is expected in the end when the playbook does not say. */
+/** Steps and expectations that could not be parsed are undefined. */
 interface Steps {
   readonly method: readonly (MethodStep | undefined)[];
   readonly expect: readonly (Expectation | undefined)[];
 }
 
-/** Reports every source that cannot be one, and gives the files. */
+/** Reports invalid snapshot sources and returns the files named. */
 export function checkSources({ method, expect }: Steps, registry: Registry, report: Report): readonly NamedFile[] {
   const files: NamedFile[] = [];
   const drillOf = (step: MethodStep | undefined) =>
@@ -40,7 +40,7 @@ export function checkSources({ method, expect }: Steps, registry: Registry, repo
   };
   const takersBefore = (index: number): readonly string[] =>
     method.slice(0, index).flatMap((step) => (step !== undefined && drillOf(step)?.takesSnapshot === true ? [step.name] : []));
-  /** Whether it may be a file: it names no step. */
+  /** Returns true if the name matches no step and so may be a file. */
   const check = (name: string, before: number, path: Path, takesFiles: boolean): boolean => {
     const earlier = method.slice(0, before);
     const takers = takersBefore(before);
@@ -50,7 +50,7 @@ export function checkSources({ method, expect }: Steps, registry: Registry, repo
     if (earlier.some((step) => step?.name === name)) wrong(`step "${name}" takes no snapshot`, takers.length === 0 ? take : known(takers));
     else if (method.some((step) => step?.name === name)) wrong(`step "${name}" comes later, so it has taken no snapshot yet`, "move it up");
     else if (takesFiles) return true;
-    // A step that could not be read may be the one that is named.
+    // The name may refer to a step that could not be parsed.
     else if (!earlier.includes(undefined)) wrong(`no step called "${name}"`, slipHint(name, takers) ?? take);
     return false;
   };
@@ -72,7 +72,7 @@ export function checkSources({ method, expect }: Steps, registry: Registry, repo
   return files;
 }
 
-/** What is wrong with a name that is neither a step nor a file. */
+/** The problem for a name that is neither a step nor a file. */
 export function neither({ name, steps }: NamedFile): Pick<Finding, "code" | "message" | "hint"> {
   const hint =
     slipHint(name, steps) ?? "name an earlier step with drill: etcd-snapshot, or a file; a relative path starts at the playbook's folder";

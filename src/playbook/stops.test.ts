@@ -22,7 +22,7 @@ test("a run is stopped by a probe that is down, or by a metric", () => {
   });
 });
 
-test("every problem is told at its place", () => {
+test("every stop condition problem is reported at its path", () => {
   expect(
     read([
       "writes",
@@ -38,6 +38,6 @@ test("every problem is told at its place", () => {
   ]);
 });
 
-test("a ready-made question without `above` would stop every healthy run", () => {
+test("a built-in metric without `above` is refused, since it would stop every healthy run", () => {
   expect(read([{ metric: { use: "etcd-wal-fsync" } }]).problems).toEqual([expect.stringMatching(/^0\.metric.*: .*above/)]);
 });

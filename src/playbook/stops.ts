@@ -1,4 +1,4 @@
-// What stops a run: a probe that is down too long, or an assertion that comes true.
+// Stop conditions: a probe that is down too long, or an assertion that becomes true.
 import { z } from "zod";
 import type { Playbook, Registry } from "../core/playbook.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
@@ -17,7 +17,7 @@ export type Stops = Pick<Playbook["guards"], "stopWhen" | "stopWhenTrue">;
 /** Reads `guards.stopWhen`. Entries with problems are reported and left out. */
 export function readStops(raw: unknown, registry: Registry, judge: Judge): Stops {
   const stops = { stopWhen: [] as Stops["stopWhen"][number][], stopWhenTrue: [] as Stops["stopWhenTrue"][number][] };
-  // A list that is no list was reported with the shape around it.
+  // The enclosing schema has already reported a value that is not a list.
   if (!Array.isArray(raw)) return stops;
   const known = registry.assertions.flatMap(({ id, stops: schema }) => (schema === null ? [] : [{ id, schema: strictly(schema) }]));
   raw.forEach((entry: unknown, index) => {

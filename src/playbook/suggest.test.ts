@@ -33,7 +33,7 @@ test.each([
   expect(suggestSize(text)).toBe(expected);
 });
 
-test("whatever is suggested is accepted", () => {
+test("every suggestion is valid", () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.stringMatching(/^\d{1,4} ?[a-zA-Z]{0,8} ?\d{0,2} ?[a-z]{0,3}$/)), (text) => {
       const duration = suggestDuration(text);

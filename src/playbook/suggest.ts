@@ -24,7 +24,7 @@ const WORDS: Readonly<Record<string, string>> = {
   days: "d",
 };
 
-/** The duration that was probably meant: "20" is "20s", "5 minutes" is "5m"; undefined when nothing comes to mind. */
+/** Guesses the intended duration ("20" is "20s", "5 minutes" is "5m"); undefined if there is no guess. */
 export function suggestDuration(text: string): string | undefined {
   if (text.length > 40) return undefined;
   const guess = text
@@ -38,7 +38,7 @@ export function suggestDuration(text: string): string | undefined {
   return guess !== text && isPositive(parseDuration(guess)) ? guess : undefined;
 }
 
-/** The size that was probably meant: "16" and "16Mi" are "16MiB"; undefined when nothing comes to mind. */
+/** Guesses the intended size ("16" and "16Mi" are "16MiB"); undefined if there is no guess. */
 export function suggestSize(text: string): string | undefined {
   const match = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text.trim());
   if (match === null) return undefined;

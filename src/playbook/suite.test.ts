@@ -18,7 +18,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(cwd, { recursive: true }));
 
-test("in the place of a suite come its playbooks, in its order, each once", async () => {
+test("a suite expands to its playbooks, in order and without duplicates", async () => {
   suite("weekly.yaml", "../kind/c.yaml", "../a.yaml", "../a.yaml");
   suite("quarterly.yaml", "weekly.yaml", "../*.yaml");
   const names = async (...given: readonly string[]): Promise<readonly string[]> => (await read(...given)).files.map(({ file }) => file);
@@ -38,7 +38,7 @@ test.each([
   expect((await read("a.yaml", "./suites/loop.yaml")).problems).toMatchObject([{ file: expect.stringContaining(file), line: 6 }]);
 });
 
-test("a pattern may match the suite itself, but suites must add up to a playbook", async () => {
+test("a pattern may match the suite itself, but suites must resolve to a playbook", async () => {
   suite("ring-b.yaml", "ring-a.yaml");
   suite("ring-a.yaml", "ring-*.yaml", "../b.yaml");
   expect(await read("suites/ring-a.yaml")).toMatchObject({ files: [{ file: "b.yaml" }], problems: [] });
@@ -51,7 +51,7 @@ test("a text that a # cuts short gets a note, and a comment gets none", async ()
   expect((await read("kind/cut.txt")).notes).toEqual([expect.stringContaining('kind/cut.txt:4: "#12" is read as a comment')]);
 });
 
-test("a path that leads nowhere is a problem at its place in the suite", async () => {
+test("a missing path is reported at its position in the suite", async () => {
   suite("wrong.yaml", "../a.yaml", "../kind/x.yaml");
   const { files, problems } = await read("suites/wrong.yaml");
   expect(files.map(({ file }) => file)).toEqual(["a.yaml"]);
@@ -60,7 +60,7 @@ test("a path that leads nowhere is a problem at its place in the suite", async (
   ]);
 });
 
-test("what is wrong with a suite is said of the suite", async () => {
+test("an invalid suite is reported against the suite file", async () => {
   writeFileSync(join(cwd, "suites", "bad.yaml"), `${head("Suite")}spec: { playbook: [a.yaml] }\n`);
   const { files, problems } = await read("suites/bad.yaml");
   expect(files).toEqual([]);

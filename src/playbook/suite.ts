@@ -43,15 +43,15 @@ export interface Suite {
   readonly name: string;
   readonly title: string;
   readonly brief: ExerciseBrief | null;
-  /** As the file gives them: relative to its folder. */
+  /** As written in the file, relative to its folder. */
   readonly playbooks: readonly { readonly name: string; readonly set: Readonly<Record<string, string>> }[];
-  /** A problem at the n-th of them. */
+  /** Locates a problem at the n-th playbook entry. */
   readonly problemWith: (index: number, problem: Problem) => Problem;
-  /** A problem with a value that the n-th of them sets. */
+  /** Locates a problem with a value that the n-th entry sets. */
   readonly problemWithValue: (index: number, finding: Finding) => Problem;
 }
 
-/** The suite in a file; null when the file is none, which is for the playbook parser to judge. */
+/** Parses a suite; null if the file is not one, which leaves it to the playbook parser. */
 export function readSuite(source: string, file: string): Suite | { readonly problems: readonly Problem[] } | null {
   const body = source.startsWith("\ufeff") ? source.slice(1) : source;
   const isInBraces = body.trimStart().startsWith("{") && /["']?\bkind["']?\s*:\s*["']?Suite["']?\s*[,}]/.test(source);

@@ -1,4 +1,4 @@
-// YAML text to a tree of plain values in which every value and key knows its offsets. Linear in the text, whatever the text is.
+// Parses YAML into a tree of plain values with offsets for every key and value, in linear time for any input.
 import { isAlias, isMap, isScalar, isSeq, LineCounter, type ParsedNode } from "yaml";
 import { printable } from "../util/code-frame.ts";
 import { type CutText, findCutText } from "./cut-text.ts";
@@ -6,7 +6,7 @@ import { parseOnlyDocument } from "./only-document.ts";
 import type { Path } from "./problem.ts";
 import { type Span, syntaxProblems, type TextProblem } from "./yaml-problem.ts";
 
-/** Deeper than any playbook; shallower than any stack. */
+/** Deeper than any real playbook, and well below the stack limit. */
 const MAX_DEPTH = 64;
 /** Values after aliases are expanded. A large playbook has a few hundred. */
 const MAX_VALUES = 20_000;
@@ -18,7 +18,7 @@ export type Tree = { readonly span: Span; readonly weight: number } & (
 );
 
 export interface TreeReading {
-  /** Null when the text is not worth reading on. */
+  /** Null if the text is too broken to continue. */
   readonly tree: Tree | null;
   readonly lines: LineCounter;
   readonly problems: readonly TextProblem[];
@@ -26,7 +26,7 @@ export interface TreeReading {
   readonly cutTexts?: readonly CutText[];
 }
 
-/** Reads one YAML 1.2 document. Never throws for what is in the text. */
+/** Reads one YAML 1.2 document. Never throws on bad input. */
 export function readTree(text: string): TreeReading {
   const lines = new LineCounter();
   const tooDeep = nestingProblem(text);
@@ -146,7 +146,7 @@ function keyText(value: unknown, source: string | undefined): string | null {
   return typeof value === "string" ? value : (source ?? (value === null ? "" : null));
 }
 
-// yaml recurses by nesting and, near the end of the stack, slows to seconds; brackets and dashes are cheap to count beforehand.
+// yaml recurses on nesting and takes seconds near the stack limit, so count brackets and dashes first.
 function nestingProblem(text: string): TextProblem | null {
   let open = 0;
   let dashes = 0;
@@ -162,14 +162,14 @@ function nestingProblem(text: string): TextProblem | null {
   return null;
 }
 
-/** One line for each value that a "#" cuts short, with its place. */
+/** One line, with its position, for each value that a "#" truncates. */
 export function describeCutTexts(text: string, file: string): readonly string[] {
   if (!/\S[ \t]+#[^\s#]/.test(text)) return [];
   const { lines, cutTexts = [] } = readTree(text.replace(/^\ufeff/, ""));
   return cutTexts.map(({ span, message, hint }) => printable(`${file}:${lines.linePos(span.start).line}: ${message}; ${hint}`));
 }
 
-/** The tree at a path; undefined when there is nothing. */
+/** The subtree at a path, or undefined. */
 export function treeAt(tree: Tree, path: Path): Tree | undefined {
   let here: Tree | undefined = tree;
   for (const part of path) {

@@ -1,4 +1,4 @@
-// yaml says what is wrong with a text; this says it to a person, once.
+// Turns the yaml library's errors into readable problems, one per mistake.
 import { type Document, type LineCounter, visit, type YAMLParseError, type YAMLWarning } from "yaml";
 import type { Finding } from "./problem.ts";
 
@@ -14,15 +14,15 @@ export interface TextProblem extends Pick<Finding, "code" | "message" | "hint"> 
 
 type SyntaxError_ = Pick<YAMLParseError | YAMLWarning, "code" | "message" | "pos">;
 
-/** After these the parser no longer knows where it is, and what it says next follows from that. */
+/** After these errors the parser is out of sync, and later errors are just consequences. */
 const DERAILED: ReadonlySet<string> = new Set(["TAB_AS_INDENT", "UNEXPECTED_TOKEN", "MISSING_CHAR", "RESOURCE_EXHAUSTION"]);
 
-/** What yaml found wrong with the text, in our words. */
+/** The yaml library's errors and warnings, reworded. */
 export function syntaxProblems(doc: Document.Parsed, text: string, lines: LineCounter): readonly TextProblem[] {
   return worthSaying([...doc.errors, ...doc.warnings], lines).map((error) => syntaxProblem(error, text, doc));
 }
 
-// One slip makes yaml report several errors: the first of each line says it, up to the one that threw the parser off.
+// One mistake causes several yaml errors, so keep the first of each line, up to the one that derailed the parser.
 function worthSaying(errors: readonly SyntaxError_[], lines: LineCounter): readonly SyntaxError_[] {
   const byLine = new Map<number, SyntaxError_>();
   for (const error of errors.toSorted((a, b) => a.pos[0] - b.pos[0])) {
@@ -39,7 +39,7 @@ function syntaxProblem(error: SyntaxError_, text: string, doc: Document.Parsed):
   const message = `${error.message.charAt(0).toLowerCase()}${error.message.slice(1)}`;
   const foreign = foreignText(text, span);
   if (foreign !== null) return { code: "yaml-syntax", ...foreign, span };
-  // A set of names that is not ours to close: yaml adds codes, and the default speaks for all of them.
+  // An open set: yaml may add codes, which the default case handles.
   const code: string = error.code;
   switch (code) {
     case "MULTIPLE_DOCS": {
@@ -82,7 +82,7 @@ function syntaxProblem(error: SyntaxError_, text: string, doc: Document.Parsed):
   }
 }
 
-// What comes along when text is copied from a page or a chat.
+// Detects artifacts of text pasted from a web page or chat.
 function foreignText(text: string, span: Span): Pick<TextProblem, "message" | "hint"> | null {
   const line = text.slice(text.lastIndexOf("\n", span.start - 1) + 1).split("\n", 1)[0] ?? "";
   if (/^\s*```/.test(line)) return { message: "``` is Markdown and not YAML", hint: "remove the lines that begin with ```" };
@@ -90,7 +90,7 @@ function foreignText(text: string, span: Span): Pick<TextProblem, "message" | "h
   return { message: "this line has a no-break or wide space, which YAML takes for a letter", hint: "replace it with an ordinary space" };
 }
 
-// yaml points at the end of the file; the quote that swallowed it is the last quoted text there is.
+// yaml points at the end of the file, but the unclosed quote starts the last quoted scalar.
 function openQuote(doc: Document.Parsed): Span | undefined {
   let start: number | undefined;
   visit(doc, {
@@ -101,7 +101,7 @@ function openQuote(doc: Document.Parsed): Span | undefined {
   return start === undefined ? undefined : { start, end: start + 1 };
 }
 
-// An error in the blanks before a line's text is shown at the text.
+// An error in a line's indentation is shown at its text.
 function pastIndent(text: string, offset: number): number {
   const lineStart = text.lastIndexOf("\n", offset - 1) + 1;
   if (text.slice(lineStart, offset).trim() !== "") return offset;

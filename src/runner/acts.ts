@@ -18,24 +18,24 @@ const UNDO_TRIES = 4;
 export interface ActContext {
   readonly journal: Journal;
   readonly target: Target;
-  /** Called before each operation: whoever measures looks closely from then on. */
+  /** Called before each operation, so that probes sample at full rate from then on. */
   readonly onAct?: () => void;
-  /** By step. Only the runner that put the faults in has this, not `recover`. */
+  /** Keyed by step. Only the runner that injected the faults has this, not `recover`. */
   readonly heartbeats?: Map<string, StopHeartbeat>;
 }
 
-/** Writes an event when it can be written. For undo, which a full disk must not stop. */
+/** Appends an event, ignoring write errors, because a full disk must not stop an undo. */
 export function appendIfPossible(journal: Journal, body: EventBody): void {
   try {
     journal.append(body);
   } catch {
-    // Said once already, when the journal first failed; what matters now is the cluster.
+    // Already reported when the journal first failed; restoring the cluster takes priority.
   }
 }
 
 /**
- * Carries out operations in order, those that may be done at once together, and journals each with its exact command and result. Stops after the
- * first that fails. Gives what each showed, in the order of the operations.
+ * Performs operations in order, concurrently where allowed, and journals each with its exact command and result. Stops after the first failure.
+ * Returns each operation's evidence, in order.
  */
 export async function performOps(
   context: ActContext,
@@ -59,7 +59,7 @@ export async function performOps(
         return tried.seen;
       }),
     );
-    // Whatever was begun has ended before anybody goes on, to undo as well.
+    // All started operations have ended before anything continues, including the undo.
     for (const each of done) {
       if (each.status === "rejected") throw each.reason;
       evidence.push(each.value);
@@ -68,7 +68,7 @@ export async function performOps(
   return evidence;
 }
 
-/** Carries out undo or cleanup operations: each is tried several times, and a failing one does not keep the others from being done. */
+/** Performs undo or cleanup operations with retries. One failure doesn't stop the others. */
 export async function performOpsStubbornly(
   context: ActContext,
   step: string,
@@ -78,7 +78,7 @@ export async function performOpsStubbornly(
 ): Promise<readonly Text[]> {
   const failures: Text[] = [];
   for (const batch of sideBySide(ops)) {
-    // Waiting for what could not be started takes two minutes to say what is known already.
+    // After a failure, waiting for what could not be started would only spend two minutes confirming it.
     if (batch.some(({ op }) => factsOf(op).role === "wait") && failures.length > 0) continue;
     const failed = await Promise.all(batch.map((numbered) => stubbornly(context, step, phase, numbered, signal)));
     failures.push(...failed.filter((each) => each !== null));
@@ -86,7 +86,7 @@ export async function performOpsStubbornly(
   return failures;
 }
 
-/** Why an operation could not be carried out, whatever was tried; null when it was. */
+/** Retries an operation. Returns the error if all attempts failed, otherwise null. */
 async function stubbornly(
   context: ActContext,
   step: string,
@@ -98,7 +98,7 @@ async function stubbornly(
     const tried = await attempt(context, numbered.op, signal);
     appendIfPossible(context.journal, actLine(context, step, phase, numbered, tried));
     if (!("error" in tried)) return null;
-    // The fault went with the machine.
+    // The fault disappeared with the replaced machine.
     if (tried.error instanceof FiredrillError && tried.error.code === "NODE_REPLACED") return null;
     if (tries === UNDO_TRIES || signal.aborted)
       return errorInFull(tried.error, say`${errorText(tried.error)} (${context.target.describe(numbered.op)})`);

@@ -1,4 +1,4 @@
-// Webhooks are told what a run does and never hold it up. A small server on loopback stands for them.
+// Webhooks are notified of a run's progress and never block it. A small loopback server plays the webhook.
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -14,7 +14,7 @@ let url: string;
 let bodies: Record<string, unknown>[];
 /** The status to answer with; null: no answer. */
 let status: number | null;
-/** Statuses that are answered first, each with its Retry-After. */
+/** Statuses to return first, each with its Retry-After. */
 let refusals: (readonly [number, string])[];
 beforeEach(async () => {
   [bodies, status, refusals] = [[], 200, []];
@@ -60,7 +60,7 @@ async function toldBy(announce: Announcer): Promise<readonly string[]> {
   return (await announce.finish(PASSED)).map((told) => messageText(told));
 }
 
-test("a webhook hears of the beginning, each step and the end, without secrets", async () => {
+test("a webhook is notified of the start, each step and the end, without secrets", async () => {
   const announce = announcer(hooks());
   for (const each of [STARTED, BEGUN, STEP]) announce.event(each);
   await expect.poll(() => bodies.length).toBe(2);
@@ -72,7 +72,7 @@ test("a webhook hears of the beginning, each step and the end, without secrets",
   ]);
 });
 
-test("Slack and Teams get text that mentions nobody", async () => {
+test("Slack and Teams messages escape mentions", async () => {
   for (const format of ["slack", "teams"] as const) await announcer(hooks(format), [STARTED, BEGUN]).finish(PASSED);
   expect(bodies[0]).toEqual({
     text: 'Drill on cluster:prod: "&lt;!channel&gt; Leader &amp; co" is over: passed. Writes recovered in 1.2 s.',
@@ -87,7 +87,7 @@ test("a run that was refused is not announced", async () => {
   expect(bodies).toEqual([]);
 });
 
-test("one that never answers holds up nothing: what waits is dropped, and the end is still sent", async () => {
+test("an unresponsive webhook blocks nothing: queued messages are dropped and the final one is still sent", async () => {
   status = null;
   const announce = announcer(hooks(), [], 50);
   for (const each of [STARTED, BEGUN, STEP, STEP, STEP]) announce.event(each);
@@ -100,7 +100,7 @@ test.each<readonly [string, () => Record<string, string>, number, string]>([
   ["sends elsewhere", () => ({ HOOK: url }), 302, "it answered 302"],
   ["has no URL", () => ({}), 200, "HOOK is not set"],
   ["has another text than a URL", () => ({ HOOK: "s3cr3t" }), 200, "HOOK has no URL that begins with https://"],
-])("one that %s is told without its URL", async (_what, env, answer, told) => {
+])("a webhook that %s is reported without its URL", async (_what, env, answer, told) => {
   status = answer;
   expect(await toldBy(announcer(hooks("json", env()), [STARTED, BEGUN]))).toEqual([
     `webhook 1 (json): 1 of 1 message not delivered: ${told}`,
@@ -108,7 +108,7 @@ test.each<readonly [string, () => Record<string, string>, number, string]>([
   expect(bodies.length).toBeLessThan(2);
 });
 
-test("the environment names one for every target", async () => {
+test("environment variables configure a webhook for every target", async () => {
   const { io } = keptIo("/", { env: { FIREDRILL_WEBHOOK_URL: url, FIREDRILL_WEBHOOK_FORMAT: "slack" } });
   expect(webhooksFor(io, {}, ENGLISH).map(({ name }) => name)).toEqual(["webhook 1 (slack)"]);
   const misnamed = webhooksFor({ ...io, env: { ...io.env, FIREDRILL_WEBHOOK_FORMAT: "pager" } }, {}, ENGLISH);
@@ -128,13 +128,13 @@ test.each<readonly [string, typeof refusals, number, boolean]>([
   ],
   ["never recovers is tried four times", Array.from({ length: 9 }, () => [503, "0"] as const), 4, false],
   ["asks for an hour is not waited for", [[429, "3600"]], 1, false],
-])("one that %s", async (_what, answers, tries, isDelivered) => {
+])("retries for a webhook that %s", async (_what, answers, tries, isDelivered) => {
   refusals = answers;
   const problems = await toldBy(announcer(hooks(), [STARTED, BEGUN], undefined, 1));
   expect([bodies.length, problems.length === 0]).toEqual([tries, isDelivered]);
 });
 
-test("the end doesn't wait for the pause of an older message", async () => {
+test("the final message doesn't wait for an older message's backoff", async () => {
   refusals = [[429, "59"]];
   const announce = announcer(hooks());
   for (const each of [STARTED, BEGUN]) announce.event(each);

@@ -1,4 +1,4 @@
-// Tells webhooks what a run is about to do, from its own journal. Nothing waits for them but the end of the run, when everything is undone.
+// Notifies webhooks of a run's progress, based on its journal. The run waits for them only at its end, after everything is undone.
 
 import type { Outcome } from "../core/outcome.ts";
 import type { RunEvent, RunStarted } from "../core/records/event.ts";
@@ -10,7 +10,7 @@ import { redactDeep } from "../util/redact.ts";
 const SEND_WITHIN_MS = 5000;
 const MAX_TRIES = 4;
 const FIRST_PAUSE_MS = 500;
-/** All pauses of one message together: the report waits for the last message. */
+/** Total backoff for one message, limited because the report waits for the last message. */
 const MAX_PAUSED_MS = 60_000;
 
 export interface Ending {
@@ -21,13 +21,13 @@ export interface Ending {
 
 export interface Announcer {
   readonly event: (event: RunEvent) => void;
-  /** Tells the end of a run that had begun. Retries within a bound, and gives what was not delivered, a sentence a webhook. */
+  /** Announces the end of a run that had begun, with bounded retries. Returns a sentence for each webhook with undelivered messages. */
   readonly finish: (ending: Ending) => Promise<readonly Message[]>;
 }
 
 type Said<Event extends Notice["event"]> = Omit<Extract<Notice, { event: Event }>, keyof ReturnType<typeof aboutRun>>;
 
-/** `before`: what happened already, in a run that another process goes on with. */
+/** `before` holds the earlier events of a run that another process continues. */
 export function announcer(
   webhooks: readonly Webhook[],
   before: readonly RunEvent[] = [],
@@ -78,7 +78,7 @@ function aboutRun({ run, playbook, target, operator, host }: RunStarted) {
   };
 }
 
-/** One webhook's notices, in order, one at a time. */
+/** Queue that sends one webhook's notices in order, one at a time. */
 function openLine(webhook: Webhook, withinMs: number, firstPauseMs: number) {
   let sending: Promise<void> = Promise.resolve();
   let sent = 0;
@@ -116,7 +116,7 @@ function openLine(webhook: Webhook, withinMs: number, firstPauseMs: number) {
       const number = sent++;
       sending = sending.then(() => deliver(notice, number));
     },
-    /** What has not left yet is old news by now. */
+    /** Drops queued notices, which are outdated by now. */
     skipWaiting: (): void => {
       skipBefore = sent;
       runEnded.abort();

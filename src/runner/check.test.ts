@@ -14,7 +14,7 @@ vi.mock("../util/clock.ts", async (original) => {
 const bad: Finding = { ok: false, observed: "m2 does not answer" };
 const good: Finding = { ok: true, observed: "all answer" };
 
-/** Checks what gives these findings one after the other, without a `within`; how many were asked for. */
+/** Checks an assertion that yields these findings in turn, without a `within`. Also returns the number of polls. */
 async function check(...findings: readonly (Finding | Error)[]): Promise<readonly [AssertionChecked["ok"], string, number]> {
   let looks = 0;
   const assertion = defineAssertion({
@@ -36,13 +36,13 @@ async function check(...findings: readonly (Finding | Error)[]): Promise<readonl
   return [checked.ok, checked.observed, looks];
 }
 
-test("what holds is looked at once; what does not, once more, and then it counts", async () => {
+test("a passing check is polled once, and a failing one is retried once", async () => {
   expect(await check(good)).toEqual([true, good.observed, 1]);
   expect(await check(bad, good)).toEqual([true, good.observed, 2]);
   expect(await check(new Error("timed out"), good)).toEqual([true, good.observed, 2]);
   expect(await check(bad, bad, good)).toEqual([false, bad.observed, 2]);
 });
 
-test("what was seen to happen needs no second look", async () => {
+test("a certain failure is not retried", async () => {
   expect(await check({ ...bad, certain: true }, good)).toEqual([false, bad.observed, 1]);
 });

@@ -11,12 +11,12 @@ import { slowestPassMs } from "../util/size.ts";
 import { AGAIN_AFTER_MS } from "./recheck.ts";
 
 const POLL_EVERY_MS = 200;
-/** Least time for one look, ms. */
+/** Minimum time allowed for one poll. */
 const ONE_LOOK_MS = 15_000;
 
 /**
- * Checks one expectation: looks until it holds or its time is up, and at least twice before it says that it does not. An assertion that throws is "not
- * seen to hold", never an error of ours.
+ * Polls an expectation until it holds or times out, at least twice before it fails. An assertion that throws counts as not holding, never as a
+ * Firedrill error.
  */
 export async function checkExpectation(
   registry: Registry,
@@ -39,7 +39,7 @@ export async function checkExpectation(
       finding = await check({ ...context, signal: budget.signal });
     } catch (error) {
       signal.throwIfAborted();
-      // Before the drill that is no finding about the cluster, and asking again changes nothing.
+      // Before the drill, a refused canary is not a finding about the cluster, and retrying won't help.
       if (phase === "before" && error instanceof FiredrillError && error.code === "CANARY_REFUSED") throw error;
       finding = { ok: false, ...recorded("observed", errorText(error)) };
     }
@@ -68,7 +68,7 @@ export async function checkExpectation(
   };
 }
 
-/** Longest that reading all of etcd may take, ms; 0 when nobody says how much there is. */
+/** Maximum time to read all of etcd; 0 if its size is unknown. */
 async function passMs({ target }: Omit<CheckContext, "signal">, signal: AbortSignal): Promise<number> {
   const view = await target.readState(signal).catch(() => null);
   signal.throwIfAborted();

@@ -1,4 +1,4 @@
-// What the claim guard records: the English words, and the message that makes the Chinese ones.
+// The claim guard records English text and the message from which Chinese is rendered.
 import { expect, test } from "vitest";
 import { errorOf } from "../core/errors.ts";
 import { recorded, recordedText } from "../core/records/recorded.ts";
@@ -16,7 +16,7 @@ async function guardOf(claim: () => Promise<Claim>): Promise<readonly [ok: boole
   return [finding.ok, finding.detail, messageText(recordedText(finding.detail, finding.message), CHINESE)];
 }
 
-test("a cluster that was taken says where that is written down", async () => {
+test("a successful claim reports where it is recorded", async () => {
   const places = say`lease ${"kube-system/firedrill"}`;
   const claim = {
     ...recorded("detail", say`no other run has the cluster; taken for this one (${places})`),
@@ -29,7 +29,7 @@ test("a cluster that was taken says where that is written down", async () => {
   ]);
 });
 
-test("a cluster that another run has is refused with the cure, and an error without a message as it is", async () => {
+test("a cluster held by another run is refused with a hint, and an untranslated error is passed through", async () => {
   const holder = say`run "${"r1"}" (by ${"bob"} on ${"laptop"})`;
   const inUse = errorOf(
     "LOCKED",

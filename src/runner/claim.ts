@@ -1,4 +1,4 @@
-// One run for each cluster, for runners on other machines to see as well. state.ts has the lock of this machine.
+// Allows one run per cluster, also across machines. state.ts has the local lock.
 
 import { errorAndCure, FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
@@ -12,10 +12,10 @@ import type { Opened } from "../util/opened.ts";
 import type { GuardFinding } from "./guards/guards.ts";
 import { checkCircumstances } from "./guards/precaution-guards.ts";
 
-/** Machines that are down are waited for until their own deadlines. */
+/** Allows for machines that are down to reach their own deadlines. */
 const TAKE_OVER_MS = 60_000;
 
-/** Takes the cluster until `held` is let go of. Nothing to say where nobody else can be at work on it. */
+/** Claims the cluster until `held` is disposed. Returns no findings for a target that no other runner can use. */
 export async function claimFor(
   { precautions }: Pick<Target, "precautions">,
   who: Omit<Claimant, "takeOver">,
@@ -32,14 +32,14 @@ export async function claimFor(
   }
 }
 
-/** The same for putting right what a dead runner left. Throws LOCKED while a runner elsewhere lives. */
+/** Takes over the claim to repair what a dead runner left. Throws LOCKED while a runner elsewhere is alive. */
 export async function takeOver({ precautions }: Pick<Target, "precautions">, run: string, operator: string): Promise<Claim | null> {
   if (precautions === undefined) return null;
   using budget = deadline(say`taking the cluster over`, TAKE_OVER_MS);
   return await precautions.claim({ run, operator, takeOver: true }, budget.signal);
 }
 
-/** What there is around a plan that speaks against it. */
+/** Checks for cluster conditions that make a plan unsafe. */
 export async function checkPrecautions(
   { precautions }: Pick<Target, "precautions">,
   plan: Plan,

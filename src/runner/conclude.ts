@@ -1,10 +1,10 @@
-// A completed procedure that the playbook undoes takes service away once more, and with it the data that is measured by. What it has shown is settled first.
+// Undoing a completed procedure causes a second outage and replaces the measured data, so its results are settled first.
 import { lastDataCheck } from "./finish.ts";
 import type { Measuring } from "./measuring/measuring.ts";
 import { recoverBetween, type SettleOptions } from "./settle.ts";
 import type { StepContext } from "./step.ts";
 
-/** What a step context concludes a recovery with, in one run. */
+/** Creates a run's `concludeRecovery` for the step context. */
 export function concluding(
   run: Pick<SettleOptions, "playbook" | "watch" | "journal"> & Pick<StepContext, "target">,
   measure: Measuring,

@@ -5,7 +5,7 @@ import type { Journal } from "../journal/journal.ts";
 import { say } from "../text/say.ts";
 import { noteEarlyEnd } from "./end-early.ts";
 
-test("the error that ends a run is journaled with its cure", () => {
+test("the error that ends a run is journaled with its hint", () => {
   const lines: EventBody[] = [];
   const journal = { append: (line: EventBody) => void lines.push(line) } as unknown as Journal;
   noteEarlyEnd(journal, errorOf("TOOL_FAILED", say`the disk is full`, say`free some space`));

@@ -1,4 +1,4 @@
-// Why a run ended before its method was done, and what that makes of it.
+// Classifies why a run ended before its method was done.
 
 import { errorAndCure, errorInFull, errorWhat, FiredrillError } from "../core/errors.ts";
 import { recorded } from "../core/records/recorded.ts";
@@ -17,18 +17,18 @@ const REFUSALS: ReadonlySet<string> = new Set([
   "CANARY_REFUSED",
 ]);
 
-/** True for what a rehearsed procedure found out about the cluster, as opposed to what kept it from being rehearsed. */
+/** Whether an error is a rehearsed procedure's finding about the cluster, rather than something that prevented the rehearsal. */
 export function isFinding(error: unknown): error is FiredrillError {
   return error instanceof FiredrillError && error.code === "NOT_ACCOMPLISHED";
 }
 
 /**
- * Journals why a run ended early. Interruptions and refusals are outcomes, a finding fails the run by the step that found it, and the rest is an error
- * of the surroundings. Gives whether the run was broken off: after a finding its recovery is still to be measured.
+ * Journals why a run ended early. Interruptions and refusals are outcomes, a finding fails its step, and anything else is an environment error.
+ * Returns whether the run was aborted; after a finding, its recovery is still measured.
  */
 export function noteEarlyEnd(journal: Journal, error: unknown): boolean {
   if (error instanceof RunAborted) {
-    // One that voids the result was journaled when it happened.
+    // An abort that voids the result was already journaled when it happened.
     if (!error.voidsResult) appendIfPossible(journal, { type: "aborted", data: { by: error.by, ...recorded("reason", error.said) } });
     return true;
   }

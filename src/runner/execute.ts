@@ -54,21 +54,21 @@ export interface RunOptions {
   readonly operator: string;
   readonly version: string;
   readonly seed: number;
-  /** Digest of a plan someone approved; the run is refused when its own differs. */
+  /** Digest of the approved plan; the run is refused if its own differs. */
   readonly approvedPlan: string | null;
   /** That plan itself, so that a refusal can say what changed. */
   readonly savedPlan?: Plan | undefined;
-  /** `rehearse-backup` started it, which is consent enough on staging. */
+  /** Started by `rehearse-backup`, which counts as consent on staging. */
   readonly isRehearsalCommand?: boolean | undefined;
-  /** A second person's approval, for clusters that ask for one. Absent: nobody gave one. */
+  /** A second person's approval, for clusters that require one; absent if none was given. */
   readonly approval?: Approval | null;
-  /** The exercise that this run is a drill of. It pauses when the cluster stops the run. */
+  /** The exercise that this run belongs to. It pauses when the cluster stops the run. */
   readonly exercise?: { readonly part: PartOfExercise; readonly planned: Plan; readonly onStop: (reason: RunAborted) => void };
   readonly repeat: { readonly index: number; readonly of: number } | null;
-  /** Where Firedrill was started: what commands of the playbook's may inherit. Absent: nothing. */
+  /** The launching shell, which the playbook's commands may inherit from. If absent, they inherit nothing. */
   readonly shell?: Shell;
   readonly onEvent: (event: RunEvent) => void;
-  /** Told of the run while it goes on. */
+  /** Notified as the run progresses. */
   readonly webhooks?: readonly Webhook[];
   readonly offsite?: OffsiteCopy | undefined;
   /** The run that ended without a result, which this one repeats. */
@@ -83,7 +83,7 @@ export interface RunResult {
   readonly exitCode: number;
   readonly leftBroken: boolean;
   readonly reasons: readonly string[];
-  /** What kept it from beginning, for readers of other languages. */
+  /** The reason it could not start, in translatable form. */
   readonly why?: Text;
 }
 
@@ -97,8 +97,8 @@ export function newRunId(playbook: string): string {
 }
 
 /**
- * Runs a playbook. Never leaves a fault in without saying so: whatever happens after the first intent, every open step is undone under
- * its own deadline before this returns. Throws only for bugs; everything expected is an outcome.
+ * Runs a playbook and never leaves a fault in place silently: whatever happens after the first intent, every open step is undone under its own
+ * deadline before this returns. Throws only for bugs; everything expected is an outcome.
  */
 export async function runPlaybook(request: RunOptions, userSignal: AbortSignal): Promise<RunResult> {
   const runId = newRunId(request.playbook.name);
@@ -175,7 +175,7 @@ export async function runPlaybook(request: RunOptions, userSignal: AbortSignal):
     try {
       close(result, journal?.head() ?? null);
     } catch {
-      // The ledger's disk is full as well; the sentence that says so is already in `reasons`.
+      // The ledger's disk is full too, which `reasons` already reports.
     }
     if (!expected) throw error;
     return result;
@@ -213,7 +213,7 @@ async function runJournaled(
   let lost: LostTarget | null = null;
   const attention = new EventTarget();
   const changed = (): void => void attention.dispatchEvent(new Event("changed"));
-  // The cluster is this run's until everything else has ended.
+  // The run holds its claim on the cluster until everything else has ended.
   await using held = opened();
   try {
     await using alarms = await followRunAlarms({ playbook: paced, journal }, signal);
@@ -282,17 +282,17 @@ async function runJournaled(
       endedEarly = noteEarlyEnd(journal, error);
     }
     stops.end();
-    // From here on nothing listens to `signal` for undo: it may be the reason we are here.
+    // The undo must ignore `signal`, which may be what ended the method.
     const broken = await undoAll(context);
     lost = broken ? await lostTarget(target) : null;
-    // What keeps it from being put back is nothing that was found out about it.
+    // A lost target that prevents the undo is an error, not a finding about the cluster.
     if (lost !== null && !endedEarly)
       appendIfPossible(journal, { type: "aborted", data: { by: "error", ...recorded("reason", lost.why) } });
     if (lost?.gone !== true) {
       const settledByMs = journal.nowMs() + playbook.after.recoverWithinMs + playbook.after.soakMs;
       await settleDown({ playbook, watch, live: measure.live, journal, aborted: endedEarly || broken });
       if (!endedEarly && !broken) await awaitEnoughRequests(playbook.objectives, journal, settledByMs, signal);
-      // Before our own checks: etcd answers no write while a member hashes its data, which takes seconds for gigabytes.
+      // Stop before the data checks: etcd serves no writes while a member hashes its data, which takes seconds for gigabytes.
       await measure.stop();
       await checkAfter(options, context, journal, broken);
       await lastDataCheck(context, measure);
@@ -308,7 +308,7 @@ async function runJournaled(
   return await seal(journal, announce);
 }
 
-/** Judges the run from its journal as it stands on the disk, and seals it. */
+/** Judges the run from its journal on disk, and seals it. */
 async function seal(journal: Journal, announce: Announcer): Promise<Ended> {
   const verdict = judge(readJournal(journal.file).events);
   for (const told of await announce.finish(verdict))
@@ -321,7 +321,7 @@ async function seal(journal: Journal, announce: Announcer): Promise<Ended> {
   return { outcome: verdict.outcome, leftBroken: verdict.leftBroken, reasons: verdict.reasons, exitCode: exitCode(verdict) };
 }
 
-/** Undoes everything that is still in, last first. True when something could not be put back. */
+/** Undoes all open faults, latest first. Returns true if one could not be undone. */
 async function undoAll(context: StepContext): Promise<boolean> {
   let broken = false;
   for (let intent: StepIntent | undefined = context.open.at(-1); intent !== undefined; intent = context.open.at(-1)) {

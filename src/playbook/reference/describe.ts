@@ -1,4 +1,4 @@
-// What a zod schema says of its fields, as rows for people.
+// Turns a zod schema's fields into readable rows.
 import type { z } from "zod";
 import { isObject } from "../../util/json.ts";
 import { type JsonSchema, schemaOf } from "../schema/json-schema.ts";
@@ -14,7 +14,7 @@ export interface FieldRow {
   readonly description: string | null;
 }
 
-/** One row a field, in the order of the definition; a map's own fields follow it as `map.field`. */
+/** One row per field, in definition order; a map's subfields follow it as `map.field`. */
 export function fieldRows(schema: z.ZodObject): readonly FieldRow[] {
   return withNested(schemaOf(schema));
 }
@@ -28,7 +28,7 @@ function withNested(schema: JsonSchema): readonly FieldRow[] {
   });
 }
 
-/** The same for JSON Schema. */
+/** One row per top-level property of a JSON Schema. */
 export function rowsOf(schema: JsonSchema): readonly FieldRow[] {
   const required = Array.isArray(schema["required"]) ? (schema["required"] as readonly unknown[]) : [];
   const properties = isObject(schema["properties"]) ? schema["properties"] : {};
@@ -89,7 +89,7 @@ function referenceName(reference: string): string {
   return name.startsWith("assertion.") ? "its parameters" : name;
 }
 
-// Expressions may stand anywhere; saying so at every field helps nobody.
+// Expressions are allowed everywhere, so don't list them for each field.
 function notExpression(part: JsonSchema): boolean {
   return part["$ref"] !== "#/definitions/expression";
 }
@@ -116,7 +116,7 @@ export function inline(value: unknown): string {
   return JSON.stringify(value);
 }
 
-/** A value for a field in an example: what it defaults to, an example of it, or something of its type. */
+/** A sample value for a field: its example, its default, or a placeholder of its type. */
 export function sampleOf(row: FieldRow): string {
   if (row.example !== null) return row.example;
   if (row.byDefault !== null) return row.byDefault;

@@ -1,4 +1,4 @@
-// What `firedrill explain` prints, and, in Markdown, what the docs pages are made of.
+// Output of `firedrill explain`, also rendered as Markdown for the docs pages.
 import type { Assertion } from "../../core/assertion.ts";
 import type { Drill } from "../../core/drill.ts";
 import type { Registry } from "../../core/playbook.ts";
@@ -11,7 +11,7 @@ import { probeShape } from "../schema/measuring.ts";
 import { assertionParams, drillStep } from "../schema/method.ts";
 import { type FieldRow, fieldRows, inline, sampleOf } from "./describe.ts";
 
-/** One thing that can be explained, ready to be set as text or as Markdown. */
+/** An explanation that can be rendered as text or Markdown. */
 export interface Explanation {
   readonly name: string;
   readonly kind: "drill" | "assertion" | "probe" | "field";
@@ -25,7 +25,7 @@ export interface Explanation {
   readonly example: string | null;
 }
 
-/** Looks a drill, an assertion, a kind of probe or a field such as `spec.guards` up; several when a name means several things. */
+/** Looks up a drill, assertion, probe kind or field such as `spec.guards`. An ambiguous name returns several results. */
 export function explain(subject: string, registry: Registry): readonly Explanation[] {
   const found: Explanation[] = [];
   const drill = registry.drills.find((entry) => entry.id === subject);
@@ -39,7 +39,7 @@ export function explain(subject: string, registry: Registry): readonly Explanati
   return found;
 }
 
-/** What a subject that nothing is known of may have meant. */
+/** Hint for an unknown subject. */
 export function explainHint(subject: string, registry: Registry): string {
   const ids = [...registry.drills, ...registry.assertions, ...registry.probes].map((entry) => entry.id);
   const near = didYouMean(subject, ids);
@@ -47,7 +47,6 @@ export function explainHint(subject: string, registry: Registry): string {
   return "`firedrill list drills` (assertions, probes) names them all; a field is a path such as spec.guards";
 }
 
-/** A drill's explanation. */
 export function explainDrill(drill: Drill): Explanation {
   const rows = fieldRows(drill.params);
   const own = drillStep(drill);
@@ -73,7 +72,6 @@ export function explainDrill(drill: Drill): Explanation {
   };
 }
 
-/** An assertion's explanation. */
 export function explainAssertion(assertion: Assertion): Explanation {
   const rows = fieldRows(assertionParams(assertion));
   const shown = samples(rows);
@@ -89,7 +87,6 @@ export function explainAssertion(assertion: Assertion): Explanation {
   };
 }
 
-/** A kind of probe's explanation. */
 export function explainProbe(kind: ProbeKind): Explanation {
   const rows = fieldRows(probeShape(kind)).filter((row) => row.name !== "type");
   const own = rows.filter((row) => row.name !== "every" && row.name !== "deadline");
@@ -112,7 +109,7 @@ function needs(capabilities: readonly Capability[]): string {
   return capabilities.length === 0 ? "nothing" : capabilities.map((name) => `${name} (${messageText(CAPABILITIES[name])})`).join("; ");
 }
 
-// What must be given, or else the first field, so that the example shows how.
+// Shows the required fields, or else the first one, so that the example has something to show.
 function samples(rows: readonly FieldRow[]): readonly string[] {
   const own = rows.filter((row) => !row.name.includes("."));
   const required = own.filter((row) => row.required);

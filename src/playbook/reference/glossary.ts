@@ -1,4 +1,4 @@
-// The words of playbooks and reports, for `firedrill explain` and the generated page.
+// Terms used in playbooks and reports, for `firedrill explain` and the generated page.
 
 const GLOSSARY: Readonly<Record<string, string>> = {
   "auto-undo timer":
@@ -23,7 +23,7 @@ const GLOSSARY: Readonly<Record<string, string>> = {
   target: "The cluster that is drilled: local processes, kind, or your own.",
 };
 
-/** One line on a word, however it is spelled; undefined if the glossary lacks it. */
+/** One-line definition of a term, ignoring case and separators; undefined if it is not in the glossary. */
 export function defineWord(typed: string): string | undefined {
   const plain = (word: string): string => word.toLowerCase().replace(/[-_ ]/g, "");
   return Object.entries(GLOSSARY)

@@ -1,4 +1,4 @@
-// spec.alerting: where alarms come from, and where Firedrill takes them in.
+// spec.alerting: the sources of alarms, and the address at which Firedrill receives them.
 import { z } from "zod";
 import { hasPassword, webUrl } from "../../core/fields.ts";
 import type { Alerting } from "../../core/records/alarm.ts";
@@ -35,7 +35,7 @@ export const alerting = z.strictObject({
   caFile: z.string().min(1).optional().meta({ description: "A file with the authority to trust there." }),
 });
 
-/** Null: the playbook follows no alarm. */
+/** Null if the playbook tracks no alarm. */
 export function alertingOf(given: z.output<typeof alerting> | undefined): Alerting | null {
   if (given === undefined) return null;
   const { prometheus, alertmanager = null, receiver = null, tokenFile = null, caFile = null } = given;

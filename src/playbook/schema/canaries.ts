@@ -1,4 +1,4 @@
-// spec.canaries: what a cluster's policies may ask of the objects that Firedrill makes there.
+// spec.canaries: settings that a cluster's policies may require of the objects Firedrill creates.
 import { z } from "zod";
 import { CANARY_RESOURCES, type CanarySpec } from "../../core/kube/canaries.ts";
 

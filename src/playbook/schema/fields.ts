@@ -1,24 +1,24 @@
-// Pieces that every part of the playbook's schema is made of.
+// Building blocks of the playbook schema.
 import { z } from "zod";
 import { duration } from "../../core/fields.ts";
 
-/** Where an id or a name of the playbook's own becomes part of a key or a folder. */
+/** Ids and names are restricted because they become part of keys and folder names. */
 const ID = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
-/** An id of the playbook's own. */
+/** An id defined by the playbook. */
 export const id = (what: string): z.ZodString =>
   z
     .string()
     .regex(ID, { error: `${what} is lower-case letters, digits and dashes, 63 at most` })
     .meta({ title: "id" });
-/** Any text but none. */
+/** Non-empty text. */
 export const text = (): z.ZodString => z.string().min(1);
 
-/** A duration longer than nothing. */
+/** A duration greater than zero. */
 export function span(): z.ZodType<number> {
   return duration().refine((ms) => ms > 0, { error: "a duration here must be longer than 0" });
 }
 
-/** Parts that depend on the registry. Each is parsed apart. */
+/** Parts that depend on the registry, each parsed separately. */
 export const slots = {
   parameter: z.unknown(),
   objective: z.unknown(),
@@ -35,7 +35,7 @@ export function strictly<T extends z.ZodObject>(schema: T): z.ZodObject<T["shape
   return schema.strict();
 }
 
-/** Making a schema takes far longer than using it. */
+/** Memoizes a schema factory, since building a schema takes far longer than using it. */
 export function madeOnce<Key extends object, Made>(make: (key: Key) => Made): (key: Key) => Made {
   const known = new WeakMap<Key, Made>();
   return (key) => {

@@ -17,7 +17,7 @@ export function suiteJsonSchema(): JsonSchema {
   return { $schema: "http://json-schema.org/draft-07/schema#", title: "Firedrill suite", ...schemaOf(suiteShape) };
 }
 
-/** The JSON Schema for editors: everything `firedrill validate` accepts, but for names that refer to one another. */
+/** JSON Schema for editors. It matches `firedrill validate`, except that it doesn't check cross-references. */
 export function playbookJsonSchema(registry: Registry): JsonSchema {
   const drillDefinitions = registry.drills.map(
     (drill) => [`drill.${drill.id}`, { title: drill.title, description: drill.summary, ...own(drillStep(drill)) }] as const,
@@ -98,10 +98,10 @@ export function schemaOf(schema: z.ZodType): JsonSchema {
     override: ({ zodSchema, jsonSchema }) => {
       const slot = Object.entries(slots).find(([, candidate]) => (candidate as unknown) === zodSchema);
       if (slot !== undefined) jsonSchema.$ref = `#/definitions/${slot[0]}`;
-      // Of a field and the type it is made of, the field's own examples are the ones that are meant.
+      // A field's own examples take precedence over those of its type.
       const examples = z.globalRegistry.get(zodSchema)?.["examples"];
       if (Array.isArray(examples)) jsonSchema.examples = examples;
-      // zod's bounds of a whole number are those of the language, not of the playbook.
+      // zod's default integer bounds are JavaScript's, not the playbook's.
       if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
       if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
     },
@@ -125,7 +125,7 @@ function allowExpressions(node: unknown): unknown {
 
 function subschemas(key: string, value: unknown): unknown {
   if (key !== "properties" || !isObject(value)) return allowExpressions(value);
-  // A property may be called "default" or "type": its name is no keyword.
+  // A property may be called "default" or "type", so don't treat its name as a keyword.
   return Object.fromEntries(Object.entries(value).map(([name, schema]) => [name, allowExpressions(schema)]));
 }
 
@@ -133,7 +133,7 @@ function isSubschema(key: string): boolean {
   return ["properties", "items", "anyOf", "oneOf", "allOf", "additionalProperties"].includes(key);
 }
 
-// A constant tells kinds apart, and a name is looked up before anything runs: neither may be an expression.
+// Constants select the kind and ids are resolved before anything runs, so neither may be an expression.
 function isRestrictedScalar(node: JsonSchema): boolean {
   if ("const" in node || node["title"] === "id") return false;
   const type = node["type"];

@@ -1,4 +1,4 @@
-// The schema of what is measured: sentinel, probes, objectives.
+// Schemas for the sentinel, probes and objectives.
 import { z } from "zod";
 import { RECOVERY_KINDS } from "../../core/fields.ts";
 import type { ProbeKind } from "../../core/probe.ts";
@@ -31,7 +31,7 @@ export const probeShape = madeOnce((kind: ProbeKind) => {
   );
 });
 
-/** A lifeline: a probe that asks something other people use as well, and therefore seldom. */
+/** A lifeline probes a shared system, so its rate is low. */
 export const lifelineShape = madeOnce((kind: ProbeKind) => {
   return strictly(
     probeShape(kind).extend({
@@ -46,7 +46,7 @@ export const lifelineShape = madeOnce((kind: ProbeKind) => {
   );
 });
 
-/** Kinds that need nothing of the target: a lifeline lies outside of it. */
+/** Probe kinds that need nothing from the target, since a lifeline is outside it. */
 export function lifelineKinds(kinds: readonly ProbeKind[]): readonly ProbeKind[] {
   return kinds.filter(({ needs, writes }) => needs.length === 0 && writes === undefined);
 }
@@ -62,7 +62,7 @@ const objectiveCommon = {
   optional: z.boolean().optional().meta({ description: "Leave it out when all its probes found nothing to ask." }),
 };
 
-/** The rule that an objective follows. */
+/** The alerting rule that an objective tracks. */
 const alert = text()
   .superRefine((given, context) => {
     const read = parseAlarm(given);

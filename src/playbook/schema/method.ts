@@ -1,4 +1,4 @@
-// The schema of steps and of what a check expects.
+// Schemas for steps and check expectations.
 import { z } from "zod";
 import type { Assertion } from "../../core/assertion.ts";
 import type { Drill } from "../../core/drill.ts";
@@ -47,13 +47,13 @@ export const undoStep = z.strictObject({
 });
 /** A step that waits. */
 export const holdStep = z.strictObject({ name: stepName, hold: span().meta({ description: "How long to wait.", examples: ["10s"] }) });
-/** A step that looks. */
+/** A step that checks assertions. */
 export const checkStep = z.strictObject({
   name: stepName,
   check: z.array(slots.expectation).min(1).meta({ description: "What must hold now." }),
 });
 
-/** How long an expectation may take to come true; 0 looks once. */
+/** Time allowed for an expectation to hold; 0 checks once. */
 export const withinField = duration().meta({
   description: "Polled until true, for as long as this. Without it: looked at once.",
   examples: ["30s"],

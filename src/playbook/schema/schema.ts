@@ -1,6 +1,5 @@
-// The playbook's shape, in pieces. Places where the registry decides (steps, assertions, probes, objectives) are `slots`: parsed
-// one by one by what they name, so that an error speaks of the drill that was meant and not of every drill there is; json-schema.ts
-// puts the same pieces together as unions for editors.
+// The playbook schema. Parts that depend on the registry (steps, assertions, probes, objectives) are `slots`, each parsed by the kind it names, so
+// that an error refers to the intended drill and not to every drill. json-schema.ts combines the same pieces into unions for editors.
 import { z } from "zod";
 import { duration } from "../../core/fields.ts";
 import { ENVIRONMENTS } from "../../core/target/environment.ts";
@@ -10,7 +9,7 @@ import { canaries } from "./canaries.ts";
 import { id, slots, span, text } from "./fields.ts";
 import { target } from "./target.ts";
 
-/** The version of the format that this is. */
+/** Version of the playbook format. */
 export const API_VERSION = "firedrill.dev/v1";
 const CADENCES = ["daily", "weekly", "monthly", "quarterly", "half-yearly", "yearly"] as const;
 const cadence = z

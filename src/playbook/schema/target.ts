@@ -1,9 +1,9 @@
-// What a playbook says of the target that is started for it.
+// Schema of the target that is started for a playbook.
 import { z } from "zod";
 import { size } from "../../core/fields.ts";
 import { text } from "./fields.ts";
 
-/** Arguments of one of Kubernetes' programs. */
+/** Arguments of a Kubernetes component. */
 function programArgs(program: string) {
   return z
     .strictObject({
@@ -36,10 +36,10 @@ const kubernetes = z.strictObject({
   scheduler: programArgs("kube-scheduler"),
 });
 
-/** Which keys belong to which kind of target; `type` belongs to both. */
+/** Keys of each target type; `type` belongs to both. */
 const KEYS = { local: ["members", "etcd", "kubernetes"], kind: ["config", "image", "name"] } as const;
 
-/** `spec.target`. One object and not two in a union: an error then speaks of the key that is wrong, and editors complete all of them. */
+/** `spec.target`. One object instead of a union, so that errors name the wrong key and editors complete all keys. */
 export const target = z
   .strictObject({
     type: z

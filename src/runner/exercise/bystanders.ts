@@ -1,4 +1,4 @@
-// A machine that fails although no step touched it is a real incident: it is neither the drill's result nor its leftover.
+// A machine that fails although no step touched it is a real incident, not a result or residue of the drill.
 
 import { hasUnknownEffect } from "../../core/operations/custom.ts";
 import type { RunEvent } from "../../core/records/event.ts";
@@ -30,7 +30,7 @@ export function watchBystanders(target: Target, onLost: (machine: string) => voi
   const see = (view: ClusterView): void => {
     members = view.members;
     const { machines = [] } = view;
-    // When all are silent, it is our way in that failed.
+    // If no machine responds, the runner's own access has failed.
     const canTell = machines.some(({ power }) => power === "running");
     for (const { name, power } of machines) {
       if (power === "running" || !canTell || !isUntouched(name)) downSince.delete(name);

@@ -1,4 +1,4 @@
-// Goes through the drills that an exercise's journal has left, until it finishes or pauses.
+// Runs the remaining drills of an exercise until it finishes or pauses.
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
@@ -20,7 +20,7 @@ import { type Bystanders, watchBystanders } from "./bystanders.ts";
 import { Paused, watchForPause, windowProblem } from "./pause.ts";
 import { awaitAnswer } from "./question.ts";
 
-/** What a drill's run gets from its exercise. */
+/** Hooks that an exercise passes to a drill's run. */
 export interface DrillHooks {
   readonly target: Target;
   readonly signal: AbortSignal;
@@ -33,11 +33,11 @@ export interface ConductOptions {
   readonly dir: string;
   readonly home: string;
   readonly operator: string;
-  /** Whose name an answer at this terminal gets: the one that signed as operator, where there is an approval. */
+  /** Name recorded for answers at this terminal: the signing operator, if there is an approval. */
   readonly speaker: string;
   readonly target: Target;
   readonly until: Date | null;
-  /** Asks at this terminal; null where drills start unasked. */
+  /** Prompts at this terminal; null if drills start without confirmation. */
   readonly prompt: ((next: DrillProgress, signal: AbortSignal) => Promise<Answer | null>) | null;
   /** Runs a drill, and writes its reports. */
   readonly runDrill: (next: DrillProgress, hooks: DrillHooks) => Promise<void>;
@@ -107,7 +107,7 @@ async function goThrough(context: Conducting): Promise<Ending> {
   }
 }
 
-/** Pins the journal of the drill that was running, also after a crash. Null where none was. */
+/** Pins the journal of the running drill, also after a crash. Null if none was running. */
 export function closeOpenDrill(dir: string, wasPaused: boolean): { readonly leftBroken: boolean } | null {
   const open = progressOf(readExercise(dir).events).find(({ state }) => state === "running");
   const run = open?.runs.at(-1);
@@ -120,7 +120,7 @@ export function closeOpenDrill(dir: string, wasPaused: boolean): { readonly left
   return { leftBroken: finished?.leftBroken ?? true };
 }
 
-/** Holds the cluster, so that no other run slips in and deleting the lease stops the exercise here too. Gives the drill to run. */
+/** Claims the cluster between drills, so that no other run slips in and deleting the lease still stops the exercise. Returns the next drill. */
 async function between(context: Conducting, ran: Ran | null): Promise<DrillProgress | Ending> {
   const { id, dir, target, operator, prompt, signal } = context;
   const { events } = readExercise(dir);
@@ -129,7 +129,7 @@ async function between(context: Conducting, ran: Ran | null): Promise<DrillProgr
   const onStop = (why: Text): void => context.pause(new Paused("stopped", why));
   context.onWait(say`checking that the cluster is whole`);
   const claimed = await claimFor(target, { run: id, operator, drill: events[0].data.plan.title, onStop }, held, signal);
-  // After a drill, a cluster that can't be claimed may be one that the drill broke.
+  // After a drill, a failed claim may mean that the drill broke the cluster.
   if (ran === null) refuse(claimed);
   const { healthy, because, down } = await provedHealthy(target, signal);
   if (!healthy) return { type: "exercise.paused", data: notWhole(because, down, ran) };

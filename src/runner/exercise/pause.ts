@@ -1,4 +1,4 @@
-// What pauses an exercise: a person, the end of its window, a freeze, a runner that stood still.
+// Pauses an exercise on a stop request, the end of its window, a freeze or a stalled runner.
 import type { PauseCause } from "../../core/records/exercise.ts";
 import type { Target } from "../../core/target/target.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -11,7 +11,7 @@ import { stopRequested } from "../state.ts";
 const POLL_EVERY_MS = 250;
 /** The calendar is read again each time, so that a freeze declared during a drill ends it. */
 const WINDOW_EVERY_MS = 5000;
-/** After this long the cluster and the people in the call have moved on without us. */
+/** After a stall this long, the cluster and the participants may have moved on. */
 const STOOD_STILL_MS = 30_000;
 
 /** Ends the drill that is running, and the exercise with it. */
@@ -28,7 +28,7 @@ export interface Window {
   readonly until: Date | null;
 }
 
-/** Why nothing may be broken for the next `forMs`; null when it may. */
+/** The reason no fault may be injected in the next `forMs`, or null. */
 export function windowProblem({ target, until }: Window, forMs: number): Text | null {
   const now = wallNow();
   if (until !== null && now >= until) return say`the time window ended at ${until.toISOString()}`;

@@ -10,14 +10,14 @@ import { messageText, type Text } from "../../text/say.ts";
 import { dangersOf, type GuardFinding } from "../guards/guards.ts";
 import { type PreviewRequest, previewRun } from "../plan/preview.ts";
 
-/** These guards judge the moment, not the drill: by the day of the exercise they may agree. */
+/** These guards check current conditions, not the drill, so they may pass on the day of the exercise. */
 const MOMENTARY: ReadonlySet<string> = new Set(["freeze", "credentials", "changes under way", "etcd members", "clocks"]);
 
 export interface Resolved {
   /** Null where it can't run on this cluster. */
   readonly drill: PlannedDrill | null;
   readonly reasons: readonly Text[];
-  /** What would refuse it just now. */
+  /** Guards that would refuse it right now. */
   readonly notNow: readonly GuardFinding[];
 }
 
