@@ -1,4 +1,4 @@
-// How values are written in every report: the same number has the same text in the terminal, in HTML, in Markdown and in JUnit.
+// Formats values for every report, so a number reads the same in the terminal, HTML, Markdown and JUnit.
 
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
@@ -26,7 +26,7 @@ const CADENCE_TEXT = {
 
 export const NO_VALUE = "–";
 
-/** A word and a sign for each; never the colour alone. */
+/** Each outcome has a word and an icon, so it never relies on colour alone. */
 export const OUTCOME_SIGN: Readonly<Record<Outcome, string>> = {
   passed: "✓",
   failed: "✗",
@@ -38,13 +38,13 @@ export const OUTCOME_SIGN: Readonly<Record<Outcome, string>> = {
 
 export const VERDICT_SIGN: Readonly<Record<Verdict, string>> = { met: "✓", missed: "✗", inconclusive: "?" };
 
-/** A recovery in one cell: the time, "never lost", or that there is none; `why` tells the reason. */
+/** A recovery in one cell: the time, "no interruption" or "not measured". The recovery's `why` has the reason. */
 export function formatRecovery(recovery: Recovery): Text {
   if (recovery.measured === null) return say`not measured`;
   return recovery.neverLost ? say`no interruption (≤ ${formatDuration(recovery.measured.highMs)})` : measuredText(recovery.measured);
 }
 
-/** The same without ±, for a line among others. */
+/** Like `formatRecovery`, without the ±. */
 export function shortRecovery(recovery: Recovery): Text {
   if (recovery.measured === null || recovery.neverLost) return formatRecovery(recovery);
   return formatDuration(recovery.measured.valueMs);
@@ -63,7 +63,7 @@ export function formatMoment(ms: number | null): string {
   return hours === 0 ? `${sign}${minutes}:${seconds}` : `${sign}${hours}:${String(minutes).padStart(2, "0")}:${seconds}`;
 }
 
-/** A share for people; what is not whole does not look whole. */
+/** Formats a share without rounding it up to 100 %. */
 export function formatShare(share: number | null): string {
   return share === null ? NO_VALUE : shareText(share);
 }
@@ -75,7 +75,7 @@ export function formatInstant(iso: string | null): string {
   return match === null ? iso : `${match[1] ?? ""} ${match[2] ?? ""} UTC`;
 }
 
-/** A playbook's cadence: words that we know in the reader's language, anything else ("90d") as it was written. */
+/** A playbook's cadence. Known words are translated; anything else ("90d") is shown as written. */
 export function cadenceText(cadence: string): Text {
   const word = cadence.trim().toLowerCase();
   return Object.hasOwn(CADENCE_TEXT, word) ? wordOf(CADENCE_TEXT, word) : cadence;
@@ -86,7 +86,7 @@ export function formatJson(value: Json): string {
   return typeof value === "string" ? value : JSON.stringify(value);
 }
 
-/** How the environment is called in large letters. */
+/** The environment label in a report's header. */
 export function environmentWord(target: RunRecord["run"]["target"]): Text {
   // The label would otherwise call the user's own database disposable.
   if (target.type === "standalone" && target.throwAway) return say`no cluster`;
@@ -96,7 +96,7 @@ export function environmentWord(target: RunRecord["run"]["target"]): Text {
     : ENVIRONMENT_TEXT[target.environment];
 }
 
-/** What the environment word means. */
+/** Explains the environment label. */
 export function environmentMeaning(target: RunRecord["run"]["target"]): Text {
   if (target.type === "standalone" && target.throwAway) return say`this machine; no target was named, so no plan or approval was required`;
   if (target.throwAway) return say`created for this run and deleted after it`;
@@ -133,7 +133,7 @@ export function promiseLimit(promise: ObjectiveSpec["promise"]): number {
   }
 }
 
-/** The verdict's sentence where the outcome's word stands beside it already: "Failed: writes …" becomes "Writes …". */
+/** The verdict without its outcome prefix, for use next to the outcome: "Failed: writes …" becomes "Writes …". */
 export function sentenceAlone(record: Pick<RunRecord, "verdict" | "outcome">, language: Language): string {
   const starts = [say`${OUTCOME_TEXT[record.outcome]}: ${""}`, say`Still broken: ${""}`].map((each) =>
     messageText(each, language).toLowerCase(),
@@ -143,9 +143,9 @@ export function sentenceAlone(record: Pick<RunRecord, "verdict" | "outcome">, la
   return messageText(sentence(record.verdict.slice(start.length)), language);
 }
 
-/** Reasons that say more than the verdict's sentence does. */
+/** Reasons that the verdict doesn't already give. */
 export function furtherReasons(record: Pick<RunRecord, "verdict" | "outcome" | "reasons">, language: Language): readonly string[] {
-  // Every report says of a record that it is incomplete.
+  // Every report already flags an incomplete record.
   const said = [
     record.verdict,
     sentenceAlone(record, language),
@@ -161,12 +161,12 @@ function bare(words: string): string {
     .toLowerCase();
 }
 
-/** A number stays with its unit, and a sign with its number: "1.24 s" and "± 20 ms" may stand on two lines. */
+/** Joins a number to its unit and sign with non-breaking spaces. "1.24 s" and "± 20 ms" can still wrap between them. */
 export function unbroken(value: Text): Text {
   return reword(value, (words) => words.replace(/(?<=\d) (?=\p{L}|%)|(?<=[±≤≥]) /gu, "\u00a0"));
 }
 
-/** What checking a step's effect showed. A step that breaks nothing, such as a snapshot, has a result and no fault. */
+/** Result of a step's effect check. A step that breaks nothing, such as a snapshot, has a result instead of a fault. */
 export function effectWord({ effect, faultAtMs }: StepResult): Text {
   if (effect?.failed === true) return say`Not accomplished`;
   if (faultAtMs === null) return effect?.proved === true ? say`Result confirmed` : say`Result not confirmed`;

@@ -24,7 +24,7 @@ function restoreRecord(ok = true): RunRecord {
   return { ...base, steps: [{ ...crash, acts }, ...others] };
 }
 
-test("a crash is evidence for tests of recovery, not for backups", () => {
+test("a crash is evidence for recovery controls, not backup controls", () => {
   const tags = tagsOf(passedRecord());
   expect(tags).toEqual(
     expect.arrayContaining(["soc2:A1.3", "nist-800-53:CP-4", "nist-800-53:CP-4(5)", "iso27001:A.5.30", "iso22301:8.5", "dora:11(6)"]),
@@ -42,14 +42,14 @@ test("a crash is evidence for tests of recovery, not for backups", () => {
     expect(tags).not.toContain(tag);
 });
 
-test("a restore is evidence for backups; one that failed is none", () => {
+test("only a successful restore is evidence for backup controls", () => {
   expect(tagsOf(restoreRecord())).toEqual(
     expect.arrayContaining(["soc2:A1.2", "nist-800-53:CP-9(1)", "nist-800-53:CP-9(2)", "iso27001:A.8.13", "dora:12(7)", "pci-dss:12.10.2"]),
   );
   expect(tagsOf(restoreRecord(false))).not.toContain("nist-800-53:CP-9(2)");
 });
 
-test("an injection that was tried and failed is no evidence of a fault, although it has a time", () => {
+test("a failed injection is not evidence of a fault, although it has a timestamp", () => {
   const base = passedRecord();
   const steps = base.steps.map((step) => ({ ...step, acts: step.acts.map((act) => ({ ...act, ok: false })) }));
   expect([steps.some(({ faultAtMs }) => faultAtMs !== null), traitsOf(base).has("faultInjected")]).toEqual([true, true]);
@@ -57,13 +57,13 @@ test("an injection that was tried and failed is no evidence of a fault, although
   expect([traits.has("faultInjected"), traits.has("objectiveMeasured")]).toEqual([false, false]);
 });
 
-test("a run that failed is evidence too; a refused one only for its record; one that was never sealed for nothing", () => {
+test("failed runs are evidence, refused runs only for audit records, and unsealed runs not at all", () => {
   expect(tagsOf(failedRecord())).toContain("nist-800-53:CP-4");
   expect(tagsOf(refusedRecord())).toEqual(["nist-800-53:AU-3", "nist-800-53:AU-8", "nist-800-53:AU-9(3)"]);
   expect(tagsOf({ ...refusedRecord(), complete: false })).toEqual([]);
 });
 
-test("what a playbook names and the run has nothing for is told", () => {
+test("controls that a playbook names without evidence are reported", () => {
   const run = {
     ...passedRecord().run,
     playbook: { ...passedRecord().run.playbook, controls: ["soc2:A1.3", "nist-800-53:CP-9(2)", "own:42"] },
@@ -72,15 +72,15 @@ test("what a playbook names and the run has nothing for is told", () => {
   expect(controlsMarkdown([{ ...passedRecord(), run }], "2026Q4")).toContain("- own:42, named by etcd-leader-crash");
 });
 
-test("every control says what no run shows of it, and has one tag", () => {
+test("every control has a unique tag and states what runs cannot show", () => {
   expect(new Set(CONTROLS.map(({ tag }) => tag)).size).toBe(CONTROLS.length);
   for (const { notShown, gist, relevant } of CONTROLS) expect(Math.min(notShown.length, gist.length, relevant.length)).toBeGreaterThan(0);
 });
 
-test("the pages are well formed, and hostile names are only text", () => {
+test("the pages are well formed and escape hostile names", () => {
   const records = [...Object.values(RECORDS).map((make) => make()), hostileRecord("<script>x</script>|\u001b[31m\u202e", restoreRecord())];
   const html = controlsHtml(records, "2026Q4");
-  // What unfolds cannot hold another thing to press.
+  // A <summary> must not contain another interactive element.
   expect(all(parseMarkup(html, true), "summary").flatMap((each) => all(each, "a"))).toEqual([]);
   expect(all(parseMarkup(html, true), "details").every((each) => all(each, "a").length === 1)).toBe(true);
   expect(all(parseMarkup(html, true), "script")).toEqual([]);

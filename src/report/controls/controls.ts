@@ -1,6 +1,6 @@
-// Which controls a run holds evidence relevant to, from what it really contains. Ids are those of the frameworks; the gist is in our own words and
-// replaces no reading of the text. Sources of what each asks for: SOC 2 trust services criteria 2017 with points of focus 2022, NIST SP 800-53 rev. 5,
-// ISO/IEC 27001:2022 annex A and ISO 22301:2019 (number and subject only), Regulation (EU) 2022/2554 (DORA), PCI DSS 4.0.
+// Maps a run's actual contents to the controls it is evidence for. IDs come from the frameworks; each gist is a paraphrase and no substitute for the
+// original. Sources: SOC 2 trust services criteria 2017 with points of focus 2022, NIST SP 800-53 rev. 5, ISO/IEC 27001:2022 annex A and ISO
+// 22301:2019 (number and subject only), Regulation (EU) 2022/2554 (DORA), PCI DSS 4.0.
 import type { RunRecord } from "../../core/records/record.ts";
 import { type RunTrait, TRAIT_TEXT, traitsOf } from "./traits.ts";
 
@@ -11,17 +11,17 @@ export interface Control {
   readonly tag: string;
   /** Control id in NIST's OSCAL catalogue; null for other frameworks. */
   readonly oscalId: string | null;
-  /** What it is about, in our words. */
+  /** Our paraphrase of the control. */
   readonly gist: string;
-  /** Each of these in a run is something to look at. */
+  /** Any of these traits in a run counts as relevant evidence. */
   readonly relevant: readonly RunTrait[];
-  /** What a run cannot show of it, whatever it contains. */
+  /** The part of the control that no run can show. */
   readonly notShown: string;
 }
 
 export interface ControlEvidence {
   readonly control: Control;
-  /** What the run contains, each with the place in its folder. */
+  /** The run's evidence, each item with its location in the folder. */
   readonly evidence: readonly { readonly what: string; readonly where: string }[];
 }
 
@@ -224,7 +224,7 @@ export const CONTROLS: readonly Control[] = [
   ),
 ];
 
-/** The controls a run holds evidence relevant to, in the table's order. */
+/** The controls that a run has evidence for, in table order. */
 export function controlEvidence(record: RunRecord): readonly ControlEvidence[] {
   const traits = traitsOf(record);
   return CONTROLS.flatMap((each) => {
@@ -233,7 +233,7 @@ export function controlEvidence(record: RunRecord): readonly ControlEvidence[] {
   });
 }
 
-/** Controls that the playbook names and that this run holds nothing for, as the playbook writes them. */
+/** Tags of the controls that the playbook names but this run has no evidence for. */
 export function namedWithoutEvidence(record: RunRecord): readonly string[] {
   const found = new Set(controlEvidence(record).map((each) => each.control.tag));
   return record.run.playbook.controls.filter((tag) => !found.has(tag));

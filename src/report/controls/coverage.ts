@@ -1,4 +1,4 @@
-// What was never drilled: a green page says nothing about it, so it has to be said.
+// Finds what was never drilled, which passing results alone would hide.
 
 import type { Drill } from "../../core/drill.ts";
 import type { ClusterPart } from "../../core/operations/define.ts";
@@ -44,31 +44,31 @@ const COMPONENT_TEXT: Readonly<Record<ClusterPart, Message>> = {
   upgrade: say`Kubernetes upgrades`,
 };
 
-/** A drill that could be run: what the registry knows of it. */
+/** The registry's description of an available drill. */
 export type KnownDrill = Pick<Drill, "id" | "title"> & Partial<Pick<Drill, "scenario" | "restoresBackup">>;
 
 export interface CoverageRow {
   readonly id: string;
   /** English, as index.json has it. */
   readonly title: string;
-  /** Runs in which it was carried out and its effect proved. */
+  /** Runs that executed it with a confirmed effect. */
   readonly runs: number;
-  /** Of the last of them, ISO time. */
+  /** Start of the last such run, ISO time. */
   readonly last: string | null;
-  /** Runs in which it was carried out and its effect not proved. */
+  /** Runs that executed it without a confirmed effect. */
   readonly unproved: number;
 }
 
 export interface Coverage {
   readonly drills: readonly CoverageRow[];
   readonly components: readonly CoverageRow[];
-  /** Kinds of promises, and whether any run got a value for one. */
+  /** Kinds of objectives, and whether any run measured one. */
   readonly objectives: readonly CoverageRow[];
-  /** Objectives that a playbook promises and no run of it ever got a value for. */
+  /** Objectives that a playbook sets but none of its runs ever measured. */
   readonly neverMeasured: readonly { readonly playbook: string; readonly objective: string }[];
 }
 
-/** Coverage over all runs, whatever came out of them: a drill that failed its objectives was drilled. */
+/** Coverage over all runs, regardless of outcome. A drill that missed its objectives still counts. */
 export function coverageOf(runs: readonly RunSummary[], drills: readonly KnownDrill[]): Coverage {
   const byDrill = new Counter();
   const byComponent = new Counter();
@@ -97,7 +97,7 @@ export function coverageOf(runs: readonly RunSummary[], drills: readonly KnownDr
   };
 }
 
-/** Runs by what they have in common; a run counts once. */
+/** Counts distinct runs per ID. */
 class Counter {
   readonly #proved = new Map<string, Set<string>>();
   readonly #tried = new Map<string, Set<string>>();

@@ -20,21 +20,21 @@ function errorsOf(text: string): readonly unknown[] {
 const FILES: OscalRun["files"] = [{ name: "run.json", href: "RUN/run.json", sha256: sha256("x") }];
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
-  test("has the fields that the model asks for and no others, and is the same twice", () => {
+  test("matches the OSCAL schema and is reproducible", () => {
     const text = renderOscal([{ record: make(), files: FILES }], null);
     expect(errorsOf(text)).toEqual([]);
     expect(renderOscal([{ record: make(), files: FILES }], null)).toBe(text);
   });
 });
 
-test("observations only: no finding, no status of a control", () => {
+test("the document has observations but no findings or control status", () => {
   const text = renderOscal([{ record: failedRecord(), files: [] }], null);
   expect(text).not.toMatch(/"findings"|"target"|"status"/);
   expect(text).toContain("Promised RTO ≤ 5 s, measured 20.9 s ± 20 ms: missed.");
   expect(text).toContain('"name": "measured-ms"');
 });
 
-test("controls are those of what the run did; of a refused one there are none but those of its record", () => {
+test("controls follow from what the run did, and a refused run has only audit controls", () => {
   const idsOf = (text: string): readonly string[] => [...text.matchAll(/"control-id": "([^"]+)"/g)].map((match) => match[1] ?? "");
   expect(idsOf(renderOscal([{ record: passedRecord(), files: [] }], null))).toEqual([
     "cp-4",
@@ -51,7 +51,7 @@ test("controls are those of what the run did; of a refused one there are none bu
   expect(errorsOf(nothing)).toEqual([]);
 });
 
-test("every UUID is another one, and every reference leads somewhere", () => {
+test("UUIDs are unique and every reference resolves", () => {
   const second = { ...failedRecord(), run: { ...failedRecord().run, run: "20261122T090000Z-etcd-leader-crash-000001" } };
   const text = renderOscal(
     [
@@ -66,7 +66,7 @@ test("every UUID is another one, and every reference leads somewhere", () => {
   for (const [, id] of text.matchAll(/"href": "#([^"]+)"/g)) expect(uuids).toContain(id);
 });
 
-test("hostile names are only text, also where a URI or a token is asked for", () => {
+test("hostile names are sanitized, also in URIs and tokens", () => {
   for (const name of ["<script>\u001b[31m\u202e]]>\n\u0000", " ", "", "W".repeat(10_000), "../../ä#x?y z%"]) {
     const text = renderOscal([{ record: { ...hostileRecord(name), startedAt: "2026-11-21T09:00:00.000Z" }, files: [] }], "2026Q4");
     expect(errorsOf(text)).toEqual([]);
@@ -74,7 +74,7 @@ test("hostile names are only text, also where a URI or a token is asked for", ()
   }
 });
 
-test("a bad date and a key that is not in the model are refused by the schema that we test with", () => {
+test("the test schema rejects a bad date and an unknown key", () => {
   const text = renderOscal([{ record: passedRecord(), files: FILES }], null);
   expect(errorsOf(text.replace('"end": "2026-11-21T09:00:41.310Z"', '"end": "2026-11-21"'))).not.toEqual([]);
   expect(errorsOf(text.replace('"import-ap"', '"import-app"'))).not.toEqual([]);

@@ -1,5 +1,5 @@
-// OSCAL assessment results 1.2.1 (NIST): observations of what was measured. No findings: their status is an assessor's conclusion, and none is drawn here.
-// Every UUID is derived from the run's id and every time is the run's, so that another export gives the same bytes.
+// OSCAL assessment results 1.2.1 (NIST) with observations of what was measured. There are no findings, because their status is an assessor's
+// conclusion. UUIDs derive from the run ID and times come from the run, so exports are reproducible.
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { messageText } from "../../text/say.ts";
 import { uuidOf } from "../../util/uuid.ts";
@@ -159,7 +159,7 @@ function prop(name: string, value: string): object {
   return { name, ns: NS, value: text(value) };
 }
 
-/** OSCAL's strings are not empty, and neither begin nor end with a space. */
+/** OSCAL strings must not be empty, or begin or end with a space. */
 function text(value: string): string {
   return oneLine(value) || NO_VALUE;
 }

@@ -49,7 +49,7 @@ function rowsOf(records: readonly RunRecord[]): readonly Row[] {
   });
 }
 
-/** Named by playbooks, with nothing in any run. */
+/** Controls that a playbook names but its run has no evidence for. */
 function unfound(records: readonly RunRecord[]): readonly string[] {
   return [
     ...new Set(records.flatMap((record) => namedWithoutEvidence(record).map((tag) => `${tag}, named by ${record.run.playbook.name}`))),
@@ -75,14 +75,14 @@ export function controlsMarkdown(records: readonly RunRecord[], period: string):
   ].join("");
 }
 
-/** The mapping as one page without script or request. */
+/** The mapping as a self-contained page with no scripts or requests. */
 export function controlsHtml(records: readonly RunRecord[], period: string): string {
   const rows = rowsOf(records).map(({ control, runs }) => [
     `${control.framework} ${control.id}`,
     control.gist,
     markup`${runs.map(
       ({ run, outcome, evidence }) =>
-        // No link in a summary: what is pressed to unfold cannot hold another thing to press.
+        // The link stays outside <summary>, which must not contain another interactive element.
         markup`<details><summary>${OUTCOME_SIGN[outcome]} ${outcome}: ${run}</summary><p><a href="${encodeURIComponent(run)}/report.html">Report of ${run}</a></p>${list(evidence)}</details>`,
     )}`,
     control.notShown,

@@ -1,4 +1,4 @@
-// What a run contains that somebody could look for, read off its record: from operations and measurements, never from a drill's name.
+// Kinds of evidence in a run, derived from its operations and measurements, never from a drill's name.
 
 import { thingsThatAre } from "../../core/backup/restored.ts";
 import type { RecoveryKind } from "../../core/fields.ts";
@@ -6,7 +6,7 @@ import { factsOf } from "../../core/operations/index.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { rehearsedIn, restoredIn } from "../backup/facts.ts";
 
-/** Each with what it is and where in the run's folder it is found. */
+/** Description of each trait, and its location in the run's folder. */
 export const TRAIT_TEXT = {
   faultInjected: { what: "a fault was injected at a recorded time", where: "events.jsonl (step.intent, act, step.injected); report.html" },
   effectProved: { what: "the fault was shown to be in effect", where: "events.jsonl (effect.checked)" },
@@ -33,10 +33,10 @@ export const TRAIT_TEXT = {
 
 export type RunTrait = keyof typeof TRAIT_TEXT;
 
-/** The traits a run has. A refused run has none but its journal. */
+/** A run's traits. A refused run has only its sealed journal. */
 export function traitsOf(record: Pick<RunRecord, "steps" | "objectives" | "data" | "complete">): ReadonlySet<RunTrait> {
   const { steps, objectives, data } = record;
-  // An attempt that came to nothing has a time as well: only an act that was carried out has broken anything.
+  // A failed injection also has a timestamp, so require a successful act.
   const injected = steps.some(
     (step) => step.kind === "drill" && step.faultAtMs !== null && step.acts.some(({ phase, ok }) => phase === "break" && ok),
   );

@@ -1,4 +1,4 @@
-// One screen to share in a call: what is broken now and since when, what comes next, and how to stop.
+// A live board for screen sharing: active faults and their age, the next drill, and how to stop.
 import type { RunEvent } from "../../core/records/event.ts";
 import type { FoldedExercise } from "../../core/records/exercise-record.ts";
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
@@ -13,13 +13,13 @@ import { progressLine } from "../progress/progress.ts";
 import { liveStrips } from "../run/strips.ts";
 import { clockTime, environmentOf, STATUS_SIGN } from "./summary.ts";
 
-/** With the rest, this fits 24 lines. */
+/** Keeps the board within 24 lines. */
 const MAX_DRILLS = 7;
 const STYLE = { plain: "0", title: "1", broken: "1;31", whole: "32", soft: "2" };
 
 export interface Board {
   readonly event: (event: RunEvent) => void;
-  /** Replaces the line that says what is going on. */
+  /** Replaces the status line. */
   readonly tell: (text: Text) => void;
   readonly lines: (record: FoldedExercise, now: Date, terminal: { readonly columns: number; readonly color: boolean }) => readonly string[];
 }

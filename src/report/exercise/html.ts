@@ -1,4 +1,4 @@
-// An exercise as one page: the first screen is for a manager, the rest for those who were there and those who check.
+// An exercise as one page. The first screen is for managers, the rest for participants and auditors.
 import type { DrillRecord, FoldedExercise } from "../../core/records/exercise-record.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
@@ -125,7 +125,7 @@ ${record !== undefined && picture(drill, record)}</li>
 `;
 }
 
-/** What clients saw, and the probe that failed longest where that is another. */
+/** Charts the clients' view, plus the probe with the longest outage if that is a different one. */
 function picture({ drill, title }: DrillRecord<Text>, record: RunRecord): Markup | false {
   const [first, ...others] = drawnRows(record);
   if (first === undefined) return false;

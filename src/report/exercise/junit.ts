@@ -1,4 +1,4 @@
-// An exercise for CI: the suite of each run that counts, and one for what those can't tell.
+// An exercise as JUnit XML: one suite per counted run, and one for the exercise itself.
 import { messageText } from "../../text/say.ts";
 import { type JunitSuite, junitXml, suiteOf } from "../run/junit.ts";
 import type { TestCase } from "../run/test-cases.ts";

@@ -36,7 +36,7 @@ export function renderExercisePlan(exercise: ExercisePlan, digest: string, verbo
     "Victims are today's. Each drill picks again by the same rule, and is refused if that hits more of them.",
     `Plan digest ${digest}`,
   ];
-  // No text from the file may start a line of its own, where it could pass for ours.
+  // Text from the file must not start a new line, where it could pass for Firedrill's output.
   return lines.map((line) => `${plainText(line).replaceAll("\n", " ")}\n`).join("");
 }
 
@@ -90,7 +90,7 @@ function undoText({ autoUndo, deadlineMs, undoesEarly }: PlannedStep): string {
   return `auto-undo after ${formatDuration(deadlineMs)}${sooner}${needsRunner ? ", which NEEDS THE RUNNER'S MACHINE" : ""}`;
 }
 
-/** The faults that are in together when most is down: lost data before lost quorum, then by etcd members, nodes and processes. */
+/** The concurrent faults at the worst point. Data loss ranks above quorum loss, then the number of etcd members, nodes and processes. */
 function worstMoment(drills: readonly PlannedDrill[]): readonly string[] {
   const moments = drills.flatMap(({ plan, dangers, title }, index) => {
     let open: readonly PlannedStep[] = [];

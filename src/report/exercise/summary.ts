@@ -1,4 +1,4 @@
-// What every report of an exercise says, whatever its format.
+// Content shared by all formats of an exercise report.
 
 import type { Verdict } from "../../core/outcome.ts";
 import type { DrillResult, ExerciseBrief } from "../../core/records/exercise.ts";
@@ -49,7 +49,7 @@ export interface Figure {
   readonly verdict: Verdict | null;
   /** Its limit and where it was measured. */
   readonly about: Text | null;
-  /** The same in the last exercise. */
+  /** The same figure in the previous exercise. */
   readonly before: Text | null;
 }
 
@@ -85,7 +85,7 @@ interface Worst {
   readonly objective: ObjectiveResult;
 }
 
-/** A missed limit first, then whatever used most of its limit. */
+/** Ranks missed objectives first, then by the share of the limit used. */
 function worstOf(drills: readonly DrillRecord<Text>[], kind: "rto" | "rpo"): Worst | undefined {
   const used = ({ objective: { measuredValue, unseen, spec } }: Worst): number =>
     unseen === true ? 0 : (measuredValue ?? Number.MAX_VALUE) / Math.max(1, promiseLimit(spec.promise));
@@ -115,7 +115,7 @@ function recoveryFigure(drills: readonly DrillRecord<Text>[]): Figure {
 
 function lossFigure(drills: readonly DrillRecord<Text>[]): Figure {
   const writes = (count: number): Text => say`${counted(count, "write")}`;
-  /** Compared only with the same drills. */
+  /** Compares only with earlier results of the same drills. */
   const of = (some: readonly DrillRecord<Text>[]): Pick<Figure, "name" | "before"> => {
     const earlier = some.flatMap(({ before }) => before?.lostWrites ?? []);
     return { name: say`Worst data loss`, before: earlier.length === 0 ? null : say`Last time: ${writes(Math.max(...earlier))}` };
@@ -137,14 +137,14 @@ function lossFigure(drills: readonly DrillRecord<Text>[]): Figure {
   return { ...of([most]), value: writes(most.lostWrites ?? 0), verdict: "inconclusive", about: most.title };
 }
 
-/** What a drill's run found; null where none counts. */
+/** The headline of a drill's run; null if it has no counted run. */
 export function drillSentence({ run }: DrillRecord<Text>, { runs, language }: ShownExercise): Text | null {
   if (run === null) return null;
   const record = runs.get(run);
   return record === undefined ? say`The journal of run ${run} is missing or was changed.` : sentenceAlone(record, language);
 }
 
-/** Whom it hit, and how it went last time. */
+/** The drill's victims, and its previous result. */
 export function drillRemarks(drill: DrillRecord<Text>): readonly Text[] {
   const { victims, plannedVictims, before } = drill;
   const isAsPlanned = victims.every((name) => plannedVictims.includes(name));
@@ -162,7 +162,7 @@ export function drillRemarks(drill: DrillRecord<Text>): readonly Text[] {
 
 export interface Action extends Pick<ReviewFinding, "id" | "severity" | "owner"> {
   readonly title: Text;
-  /** Its date, or that it is only proposed. */
+  /** Its due date or status, or "proposed". */
   readonly standing: Text;
 }
 
@@ -187,7 +187,7 @@ export function adoptCommand({ id }: FoldedExercise): string {
   return `firedrill report review ${id.slice(-6)} --adopt P1 --owner NAME --due DATE --reviewer NAME --key FILE`;
 }
 
-/** What the suite states, without what it leaves out. With `drills`, each assumption gets its answer. */
+/** The facts that the suite states, skipping empty ones. With `drills`, each assumption gets its result. */
 export function briefFacts(
   brief: ExerciseBrief | null,
   drills?: FoldedExercise["drills"],
@@ -233,7 +233,7 @@ function describeAssumption(stated: ExerciseBrief["assumptions"][number], drills
 
 export const ENTRY_TEXT = { event: null, note: say`Note`, decision: say`Decision` };
 
-/** "19:04:31", with the day once that is no longer the exercise's first. */
+/** "19:04:31", with the date after the exercise's first day. */
 export function clockTime(at: string, { startedAt }: FoldedExercise): string {
   return at.slice(at.startsWith(startedAt.slice(0, 10)) ? 11 : 0, 19).replace("T", " ");
 }

@@ -1,4 +1,4 @@
-// An exercise for a ticket, and for the terminal.
+// Renders an exercise as Markdown for a ticket, and as terminal text.
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
 import { concat, joinWith, printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";

@@ -1,4 +1,4 @@
-// A fleet's standing as metrics. Due dates are timestamps, so an alarm fires even after the last push.
+// A fleet's status as metrics. Due dates are timestamps, so an alarm fires even if pushes stop.
 import { backupFamilies } from "../backup/metrics.ts";
 import { type Family, type Labels, metricsText } from "../history/metrics-text.ts";
 import { type SubjectKey, subjectDetail } from "../history/subjects.ts";
@@ -46,7 +46,7 @@ export function fleetMetrics({ clusters, nowMs }: FleetStatus): string {
   ]);
 }
 
-/** An empty subject is left out, so its series stays what it was in 0.3. */
+/** An empty subject is omitted, which keeps the series the same as in 0.3. */
 function labelsOf(cluster: string, of: SubjectKey | null): Labels {
   if (of === null) return { target: cluster };
   const subject = subjectDetail(of);

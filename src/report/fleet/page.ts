@@ -1,4 +1,4 @@
-// All clusters of a bucket on one page: what needs somebody, then each cluster's latest results.
+// All clusters of a bucket on one page: what needs attention, then each cluster's latest results.
 
 import type { Outcome } from "../../core/outcome.ts";
 import { type Attempt, clusterPage } from "../../core/records/bucket-records.ts";

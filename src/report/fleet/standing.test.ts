@@ -58,12 +58,12 @@ test("an empty bucket is an alarm, and a broken cluster comes first", () => {
   expect(messageText(fleetHeadline(standing([passed, broken])))).toMatch(/^1 cluster may still be broken\. 0 of 1 cluster passed/);
 });
 
-test("the due date is a timestamp, so it passes without another push", () => {
+test("the due date is a timestamp, so it can expire without another push", () => {
   const due = Date.parse("2026-12-29T02:17:00Z") / 1000;
   expect(fleetMetrics(standing([passed]))).toContain(`firedrill_drill_due_timestamp_seconds{target="shop",playbook="pod-kill"} ${due}\n`);
 });
 
-test("what a cluster said stays text on the page, and a second try is marked", () => {
+test("the page escapes text from a cluster and marks a second try", () => {
   const tries = ["2026-12-23", "2026-12-24"].map((day) => attempt(day, "error", { round: "r", text: "<script>x</script>" }));
   const page = renderFleet(standing(tries), new Set());
   expect(page).toContain("&lt;script&gt;x");

@@ -1,4 +1,4 @@
-// Where each cluster stands: what was drilled, what should have been, and what needs somebody now.
+// Status of each cluster: what was drilled, what is overdue, and what needs attention.
 import type { BackupFigures } from "../../core/backup/figures.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Attempt, FleetRecord } from "../../core/records/bucket-records.ts";
@@ -9,7 +9,7 @@ import { nextDue } from "../history/due.ts";
 import { groupBySubject, type Retirement, type SubjectGroup, type SubjectKey } from "../history/subjects.ts";
 
 export interface Limits {
-  /** Null: as the cluster's fleet says, else each playbook's cadence. */
+  /** Null uses the fleet's setting, else each playbook's cadence. */
   readonly withinMs: number | null;
   readonly backupWithinMs: number | null;
 }
@@ -21,7 +21,7 @@ export interface PlaybookStatus extends SubjectKey {
   /** The newest attempt, if it is over and has no result. */
   readonly notDrilled: Attempt | null;
   readonly isSecondTry: boolean;
-  /** Of the latest attempt that judged a backup. */
+  /** Figures from the latest attempt that judged a backup. */
   readonly backup: BackupFigures | null;
   /** Unix time in ms; null where nothing is expected. */
   readonly dueMs: number | null;
@@ -30,7 +30,7 @@ export interface PlaybookStatus extends SubjectKey {
 }
 
 interface BackupStatus {
-  /** Null: the cluster has to have a backup, and none was rehearsed yet. */
+  /** Null if the cluster must have a backup and none was rehearsed yet. */
   readonly of: SubjectKey | null;
   readonly restored: Attempt | null;
   readonly last: Attempt | null;
@@ -46,13 +46,13 @@ export interface ClusterStatus {
   readonly findings: readonly Finding[];
 }
 
-/** Worst first. A failed drill did happen, so it alone makes nothing overdue. */
+/** Worst first. A failed drill still counts as run, so it is not overdue for that reason. */
 export const FINDING_KINDS = ["left-broken", "unfinished", "unreadable", "overdue", "backup", "not-drilled", "failed"] as const;
 
 export interface Finding {
   readonly kind: (typeof FINDING_KINDS)[number];
   readonly cluster: string;
-  /** Null: about the whole cluster. */
+  /** Null for a cluster-wide finding. */
   readonly of: SubjectKey | null;
   /** The subject's latest attempt, by which it can be retired. */
   readonly lastRun?: string | undefined;
@@ -77,7 +77,7 @@ export interface Expected extends Pick<FleetRecord, "backupWithinMs" | "roundMs"
 
 const DAY_MS = 86_400_000;
 const RECENT = 12;
-/** Outside a fleet: longer than any run, and than an evening's exercise. */
+/** Outside a fleet, an attempt may stay open this long, which exceeds any run or an evening's exercise. */
 const OPEN_FOR_MS = DAY_MS / 2;
 
 export function clusterStatus(
@@ -102,7 +102,7 @@ export function clusterStatus(
   const ofPlaybooks = playbooks.flatMap((each) =>
     [scheduleFinding(each, expected?.isMissing === true, nowMs) ?? [], failureFinding(each) ?? []].flat(),
   );
-  // Where one cadence sets both dates, a rehearsal that did not happen is told once.
+  // If one cadence sets both due dates, report a missed rehearsal only once.
   const isTold = ({ last }: BackupStatus): boolean =>
     expected === null &&
     limits.backupWithinMs === null &&
@@ -136,7 +136,7 @@ function subjectsOf(cluster: string, attempts: readonly Attempt[], retirements: 
   );
 }
 
-/** Empty where the record's name says it. Labs share one record, and so need their own names. */
+/** Empty if the record's name implies the target. Labs share one record, so they need their own names. */
 function otherTarget(cluster: string, { target = "" }: Attempt): string {
   return target === `cluster:${cluster}` || target === `standalone:${cluster}` ? "" : target;
 }
@@ -145,7 +145,7 @@ function keyOf({ playbook, target, subject }: SubjectKey): SubjectKey {
   return { playbook, target, subject };
 }
 
-/** What was never done is due when the first round has had its time. */
+/** A drill that never ran is due at the end of the first round. */
 function firstDue(expected: Expected | null): number | null {
   return expected === null ? null : Date.parse(expected.since) + expected.roundMs;
 }
@@ -184,7 +184,7 @@ function backupStatuses(groups: readonly Group[], expected: Expected | null, lim
     const dueMs = dueOf(group.attempts, restored, withinMs, null);
     return dueMs === null ? [] : [{ of: keyOf(group), restored, last: group.attempts.at(-1) ?? null, dueMs }];
   });
-  // The rehearsal of a fleet's `backup` runs in its rounds, beside the playbooks that it plans.
+  // A fleet's `backup` rehearsal runs in its rounds but is not one of the planned playbooks.
   const isMissing =
     expected?.hasBackup === true ? !rehearsed.some((group) => isInRound(group) && !isPlanned(group)) : rehearsed.length === 0;
   const clusterWithinMs = expected?.hasBackup === true ? withinMs : limits.backupWithinMs;
@@ -212,7 +212,7 @@ function dueOf(
 
 type OwnFinding = Omit<Finding, "cluster">;
 
-/** A run starts only on a cluster without leftovers, so a later result clears what came before it. A rehearsal looks at no cluster. */
+/** A run starts only on a cluster without leftovers, so a later result clears earlier findings. Rehearsals don't check the cluster and clear nothing. */
 function openFindings(cluster: string, attempts: readonly Attempt[], openForMs: number, nowMs: number): readonly OwnFinding[] {
   const drilled = attempts.findLastIndex(
     ({ hasResult, restoredBackup, isRehearsal }) => hasResult && restoredBackup !== true && isRehearsal !== true,
@@ -237,7 +237,7 @@ function scheduleFinding(standing: PlaybookStatus, isMissing: boolean, nowMs: nu
   return why !== null && notDrilled?.openOn === undefined ? { ...about, kind: "not-drilled", attempt: notDrilled, text: why } : null;
 }
 
-/** Only a pass ends a failure; a later attempt without a result doesn't. */
+/** Only a pass clears a failure; a later attempt without a result doesn't. */
 function failureFinding(standing: PlaybookStatus): OwnFinding | null {
   const { lastResult } = standing;
   if (lastResult?.outcome !== "failed") return null;

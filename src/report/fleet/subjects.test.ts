@@ -62,7 +62,7 @@ test("a retired subject raises no alarm until it is tried again", () => {
   expect(findings([failed, rehearsal(24, "failed", "billing")], null, retired)).toEqual(["failed billing"]);
 });
 
-test("neither a failed rehearsal nor another lab's pass repairs a cluster", () => {
+test("a failed rehearsal or another lab's pass doesn't clear a broken cluster", () => {
   const broken = attempt("2026-12-21", "error", { exitCode: 4, openOn: { type: "cluster", name: "shop", fingerprint: "f" } });
   expect(findings([broken, failed])).toContain("left-broken");
   expect(findings([{ ...broken, target: "local:a" }, attempt("2026-12-22", "passed", { target: "local:b" })])).toContain(

@@ -1,4 +1,4 @@
-// A fleet's standing for a terminal, and for programs.
+// Renders a fleet's status as terminal text and JSON.
 import { concat, joinWith } from "../../text/layout.ts";
 import { counted, messageJson, oneOrMany, say, type Text } from "../../text/say.ts";
 import { type SubjectKey, subjectDetail, subjectName } from "../history/subjects.ts";

@@ -1,4 +1,4 @@
-// What the index knows of each attempt: from the run's folder when there is one, else from the ledger alone.
+// The attempts in the index, from the run's folder if it exists, else from the ledger.
 
 import type { Outcome } from "../../core/outcome.ts";
 import { lastingTarget } from "../../core/records/subject.ts";
@@ -11,11 +11,11 @@ export interface IndexEntry extends ReviewSummary {
   /** Link to the run's folder, relative to the index. */
   readonly dir: string;
   readonly record: RunSummary;
-  /** Its sentence in the page's language, asked for where it is shown: it takes the journal. Without it the record's, which is English. */
+  /** Headline in the page's language, computed lazily because it reads the journal. Defaults to the record's English one. */
   readonly sentence?: () => string;
 }
 
-/** One attempt as the ledger has it; `outcome` null: opened and never closed. */
+/** One attempt from the ledger. `outcome` is null if it was never closed. */
 export interface IndexAttempt {
   readonly run: string;
   readonly playbook: string;
@@ -27,7 +27,7 @@ export interface IndexAttempt {
   readonly detail: string | null;
 }
 
-/** What `attemptsOf` needs of a ledger line. */
+/** The fields of a ledger line that `pairAttempts` needs. */
 export interface LedgerLine {
   readonly ts: string;
   readonly event: "opened" | "closed";
@@ -60,9 +60,9 @@ export interface IndexRow {
   readonly outcome: Outcome | null;
   readonly hasResult: boolean;
   readonly text: string;
-  /** What `text` is when nobody recorded a sentence. */
+  /** Translatable placeholder for `text` when no reason was recorded. */
   readonly unsaid: Message | null;
-  /** null: the ledger knows it, but there is no folder. */
+  /** Null if the attempt is in the ledger but has no folder. */
   readonly entry: IndexEntry | null;
 }
 

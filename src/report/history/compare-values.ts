@@ -1,4 +1,4 @@
-// When one measured value is worse than another: only when what each of them could be does not overlap.
+// Compares measured values. One is worse than another only if their error ranges don't overlap.
 
 import { type Message, say } from "../../text/say.ts";
 import { badness } from "../run/objective-value.ts";
@@ -11,7 +11,7 @@ export interface Range {
   readonly high: number;
 }
 
-/** How `b` compares with `a`. "within": their ranges overlap, so nothing can be said beyond the resolution. "unknown": one has no range. */
+/** Compares `b` with `a`. "within" means the ranges overlap, and "unknown" that one has no range. */
 export function compareRanges(kind: ObjectiveSummary["kind"], a: Range | null, b: Range | null): Change {
   if (a === null || b === null) return "unknown";
   const [before, after] = [badRange(kind, a), badRange(kind, b)];

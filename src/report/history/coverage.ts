@@ -1,4 +1,4 @@
-// Two parts of the index that speak of what is missing: findings that are still open, and what was never drilled.
+// Index sections for open findings and drill coverage.
 
 import { known } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -59,7 +59,7 @@ export function findingsSection(findings: readonly OpenFinding[]): Markup | fals
   ]);
 }
 
-/** What was drilled and what never was. */
+/** The coverage section, listing what was and wasn't drilled. */
 export function coveragePart(coverage: Coverage): Part {
   const drilled = coverage.drills.filter(({ runs }) => runs > 0).length;
   const body = [

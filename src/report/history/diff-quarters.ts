@@ -1,5 +1,4 @@
-// Two quarters side by side. A quarter has few runs: no averages, but the range of all its values, and worse only where the ranges do
-// not touch.
+// Compares two quarters. With so few runs it uses each quarter's range instead of an average, and reports a change only if the ranges don't overlap.
 
 import { type Message, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -12,9 +11,9 @@ import { environmentOf, type ObjectiveSummary, type RunSummary } from "./summary
 export interface QuarterSide {
   /** Runs with a value. */
   readonly runs: number;
-  /** Each of them, oldest first, in the unit of the objective's kind. */
+  /** Their values, oldest first, in the unit of the objective's kind. */
   readonly values: readonly number[];
-  /** Of all of them with their resolution; null when one of them has none. */
+  /** Range of all values including their error bounds; null if any has no bounds. */
   readonly low: number | null;
   readonly high: number | null;
   readonly missed: number;
@@ -94,7 +93,7 @@ interface Measured {
   readonly environment: Message;
 }
 
-/** Only values of the same objective, defined the same way, in the same class of environment are held against each other. */
+/** Compares values only if objective, definition and class of environment all match. */
 function objectivesOf(a: readonly RunSummary[], b: readonly RunSummary[]): readonly QuarterObjective[] {
   const keyOf = ({ objective, environment }: Measured): string => JSON.stringify([objective.id, objective.definition, environment]);
   const [before, after] = [a, b].map((runs) =>

@@ -1,4 +1,4 @@
-// Two runs, or two quarters, for a terminal.
+// Terminal output for a comparison of two runs or two quarters.
 
 import { concat, joinWith, printLines, wordOf } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -104,7 +104,7 @@ function quarterRow(objective: QuarterObjective): readonly Text[] {
   return [`  ${SIGN[change] ?? "–"} ${id}`, environment, ...sides, word];
 }
 
-/** Few values are listed, many are given by their range: there are no averages. */
+/** Lists a few values, or gives the range of many. Never an average. */
 function sideText(kind: QuarterObjective["kind"], { values, missed }: QuarterSide): Text {
   if (values.length === 0) return NO_VALUE;
   const show = (value: number): Text => valueText(kind, value);

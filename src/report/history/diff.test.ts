@@ -31,13 +31,13 @@ describe("two runs", () => {
     diffRuns(a, b).objectives.find((objective) => objective.id === id);
   const base = passedRecord();
 
-  test("slower, faster, and within the resolution", () => {
+  test("a recovery time is slower, faster or within the resolution", () => {
     expect(of(restoredAfter(base, 1000), restoredAfter(base, 1041))).toMatchObject({ change: "worse", word: say`slower` });
     expect(of(restoredAfter(base, 1000), restoredAfter(base, 1040))).toMatchObject({ change: "within", word: say`within the resolution` });
     expect(of(restoredAfter(base, 1041), restoredAfter(base, 1000))).toMatchObject({ change: "better", word: say`faster` });
   });
 
-  test("writes are counted, a share is known to its sampling", () => {
+  test("lost writes compare exactly, and shares within their sampling resolution", () => {
     expect(of(base, failedRecord(), "nothing-lost")).toMatchObject({ change: "worse", word: say`more lost` });
     const share = (value: number): RunRecord => ({
       ...base,
@@ -47,7 +47,7 @@ describe("two runs", () => {
     expect(of(share(0.98), share(0.980_1), "mostly-up")).toMatchObject({ change: "within" });
   });
 
-  test("a time that was never seen interrupted lies between nothing and its bound", () => {
+  test("a recovery with no observed interruption ranges from zero to its bound", () => {
     const unseen = {
       ...base,
       objectives: base.objectives.map((each) => (each.spec.id === "writes-back" ? { ...each, measuredValue: 60 } : each)),
@@ -64,7 +64,7 @@ describe("two runs", () => {
     expect(of(base, unseen)?.change).toBe("better");
   });
 
-  test("not compared: another playbook, another class of environment, another definition; it says which", () => {
+  test("a different playbook, environment or definition is not comparable, with the reason", () => {
     const playbook = diffRuns(base, startedAs(base, { playbook: { name: "other" } }));
     expect(playbook.notComparable).toEqual([say`different playbooks: ${"etcd-leader-crash"} and ${"other"}`]);
     const place = diffRuns(base, startedAs(base, { target: { disposable: false } }));
@@ -76,12 +76,12 @@ describe("two runs", () => {
     expect(defined).toMatchObject({ change: "not-comparable", word: say`the objective's definition changed (kind, probes or step)` });
   });
 
-  test("another limit is compared all the same, and told", () => {
+  test("a changed limit is reported and the values are still compared", () => {
     const stricter = promising(base, "writes-back", { promise: { kind: "rto", limitMs: 1000, of: "serviceRestored" } });
     expect(of(base, stricter)).toMatchObject({ change: "within", a: { limit: 5000 }, b: { limit: 1000 } });
   });
 
-  test("only in one, or without a value", () => {
+  test("an objective that is missing or unmeasured in one run is reported as such", () => {
     const unmeasured = { ...base, objectives: base.objectives.map((each) => ({ ...each, measuredValue: null })) };
     expect(of(base, unmeasured)).toMatchObject({ change: "unknown", word: say`not measured in both` });
     const fewer = { ...base, objectives: base.objectives.slice(1) };
@@ -89,7 +89,7 @@ describe("two runs", () => {
     expect(of(fewer, base)).toMatchObject({ change: "only-b", a: null });
   });
 
-  test("versions, constants, parameters, plan, probes, rules and tool that changed; nothing when nothing did", () => {
+  test("only changed versions, constants, parameters, plan, probes, rules and tool are listed", () => {
     expect(diffRuns(base, base).differences).toEqual([]);
     const other: RunRecord = {
       ...startedAs(base, { parameters: { hold: "21s", new: 1 }, tool: { name: "firedrill", version: "0.2.0", node: "24.21.0" } }),
@@ -110,7 +110,7 @@ describe("two runs", () => {
     ]);
   });
 
-  test("a step that was held for longer is a difference of the plan; another victim of the same role is none", () => {
+  test("a longer hold is a plan difference, but another victim in the same role is not", () => {
     const withPlan = (holdMs: number, victim: string): RunRecord => ({
       ...base,
       plan:
@@ -148,7 +148,7 @@ describe("two runs", () => {
     ]);
   });
 
-  test("as text: what changed, in words", () => {
+  test("the text describes what changed", () => {
     const text = renderRunDiff(diffRuns(base, failedRecord()));
     expect(text).toContain("The outcome changed: passed, then failed.");
     expect(text).toMatch(/✗ writes-back +1\.24 s ± 20 ms +20\.9 s ± 20 ms +slower/);
@@ -170,7 +170,7 @@ describe("two quarters", () => {
   const writes = (runs: readonly ReturnType<typeof entry>[]): QuarterObjective | undefined =>
     diffQuarters({ runs, attempts: [] }, "2026Q3", "2026Q4").playbooks[0]?.objectives.find(({ id }) => id === "writes-back");
 
-  test("worse only where all of one lies beyond all of the other", () => {
+  test("a quarter is worse only if the ranges don't overlap", () => {
     expect(writes([...third, ...fourth(1141, 1200)])).toMatchObject({
       change: "worse",
       word: say`slower`,
@@ -189,7 +189,7 @@ describe("two quarters", () => {
     });
   });
 
-  test("attempts without a folder count; versions seen in one only are told", () => {
+  test("attempts without a folder count, and version differences are reported", () => {
     const newer = { ...base, facts: base.facts === null ? null : { ...base.facts, versions: { etcd: "3.6.17" } } };
     const attempt = { run: "x", playbook: "etcd-leader-crash", target: "t", operator: "o", detail: null };
     const diff = diffQuarters(
@@ -207,7 +207,7 @@ describe("two quarters", () => {
     ]);
   });
 
-  test("as text: few values are listed, many are a range, never an average", () => {
+  test("the text lists a few values or gives the range of many, never an average", () => {
     const text = renderQuarterDiff(diffQuarters({ runs: [...third, ...fourth(1200)], attempts: [] }, "2026Q3", "2026Q4"));
     expect(text).toMatch(/✗ writes-back +local, disposable +900 ms, 1 s, 1\.1 s +1\.2 s +slower/);
     const many = Array.from({ length: 5 }, (_each, at) =>

@@ -1,4 +1,4 @@
-// Two runs side by side: what became slower or faster beyond the resolution, and what else was different.
+// Compares two runs: changes beyond the measurement resolution, and other differences.
 import { lostWrites } from "../../core/data/data-ledger.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
@@ -40,7 +40,7 @@ export interface ObjectiveDiff {
 export interface Difference {
   readonly what: "playbook" | "parameter" | "plan" | "probe" | "version" | "constant" | "tool" | "rule";
   readonly name: string;
-  /** null: it is not there. */
+  /** Null if absent in that run. */
   readonly a: string | null;
   readonly b: string | null;
 }
@@ -49,14 +49,14 @@ export interface RunDiff {
   readonly schema: "firedrill.dev/diff/v1";
   readonly a: RunRef;
   readonly b: RunRef;
-  /** Why no value of the two can be compared; empty when they can. */
+  /** Reasons why the runs' values can't be compared; empty if they can. */
   readonly notComparable: readonly Message[];
   readonly outcomeChanged: boolean;
   readonly objectives: readonly ObjectiveDiff[];
   readonly differences: readonly Difference[];
 }
 
-/** Compares run `b` with run `a`. Pure. Throws an Error for a record that is not what it should be. */
+/** Compares run `b` with run `a`. Pure. Throws for a malformed record. */
 export function diffRuns(a: RunRecord, b: RunRecord): RunDiff {
   const [before, after] = [summaryOf(a), summaryOf(b)];
   const notComparable = unlike(before, after);
@@ -151,7 +151,7 @@ function short(digest: string): string {
   return digest.slice(0, 12);
 }
 
-/** What the plan was, step by step, without what is picked anew each time. */
+/** Describes the plan step by step, omitting the victims' names, which vary between runs. */
 function planOf({ plan }: RunRecord): Texts {
   if (plan === null) return {};
   const steps = plan.steps.map(({ name, kind, drill, with: given, holdMs, victims }, index): readonly [string, string] => [

@@ -19,13 +19,13 @@ test.each([
   expect(nextDue(pass, cadence)).toBe(due);
 });
 
-test("days between days", () => {
+test("daysBetween counts calendar days and is NaN for an invalid date", () => {
   expect(daysBetween("2026-02-27", "2026-03-01")).toBe(2);
   expect(daysBetween("2026-03-01T23:00:00Z", "2026-02-27")).toBe(-2);
   expect(daysBetween("soon", "2026-02-27")).toBeNaN();
 });
 
-test("quarters of UTC", () => {
+test("quarters are computed in UTC", () => {
   expect(["2026-01-01T00:00:00Z", "2026-03-31T23:59:59Z", "2026-04-01T00:00:00Z", "2026-12-31T23:59:59Z"].map(quarterOf)).toEqual([
     "2026Q1",
     "2026Q1",

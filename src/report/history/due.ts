@@ -1,4 +1,4 @@
-// When a drill is due again. Calendar arithmetic by hand: no clock, no time zone, nothing that depends on when or where the page is made.
+// Computes due dates with plain calendar arithmetic, independent of the clock and time zone.
 import { parseDuration } from "../../util/duration.ts";
 
 const CADENCE_MONTHS: Readonly<Record<string, number>> = {
@@ -12,10 +12,10 @@ const CADENCE_MONTHS: Readonly<Record<string, number>> = {
 };
 const CADENCE_DAYS: Readonly<Record<string, number>> = { daily: 1, weekly: 7, fortnightly: 14 };
 const DAY_MS = 86_400_000;
-/** A hundred years: beyond that nothing is ever due. */
+/** A hundred years. Longer cadences are never due. */
 const LONGEST_DAYS = 36_525;
 
-/** The day (YYYY-MM-DD, UTC) by which a drill is due again; null for a cadence that is no known word and no duration such as "90d". */
+/** The day (YYYY-MM-DD, UTC) by which a drill is due again; null unless the cadence is a known word or a duration such as "90d". */
 export function nextDue(lastPass: string, cadence: string | null): string | null {
   const word = cadence?.trim().toLowerCase() ?? "";
   const match = /^(\d{4})-(\d{2})-(\d{2})T/.exec(lastPass);
@@ -28,7 +28,7 @@ export function nextDue(lastPass: string, cadence: string | null): string | null
   return months === undefined ? null : addMonths(year, month, day, months);
 }
 
-/** Whole days from one day (YYYY-MM-DD) to another, negative when it is earlier; NaN when one of them is no day. */
+/** Days from one date (YYYY-MM-DD) to another, negative if it is earlier; NaN for an invalid date. */
 export function daysBetween(from: string, to: string): number {
   return Math.round((Date.parse(`${to.slice(0, 10)}T00:00:00Z`) - Date.parse(`${from.slice(0, 10)}T00:00:00Z`)) / DAY_MS);
 }
@@ -41,7 +41,7 @@ export function quarterOf(iso: string): string {
 function addMonths(year: number, month: number, day: number, months: number): string {
   const at = year * 12 + month + months;
   const [newYear, newMonth] = [Math.floor(at / 12), at % 12];
-  // A month later than the 31st is the last day of a shorter month, not the 1st of the one after it.
+  // Clamp to the last day of a shorter month instead of rolling over into the next.
   const last = new Date(Date.UTC(newYear, newMonth + 1, 0)).getUTCDate();
   return dayOf(Date.UTC(newYear, newMonth, Math.min(day, last)));
 }

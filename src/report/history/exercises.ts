@@ -12,19 +12,19 @@ type Statement = "scenario" | "risk" | "participants" | "absent" | "providers" |
 export interface IndexExercise extends ReviewSummary {
   /** Its folder, relative to the index. */
   readonly dir: string;
-  /** Of its suite. */
+  /** Name of its suite. */
   readonly name: string;
   readonly title: string;
-  /** As --target names it. */
+  /** In the form that --target takes. */
   readonly cluster: string;
   readonly disposable: boolean;
   readonly startedAt: string;
-  /** null: it has not finished. */
+  /** Null if it has not finished. */
   readonly outcome: Outcome | null;
   readonly leftBroken: boolean;
   readonly verdict: Text;
   readonly runs: readonly string[];
-  /** From `spec.exercise`; empty where it says nothing. */
+  /** From `spec.exercise`; empty for fields that are not set. */
   readonly stated: Readonly<Record<Statement, readonly string[]>>;
 }
 

@@ -1,4 +1,4 @@
-// Findings of reviews as the index shows them: those that are open, with their age.
+// Open review findings with their age, for the index.
 import type { Review } from "../../core/records/review.ts";
 import { daysBetween } from "./due.ts";
 
@@ -27,7 +27,7 @@ export interface OpenFinding extends IndexFinding {
   readonly overdueDays: number | null;
 }
 
-/** What a run's or an exercise's review says; empty without one. */
+/** Summary of a run's or an exercise's review; empty without one. */
 export interface ReviewSummary {
   readonly review?: Pick<Review, "decision" | "reportedTo">;
   readonly findings?: readonly IndexFinding[];

@@ -1,11 +1,11 @@
-// What many runs of one playbook on one subject say together: when it passed last, when it is due again, and each objective's values over time.
+// History of one playbook on one subject: the last pass, the next due date, and each objective's values over time.
 import type { Outcome } from "../../core/outcome.ts";
 import { groupRuns, type IndexAttempt, type IndexEntry, type IndexGroup, type IndexRow } from "./attempts.ts";
 import { daysBetween, nextDue } from "./due.ts";
 import { compareSubjects, type Retirement, type SubjectKey } from "./subjects.ts";
 import { BASES, type Basis, basisOf, type ObjectiveSummary } from "./summary.ts";
 
-/** A playbook that is meant to be run, whether it ever was or not. */
+/** A playbook that should be run, whether or not it ever was. */
 export interface PlannedPlaybook {
   readonly name: string;
   readonly title: string;
@@ -13,7 +13,7 @@ export interface PlannedPlaybook {
   readonly sha256?: string;
 }
 
-/** When the fleet's page expects the next result of a subject. */
+/** A subject's next due date, as on the fleet page. */
 interface FleetSchedule {
   readonly playbook: string;
   /** Its latest attempts; none for a playbook that was never tried. */
@@ -33,7 +33,7 @@ export interface HistoryInput {
   readonly attempts: readonly IndexAttempt[];
   readonly planned?: readonly PlannedPlaybook[];
   readonly retirements?: readonly Retirement[];
-  /** Of one cluster in a bucket. Its page says what the fleet's page says, whatever the playbooks' own cadence. */
+  /** Set for one cluster in a bucket. Its page uses the fleet's due dates instead of the playbooks' cadence. */
   readonly cluster?: ClusterSchedule | undefined;
   /** The day that "overdue" and ages refer to: YYYY-MM-DD, UTC. */
   readonly asOf: string;
@@ -43,7 +43,7 @@ export interface ObjectivePoint {
   readonly row: IndexRow;
   /** undefined: this attempt has no such objective, or no folder. */
   readonly objective: ObjectiveSummary | undefined;
-  /** What changed since the point before, so that the two cannot be compared: playbook, parameters, objective, environment. */
+  /** Changes since the previous point that prevent comparison: playbook, parameters, objective, environment. */
   readonly changed: readonly Basis[];
 }
 
@@ -63,7 +63,7 @@ export interface PlaybookHistory extends SubjectKey {
   readonly last: IndexRow | null;
   readonly lastResult: IndexRow | null;
   readonly lastPass: IndexRow | null;
-  /** All of them when it never passed. */
+  /** Counts all attempts if it never passed. */
   readonly attemptsSincePass: number;
   /** YYYY-MM-DD; null without a cadence, or without a pass to count from. */
   readonly nextDue: string | null;
@@ -143,7 +143,7 @@ function pointsOf(rows: readonly IndexRow[], id: string): readonly ObjectivePoin
   return rows.map((row): ObjectivePoint => {
     const record = row.entry?.record;
     const objective = record?.objectives.find((each) => each.id === id);
-    // An attempt without a folder or without the objective says nothing about what it ran: it breaks no line.
+    // An attempt without a folder or without the objective has no known basis, so it doesn't break the line.
     if (record === undefined || objective === undefined) return { row, objective, changed: [] };
     const now = basisOf(record, objective);
     const before = basis ?? now;

@@ -1,11 +1,11 @@
-// index.json: what the page says, for programs. Derived like the page, and rebuilt with it.
+// index.json, the machine-readable form of the index page. It is rebuilt with the page.
 
 import { messageText } from "../../text/say.ts";
 import type { IndexRow } from "./attempts.ts";
 import type { PlaybookHistory } from "./history.ts";
 import type { IndexModel } from "./model.ts";
 
-/** The index as JSON, one attempt a line so that versions of it can be compared. Documented in docs/history.md. */
+/** The index as JSON, one attempt per line for easy diffing. Documented in docs/history.md. */
 export function indexJson(model: IndexModel): string {
   const { asOf, generatedFrom, problems, histories, findings, coverage, leftBroken } = model;
   const head = {

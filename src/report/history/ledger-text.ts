@@ -1,4 +1,4 @@
-// What a check of the ledger found, for a terminal.
+// Terminal output of a ledger check.
 
 import { concat, printLines } from "../../text/layout.ts";
 import { counted, ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
@@ -7,15 +7,15 @@ import { oneLine } from "../html/escape.ts";
 export interface LedgerChecked {
   readonly schema: "firedrill.dev/ledger-check/v1";
   readonly ok: boolean;
-  /** Nothing is wrong but its line endings. */
+  /** Converted line endings are its only problem. */
   readonly unreadable?: true;
   readonly lines: number;
   readonly attempts: number;
-  /** Run folders that it was held against. */
+  /** Number of run folders it was checked against. */
   readonly runs: number;
   /** Digest of the last line. */
   readonly head: string;
-  /** What does not hold, first thing first. */
+  /** Integrity problems, in order. */
   readonly problems: readonly Text[];
   /** Attempts opened and not closed. */
   readonly open: readonly string[];

@@ -1,5 +1,5 @@
-// Metrics as text that is valid both in the Prometheus format 0.0.4 and as OpenMetrics 1.0: gauges only (what is counted here can shrink when
-// folders are archived), no timestamps, families in one piece, and "# EOF", which is a comment in one and required in the other.
+// Metrics text that is valid as both Prometheus 0.0.4 and OpenMetrics 1.0: no timestamps, contiguous families, and a final "# EOF" (a comment in
+// one, required in the other). All are gauges, because counts can shrink when folders are archived.
 
 export type Labels = Readonly<Record<string, string>>;
 

@@ -1,4 +1,4 @@
-// Everything the index says, before it is written as a page or as JSON.
+// The index's data model, shared by the page and the JSON.
 
 import { countText } from "../../text/count.ts";
 import type { Text } from "../../text/say.ts";
@@ -10,15 +10,15 @@ import { type HistoryInput, historiesOf, type PlaybookHistory } from "./history.
 export interface IndexInput extends HistoryInput {
   /** Oldest first. */
   readonly exercises?: readonly IndexExercise[];
-  /** Drills there are; without them nothing can be said about what was never drilled. */
+  /** All known drills, needed to report those that never ran. */
   readonly drills?: readonly KnownDrill[];
-  /** Things wrong with what was read: a damaged ledger, folders without a journal. */
+  /** Problems with the input, such as a damaged ledger or folders without a journal. */
   readonly problems?: readonly Text[];
 }
 
 export interface IndexModel {
   readonly asOf: string;
-  /** Of one cluster in a bucket: its name. */
+  /** The cluster's name, if this index is for one cluster in a bucket. */
   readonly cluster: string | null;
   /** e.g. "12 folders and 31 attempts in the ledger". */
   readonly generatedFrom: string;

@@ -26,7 +26,7 @@ function value(samples: readonly Sample[], name: string, labels: Readonly<Record
 describe("metrics", () => {
   const samples = metrics({ runs: RUNS });
 
-  test("when it ran, when it passed, when it is due, and that it is overdue", () => {
+  test("report the last run, last pass, due date and overdue state", () => {
     expect(value(samples, "firedrill_last_run_timestamp_seconds")).toBe(Date.parse("2026-08-21T09:00:00Z") / 1000);
     expect(value(samples, "firedrill_last_pass_timestamp_seconds")).toBe(Date.parse("2026-05-31T09:00:00Z") / 1000);
     expect(value(samples, "firedrill_next_due_timestamp_seconds")).toBe(Date.parse("2026-08-31T00:00:00Z") / 1000);
@@ -44,7 +44,7 @@ describe("metrics", () => {
     expect(value(samples, "firedrill_attempts", { outcome: "passed" })).toBe(1);
   });
 
-  test("values in seconds with bounds and limit; what is no time has its own family", () => {
+  test("durations are in seconds with bounds and limit, and other values have their own family", () => {
     const writes = { objective: "writes-back" };
     expect(value(samples, "firedrill_recovery_seconds", writes)).toBe(20.9);
     expect(value(samples, "firedrill_recovery_low_seconds", writes)).toBe(20.88);
@@ -85,8 +85,8 @@ describe("metrics", () => {
     ["quotes and backslashes", `a"b\\c\nd{}=,`],
     ["escapes and direction marks", `\u001b[31m\u202e`],
     ["10,000 characters", "n".repeat(10_000)],
-  ])("hostile names stay one label: %s", (_what, name) => {
-    // Looks the same once what a terminal would obey is taken out.
+  ])("hostile names stay within one label: %s", (_what, name) => {
+    // Identical to `name` once terminal escapes are stripped.
     const twin = `\u001b[1m${name}`;
     const runs = [name, twin].map((playbook, at) =>
       entry(startedAs(passedRecord(), { playbook: { name: playbook } }), `r${at}`, "2026-05-31T09:00:00.000Z"),
@@ -99,7 +99,7 @@ describe("metrics", () => {
   });
 });
 
-describe("the reader of this test", () => {
+describe("the test's metrics parser", () => {
   const good = '# HELP a_b x\n# TYPE a_b gauge\na_b{c="d"} 1\n# EOF\n';
   test.each([
     ["no end", good.replace("# EOF\n", "")],
@@ -112,7 +112,7 @@ describe("the reader of this test", () => {
   ])("refuses %s", (_what, text) => {
     expect(() => parseMetrics(text)).toThrow(/./);
   });
-  test("takes the good one", () => {
+  test("accepts valid text", () => {
     expect(parseMetrics(good)).toEqual([{ name: "a_b", labels: { c: "d" }, value: 1 }]);
   });
 });
@@ -134,7 +134,7 @@ describe("trend", () => {
   }).histories;
   const trend = trendOf(histories, { asOf: "2026-11-21", problems: [] });
 
-  test("one point for a run and an objective, oldest first, saying what it cannot be compared across", () => {
+  test("has one point per run and objective, oldest first, with changes that prevent comparison", () => {
     expect(trend.points).toHaveLength(9);
     const writes = trend.points.filter(({ objective }) => objective === "writes-back");
     expect(
@@ -147,11 +147,11 @@ describe("trend", () => {
     expect(trend.points.find(({ objective }) => objective === "mostly-up")).toMatchObject({ unit: "share", value: 0.981, of: null });
   });
 
-  test("one playbook of several", () => {
+  test("can be filtered by playbook", () => {
     expect(trendOf(histories, { asOf: "2026-11-21", problems: [], playbook: "other" }).points).toEqual([]);
   });
 
-  test("as text, with problems at the end", () => {
+  test("renders as text with problems at the end", () => {
     const text = renderTrend({ ...trend, problems: ["line 3 is missing"] });
     expect(text).toMatch(/^etcd-leader-crash: writes-back\n {2}2026-05-31 09:00:00 UTC {2}✓ met/);
     expect(text).toContain("not comparable with the one above: playbook changed");

@@ -11,13 +11,13 @@ import type { IndexModel } from "./model.ts";
 import type { SubjectKey } from "./subjects.ts";
 import type { ObjectiveSummary } from "./summary.ts";
 
-/** Longest label value in characters: a label is a key, and keys that long help nobody. */
+/** In characters. Labels are keys, so longer values are of no use. */
 const LONGEST_LABEL = 120;
 
 const OUTCOMES = [...(Object.keys(OUTCOME_SIGN) as Outcome[]), "unclosed"] as const;
 const SECONDS: ReadonlySet<ObjectiveSummary["kind"]> = new Set(["rto", "rpo-time", "detection", "latency"] as const);
 
-/** The whole text, ending in "# EOF". A retired subject has no series, so its alarms end. */
+/** The full metrics text, ending in "# EOF". A retired subject has no series, so its alarms clear. */
 export function renderMetrics(index: IndexModel): string {
   const model = { ...index, histories: index.histories.filter(({ retired }) => retired === null) };
   const names = new Labeller();
@@ -117,7 +117,7 @@ function byOutcome(
   );
 }
 
-/** The newest value of each objective, of times in seconds, with its bounds and limit. */
+/** The newest value of each objective with its bounds and limit. Durations are in seconds. */
 function objectiveFamilies({ histories }: IndexModel, names: Labeller): readonly Family[] {
   const newest = histories.flatMap((history) =>
     history.objectives.flatMap(({ id, points }) => {
@@ -186,7 +186,7 @@ function secondsOf(iso: string | undefined): number | null {
   return Number.isFinite(ms) ? ms / 1000 : null;
 }
 
-/** Names as label values: inert and short, and still different from each other, since two equal series make the whole file invalid. */
+/** Turns names into safe, short label values that stay unique, since two equal series make the file invalid. */
 class Labeller {
   readonly #given = new Map<string, string>();
   readonly #taken = new Set<string>();

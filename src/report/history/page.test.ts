@@ -53,25 +53,25 @@ describe("attempts", () => {
     ["a stop by a guard", { ...passedRecord(), ...stopped, aborted: { by: "guard", reason: "" } }, "r9"],
     ["a stop by a guard before any fault", { ...passedRecord(), ...stopped, aborted: { by: "guard", reason: "" }, steps: [] }, "r4"],
     ["an inconclusive drill", { ...passedRecord(), outcome: "inconclusive" }, "r9"],
-  ] as const)("the last result after %s", (_what, record, run) => {
+  ] as const)("picks the last result after %s", (_what, record, run) => {
     const runs = [...RUNS, entry(record, "r9", "2026-10-01T09:00:00.000Z")];
     expect(JSON.parse(indexJson(model({ runs })))).toMatchObject({ playbooks: [{ last: { run: "r9" }, lastResult: { run } }] });
     expect(/failed2026-08-21.*1 later attempt/.test(attempts(index({ runs }), "Every playbook").join())).toBe(run === "r4");
     if (run === "r4") expect(renderMetrics(model({ runs }))).toMatch(/objective_missed\{.*"writes-back".*\} 1/);
   });
 
-  test("one that has a folder is not listed twice", () => {
+  test("an attempt with a folder is not listed twice", () => {
     expect(attempts(index({ runs: RUNS, attempts: [{ ...REFUSED, run: "r4" }] }))).toHaveLength(3);
   });
 
-  test("one never closed, and one that was killed, say so", () => {
+  test("unclosed and killed attempts are labelled", () => {
     const killed = entry(killedRecord(), "r9", "2026-10-01T09:00:00.000Z");
     const [first, second] = attempts(index({ runs: [killed], attempts: [{ ...REFUSED, outcome: null, detail: null }] }), "Refused");
     expect(first).toContain("the runner died, or is still running");
     expect(second).toContain("unfinished");
   });
 
-  test("beyond a hundred the page counts, and index.json has all", () => {
+  test("the page lists a hundred runs and counts the rest, and index.json has all", () => {
     const runs = Array.from({ length: 130 }, (_each, at) =>
       entry(passedRecord(), `r${at}`, `2026-05-01T09:00:${String(at % 60).padStart(2, "0")}.000Z`),
     );
@@ -96,35 +96,35 @@ describe("attempts", () => {
   });
 });
 
-describe("what is due", () => {
+describe("due dates", () => {
   const due = (input: Partial<IndexInput>): string =>
     textOf(all(index(input), "section").find((each) => each.attributes["id"] === "due") as Element);
 
-  test("a drill that did not happen is overdue, with the days", () => {
+  test("a missed drill shows its days overdue", () => {
     const text = due({ runs: RUNS, attempts: [REFUSED] });
     expect(text).toContain("✗ overdue: by 82 days");
     expect(text).toContain("was due by 2026-08-31");
     expect(text).toContain("2026-05-31");
   });
 
-  test("in time it is not overdue, up to and on the day itself", () => {
+  test("a drill is not overdue until the day after its due date", () => {
     expect(due({ runs: RUNS, asOf: "2026-08-31" })).not.toContain("overdue");
     expect(due({ runs: RUNS, asOf: "2026-09-01" })).toContain("by 1 day");
   });
 
-  test("never passed is overdue; without a cadence nothing is", () => {
+  test("a playbook that never passed is overdue, unless it has no cadence", () => {
     const failed = failedRecord();
     expect(due({ runs: [entry(failed, "r1", "2026-11-20T09:00:00.000Z")] })).toContain("never passed");
     const free = startedAs(failed, { playbook: { cadence: null } });
     expect(due({ runs: [entry(free, "r1", "2026-11-20T09:00:00.000Z")] })).not.toContain("overdue");
   });
 
-  test("a pass that left something broken is none", () => {
+  test("a pass that left something broken doesn't count", () => {
     const broken = { ...passedRecord(), leftBroken: true };
     expect(due({ runs: [entry(broken, "r1", "2026-11-20T09:00:00.000Z")] })).toContain("never passed");
   });
 
-  test("a playbook that is meant to be run and never was is listed, and its cadence counts", () => {
+  test("a planned playbook that never ran is listed with its cadence", () => {
     const planned = [
       { name: "never", title: "Never tried", cadence: "weekly" },
       { name: "etcd-leader-crash", title: "x", cadence: "10y" },
@@ -136,7 +136,7 @@ describe("what is due", () => {
   });
 });
 
-test("what needs somebody comes first, and a playbook with a single run has no section", () => {
+test("playbooks that need attention come first, and one with a single run has no section", () => {
   const run = (name: string, record: ReturnType<typeof passedRecord>): IndexEntry =>
     entry(startedAs(record, { playbook: { name, title: name } }), name, "2026-11-01T09:00:00.000Z");
   const late = entry(startedAs(passedRecord(), { playbook: { name: "c-late", title: "c-late" } }), "c", "2025-01-01T09:00:00.000Z");
@@ -156,7 +156,7 @@ test("what needs somebody comes first, and a playbook with a single run has no s
 });
 
 describe("objectives over time", () => {
-  test("each run with its own value, its limit, and in words", () => {
+  test("the chart shows each run's value and the limit, with a text description", () => {
     const svg = all(index({ runs: RUNS, attempts: [REFUSED] }), "svg");
     expect(svg).toHaveLength(3);
     expect(all(svg[0] as Element, "circle")).toHaveLength(3);
@@ -170,7 +170,7 @@ describe("objectives over time", () => {
     ["environment", startedAs(passedRecord(), { target: { disposable: false } })],
     ["environment", startedAs(passedRecord(), { target: { type: "kind" } })],
     ["objective", promising(passedRecord(), "writes-back", { probes: ["etcd-read"] })],
-  ])("another %s breaks the line, and the caption names it", (what, record) => {
+  ])("a changed %s breaks the line, and the caption names it", (what, record) => {
     const marks = (root: Element): number =>
       all(all(root, "svg")[0] as Element, "line").filter(({ attributes }) => attributes["class"] === "mark-line").length;
     expect(marks(index({ runs: RUNS }))).toBe(0);
@@ -179,7 +179,7 @@ describe("objectives over time", () => {
     expect(textOf(all(changed, "figcaption")[0] as Element)).toContain(`${what} changed: don't compare across it`);
   });
 
-  test("another limit moves the limit and breaks nothing", () => {
+  test("a changed limit moves the limit line without breaking the series", () => {
     const stricter = promising(passedRecord(), "writes-back", { promise: { kind: "rto", limitMs: 1000, of: "serviceRestored" } });
     const svg = all(index({ runs: [...RUNS, entry(stricter, "r5", "2026-09-01T09:00:00.000Z")] }), "svg")[0] as Element;
     const heights = all(svg, "line")
@@ -189,7 +189,7 @@ describe("objectives over time", () => {
     expect(all(svg, "line").some(({ attributes }) => attributes["class"] === "mark-line")).toBe(false);
   });
 
-  test("first and last day stand below, the newest value and its limit above", () => {
+  test("the chart shows the first and last day, and the caption the newest value and limit", () => {
     const svg = all(index({ runs: RUNS, attempts: [REFUSED] }), "svg")[0] as Element;
     const days = all(svg, "text")
       .map(textOf)
@@ -200,14 +200,14 @@ describe("objectives over time", () => {
     expect(captions[1]).toContain("nothing-lost: newest 3 writes on 2026-08-21, limit 0 writes");
   });
 
-  test("one that got no value last is told by the newest that did", () => {
+  test("the caption uses the newest measured value if the last run has none", () => {
     const unmeasured = { ...passedRecord(), objectives: passedRecord().objectives.map((each) => ({ ...each, measuredValue: null })) };
     const root = index({ runs: [...RUNS, entry(unmeasured, "r5", "2026-09-01T09:00:00.000Z")] });
     expect(textOf(all(root, "figcaption")[0] as Element)).toContain("newest 20.9 s ± 20 ms on 2026-08-21");
     expect(all(all(root, "svg")[0] as Element, "text").map(textOf)).toContain("2026-09-01");
   });
 
-  test("where there is no room for all, lost data stays and the others are counted", () => {
+  test("when objectives don't all fit, data loss stays and the others are counted", () => {
     const base = passedRecord();
     const [first, ...others] = base.objectives;
     if (first === undefined) throw new Error("no objective");
@@ -225,22 +225,22 @@ describe("objectives over time", () => {
     expect(textOf(index({ runs: RUNS }))).not.toContain("more objective");
   });
 
-  test("under two values there is nothing to draw", () => {
+  test("no chart is drawn for fewer than two values", () => {
     expect(all(index({ runs: RUNS.slice(0, 1) }), "svg")).toHaveLength(0);
   });
 });
 
-test("says where its numbers come from, and that no signature was verified", () => {
+test("the page names its data source and notes that signatures were not verified", () => {
   expect(textOf(index({ runs: RUNS }))).toMatch(/Read from each run's run\.json .* To check signatures, run firedrill report verify/);
 });
 
-test("a day by which a drill is due is never broken in two", () => {
+test("a due date never wraps", () => {
   expect(renderIndex(model({ runs: RUNS.slice(0, 2), asOf: "2026-06-01" }))).toContain(
     '<span class="keep">2026-08-31</span><small>quarterly',
   );
 });
 
-test("in Chinese: cadence, values and promises too; what is not known stays as it was written", () => {
+test("the Chinese page translates cadence, values and promises, and keeps unknown text", () => {
   const base = passedRecord();
   const said = [
     "not measured",
@@ -264,13 +264,13 @@ test("in Chinese: cadence, values and promises too; what is not known stays as i
   expect(page).not.toMatch(/quarterly|0 writes|availability ≥/);
 });
 
-test("names runs that were left broken, and what does not hold", () => {
+test("the page lists runs left broken and integrity problems", () => {
   const text = textOf(index({ runs: [entry(leftBrokenRecord(), "r9", "2026-08-21T09:00:00.000Z")], problems: ["line 3 was removed"] }));
   expect(text).toContain("Still broken");
   expect(text).toContain("line 3 was removed");
 });
 
-test("open findings, overdue ones first, with their age; closed ones are gone", () => {
+test("open findings are listed with their age, overdue first, and closed ones are hidden", () => {
   const finding = { title: "", severity: "high", owner: "ana", ticket: "OPS-1", status: "open", openedAt: "2026-08-22T10:00:00.000Z" };
   const findings = [
     { ...finding, id: "F1", title: "Alert came late", due: null },
@@ -286,7 +286,7 @@ test("open findings, overdue ones first, with their age; closed ones are gone", 
   expect(rows[1]).toContain("91 days");
 });
 
-describe("what was never drilled", () => {
+describe("coverage", () => {
   const DRILLS = [
     { id: "etcd-member-crash", title: "Crash an etcd member" },
     { id: "etcd-partition", title: "Cut members off" },
@@ -294,7 +294,7 @@ describe("what was never drilled", () => {
   const coverage = (input: Partial<IndexInput>): string =>
     textOf(all(index({ drills: DRILLS, ...input }), "section").find((each) => each.attributes["id"] === "coverage") as Element);
 
-  test("drills, component kinds and kinds of objectives", () => {
+  test("lists drills, component kinds and kinds of objectives", () => {
     const text = coverage({ runs: RUNS });
     expect(text).toContain("Drills: 1 of 2 drilled");
     expect(text).toContain("never drilled: Cut members off");
@@ -303,7 +303,7 @@ describe("what was never drilled", () => {
     expect(text).toMatch(/never measured: .*time until data checked/);
   });
 
-  test("a drill whose effect was not proved was tried, not drilled", () => {
+  test("a drill with an unconfirmed effect counts as tried, not drilled", () => {
     const base = passedRecord();
     const record = {
       ...base,
@@ -331,7 +331,7 @@ test("links stay below the index whatever the folder is called", () => {
   expect(link("//evil.example")).toBe("evil.example/report.html");
 });
 
-test("without runs it is a page that says so", () => {
+test("the page reports that no drill has a result when there are no runs", () => {
   expect(textOf(index({}))).toContain("No drill has a result yet.");
 });
 
@@ -353,7 +353,7 @@ describe.each([
     planned: [{ name: `${text}x`, title: text, cadence: "weekly" }],
   };
 
-  test("are only text, and the bytes are the same twice", () => {
+  test("are escaped, and the output is reproducible", () => {
     const html = renderIndex(model(input));
     expect(all(parseMarkup(html, true), "script")).toEqual([]);
     expect(unsafeCharacters(html)).toEqual([]);
@@ -361,13 +361,13 @@ describe.each([
     expect(renderIndex(model(input))).toBe(html);
   });
 
-  test("index.json is one JSON document that gives them back", () => {
+  test("round-trip through index.json", () => {
     const json = JSON.parse(indexJson(model(input))) as { readonly problems: readonly string[]; readonly playbooks: readonly object[] };
     expect(json.problems).toEqual([text]);
   });
 });
 
-test("a folder's record that is none of ours is refused with a sentence", () => {
+test("a malformed record is rejected with a clear message", () => {
   const base = passedRecord();
   expect(() => summaryOf({ ...base, outcome: "great" as "passed" })).toThrow('"great" is no outcome');
   expect(() => summaryOf({ ...base, startedAt: "yesterday" })).toThrow('"yesterday" is no time');

@@ -1,4 +1,4 @@
-// Many runs on one page: what is due, what was found and is open, what was never drilled, and how each playbook fared over time.
+// The index page: due dates, open findings, coverage, and each playbook's results over time.
 
 import { joinWith, known } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -45,7 +45,7 @@ ${exercisesSection(model.exercises)}${histories.length > 0 && dueSection(histori
   return htmlPage(cluster === null ? say`Firedrill: all drills` : say`Drills on ${cluster}`, body, language, STYLE);
 }
 
-/** Names in a sentence: enough to start from. */
+/** Limit on the names listed in one sentence. */
 const MAX_NAMES = 20;
 
 function some(names: readonly string[]): Text {
@@ -94,7 +94,7 @@ function summary(histories: readonly PlaybookHistory[]): Text {
   return joinWith(sentences, " ");
 }
 
-/** What needs somebody comes first: still broken, then not passed, then overdue or without a result; the rest by name; retired subjects last. */
+/** Sort rank: still broken, not passed, overdue or without a result, then the rest by name, and retired subjects last. */
 function urgency(history: PlaybookHistory): number {
   const { lastResult, overdue } = history;
   if ([lastResult, ...laterAttempts(history)].some((row) => row?.entry?.record.leftBroken === true)) return 0;

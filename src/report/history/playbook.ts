@@ -1,4 +1,4 @@
-// One playbook in the index: when it is due, each objective over time, and every result.
+// One playbook's section of the index: its due date, each objective over time, and every result.
 
 import { known } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -14,10 +14,10 @@ import { type ObjectiveHistory, objectivesOf, type PlaybookHistory, resultsOf } 
 import { subjectDetail } from "./subjects.ts";
 import type { ObjectiveSummary } from "./summary.ts";
 
-/** Objectives with a column of their own: as many as leave room for the sentence. The report has all, and the page says that there are more. */
+/** Limit on objective columns, to leave room for the headline. The page counts the rest, and each report has all. */
 const MAX_COLUMNS = 4;
 const MAX_PLOTS = 6;
-/** Attempts with a line of their own; index.json has all. At 600 bytes each a page of 50 playbooks stays readable. */
+/** Limit on attempt rows; index.json has all. At 600 bytes a row, a page of 50 playbooks stays readable. */
 export const MAX_ROWS = 100;
 
 /** The section of one playbook that was tried at least once. */
@@ -60,17 +60,14 @@ export function playbookSection(history: PlaybookHistory, id: string): Markup {
   ]);
 }
 
-/**
- * The objectives that there is room for, in the playbook's order. Data that was lost is never what is left out: every restore has many times to
- * tell, and one number of writes that do not come back.
- */
+/** The objectives that fit, in playbook order. Data loss takes priority, because a restore has many timings but only one count of lost writes. */
 function chosen(objectives: readonly ObjectiveHistory[], most: number): readonly ObjectiveHistory[] {
   const isRpo = ({ points }: ObjectiveHistory): boolean => points.some(({ objective }) => objective?.kind.startsWith("rpo") === true);
   const first = new Set([...objectives.filter(isRpo), ...objectives.filter((objective) => !isRpo(objective))].slice(0, most));
   return objectives.filter((objective) => first.has(objective));
 }
 
-/** When it is due, in a word and a day. */
+/** The due date, or how overdue the playbook is. */
 export function dueCell(history: PlaybookHistory): Cell {
   const { cadence, nextDue, overdue, overdueDays, rows } = history;
   if (history.retired !== null) return say`retired`;
@@ -81,7 +78,7 @@ export function dueCell(history: PlaybookHistory): Cell {
   return markup`${sayMarkup`${markup`<strong class="missed">${say`✗ overdue`}</strong>`}: ${why}`}${due}`;
 }
 
-/** Sign and word of an attempt's end. */
+/** Badge for an attempt's outcome. */
 export function rowBadge(row: IndexRow): Markup {
   return endingBadge(row.outcome, row.entry?.record.leftBroken === true);
 }
@@ -103,7 +100,7 @@ export function outcomesText(rows: readonly Pick<IndexRow, "outcome">[]): Text {
   );
 }
 
-/** The day of an attempt, which leads to its report. */
+/** An attempt's date, linked to its report. */
 export function attemptLink({ entry, startedAt }: IndexRow): Markup {
   return dayLink({ dir: entry?.dir ?? null, startedAt });
 }
@@ -113,7 +110,7 @@ export function dayLink({ dir, startedAt }: { readonly dir: string | null; reado
   return markup`<span class="keep">${dir === null ? day : markup`<a href="${relativeLink(dir)}">${day}</a>`}</span>`;
 }
 
-/** What happened, as far as anybody wrote it down. */
+/** The attempt's headline, or a placeholder if none was recorded. */
 export function attemptSentence(row: IndexRow): Cell {
   return row.unsaid ?? row.entry?.sentence?.() ?? row.text;
 }
@@ -144,7 +141,7 @@ function objectiveCell(objective: ObjectiveSummary | undefined): Cell {
   return markup`<span class="value">${withNote(value, say`${VERDICT_TEXT[objective.verdict]}: ${unbroken(promiseIn(objective))}`)}</span>`;
 }
 
-/** Never absolute, never another scheme: the link stays below the index. */
+/** Always a relative link below the index, never absolute or another scheme. */
 export function relativeLink(dir: string): string {
   const parts = dir.split("/").filter((part) => part !== "" && part !== "." && part !== "..");
   return [...parts.map(encodeURIComponent), "report.html"].join("/");
@@ -157,7 +154,7 @@ function plot({ id: title, points }: ObjectiveHistory, id: string): Markup | fal
     title,
     kind,
     points: points.map(({ row, objective, changed }) => {
-      // Another kind of promise under the same name has another unit: it cannot stand in this picture.
+      // Another kind of promise under the same name has a different unit, so it can't share this chart.
       const own = objective?.kind === kind ? objective : undefined;
       const { value = null, low = null, high = null, limit = null, verdict = null } = own ?? {};
       const shown = own === undefined || value === null ? null : measuredIn(own);

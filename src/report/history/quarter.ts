@@ -1,10 +1,10 @@
-// Quarters of the calendar, and other periods that people are audited for, UTC.
+// Calendar quarters and other audit periods, in UTC.
 import { type Message, say } from "../../text/say.ts";
 
 export interface Period {
-  /** "2026Q4", or "2026-04-01 – 2027-03-31" with both days in it. */
+  /** "2026Q4", or "2026-04-01 – 2027-03-31" with both days inclusive. */
   readonly name: string;
-  /** The same in a file's name. */
+  /** The name as used in file names. */
   readonly fileName: string;
   /** First moment, ISO. */
   readonly from: string;
@@ -22,7 +22,7 @@ export function parseQuarter(text: string): Period | undefined {
   return { name, fileName: name, from: monthStart(year, quarter * 3 - 2), until: next };
 }
 
-/** From one day to another, both in it; a day that is none, or an order that is none, is told in words. */
+/** The period between two days, inclusive, or a message for an invalid day or reversed order. */
 export function parseDays(from: string, to: string): Period | Message {
   const [first, last] = [dayStart(from), dayStart(to)];
   for (const [text, start] of [
@@ -39,7 +39,7 @@ function daysPeriod(from: string, to: string): Period {
   return { name: `${from} – ${to}`, fileName: `${from}_${to}`, from: new Date(from).toISOString(), until };
 }
 
-/** From the start of the third quarter before the day's own to that day (YYYY-MM-DD). */
+/** The period from the start of the quarter three quarters back up to `day` (YYYY-MM-DD). */
 export function lastFourQuarters(day: string): Period {
   const first = quarterNumber(day) - 3;
   return daysPeriod(monthStart(Math.floor(first / 4), (first % 4) * 3 + 1).slice(0, 10), day);
@@ -67,7 +67,7 @@ const DAY_MS = 86_400_000;
 
 function dayStart(text: string): number | null {
   const ms = /^\d{4}-\d{2}-\d{2}$/.test(text) ? Date.parse(`${text}T00:00:00.000Z`) : Number.NaN;
-  // Date.parse knows no 30 February; where a runtime does, it is 2 March.
+  // Date.parse may reject 30 February or roll it over to 2 March, depending on the runtime.
   return Number.isNaN(ms) || new Date(ms).toISOString().slice(0, 10) !== text ? null : ms;
 }
 

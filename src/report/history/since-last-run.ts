@@ -1,4 +1,4 @@
-// Better or worse than last time? For the terminal only: a stored report follows from its own journal alone.
+// Compares a run with the previous one. Terminal only, because a stored report must follow from its own journal alone.
 
 import { concat } from "../../text/layout.ts";
 import { type Language, say, type Text } from "../../text/say.ts";

@@ -1,11 +1,11 @@
-// Attempts sorted by what they drilled, the same way for a folder's index and for a bucket's records.
+// Groups attempts by what they drilled, for both a folder's index and a bucket's records.
 import { groupBy } from "../../util/group-by.ts";
 
 export interface SubjectKey {
   readonly playbook: string;
-  /** "TYPE:NAME"; empty where it goes without saying, or lasted for one run. */
+  /** "TYPE:NAME"; empty if the target is implied or existed for only one run. */
   readonly target: string;
-  /** Empty where playbook and target say it all. */
+  /** Empty if playbook and target identify it. */
   readonly subject: string;
 }
 
@@ -15,11 +15,11 @@ interface SubjectAttempt extends Omit<SubjectKey, "subject"> {
   readonly startedAt: string;
   /** Null: not recorded, as when a fleet could not reach the cluster, or a folder of 0.3 is gone. */
   readonly subject: string | null;
-  /** It can be counted under a neighbour's subject without clearing that one's failure. */
+  /** It can be grouped under a neighbouring attempt's subject without clearing that subject's failure. */
   readonly canJoin: boolean;
 }
 
-/** A person's word that the subject of a run is gone. */
+/** A user's declaration that a run's subject no longer exists. */
 export interface Retirement {
   readonly run: string;
   /** ISO time. A later attempt brings the subject back. */
@@ -32,7 +32,7 @@ export interface SubjectGroup<T> extends SubjectKey {
   /** Oldest first. */
   readonly attempts: readonly T[];
   readonly retired: Retirement | null;
-  /** Results of unknown subject beside known ones: a failure among them stays in sight, but nothing can be due. */
+  /** The group holds results with no recorded subject, while others have one. Its failures stay visible, but it is never due. */
   readonly isUnknown: boolean;
 }
 
@@ -71,7 +71,7 @@ export function subjectName({ playbook, target, subject }: SubjectKey): string {
   return [playbook, target, subject].filter((part) => part !== "").join(", ");
 }
 
-/** What tells a subject from the others of its playbook; empty where nothing does. */
+/** The part that distinguishes a subject from others of its playbook; empty if none. */
 export function subjectDetail(key: SubjectKey): string {
   return subjectName({ ...key, playbook: "" });
 }

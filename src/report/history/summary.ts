@@ -1,4 +1,4 @@
-// What history needs of a run. Ten thousand of these fit in memory; ten thousand records do not.
+// A compact run summary for history. Ten thousand of these fit in memory; ten thousand records do not.
 
 import { type BackupFigures, backupFigures } from "../../core/backup/figures.ts";
 import { lostWrites } from "../../core/data/data-ledger.ts";
@@ -37,17 +37,17 @@ export const SUMMARY_KEYS = [
   "aborted",
   "recoveredLater",
 ] as const;
-/** Probes only where an objective is a share: nothing else needs them, and they are the largest part. */
+/** Probes are the largest part, so they are included only if an objective is a share. */
 export type SummarySource = Pick<RunRecord, (typeof SUMMARY_KEYS)[number]> & Partial<Pick<RunRecord, "probes">>;
 
 export interface ObjectiveSummary {
   readonly id: string;
   readonly kind: ObjectiveSpec["promise"]["kind"];
-  /** Of an RTO: which recovery. Of an alarm: how far it has to get. */
+  /** The recovery kind of an RTO, or the stage that an alarm must reach. */
   readonly of: RecoveryKind | AlarmStage | null;
-  /** Of a latency. */
+  /** Set for a latency. */
   readonly percentile?: number;
-  /** Pod status judged it, so it says nothing about requests. */
+  /** Measured from pod status, not from requests. */
   readonly isReplicas?: true;
   /** Digest of what is measured: kind, probes and step, without the limit and its source. */
   readonly definition: string;
@@ -69,7 +69,7 @@ export interface RunSummary {
   /** Parameters as JSON with sorted keys. */
   readonly parameters: string;
   readonly target: RunRecord["run"]["target"];
-  /** The backup, database or service that was drilled; empty where playbook and target say it all. */
+  /** The backup, database or service that was drilled; empty if playbook and target identify it. */
   readonly subject: string;
   /** It was meant to restore a backup that it had not taken itself. */
   readonly isRehearsal: boolean;
@@ -100,7 +100,7 @@ export interface RunSummary {
 
 const INSTANT = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?Z$/;
 
-/** The summary of a record. Throws an Error with one sentence when the record is not what it should be: a folder can hold anything. */
+/** Summarizes a record. Throws if it is malformed, since a folder can hold anything. */
 export function summaryOf(record: SummarySource): RunSummary {
   const { run, outcome, startedAt } = record;
   if (!(outcome in OUTCOME_SIGN)) throw new Error(`"${outcome}" is no outcome`);
@@ -169,7 +169,7 @@ function objectiveSummary(objective: ObjectiveResult, record: SummarySource, los
   };
 }
 
-/** What two objectives have to share to be compared: what is measured, with which probes, for which step. */
+/** Digest of what two objectives must share to be comparable: the measure, the probes and the step. */
 export function definitionOf(spec: ObjectiveSpec): string {
   const { promise, probes, step } = spec;
   const alert = promise.kind === "detection" ? { alert: promise.alert } : {};
@@ -187,11 +187,11 @@ function ofPromise(promise: ObjectiveSpec["promise"]): ObjectiveSummary["of"] {
   return "of" in promise ? promise.of : null;
 }
 
-/** What can differ between two runs that cannot be compared. */
+/** Properties whose change makes two runs incomparable. */
 export const BASES = ["playbook", "parameters", "objective", "environment"] as const;
 export type Basis = (typeof BASES)[number];
 
-/** What two runs have to share so that their values stand in one line. Each with what it is called when it differs. */
+/** The values that two runs must share to be plotted on one line, keyed by their display name. */
 export function basisOf(run: RunSummary, objective: ObjectiveSummary | undefined): Readonly<Record<Basis, string>> {
   return {
     playbook: run.playbook.sha256,
@@ -206,7 +206,7 @@ export function subjectKey({ playbook, target, subject }: RunSummary): SubjectKe
   return { playbook: playbook.name, target: runTarget(target), subject };
 }
 
-/** What kind of place the values come from. */
+/** The class of environment that a run was measured in. */
 export function environmentOf({ type, disposable }: RunRecord["run"]["target"]): Message {
   return disposable ? say`${type}, disposable` : say`${type}, not disposable`;
 }

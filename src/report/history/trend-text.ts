@@ -1,4 +1,4 @@
-// The trend for a terminal: each run with its own value. No averages, no line through them.
+// The trend as terminal text, with each run's own value and no averages or trend line.
 
 import { concat, joinWith, wordOf } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";

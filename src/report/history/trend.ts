@@ -1,4 +1,4 @@
-// Every measured objective over time as flat points: one for a run and an objective. Documented in docs/history.md, and stable.
+// Every measured objective over time, one point per run and objective. The format is stable and documented in docs/history.md.
 
 import type { Message, Text } from "../../text/say.ts";
 import type { PlaybookHistory } from "./history.ts";
@@ -12,7 +12,7 @@ export interface TrendPoint extends SubjectKey {
   readonly startedAt: string;
   readonly outcome: string;
   readonly kind: ObjectiveSummary["kind"];
-  /** Of an RTO: which recovery. Of an alarm: how far it has to get. */
+  /** The recovery kind of an RTO, or the stage that an alarm must reach. */
   readonly of: string | null;
   readonly unit: "ms" | "writes" | "requests" | "share";
   readonly value: number | null;
@@ -22,7 +22,7 @@ export interface TrendPoint extends SubjectKey {
   readonly verdict: string;
   readonly measured: string;
   readonly environment: Message;
-  /** What differs from the point before it in the same playbook, subject and objective: do not compare across it. */
+  /** Changes since the previous point of the same playbook, subject and objective. Don't compare across them. */
   readonly changed: readonly string[];
 }
 

@@ -19,7 +19,7 @@ describe("plainText", () => {
     ["zero-width and tag characters", "a\u200bb\u{e0041}", "a[U+200B]b[U+E0041]"],
     ["line separators", "a\u2028b", "a[U+2028]b"],
     ["lone surrogates and noncharacters", "a\ud800b\uffffc\u{1fffe}", "a\ufffdb\ufffdc\ufffd"],
-  ])("takes away %s", (_what, text, expected) => {
+  ])("removes %s", (_what, text, expected) => {
     expect(plainText(text)).toBe(expected);
   });
 
@@ -28,7 +28,7 @@ describe("plainText", () => {
     expect(plainText(words)).toBe(words);
   });
 
-  test("whatever comes in, nothing that acts or hides comes out", () => {
+  test("never outputs control or invisible characters", () => {
     assert(
       property(string({ unit: "binary" }), (text) => {
         expect(unsafeCharacters(plainText(text))).toEqual([]);
@@ -38,16 +38,16 @@ describe("plainText", () => {
 });
 
 describe("clip", () => {
-  test("counts what it cut, by characters", () => {
+  test("counts the removed text in characters", () => {
     expect(clip("😀😀😀😀", 2)).toBe("😀😀… (2 more characters)");
   });
-  test("leaves what fits", () => {
+  test("leaves text that fits unchanged", () => {
     expect(clip("😀😀", 2)).toBe("😀😀");
   });
 });
 
 describe("markup", () => {
-  test("HTML", () => {
+  test("HTML special characters are escaped", () => {
     expect(escapeHtml(`<script>"&'</script>]]>`)).toBe("&lt;script&gt;&quot;&amp;&#39;&lt;/script&gt;]]&gt;");
   });
   test("XML attributes keep their line breaks", () => {
@@ -68,7 +68,7 @@ describe("Markdown", () => {
     ["mentions", "@everyone", "@<!-- -->everyone"],
     ["links", "https://example.org www.example.org", "https<!-- -->://example.org www<!-- -->.example.org"],
     ["line breaks", "a\n\n# b", "a \\# b"],
-  ])("takes away %s", (_what, text, expected) => {
+  ])("escapes %s", (_what, text, expected) => {
     expect(escapeMarkdown(text)).toBe(expected);
   });
   test("code survives bars and backticks", () => {

@@ -1,5 +1,5 @@
-// Names, errors and evidence come from clusters and from people's files. Nothing of theirs may act in a report: not as markup, not as a
-// terminal command, not as an invisible character that makes one line read as another. All text passes through here, once.
+// Escapes untrusted names, errors and evidence from clusters and user files, so they can't act as markup, terminal commands or misleading invisible
+// characters. All report text passes through here once.
 
 import { type Reworded, reword } from "../../text/layout.ts";
 import type { Text } from "../../text/say.ts";
@@ -13,10 +13,7 @@ const ANSI = new RegExp(`(?:${ESC}\\[|${CSI8})[0-?]*[ -/]*[@-~]|${ESC}\\][^${BEL
 /** Longest text printed in full; what is cut is counted. Chosen so that no single value can outgrow a page. */
 const LONGEST_TEXT = 2000;
 
-/**
- * Text as text: terminal sequences removed; control, direction-changing and invisible characters spelled out; characters that XML 1.0
- * forbids replaced. Newlines and tabs stay.
- */
+/** Removes terminal sequences, spells out control, bidi and invisible characters, and replaces those that XML 1.0 forbids. Newlines and tabs stay. */
 export function plainText(text: string): string {
   let out = "";
   for (const character of text.replace(/\r\n?/g, "\n").replace(ANSI, "")) out += visible(character);
@@ -40,12 +37,12 @@ function isInvisible(code: number): boolean {
   // Direction marks, embeddings, overrides and isolates (Unicode TR9).
   if (code === 0x061c || code === 0x200e || code === 0x200f) return true;
   if ((code >= 0x202a && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069)) return true;
-  // Line separators, zero-width space and joiner of words, soft hyphen, byte order mark, tag characters.
+  // Line separators, zero-width space, word joiner, soft hyphen, byte order mark, tag characters.
   if (code === 0x2028 || code === 0x2029 || code === 0x200b || code === 0x2060 || code === 0x00ad || code === 0xfeff) return true;
   return code >= 0xe0000 && code <= 0xe007f;
 }
 
-/** Cuts by characters, and says how many are missing. */
+/** Truncates by characters and appends the number removed. */
 export function clip<T extends Text>(text: T, longest: number = LONGEST_TEXT): Reworded<T> {
   return reword(text, (words) => clipped(words, longest));
 }
@@ -69,7 +66,7 @@ export function escapeXml(text: string): string {
   return escapeHtml(text).replace(/[\n\t]/g, (character) => `&#${character.codePointAt(0) ?? 10};`);
 }
 
-/** For one line of Markdown as GitHub renders it: no structure, no links, nobody mentioned. */
+/** Escapes one line of GitHub Markdown, so it produces no structure, links or mentions. */
 export function escapeMarkdown<T extends Text>(text: T): Reworded<T> {
   return reword(text, (words) =>
     oneLine(words)
@@ -83,7 +80,7 @@ export function escapeMarkdown<T extends Text>(text: T): Reworded<T> {
   );
 }
 
-/** The same as code; works inside a table cell, where backticks and bars do not. */
+/** Escapes text as inline code that also works in a table cell, where backticks and bars do not. */
 export function markdownCode(text: string): string {
   const inert = oneLine(text).replace(/[^A-Za-z0-9 ,/=.()-]/gu, (character) => `&#${character.codePointAt(0) ?? 0};`);
   return `<code>${inert}</code>`;

@@ -1,4 +1,4 @@
-// A template that escapes whatever is put into it, so that forgetting to escape is not possible. Only other markup passes unchanged.
+// A template tag that escapes every value, so escaping can't be forgotten. Only other markup passes unchanged.
 
 import { concat, joinWith, reword } from "../../text/layout.ts";
 import { atPrint, type Counted, isCounted, type Language, messageText, say, type Text } from "../../text/say.ts";
@@ -24,7 +24,7 @@ function render(part: Part): Text {
   return "say" in part ? reword(part, escapeHtml) : joinWith(part.map(render), "");
 }
 
-/** Stands for a piece while a sentence is put together; private use, so that no sentence has it (Unicode 23.5). */
+/** Placeholder for a piece while a sentence is assembled. It uses private-use characters, which no sentence contains (Unicode 23.5). */
 const SLOT = /\ue000(\d+)\ue001/;
 
 /** Like `say`, with pieces of markup in its slots, which land where the language puts them. Texts among them are escaped. */
@@ -44,12 +44,12 @@ export function withWords(text: Text, draw: (words: string) => Part): Markup {
   return { markup: atPrint((language) => messageText(render(draw(messageText(text, language))), language)) };
 }
 
-/** For text between tags, where quotes are no markup. */
+/** Escapes text between tags, where quotes need no escaping. */
 function inElement(text: string): string {
   return plainText(text).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }
 
-/** Text of our own that is markup already, such as the style sheet. Never call this with anything from a record. */
+/** Marks our own text, such as the style sheet, as markup. Never call this with anything from a record. */
 export function trusted(text: string): Markup {
   return { markup: text };
 }

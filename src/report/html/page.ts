@@ -1,11 +1,11 @@
-// The page around a report: one file that asks nobody for anything and runs nothing.
+// The page around a report: a single file with no scripts or network requests.
 
 import { ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { type Markup, markup, trusted } from "./markup.ts";
 import { styleSheet } from "./style.ts";
 
-/** A whole HTML document. The policy allows this one style sheet, by digest, and nothing else: no script, no request, no form. */
+/** A complete HTML document. Its CSP allows only this style sheet, by digest, and no scripts, requests or forms. */
 export function htmlPage(title: Text, body: Markup, language: Language = ENGLISH, ownStyle = ""): string {
   const style = styleSheet(language.lang) + ownStyle;
   const digest = Buffer.from(sha256(style), "hex").toString("base64");

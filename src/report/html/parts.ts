@@ -1,4 +1,4 @@
-// The pieces every part of the page is made of: table, list of facts, badge, section.
+// Building blocks of a page: tables, fact lists, badges and sections.
 import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { Text } from "../../text/say.ts";
 import { OUTCOME_SIGN, VERDICT_SIGN } from "../format.ts";
@@ -15,7 +15,7 @@ export type Cell = Text | Markup;
 
 export interface TableOptions {
   readonly caption: Text;
-  /** Read out, not shown: a heading right above says the same. */
+  /** Caption for screen readers only, when a heading right above repeats it. */
   readonly captionHidden?: boolean;
   readonly columns: readonly Column[];
   /** The first cell of a row is its heading. */
@@ -55,25 +55,25 @@ ${body}</section>
 `;
 }
 
-/** A part of the report that is folded to its heading and its finding. Paper has all of it. */
+/** A section that collapses to its heading and finding. It prints in full. */
 export interface Part {
   readonly id: string;
   readonly title: Text;
-  /** What a reader who leaves it folded should know. */
+  /** The summary shown while it is collapsed. */
   readonly finding: Cell;
-  /** Unfolded from the start: something in it is wrong. */
+  /** Starts expanded because it contains a problem. */
   readonly isOpen?: boolean;
   readonly body: readonly (Markup | false)[];
 }
 
-/** A link to `#ID-all` unfolds it: a browser opens whatever the target is folded into. */
+/** A link to `#ID-all` expands it, because browsers open the <details> around a link target. */
 export function foldedPart({ id, title, finding, isOpen, body }: Part): Markup {
   return markup`<section id="${id}" class="part" aria-labelledby="${id}-h"><details${isOpen === true && markup` open`}><summary><h2 id="${id}-h">${title}</h2> <span class="finding">${finding}</span></summary>
 <div id="${id}-all">${body}</div></details></section>
 `;
 }
 
-/** Something that a reader unfolds within a part. */
+/** A collapsible block within a part. */
 export function unfold(summary: Cell, body: Cell): Markup {
   return markup`<details><summary>${summary}</summary>${body}</details>\n`;
 }
@@ -91,7 +91,7 @@ export function code(text: string): Markup {
   return markup`<code>${text}</code>`;
 }
 
-/** Sign and word of a verdict. */
+/** Icon and label of a verdict. */
 export function verdictBadge(verdict: Verdict): Markup {
   return markup`<span class="badge ${verdict}"><span aria-hidden="true">${VERDICT_SIGN[verdict]}</span> ${VERDICT_TEXT[verdict]}</span>`;
 }
@@ -100,7 +100,7 @@ export function outcomeBadge(outcome: Outcome): Markup {
   return markup`<span class="badge ${outcome}"><span aria-hidden="true">${OUTCOME_SIGN[outcome]}</span> ${OUTCOME_TEXT[outcome]}</span>`;
 }
 
-/** Sign and word of something that held or did not. */
+/** Icon and label of a pass or fail. */
 export function holdsBadge(ok: boolean, yes: Text, no: Text): Markup {
   return markup`<span class="badge ${ok ? "met" : "missed"}"><span aria-hidden="true">${ok ? "✓" : "✗"}</span> ${ok ? yes : no}</span>`;
 }

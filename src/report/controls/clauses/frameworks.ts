@@ -1,4 +1,4 @@
-// The clauses about recovery testing, in our own words, with the evidence that bears on each. docs/verify.md says which texts they were read in.
+// Paraphrased clauses about recovery testing, with the evidence relevant to each. docs/verify.md lists the source texts.
 import { type Message, say } from "../../../text/say.ts";
 import type { EvidenceId } from "./evidence.ts";
 
@@ -6,9 +6,9 @@ export interface Clause {
   readonly id: string;
   readonly about: Message;
   readonly evidence: readonly EvidenceId[];
-  /** What no record of Firedrill shows. */
+  /** The part that Firedrill's records cannot show. */
   readonly elsewhere: Message;
-  /** It asks for tests at intervals or after changes, so overdue and outdated results bear on it. */
+  /** The clause requires tests at intervals or after changes, so overdue and outdated results count as gaps. */
   readonly isPeriodic?: true;
 }
 

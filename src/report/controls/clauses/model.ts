@@ -1,4 +1,4 @@
-// What the runs and exercises of a period show, by scenario, by playbook and by clause. Pure.
+// Summarizes a period's runs and exercises by scenario, playbook and clause. Pure.
 
 import type { Outcome } from "../../../core/outcome.ts";
 import { placeOf } from "../../../core/records/subject.ts";
@@ -15,7 +15,7 @@ import { type Standing, standingsOf } from "./standing.ts";
 
 export interface ClausesScope {
   readonly period: Period;
-  /** As --target names it; absent: all. */
+  /** In the form that --target takes; absent means all clusters. */
   readonly cluster?: string | undefined;
   readonly frameworks?: readonly Framework[];
 }
@@ -39,7 +39,7 @@ export interface Found {
 export interface ClausesModel {
   readonly period: Period;
   readonly asOf: string;
-  /** Start of the oldest run that was read: "never" reaches back only so far. */
+  /** Start of the oldest run that was read, which bounds any claim of "never". */
   readonly recordsSince: string | null;
   readonly clusters: readonly string[];
   readonly results: readonly Source[];
@@ -54,7 +54,7 @@ export interface ClausesModel {
 
 export const SCENARIO_IDS = Object.keys(SCENARIOS) as readonly EvidenceId[];
 
-/** Runs after the period are ignored, so a late drill doesn't mend a quarter that is over. */
+/** Ignores runs after the period, so a late drill doesn't count for a past quarter. */
 export function clausesModel(input: IndexInput, { period, cluster, frameworks = FRAMEWORKS }: ClausesScope): ClausesModel {
   const asOf = input.asOf < lastDayOf(period) ? input.asOf : lastDayOf(period);
   const counts = (startedAt: string, on: string): boolean => startedAt < period.until && (cluster ?? on) === on;

@@ -1,4 +1,4 @@
-// The auditor's page: gaps first, then scenarios by quarter, each playbook's standing, and the clauses.
+// The auditor's page: gaps first, then scenarios by quarter, each playbook's status, and the clauses.
 import { known } from "../../../text/layout.ts";
 import { joinTexts, listNames, some } from "../../../text/lists.ts";
 import { counted, ENGLISH, type Language, say, type Text } from "../../../text/say.ts";

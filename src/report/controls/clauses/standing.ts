@@ -1,4 +1,4 @@
-// Where each playbook stands on each cluster: a pass on staging says nothing about when production is due.
+// Status of each playbook per cluster, because a pass on staging does not affect when production is due.
 import { placeOf } from "../../../core/records/subject.ts";
 import { known } from "../../../text/layout.ts";
 import { say, type Text } from "../../../text/say.ts";
@@ -13,7 +13,7 @@ export interface Standing {
   /** null: the playbook is planned and never ran. */
   readonly cluster: string | null;
   readonly history: PlaybookHistory;
-  /** What is no longer as it was at the last result. */
+  /** Changes since the last result. */
   readonly changedSince: readonly Text[];
 }
 
@@ -46,7 +46,7 @@ export function standingsOf(
 }
 
 function clusterChanges(then: RunSummary, now: RunSummary): readonly Text[] {
-  // Each playbook gets a cluster of its own making, so two of those differ without any change.
+  // Each playbook builds its own disposable cluster, so two of them differ even when nothing changed.
   if (then.target.throwAway) return [];
   const current = { ...now.versions, ...now.constants };
   const changes = Object.entries({ ...then.versions, ...then.constants }).flatMap(([name, before]) => {
