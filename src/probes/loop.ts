@@ -1,5 +1,5 @@
-// The open loop itself. It may set timers of its own (elsewhere only util/clock.ts may): it needs one that is set anew for every
-// tick and that keeps the worker alive, and it must not wait for anything in between.
+// The open sampling loop. Like util/clock.ts it may set its own timers, because it needs one that is rearmed on every tick, keeps the worker alive
+// and awaits nothing in between.
 import { monoMs } from "../util/clock.ts";
 import type { Due, Sampler, Stall } from "./sampler.ts";
 
@@ -10,7 +10,7 @@ export interface LoopEvents {
 }
 
 export interface Loop extends Disposable {
-  /** Looks at the clock now: a completion that comes after a stall must know of it. */
+  /** Checks the clock now, so that a sample completing after a stall knows about the stall. */
   readonly observe: () => void;
 }
 

@@ -22,7 +22,7 @@ function rowsOf(...types: readonly string[]): readonly PlannedRow[] {
 }
 
 describe("prepareKube", () => {
-  it("makes the namespace once, with the run's label, before anything is created in it", async () => {
+  it("creates the labelled namespace once, before anything is created in it", async () => {
     const fake = fakeKube();
     await prepareKube(rowsOf("api-write", "watch-delivery", "controller-reconcile"), { connection, runId, open: opens(fake) }, signal);
     expect(fake.all("namespaces")).toMatchObject([
@@ -42,7 +42,7 @@ describe("prepareKube", () => {
     expect(fake.all("serviceaccounts")).toHaveLength(1);
   });
 
-  it("says what is missing when there is no service account in time", async () => {
+  it("reports what is missing when the service account does not appear in time", async () => {
     const preparing = prepareKube(rowsOf("pod-schedulable"), { connection, runId, open: opens(fakeKube()), withinMs: 50 }, signal);
     await expect(preparing).rejects.toMatchObject({ code: "TIMED_OUT", hint: expect.stringContaining("controller manager") });
   });
@@ -51,7 +51,7 @@ describe("prepareKube", () => {
     ["namespaces", "api-write", 422, 'ValidatingAdmissionPolicy "owners" denied request: every namespace needs the label team'],
     ["pods", "pod-schedulable", 403, "failed quota: compute: must specify requests.storage for: pause"],
     ["deployments", "controller-reconcile", 500, 'admission webhook "policy.example.org" denied the request: unknown registry'],
-  ])("is refused, with the cure, when rules for %s keep canaries out", async (resource, type, code, message) => {
+  ])("fails with a hint when admission rules for %s reject canaries", async (resource, type, code, message) => {
     const fake = fakeKube();
     fake.put("serviceaccounts", { metadata: { name: "default", namespace: RUN_NAMESPACE } });
     const refusing: typeof fake = {
@@ -67,14 +67,14 @@ describe("prepareKube", () => {
     });
   });
 
-  it("leaves no trial behind", async () => {
+  it("leaves no trial object behind", async () => {
     const fake = fakeKube();
     await prepareKube(rowsOf("api-write", "controller-reconcile"), { connection, runId, open: opens(fake) }, signal);
     expect(fake.calls.filter((call) => call.startsWith("create "))).toHaveLength(3);
     expect([...fake.all("configmaps"), ...fake.all("deployments")]).toEqual([]);
   });
 
-  it("makes nothing for probes that create nothing, and asks nothing for those of etcd", async () => {
+  it("creates nothing for read-only probes, and makes no calls for etcd probes", async () => {
     const fake = fakeKube();
     await prepareKube(rowsOf("etcd-write", "tcp"), { connection, runId, open: opens(fake) }, signal);
     expect(fake.calls).toEqual([]);
@@ -82,7 +82,7 @@ describe("prepareKube", () => {
     expect(fake.calls).toEqual(["raw /version"]);
   });
 
-  it("does not fail for an API that is down, which is for the shots to show", async () => {
+  it("leaves an API outage for the samples to show", async () => {
     const fake = fakeKube();
     fake.servers.forEach((name) => fake.down.add(name));
     await prepareKube(rowsOf("api-read"), { connection, runId, open: opens(fake) }, signal);
@@ -92,8 +92,8 @@ describe("prepareKube", () => {
   });
 });
 
-describe("what the worker loads", () => {
-  /** Files that a session with these probes loads, in a process of its own. */
+describe("worker imports", () => {
+  /** The files that a session with these probes loads, measured in a separate process. */
   function loadedBy(type: string, kube: Connection["kube"]): readonly string[] {
     const entry = fileURLToPath(new URL("session.ts", import.meta.url));
     const setup = {
@@ -119,7 +119,7 @@ describe("what the worker loads", () => {
     return (JSON.parse(stdout) as readonly string[]).map((url) => url.split("/node_modules/").at(-1) ?? "");
   }
 
-  it("is no Kubernetes library for probes of etcd alone", { timeout: 60_000 }, () => {
+  it("etcd-only probes load no Kubernetes library", { timeout: 60_000 }, () => {
     const dir = mkdtempSync(join(tmpdir(), "firedrill-probes-"));
     try {
       const kubeconfig = join(dir, "config");

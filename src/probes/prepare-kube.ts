@@ -1,4 +1,4 @@
-// What has to be there before the first shot at a Kubernetes API.
+// Setup needed before the first sample of a Kubernetes API.
 
 import { openKube } from "../clients/kube/client.ts";
 import { errorOf } from "../core/errors.ts";
@@ -16,25 +16,25 @@ import type { OpenKube } from "./probers/kube-sample.ts";
 import type { Trial } from "./probers/prober.ts";
 import type { PlannedRow } from "./rows.ts";
 
-/** For the namespace and its service account; a controller manager that works makes it in well under a second. */
+/** Timeout for the namespace and its service account. A healthy controller manager needs well under a second. */
 const NAMESPACE_WITHIN_MS = 15_000;
 const FIRST_CALL_MS = 5000;
 
 export interface PrepareOptions {
   readonly connection: Connection;
   readonly runId: string;
-  /** Tests give others. */
+  /** Overridden in tests. */
   readonly open?: OpenKube;
   readonly withinMs?: number;
 }
 
-/** Makes the run's namespace if a probe creates objects. Rows that ask no Kubernetes API cost nothing. */
+/** Creates the run's namespace if a probe creates objects. Does nothing for rows that don't use Kubernetes. */
 export async function prepareKube(rows: readonly PlannedRow[], options: PrepareOptions, signal: AbortSignal): Promise<void> {
   const { connection, runId, open = openKube, withinMs = NAMESPACE_WITHIN_MS } = options;
   const asking = rows.filter((row) => probes.some((kind) => kind.id === row.type && kind.needs.includes("kube")));
   if (connection.kube === null || asking.length === 0) return;
   using kube = open(connection.kube);
-  // Before the others are tried out: it may take minutes.
+  // Runs before the canary trials, because it may take minutes.
   for (const { type, params } of asking) await probers[type]?.setUp?.(kube, { runId, params }, signal);
   const owner = { runId, name: `trial-${randomHex(4)}` };
   const trials = new Map(
@@ -44,7 +44,7 @@ export async function prepareKube(rows: readonly PlannedRow[], options: PrepareO
     }),
   );
   if (trials.size === 0) {
-    // Credentials are read and libraries loaded now, not within the deadline of a shot. An API that is down is for the shots to show.
+    // Load credentials and libraries now, outside any sample's deadline. If the API is down, the samples will show it.
     await kube.raw("/version", { deadlineMs: FIRST_CALL_MS }, signal).catch(() => undefined);
     return;
   }
@@ -61,7 +61,10 @@ export async function prepareKube(rows: readonly PlannedRow[], options: PrepareO
   }
 }
 
-/** Creates and removes a canary. What the cluster's rules refuse would look like an outage in every shot; any other failure is for the shots to show. */
+/**
+ * Creates and removes a canary, because an admission rejection would make every sample look like an outage. Other failures are left for the samples
+ * to show.
+ */
 async function tryOut(kube: KubeClient, namespace: string, { resource, object }: Trial, signal: AbortSignal): Promise<void> {
   const { name } = object.metadata;
   try {

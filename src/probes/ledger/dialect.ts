@@ -1,27 +1,27 @@
-// What a ledger needs to know of one kind of database.
+// The engine-specific parts of a SQL ledger.
 import type { Replication } from "../../core/data/data-ledger.ts";
 import type { Text } from "../../text/say.ts";
 
 export type Ask = (sql: string) => Promise<readonly (readonly unknown[])[]>;
 
-/** Followed by the second of the table's creation, and a random part. */
+/** Followed by the table's creation time in epoch seconds and a random suffix. */
 export const TABLE_PREFIX = "firedrill_ledger_";
 
-/** Something besides the table that the ledger's statements would reach. */
+/** A database object, other than the table, that the ledger's statements would affect. */
 export interface SideEffect {
-  /** As `accept` names it: "publication feed". */
+  /** The name to use in `accept`, such as "publication feed". */
   readonly name: string;
   readonly harm: Text;
 }
 
-/** Where the rows go. */
+/** The table that receives the rows. */
 export interface Place {
-  /** Quoted, and with its schema, so that it means the same on every connection. */
+  /** Quoted and schema-qualified, so that it resolves the same on every connection. */
   readonly table: string;
   /** Quoted. */
   readonly schema: string;
   readonly effects: readonly SideEffect[];
-  /** Why rows in this table would prove nothing. */
+  /** The reason this table is unsuitable for a ledger, or null. */
   readonly unfit: Text | null;
 }
 
@@ -30,8 +30,8 @@ export interface Dialect {
   /** Adds the options that a statement relies on, where the connection doesn't carry them. */
   readonly withOptions: (sql: string) => string;
   readonly replication: (ask: Ask) => Promise<Replication>;
-  /** Reads the catalog only. `exists`: the user named the table, so it is neither created nor dropped. */
+  /** Reads only the catalog. `exists` means that the user supplied the table, so it is neither created nor dropped. */
   readonly inspect: (ask: Ask, table: string, exists: boolean) => Promise<Place>;
-  /** Names of the plain tables of a schema that have the prefix and exactly a ledger's columns. */
+  /** SQL that lists a schema's plain tables with the ledger prefix and exactly the ledger's columns. */
   readonly listLedgers: (schema: string) => string;
 }

@@ -37,7 +37,7 @@ export const mysqlDialect: Dialect = {
        GROUP BY table_name HAVING GROUP_CONCAT(column_name ORDER BY ordinal_position) = 'id,run,n'`,
 };
 
-/** read_only doesn't hold an administrator, whose writes to a replica would part it from its source. */
+/** read_only doesn't stop an administrator, whose writes would make a replica diverge from its source. */
 async function findFence(ask: Ask): Promise<readonly SideEffect[]> {
   const [[, readOnly = "OFF"] = []] = await ask("SHOW GLOBAL VARIABLES WHERE Variable_name = 'read_only'");
   return readOnly === "OFF"

@@ -3,14 +3,14 @@ import { say, type Text } from "../../text/say.ts";
 import { type Ask, type Dialect, type Place, type SideEffect, TABLE_PREFIX } from "./dialect.ts";
 
 /**
- * These last for one message, which is one transaction: a session's options would pass to the next client of a pooler.
- * synchronous_commit and default_transaction_read_only stay the user's, since the first is what is measured and the second is a fence.
+ * Scoped to one message (one transaction), because session options would leak to a pooler's next client. We leave synchronous_commit alone because
+ * it is being measured, and default_transaction_read_only because it is a fence.
  */
 const OPTIONS = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = '60s'; SET LOCAL lock_timeout = '60s'";
 const VERSION_WITH_SCHEMA_PUBLICATIONS = 150_000;
 
 export const postgresDialect: Dialect = {
-  // A constraint that always holds brings an index on n within the same statement.
+  // The always-satisfied constraint creates an index on n in the same statement.
   columns: "(id bigserial PRIMARY KEY, run text NOT NULL, n bigint NOT NULL, UNIQUE (n, id))",
   withOptions: (sql) => `${OPTIONS}; ${sql}`,
   replication: async (ask) => {
@@ -91,7 +91,7 @@ async function find(ask: Ask, kind: string, sql: string, harm: Text): Promise<re
   return [...names].toSorted().map((name) => ({ name, harm }));
 }
 
-/** The E form reads the same whatever standard_conforming_strings is. */
+/** An E'' string is parsed the same regardless of standard_conforming_strings. */
 function literal(text: string): string {
   return `E'${text.replace(/['\\]/g, "$&$&")}'`;
 }

@@ -10,7 +10,7 @@ test("rows that a lagging replica shows late are stale, not lost", async () => {
     last: 0,
     write: async (n) => void primary.push(n),
     has: async (n) => replica.includes(n),
-    // It applies one row between two reads.
+    // The replica applies one row per read.
     list: async () => replica.splice(0, replica.length, ...primary.slice(0, replica.length + 1)),
     clean: async () => undefined,
     [Symbol.asyncDispose]: async () => undefined,

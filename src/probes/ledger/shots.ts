@@ -1,4 +1,4 @@
-// What all ledgers share: one numbered write a shot, never repeated, and the count at the end.
+// Logic shared by all ledgers: one numbered write per sample, never retried, and a final count.
 
 import { NotExecuted } from "../../clients/sql/pool.ts";
 import type { LedgerCheck, Replication } from "../../core/data/data-ledger.ts";
@@ -14,15 +14,15 @@ import { compareLedger, type LedgerWrite } from "./compare.ts";
 const OPEN_MS = 30_000;
 const READ_BACK_MS = 15_000;
 const CLEAN_MS = 5_000;
-/** How long one last write is waited for, before another is tried. */
+/** Time to wait for the final marker write before trying another. */
 const LAST_WRITE_MS = 6_000;
 const AGAIN_MS = 250;
 
-/** Where the numbers are kept. */
+/** Storage for the ledger's numbers. */
 export interface Store extends AsyncDisposable {
   readonly replication: Replication | null;
   readonly isOrdered: boolean;
-  /** The highest number that is there already. */
+  /** The highest number already stored. */
   readonly last: number;
   /** Throws NotExecuted when it is certain that nothing was written. */
   readonly write: (n: number, signal: AbortSignal) => Promise<void>;
@@ -76,7 +76,7 @@ export function ledgerProber(context: SampleContext, open: (context: SampleConte
   };
 }
 
-/** A pooler may send reads to a replica that lags. A list that has one last write has caught up, so what it lacks is lost. */
+/** A pooler may route reads to a lagging replica. Once a list shows a final marker write it has caught up, so any missing row is lost. */
 async function readBack(store: Store, next: () => number): Promise<{ readonly found: readonly number[] } | { readonly why: Text }> {
   using budget = deadline(say`reading the ledger`, READ_BACK_MS);
   let why: Text = say`reads don't show the last write`;

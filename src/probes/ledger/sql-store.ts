@@ -1,4 +1,4 @@
-// A ledger in a table. No key is unique, so that a write which something repeats on its way shows as doubled.
+// A ledger in a SQL table. Nothing forces numbers to be unique, so a write repeated in transit shows up as a duplicate.
 
 import { NotExecuted, openPool } from "../../clients/sql/pool.ts";
 import type { Engine } from "../../core/data/database.ts";
@@ -16,7 +16,7 @@ import { postgresDialect } from "./postgres-dialect.ts";
 import type { Store } from "./shots.ts";
 
 const OWN_TABLE = new RegExp(`^${TABLE_PREFIX}((\\d{10})_[0-9a-f]{6})$`);
-/** No run lasts this long, so an older table is that of a killed one. */
+/** No run lasts this long, so an older table was left by a killed run. */
 const ABANDONED_S = 2 * 86_400;
 
 const DIALECTS: Readonly<Record<Engine, Dialect>> = { postgres: postgresDialect, mysql: mysqlDialect };
@@ -70,7 +70,7 @@ export async function sqlStore(engine: Engine, context: SampleContext, signal: A
         await asking(within)(`INSERT INTO ${table} (run, n) VALUES ('${run}', ${n})`);
       } catch (error) {
         if (given !== undefined || pool.meaning(error) !== "noTable") throw error;
-        // The database went back to before the run, or is another one. Its rows count as lost, and writes can go on.
+        // The database was rolled back to before the run, or replaced. Earlier rows count as lost, and writing continues.
         await moveIn(asking(within));
         throw new NotExecuted("the table was gone");
       }
@@ -82,7 +82,7 @@ export async function sqlStore(engine: Engine, context: SampleContext, signal: A
       const ask = asking(within);
       if (given !== undefined) return void (await ask(`DELETE FROM ${table} WHERE run = '${run}'`));
       await ask(`DROP TABLE IF EXISTS ${table}`);
-      // This run's rows are gone, so a table that resists is no reason for a warning.
+      // This run's rows are gone, so failing to drop an old table needs no warning.
       await dropAbandoned(ask, dialect, schema, nowS).catch(() => undefined);
     },
     [Symbol.asyncDispose]: close,

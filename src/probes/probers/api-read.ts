@@ -3,7 +3,7 @@ import { SAMPLE } from "../../core/probe.ts";
 import { kubeOf, type OpenKube, sampleWithin, serverOf } from "./kube-sample.ts";
 import { httpSample, type Prober, type SampleContext } from "./prober.ts";
 
-/** The role system:discovery. */
+/** Readable by every authenticated user (role system:discovery). */
 const OPEN_TO_ALL = "/api";
 
 /** Reads one small object that every cluster has. */

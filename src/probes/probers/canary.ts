@@ -1,4 +1,4 @@
-// Objects of the probes' own: made at the first shot, and again when they are gone (a restore may take them away).
+// Objects owned by probes. Created on the first sample, and recreated if they disappear, as after a restore.
 import { canaryMeta, canaryNamespace } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
@@ -8,12 +8,12 @@ import type { SampleTime } from "./kube-sample.ts";
 export interface Canary<T extends KubeObject> {
   readonly resource: KubeResource;
   readonly namespace: string;
-  /** What it is like when it has to be made; the patch is a part of it. */
+  /** The full object to create. It includes the patch. */
   readonly whole: T;
   readonly patch: Readonly<Record<string, unknown>>;
 }
 
-/** Patches the object, or creates it. Each call is made once; a second one only for an object that has to be made. */
+/** Patches the object, or creates it if it is missing. Failed calls are not retried. */
 export async function patchCanary<T extends KubeObject>(
   kube: KubeClient,
   canary: Canary<T>,
@@ -30,7 +30,7 @@ export async function patchCanary<T extends KubeObject>(
   try {
     return await kube.create<T>(resource, whole, query(), signal);
   } catch (error) {
-    // Another shot in flight was first.
+    // A concurrent sample created it first.
     if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw error;
     return await kube.patch<T>(resource, whole.metadata.name, patch, query(), signal);
   }
@@ -41,7 +41,7 @@ export interface Counter extends KubeObject {
   readonly data?: { readonly n?: string };
 }
 
-/** The row's counter, set to a shot's number. */
+/** The row's counter, set to a sample's number. */
 export function counterCanary(kube: KubeClient, { runId, name }: CanaryOwner, n: number): Canary<Counter> {
   const data = { n: String(n) };
   const whole = { metadata: canaryMeta(kube, name, runId), data };

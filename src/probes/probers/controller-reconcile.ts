@@ -8,19 +8,19 @@ import { type Canary, type CanaryOwner, patchCanary } from "./canary.ts";
 import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
-/** A shot's generation, and what its controller reported since the shot began. */
+/** The generation that a sample waits for, and the highest one observed since it began. */
 interface Waiter {
   generation: number;
   observed: number;
   readonly done: () => void;
 }
 
-/** The field that each shot changes: it makes a new generation and no pod. */
+/** Range of revisionHistoryLimit, which each sample changes to get a new generation without a pod. */
 const LIMITS = 1000;
 
 /**
- * Changes a Deployment of its own and waits until its controller has seen the change. Only what is told after the shot began counts, so
- * that a watch stuck at an older, higher generation cannot answer for it.
+ * Changes its own Deployment and waits for the controller to observe the change. Only updates after the sample began count, so a watch stuck at an
+ * older, higher generation cannot satisfy it.
  */
 export function controllerReconcileProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
@@ -69,7 +69,7 @@ export function controllerReconcileProber(context: SampleContext, open: OpenKube
   };
 }
 
-/** Its template is one that policies let pass as well: many look at a workload, and not only at its pods. */
+/** The pod template must satisfy admission policies too, since many of them check workloads as well as pods. */
 export function canaryDeployment(
   kube: KubeClient,
   { runId, name }: CanaryOwner,

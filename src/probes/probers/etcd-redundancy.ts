@@ -5,7 +5,7 @@ import { CAUGHT_UP_ENTRIES } from "../../core/target/view.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
-/** Asks everybody: as many voters as expected, all answering, all caught up, no alarm. */
+/** Queries all members. Succeeds if the expected voters all answer, are caught up and have no alarm. */
 export function etcdRedundancyProber(context: SampleContext): Prober {
   const clients = connectEtcd(context.connection);
   const members = clients.names.map((name) => clients.of(name));
@@ -24,10 +24,10 @@ export function etcdRedundancyProber(context: SampleContext): Prober {
       const furthest = Math.max(...statuses.map((status) => status.raftIndex));
       const caughtUp = (id: string): boolean => {
         const status = statuses.find((each) => each.memberId === id);
-        // 3.3 and older do not say what they applied; their committed index stands in.
+        // etcd 3.3 and older don't report the applied index, so use the committed one.
         return status !== undefined && furthest - (status.raftAppliedIndex ?? status.raftIndex) <= CAUGHT_UP_ENTRIES;
       };
-      // Not by asking for alarms, which etcd answers through its log: every member would write for it.
+      // Avoid the Alarm call, which goes through the raft log and makes every member write.
       const alarmed = alarmsOf(statuses.flatMap(({ errors }) => errors)).size > 0;
       const whole = voters.length === context.expectedVoters && voters.every((voter) => caughtUp(voter.id)) && !alarmed;
       return whole ? SAMPLE.ok : SAMPLE.other;

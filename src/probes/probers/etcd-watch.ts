@@ -8,7 +8,7 @@ import type { Prober, SampleContext } from "./prober.ts";
 /** Pause before a watch that ended is opened again. */
 const REOPEN_MS = 50;
 
-/** Writes through any member and waits for the watch on this row's member to deliver. A watch that ends is opened again where it was. */
+/** Writes through any member and waits for the watch on this row's member to deliver it. An ended watch resumes where it stopped. */
 export function etcdWatchProber(context: SampleContext): Prober {
   const clients = connectEtcd(context.connection);
   const watched = clients.of(context.endpoint);
@@ -43,7 +43,7 @@ export function etcdWatchProber(context: SampleContext): Prober {
         waiting.set(value, () => resolve(SAMPLE.ok));
         limit.signal.addEventListener("abort", () => resolve(SAMPLE.deadline), { once: true });
       });
-      // Before the very first watch stands, a write would be missed for no fault of the target's.
+      // Wait for the first watch, or a missed write would be blamed on the target.
       if ((await Promise.race([created.promise, delivered])) === SAMPLE.deadline) return SAMPLE.deadline;
       const through = writer;
       const member = clients.of(clients.names[through % clients.names.length] ?? context.endpoint);

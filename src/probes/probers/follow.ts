@@ -1,4 +1,4 @@
-// The state of a resource as a watch tells it, reduced to what is needed, and since when we do not know it.
+// Tracks selected fields of a resource through a watch, and how long that state may have been stale.
 import type { KubeClient, KubeQuery } from "../../core/kube/client.ts";
 import { type KubeObject, type KubeResource, objectName } from "../../core/kube/objects.ts";
 import { monoMs } from "../../util/clock.ts";
@@ -9,18 +9,18 @@ export interface Following<T> extends Disposable {
   readonly first: Promise<void>;
   /** By namespace/name; empty before the first list. */
   readonly state: () => ReadonlyMap<string, T>;
-  /** How long what we hold may have been out of date, ms; 0 while we are told of changes. */
+  /** Time for which the state may have been stale, ms. 0 while the watch is live. */
   readonly unknownMs: () => number;
 }
 
 export interface FollowOptions<O extends KubeObject, T> {
   readonly resource: KubeResource;
   readonly query: KubeQuery;
-  /** What is kept of an object; undefined leaves it out. */
+  /** Extracts the value to keep. Undefined skips the object. */
   readonly keep: (object: O) => T | undefined;
   /**
-   * A watch that said nothing for so long is replaced by a new one: nothing to say and nobody there look the same, and the client itself
-   * notices a silent server only after half a minute. Null: somebody else sees to that.
+   * Replace a watch after this much silence. An idle watch looks the same as a dead server, which the client takes half a minute to notice. Null if
+   * liveness is checked elsewhere.
    */
   readonly silentMs: number | null;
 }

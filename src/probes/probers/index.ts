@@ -1,4 +1,4 @@
-// How each kind of probe fires. Only the probe worker loads this: it brings gRPC with it.
+// The sampling implementation of each probe kind. Only the probe worker loads this, because it pulls in gRPC.
 import { commandFeed } from "../command/feed.ts";
 import { commandStore } from "../ledger/command-store.ts";
 import { ledgerProber } from "../ledger/shots.ts";

@@ -4,18 +4,18 @@ import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { networkCode } from "./network-code.ts";
 
-/** What etcd says through an API server while it has no leader: the server's answer is a 500 with this text. */
+/** etcd's error while it has no leader, which an API server relays in a 500. */
 const NO_LEADER = /etcdserver: (no leader|leader changed|not leader)/;
 /** HTTP 504: the API server gave up on etcd, or on its own queue. */
 const GATEWAY_TIMEOUT = 504;
-/** Texts of the client for a connection that nobody took; the error behind it, where there is one, says it by its code. */
+/** Client messages for a refused connection. An underlying error, if present, is matched by its code instead. */
 const REFUSED_TEXT = /refused|reset|hang ?up|closed|unreachable|ECONN|EPIPE/i;
 const DEADLINE_TEXT = /did not answer within|no answer within|took longer than|timed out|time-?out|deadline/i;
 
-/** What an error of a Kubernetes call says about the API: nobody there, no answer in time, no etcd leader, or an answer that is a refusal. */
+/** Classifies a Kubernetes call error as refused, timed out, no etcd leader or another failure. */
 export function classifyKubeError(error: unknown): SampleCode {
   const status = kubeStatusOf(error);
-  // No credentials could be had, so that nobody asked the API: nothing is known of it.
+  // Without credentials no request was sent, so the API's state is unknown.
   if (status === undefined && error instanceof FiredrillError && error.code === "KUBE_UNAUTHORIZED") return SAMPLE.notSampled;
   const chain = causesOf(error);
   if (chain.some((each) => each instanceof DeadlineError)) return SAMPLE.deadline;

@@ -14,19 +14,19 @@ import { followWorkloads } from "./workloads.ts";
 
 const HTTP_OK = 200;
 
-/** What one look at the Kubernetes layer found. */
+/** The result of one check of the Kubernetes layer. */
 export interface RedundancySeen {
-  /** Of each API server, whether it says that it is ready. */
+  /** Readiness of each API server. */
   readonly serversReady: readonly boolean[];
   readonly leasesHeld: readonly boolean[];
   readonly nodesReady: number;
-  /** Nodes there were at the first look. */
+  /** The node count at the first check. */
   readonly nodesExpected: number;
-  /** Of each workload, whether it has the pods it should have. */
+  /** Whether each workload has its desired pods. */
   readonly workloadsWhole: readonly boolean[];
 }
 
-/** Nodes that came later need not be ready, and may stand in for those that went. */
+/** Only the number of ready nodes matters. New nodes need not be ready, and may replace lost ones. */
 export function isRedundant(seen: RedundancySeen): boolean {
   return (
     seen.serversReady.every(Boolean) &&
@@ -36,7 +36,7 @@ export function isRedundant(seen: RedundancySeen): boolean {
   );
 }
 
-/** Asks every API server at each shot; leases, nodes and workloads are followed. */
+/** Queries every API server on each sample. Leases, nodes and workloads come from watches. */
 export function kubeRedundancyProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   let leases: readonly FollowedLeases[] | undefined;
@@ -51,7 +51,7 @@ export function kubeRedundancyProber(context: SampleContext, open: OpenKube = op
       await sampleWithin("asking every API server", context, async ({ signal, leftMs }) => {
         if (leases === undefined) {
           const places = await findLeaderLeases(kube, { deadlineMs: leftMs() }, signal);
-          // Another shot, or the probe's end, may have come first.
+          // Another sample may have set this meanwhile, or the probe may have ended.
           leases ??= [...groupBy(places, ({ namespace }) => namespace)].map(([namespace, own]) =>
             followLeases(kube, namespace, own, context),
           );
@@ -91,7 +91,7 @@ function followLeases(kube: KubeClient, namespace: string, places: readonly Leas
     keep: (lease) => {
       const { name } = lease.metadata;
       if (!places.some((each) => each.name === name)) return undefined;
-      // Kept here as well: a lease that a new list holds unchanged has not been renewed.
+      // Also kept here, so that a relist with an unchanged lease does not count as a renewal.
       const before = seenLeases.get(name);
       const seen = noteLease(before, lease, monoMs());
       if (before !== undefined && before.holder !== seen.holder) context.onHandover?.();

@@ -1,4 +1,4 @@
-// What the shots of all Kubernetes probes share: a client for each row, and a deadline that holds whatever the client does.
+// Shared by all Kubernetes probes: one client per row, and a deadline enforced independently of the client.
 import { setMaxListeners } from "node:events";
 import { errorOf, errorText } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
@@ -9,10 +9,10 @@ import { FRONT, NO_ENDPOINT } from "../rows.ts";
 import { classifyKubeError } from "./kube-code.ts";
 import type { SampleContext } from "./prober.ts";
 
-/** Opens a client with sockets of its own. Tests give another. */
+/** Opens a client with its own sockets. Overridden in tests. */
 export type OpenKube = (connection: KubeConnection) => KubeClient & Disposable;
 
-/** The target's Kubernetes, which the probe's kind asked for. */
+/** The target's Kubernetes connection. Throws if it has none. */
 export function kubeOf(context: Pick<SampleContext, "connection">): KubeConnection {
   const { kube } = context.connection;
   if (kube === null)
@@ -24,26 +24,26 @@ export function kubeOf(context: Pick<SampleContext, "connection">): KubeConnecti
   return kube;
 }
 
-/** Where the calls of an endpoint go: to that API server, or through the front. */
+/** Routes an endpoint's calls to that API server, or through the front. */
 export function serverOf(endpoint: string): { readonly server?: string } {
   return endpoint === FRONT || endpoint === NO_ENDPOINT ? {} : { server: endpoint };
 }
 
-/** What a shot has left. */
+/** A sample's remaining time. */
 export interface SampleTime {
-  /** For its calls, as their deadline; at least 1. */
+  /** The deadline for its calls, at least 1. */
   readonly leftMs: () => number;
-  /** For its calls. It never aborts: a client that sees its own deadline pass also gives up the connections to a server gone silent. */
+  /** The signal for its calls. It never aborts, so that the client hits its own deadline and drops its connections to an unresponsive server. */
   readonly signal: AbortSignal;
   /** Aborts at the deadline. */
   readonly over: AbortSignal;
 }
 
 const NEVER = new AbortController().signal;
-// Every shot under way listens to it, and a slow API has many of them.
+// Every sample in flight listens to it, and a slow API means many.
 setMaxListeners(0, NEVER);
 
-/** One shot under its deadline: it settles then, whether or not its calls do. Errors become codes. */
+/** Runs one sample and settles by its deadline, even if its calls don't. Errors become sample codes. */
 export async function sampleWithin(
   what: string,
   { deadlineMs: ms, onFailure }: Pick<SampleContext, "deadlineMs" | "onFailure">,

@@ -15,7 +15,7 @@ import { watchDeliveryProber } from "./watch-delivery.ts";
 
 const SHORT_MS = 60;
 
-/** The fake as a real API counts generations: a patch of the spec makes a new one. */
+/** Makes the fake bump the generation on each spec patch, as a real API does. */
 function counting(fake: FakeKube): FakeKube {
   return {
     ...fake,
@@ -28,7 +28,7 @@ function counting(fake: FakeKube): FakeKube {
 }
 
 describe("pod-network", () => {
-  it("is up while an API server gets through to a pod", async () => {
+  it("is up while an API server can reach a pod", async () => {
     const fake = fakeKube();
     const raw = vi.spyOn(fake, "raw");
     const params = { service: "kube-system/kube-dns:metrics", path: "/metrics" };
@@ -43,7 +43,7 @@ describe("pod-network", () => {
 });
 
 describe("api-read", () => {
-  it("asks the server of its row, and only that", async () => {
+  it("queries only its row's server", async () => {
     const fake = fakeKube();
     fake.put("namespaces", { metadata: { name: "default" } });
     using one = apiReadProber(sampleContext({ endpoint: "apiserver-1" }), opens(fake));
@@ -64,7 +64,7 @@ describe("api-read", () => {
     expect(get.mock.calls.map(([, , query]) => query.cached)).toEqual([false, true]);
   });
 
-  it("asks as another user for what everybody may read", async () => {
+  it("impersonates a user to read a path open to all users", async () => {
     const fake = fakeKube();
     const raw = vi.spyOn(fake, "raw");
     using samples = apiReadProber(sampleContext({ params: { as: "somebody" } }), opens(fake));
@@ -89,7 +89,7 @@ describe("api-read", () => {
 });
 
 describe("api-write", () => {
-  it("makes its ConfigMap at the first shot, and again when it is gone", async () => {
+  it("creates its ConfigMap on the first sample, and again when it is gone", async () => {
     const fake = fakeKube();
     using samples = apiWriteProber(sampleContext(), opens(fake));
     expect(await samples.fire(-1)).toBe(SAMPLE.ok);
@@ -110,7 +110,7 @@ describe("api-write", () => {
     expect(fake.calls.length - before).toBe(1);
   });
 
-  it("loses the race to create and still writes", async () => {
+  it("still writes after losing the race to create the ConfigMap", async () => {
     const fake = fakeKube();
     using samples = apiWriteProber(sampleContext(), opens(fake));
     expect(await Promise.all([samples.fire(0), samples.fire(1), samples.fire(2)])).toEqual([SAMPLE.ok, SAMPLE.ok, SAMPLE.ok]);
@@ -118,7 +118,7 @@ describe("api-write", () => {
 });
 
 describe("watch-delivery", () => {
-  it("is ok when the row's own server delivers, and a deadline when its watch is stale", async () => {
+  it("succeeds when the row's server delivers, and times out when its watch is stale", async () => {
     const fake = fakeKube();
     using live = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", name: "probe-1", deadlineMs: SHORT_MS }), opens(fake));
     using stale = watchDeliveryProber(sampleContext({ endpoint: "apiserver-2", name: "probe-2", deadlineMs: SHORT_MS }), opens(fake));
@@ -129,7 +129,7 @@ describe("watch-delivery", () => {
     expect(await Promise.all([live.fire(1), stale.fire(1)])).toEqual([SAMPLE.ok, SAMPLE.ok]);
   });
 
-  it("takes no list for a delivery", async () => {
+  it("does not count a list as a delivery", async () => {
     const fake = fakeKube();
     const { open, watches } = opensWatched(fake);
     using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", deadlineMs: SHORT_MS }), open);
@@ -141,7 +141,7 @@ describe("watch-delivery", () => {
     expect(await firing).toBe(SAMPLE.deadline);
   });
 
-  it("does not wait for one shot before it fires the next, and tells them apart", async () => {
+  it("runs samples concurrently and keeps their results apart", async () => {
     const fake = fakeKube();
     using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", deadlineMs: SHORT_MS }), opens(fake));
     await samples.fire(-1);
@@ -153,7 +153,7 @@ describe("watch-delivery", () => {
     expect(await lost).toBe(SAMPLE.deadline);
   });
 
-  it("writes where it is told, and fails as the write does", async () => {
+  it("writes through the configured server, and fails when the write does", async () => {
     const fake = fakeKube();
     const params = { writer: "apiserver-3" };
     using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", params }), opens(fake));
@@ -165,7 +165,7 @@ describe("watch-delivery", () => {
 });
 
 describe("pod-schedulable", () => {
-  /** Gives every pod a node as soon as it is there. */
+  /** Schedules every pod as soon as it is created. */
   function withScheduler(fake: ReturnType<typeof fakeKube>): { on: boolean } {
     const scheduler = { on: true };
     fake.onChange = (type, resource, object) => {
@@ -179,7 +179,7 @@ describe("pod-schedulable", () => {
     return scheduler;
   }
 
-  it("is ok when a pod gets a node, a deadline when it does not, and leaves no pod behind", async () => {
+  it("succeeds when a pod gets a node, times out otherwise, and leaves no pod behind", async () => {
     const fake = fakeKube();
     const scheduler = withScheduler(fake);
     using samples = podSchedulableProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), opens(fake));
@@ -192,7 +192,7 @@ describe("pod-schedulable", () => {
     expect(await samples.fire(4)).toBe(SAMPLE.ok);
   });
 
-  it("ends only when the last shot's pod is deleted", async () => {
+  it("ends only once the last sample's pod is deleted", async () => {
     const fake = fakeKube();
     withScheduler(fake);
     const remove: FakeKube["remove"] = async (resource, name, query, signal) => {
@@ -205,7 +205,7 @@ describe("pod-schedulable", () => {
     expect(fake.all("pods")).toEqual([]);
   });
 
-  it("removes a pod whose creation was acknowledged to nobody", async () => {
+  it("removes a pod whose creation was never acknowledged", async () => {
     const fake = fakeKube();
     using samples = podSchedulableProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), opens(fake));
     expect(await samples.fire(0)).toBe(SAMPLE.deadline);
@@ -237,7 +237,7 @@ describe("controller-reconcile", () => {
     return controller;
   }
 
-  it("is ok when the controller has seen the change, and a deadline when it only has its lease", async () => {
+  it("succeeds when the controller observes the change, and times out when it only holds its lease", async () => {
     const fake = fakeKube();
     const controller = withController(fake);
     using samples = controllerReconcileProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), opens(counting(fake)));
@@ -247,7 +247,7 @@ describe("controller-reconcile", () => {
     expect(await samples.fire(2)).toBe(SAMPLE.deadline);
   });
 
-  it("changes the spec at every shot", async () => {
+  it("changes the spec on every sample", async () => {
     const fake = fakeKube();
     using samples = controllerReconcileProber(sampleContext({ endpoint: "-", deadlineMs: 20 }), opens(fake));
     const limits: unknown[] = [];
@@ -261,7 +261,7 @@ describe("controller-reconcile", () => {
     expect(limits).toEqual([1000, 1, 2, 1000, 1]);
   });
 
-  it("does not take an older, higher generation for an answer", async () => {
+  it("does not accept an older, higher generation as an answer", async () => {
     const fake = fakeKube();
     const { open, watches } = opensWatched(fake);
     const metadata = { name: "probe-0", namespace: RUN_NAMESPACE, generation: 500 };
@@ -271,7 +271,7 @@ describe("controller-reconcile", () => {
     await vi.waitFor(() => expect(watches).toHaveLength(1));
     await Promise.resolve();
     watches[0]?.handlers.onEvent?.("MODIFIED", ancient);
-    // Restored: generations start again lower.
+    // After a restore, generations restart from a lower number.
     fake.put("deployments", { metadata: { ...metadata, generation: 3 } });
     expect(await samples.fire(0)).toBe(SAMPLE.deadline);
   });

@@ -1,4 +1,4 @@
-// Probes that follow the state of the cluster: what they hold true, and what they admit not to know.
+// Tests of probes that watch cluster state, including how they handle stale data.
 import { describe, expect, it, vi } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
 import { opens, opensWatched, RUN_NAMESPACE, sampleContext } from "../../../test/support/kube-shots.ts";
@@ -50,7 +50,7 @@ describe("isWhole", () => {
 });
 
 describe("workload-ready", () => {
-  it("follows what is selected, and does not count the run's own", async () => {
+  it("follows the selected workloads and ignores the run's own", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     fake.put("deployments", deployment("probe-3", 0, { namespace: RUN_NAMESPACE }));
@@ -71,7 +71,7 @@ describe("workload-ready", () => {
     expect(await samples.fire(0)).toBe(SAMPLE.other);
   });
 
-  it("takes a new list for the whole truth", async () => {
+  it("replaces its state with each new list", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     const { open, watches } = opensWatched(fake);
@@ -103,14 +103,14 @@ describe("workload-ready", () => {
     expect(await samples.fire(0)).toBe(SAMPLE.deadline);
   });
 
-  it("replaces a watch that fell silent, and does not vouch for it meanwhile", async () => {
+  it("replaces a silent watch, and fails until the new one is ready", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     const { open, watches } = opensWatched(fake);
     const context = sampleContext({ params: { kind: "deployments" }, deadlineMs: 20 });
     using samples = workloadReadyProber(context, open, 40);
     expect(await samples.fire(0)).toBe(SAMPLE.ok);
-    // The server stopped answering without a word: connected, and nothing more comes.
+    // The server hangs: the connection stays open but delivers nothing.
     for (const watch of watches) watch.mute = true;
     fake.put("deployments", deployment("web", 1));
     await sleep(100, on);
@@ -127,18 +127,18 @@ describe("leases", () => {
     spec: { renewTime, holderIdentity, leaseDurationSeconds: 15 },
   });
 
-  it("are judged by when we saw them change, whatever their clock says", () => {
+  it("expire by the time we saw them change, regardless of the holder's clock", () => {
     let seen = noteLease(undefined, lease("2001-01-01T00:00:00.000000Z"), 1000);
     expect(isLeaseHeld(seen, 16_000)).toBe(true);
     expect(isLeaseHeld(seen, 16_001)).toBe(false);
-    // A new list that shows the same renewal is none.
+    // A relist that shows the same renewTime is not a renewal.
     seen = noteLease(seen, lease("2001-01-01T00:00:00.000000Z"), 15_000);
     expect(isLeaseHeld(seen, 16_001)).toBe(false);
     seen = noteLease(seen, lease("2001-01-01T00:00:02.000000Z"), 17_000);
     expect(isLeaseHeld(seen, 32_000)).toBe(true);
   });
 
-  it("are not held by nobody", () => {
+  it("are not held when missing or without a holder", () => {
     expect(isLeaseHeld(undefined, 0)).toBe(false);
     expect(isLeaseHeld(noteLease(undefined, lease("2001-01-01T00:00:00Z", ""), 0), 0)).toBe(false);
   });
@@ -175,7 +175,7 @@ describe("kube-redundancy", () => {
     return fake;
   }
 
-  it("sees each thing that can be lost", async () => {
+  it("detects each kind of lost redundancy", async () => {
     const fake = healthy();
     const ready = new Set(fake.servers);
     const raw: FakeKube["raw"] = async (path, query, signal) =>
@@ -202,7 +202,7 @@ describe("kube-redundancy", () => {
     expect(await samples.fire(7)).toBe(SAMPLE.other);
   });
 
-  it("does not know, and says so, when a watch is lost for longer than the deadline", async () => {
+  it("times out when a watch is lost for longer than the deadline", async () => {
     const fake = healthy();
     const { open, watches } = opensWatched(fake);
     using samples = kubeRedundancyProber(sampleContext({ endpoint: "-", deadlineMs: 100 }), open);

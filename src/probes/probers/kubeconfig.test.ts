@@ -15,7 +15,7 @@ afterAll(async () => {
   pki[Symbol.dispose]();
 });
 
-test("is up while the API server knows who holds the kubeconfig", async () => {
+test("is up while the API server accepts the kubeconfig's credentials", async () => {
   const sample = async (file: string): Promise<number> => {
     using prober = kubeconfigProber({ params: { file }, deadlineMs: 10_000 } as unknown as SampleContext);
     return await prober.fire(0);

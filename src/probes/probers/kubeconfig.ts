@@ -3,10 +3,10 @@ import { readKubeconfig } from "../../clients/kube/config.ts";
 import { type OpenKube, sampleWithin } from "./kube-sample.ts";
 import { httpSample, type Prober, type SampleContext } from "./prober.ts";
 
-/** Everybody who is logged in may read this (the role system:discovery), and nobody else. */
+/** Readable only by authenticated users (role system:discovery). */
 const KNOWN_ONLY = "/api";
 
-/** Logs in with a kubeconfig that is none of the target's. */
+/** Logs in with a kubeconfig other than the target's. */
 export function kubeconfigProber(sample: SampleContext, open: OpenKube = openKube): Prober {
   const { file, context } = sample.params;
   const named = { kubeconfig: String(file), context: typeof context === "string" ? context : null };

@@ -3,7 +3,7 @@ import type { Lease } from "../../core/kube/objects.ts";
 /** client-go's default lease duration for leader election. */
 const DEFAULT_DURATION_S = 15;
 
-/** A lease as last seen, and when on our own clock it was last seen to change. */
+/** A lease as last seen, and the time of its last change on our clock. */
 export interface LeaseSeen {
   readonly renewTime: string;
   readonly holder: string;
@@ -12,8 +12,8 @@ export interface LeaseSeen {
 }
 
 /**
- * Takes note of a lease. Its times are by its holder's clock and are only compared with each other: a renewal is a change, seen at a time
- * of ours. One that is seen for the first time has the benefit of the doubt.
+ * Records a lease. Its timestamps use the holder's clock, so we only detect changes and time them on our own. A lease seen for the first time counts
+ * as just renewed.
  */
 export function noteLease(before: LeaseSeen | undefined, lease: Lease, nowMs: number): LeaseSeen {
   const renewTime = lease.spec?.renewTime ?? "";
@@ -27,7 +27,7 @@ export function noteLease(before: LeaseSeen | undefined, lease: Lease, nowMs: nu
   };
 }
 
-/** Whether somebody holds it and renewed it within its duration. */
+/** Whether the lease has a holder and was renewed within its duration. */
 export function isLeaseHeld(lease: LeaseSeen | undefined, nowMs: number): boolean {
   return lease !== undefined && lease.holder !== "" && nowMs - lease.changedAtMs <= lease.durationMs;
 }

@@ -1,9 +1,9 @@
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 
-/** Node's error codes for "nobody took the connection"; see the table of common system errors in Node's errors page. */
+/** Error codes that count as a refused connection. See the common system errors on Node's errors page. */
 const REFUSED: ReadonlySet<string> = new Set(["ECONNREFUSED", "ECONNRESET", "EPIPE", "EHOSTUNREACH", "ENETUNREACH", "UND_ERR_SOCKET"]);
 
-/** What an error of a socket or of fetch says about the other side. */
+/** Classifies a socket or fetch error. */
 export function networkCode(error: unknown): SampleCode {
   for (let each: unknown = error; each instanceof Error; each = each.cause) {
     if ("code" in each && typeof each.code === "string" && REFUSED.has(each.code)) return SAMPLE.refused;
@@ -11,7 +11,7 @@ export function networkCode(error: unknown): SampleCode {
   return SAMPLE.other;
 }
 
-/** fetch says only "fetch failed", and a connection that tried several addresses says nothing. */
+/** The innermost message. fetch reports only "fetch failed", and an AggregateError from several addresses has none. */
 export function rootCause(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const cause: unknown = error instanceof AggregateError ? error.errors[0] : error.cause;

@@ -3,7 +3,7 @@ import { proxied } from "../kinds/pod-network.ts";
 import { kubeOf, type OpenKube, sampleWithin, serverOf } from "./kube-sample.ts";
 import { httpSample, type Prober, type SampleContext } from "./prober.ts";
 
-/** Reads a page of a pod through an API server, which answers 502 or 503 by itself when it does not get there. */
+/** Reads a pod's page through an API server, which returns 502 or 503 if it cannot reach the pod. */
 export function podNetworkProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   const { path } = proxied(context.params);

@@ -7,12 +7,12 @@ import { deferred } from "../../util/deferred.ts";
 import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
-/** Which row a pod belongs to, so that a row watches its own only. */
+/** Labels a pod with its row, so that each row watches only its own. */
 const PROBE_LABEL = "firedrill.dev/probe";
-/** For deleting a pod whose shot is over. Only the end of the run waits for that. */
+/** Timeout for deleting a finished sample's pod. Only the end of the run waits for it. */
 const REMOVE_MS = 5000;
 
-/** Each shot is a pod; several may be in flight. */
+/** Each sample creates a pod, and several may be in flight. */
 export function podSchedulableProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   const namespace = canaryNamespace(kube, context.runId);
@@ -31,7 +31,7 @@ export function podSchedulableProber(context: SampleContext, open: OpenKube = op
     const why = conditionOf(pod, "PodScheduled")?.message;
     if (why !== undefined) context.onFailure?.(why);
   };
-  // One whose creation was acknowledged too late, or whose deletion failed.
+  // Removes a pod whose creation was acknowledged too late, or whose deletion failed.
   const removeStray = (pod: Pod): void => {
     if (!waiting.has(pod.metadata.name) && pod.metadata.deletionTimestamp === undefined) remove(pod.metadata.name);
   };
@@ -77,7 +77,7 @@ export function podSchedulableProber(context: SampleContext, open: OpenKube = op
   };
 }
 
-/** The pod of one shot. */
+/** The pod for one sample. */
 export function canaryPod(
   kube: KubeClient,
   name: string,

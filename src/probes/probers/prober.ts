@@ -10,41 +10,41 @@ import type { CanaryOwner } from "./canary.ts";
 
 export interface SampleContext {
   readonly connection: Connection;
-  /** The member or API server this row is about, "front" for the load balancer; "-" for a row without one. */
+  /** The member or API server that this row probes. "front" is the load balancer, and "-" means none. */
   readonly endpoint: string;
   readonly everyMs: number;
   readonly deadlineMs: number;
   readonly expectedVoters: number;
   readonly runId: string;
-  /** A key of this row's own; more keys may follow under it after a slash. */
+  /** An etcd key reserved for this row, also usable as a prefix followed by a slash. */
   readonly key: string;
-  /** A name of this row's own, for Kubernetes objects. */
+  /** A Kubernetes object name reserved for this row. */
   readonly name: string;
   readonly params: Readonly<Record<string, unknown>>;
   readonly shell?: ProbeSetup["shell"];
-  /** Told the raft term in an etcd member's answer: a new one means an election. */
+  /** Receives the raft term from a member's reply. A new term means an election. */
   readonly onTerm?: (term: number) => void;
-  /** Told why a shot failed, where its code says too little. */
+  /** Receives the reason for a failed sample, where its code is not specific enough. */
   readonly onFailure?: (why: Text) => void;
   /** Called when a leader lease has changed hands. */
   readonly onHandover?: () => void;
 }
 
-/** Fires the shots of one row, on connections of its own. */
+/** Takes the samples of one row, on its own connections. */
 export interface Prober extends Disposable {
-  /** Before the first shot; its error refuses the run. */
+  /** Runs before the first sample. An error here refuses the run. */
   readonly begin?: (signal: AbortSignal) => Promise<void>;
-  /** After the last shot: removes what it made. A ledger that began reads it back first, and gives the result. */
+  /** Cleans up after the last sample. A ledger that was started is read back first, and its result returned. */
   readonly end?: (probe: string, everyMs: number, warn: (line: Text) => void) => Promise<LedgerCheck | null>;
-  /** One shot, settled within the row's deadline. A rejection is a failed shot, and is classified as an etcd error. */
+  /** Takes one sample and settles within the row's deadline. A rejection counts as a failed sample and is classified as an etcd error. */
   readonly fire: (n: number) => Promise<SampleCode>;
-  /** A shot that writes a key of somebody else's instead of the row's own, where that makes no difference to the cluster. */
+  /** A sample that writes the caller's key instead of the row's own, where that makes no difference to the cluster. */
   readonly put?: (key: string, value: string) => Promise<{ readonly revision: number }>;
 }
 
-/** A row whose schedule another process keeps: it delivers its samples when it can. */
+/** A row that another process schedules. Its samples may arrive late. */
 export interface Feed extends Disposable {
-  /** Before the schedule is fixed; its error refuses the run. */
+  /** Runs before the schedule is fixed. An error here refuses the run. */
   readonly begin: (signal: AbortSignal) => Promise<void>;
   readonly start: (schedule: FeedSchedule, sink: FeedSink) => void;
   /** Delivers what is still buffered. Bounded in time, and never rejects. */
@@ -52,7 +52,7 @@ export interface Feed extends Disposable {
 }
 
 export interface FeedSchedule {
-  /** Shot n is due at t0Ms + n × everyMs. */
+  /** Sample n is due at t0Ms + n × everyMs. */
   readonly t0Ms: number;
   readonly everyMs: number;
   /** Ms since the run's start. */
@@ -60,20 +60,20 @@ export interface FeedSchedule {
 }
 
 export interface FeedSink {
-  /** A later shot of the same number replaces the earlier one. */
+  /** A later sample with the same number replaces the earlier one. */
   readonly sample: (sample: Sample) => void;
   readonly clock: (errorMs: number) => void;
-  /** No sample will come any more. Before the first fault that refuses the run; after it, the rest is not sampled. */
+  /** No more samples will arrive. Before the first fault this refuses the run; after it, the rest counts as not sampled. */
   readonly lost: (why: Text) => void;
   readonly warn: (line: Text) => void;
 }
 
-/** How one kind of probe fires, and what has to be there before. */
+/** A probe kind's implementation and setup. */
 export interface ProberKind {
   readonly open: (context: SampleContext) => Prober;
-  /** What it creates in the run's namespace, made once beforehand to see whether the cluster's rules let it in. */
+  /** The object it creates in the run's namespace. One is created up front to check that admission rules allow it. */
   readonly canary?: (kube: KubeClient, owner: CanaryOwner) => Trial;
-  /** Makes what stays for the whole run, and waits until it works. */
+  /** Creates the objects that last for the whole run, and waits until they work. */
   readonly setUp?: (kube: KubeClient, context: Pick<SampleContext, "runId" | "params">, signal: AbortSignal) => Promise<void>;
 }
 
@@ -82,7 +82,7 @@ export interface Trial {
   readonly object: KubeObject;
 }
 
-/** A shot that got an answer, but not the one it needs. */
+/** Reports a sample that got the wrong response. */
 export function failedSample({ onFailure }: Pick<SampleContext, "onFailure">, why: Text): SampleCode {
   onFailure?.(why);
   return SAMPLE.other;

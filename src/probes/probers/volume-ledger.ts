@@ -1,4 +1,4 @@
-// Whether a pod can write to its volume: a StatefulSet that writes all the time, and shots that wait for its next line.
+// Checks that a pod can write to its volume. A StatefulSet writes continuously, and each sample waits for its next line.
 
 import { openKube } from "../../clients/kube/client.ts";
 import { followLedger, LEDGER, LEDGER_FILE, LEDGER_MOUNT, LEDGER_SYNCED } from "../../core/data/volume-ledger.ts";
@@ -14,16 +14,16 @@ import { deferred } from "../../util/deferred.ts";
 import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
-/** A volume that is made first takes a minute or two, and so may an image. */
+/** Provisioning a volume or pulling an image can take a minute or two. */
 const STARTS_WITHIN_MS = 180_000;
 const NOBODY = 65_535;
 const RESOURCES = { requests: { cpu: "20m", memory: "16Mi" }, limits: { cpu: "500m", memory: "64Mi" } };
-/** Within seconds the cluster lets go of the pod of a node that it no longer hears of: what is measured is what holds it up afterwards. */
+/** Evict the pod from an unreachable node within seconds, so that we measure what delays it after eviction. */
 const GONE_AFTER_S = 5;
 
 /**
- * Goes on after the last whole line, whoever wrote it. A number is used again until its line is synced, so that none is left out. dd syncs this one file; `sync`
- * would have the whole node write.
+ * Resumes after the last complete line, whichever pod wrote it. A number is retried until its line is synced, so there are no gaps. dd syncs only
+ * this file, whereas `sync` would flush the entire node.
  */
 const WRITE = `f=${LEDGER_FILE}
 [ -z "$(tail -c 1 "$f" 2>/dev/null)" ] || echo >> "$f"
@@ -38,7 +38,7 @@ while :; do
   sleep 0.2
 done`;
 
-/** Each shot waits for the next line. */
+/** Each sample waits for the next line. */
 export function volumeLedgerProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(kubeOf(context));
   const waiting = new Set<() => void>();
@@ -61,7 +61,7 @@ export function volumeLedgerProber(context: SampleContext, open: OpenKube = open
   };
 }
 
-/** Makes the ledger and waits for its first line. */
+/** Creates the ledger and waits for its first line. */
 export async function startLedger(
   kube: KubeClient,
   { runId, params }: Pick<SampleContext, "runId" | "params">,
@@ -73,7 +73,7 @@ export async function startLedger(
     kube.create(resource, object, { namespace }, limit.signal).catch((error: unknown) => {
       throw refusedByRules("volume ledger", error) ?? error;
     });
-  // In a namespace that stays canaries are removed by their label. Claims have none, and go with the StatefulSet, which goes with this.
+  // In a persistent namespace, canaries are removed by label. Claims have none, so they are deleted with the StatefulSet, which this ConfigMap owns.
   const { metadata } = await create("configmaps", { metadata: canaryMeta(kube, LEDGER, runId) });
   const owner = { apiVersion: "v1", kind: "ConfigMap", name: LEDGER, uid: metadata.uid ?? "" };
   const set = ledgerSet(params, kube.canaries?.tolerations ?? []);
@@ -143,7 +143,7 @@ function ledgerSet(
   };
 }
 
-/** What the cluster says of a pod that it cannot start: no such class, no node fits, no such image. */
+/** The latest Warning event, which explains why a pod can't start (unknown class, no fitting node, missing image). */
 async function lastWarning(kube: KubeClient, namespace: string, signal: AbortSignal): Promise<string> {
   const { items } = await kube.list<KubeEvent>("events", { namespace }, signal).catch(() => ({ items: [] }));
   return items.findLast(({ type }) => type === "Warning")?.message ?? "no reason given";

@@ -10,8 +10,8 @@ import { kubeOf, type OpenKube, sampleWithin, serverOf } from "./kube-sample.ts"
 import type { Prober, SampleContext } from "./prober.ts";
 
 /**
- * Writes a number and waits for the watch on this row's server to deliver it. Only an event counts: a server whose cache is stale still
- * lists correctly, and a watch that has to list again and again delivers nothing.
+ * Writes a number and waits for the watch on this row's server to deliver it. Only events count, because a server with a stale cache still lists
+ * correctly, and a watch that keeps relisting delivers nothing.
  */
 export function watchDeliveryProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const writer = writerOf(context);
@@ -33,10 +33,10 @@ export function watchDeliveryProber(context: SampleContext, open: OpenKube = ope
         const value = String(n);
         const delivered = deferred<void>();
         waiting.set(value, () => delivered.resolve());
-        // Whatever comes of it, nobody waits for this number any more.
+        // After the deadline, stop waiting for this number.
         time.over.addEventListener("abort", () => waiting.delete(value), { once: true });
         try {
-          // Before the very first list, a change would be part of it and never be an event, for no fault of the target's.
+          // Wait for the first list. An earlier change would never arrive as an event, and the target would be blamed.
           await standing.promise;
           if (time.over.aborted) return SAMPLE.deadline;
           await patchCanary(kube, counterCanary(kube, context, n), writer, time);

@@ -11,7 +11,7 @@ import { followWorkloads } from "./workloads.ts";
 /** A silent watch is replaced after this long; long enough that a quiet cluster is not listed all the time. */
 const SILENT_MS = 5000;
 
-/** Looks at what the watches know, now. What they have not been able to know for longer than the deadline is a failed shot. */
+/** Samples the watched state. The sample fails if that state has been stale for longer than the deadline. */
 export function workloadReadyProber(context: SampleContext, open: OpenKube = openKube, silentMs: number = SILENT_MS): Prober {
   const query = workloadQuery(context.params);
   const kube = open(kubeOf(context));

@@ -1,4 +1,4 @@
-// Which workloads have what they should have.
+// Tracks which workloads have their desired pods.
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isPodHealthy, type Pod, type Workload } from "../../core/kube/objects.ts";
 import { isOurs } from "../../core/kube/run-namespace.ts";
@@ -20,12 +20,12 @@ export interface WorkloadSelection extends WorkloadQuery {
 
 export interface Workloads extends Disposable {
   readonly first: Promise<unknown>;
-  /** Of each selected workload, whether it has what it should have. */
+  /** Each selected workload, and whether it has its desired pods. */
   readonly whole: () => readonly { readonly name: string; readonly isWhole: boolean }[];
   readonly unknownMs: () => number;
 }
 
-/** Follows the selected workloads, one watch a kind, and within a namespace also their pods. A run's own never count. */
+/** Follows the selected workloads with one watch per kind, plus their pods if a namespace is given. The run's own workloads are excluded. */
 export function followWorkloads(kube: KubeClient, selection: WorkloadSelection): Workloads {
   const { kinds, namespace, name, silentMs } = selection;
   const query = {
@@ -57,7 +57,7 @@ export function followWorkloads(kube: KubeClient, selection: WorkloadSelection):
   };
 }
 
-/** `ready` is null while the pods are unknown, as they stay for a user who may not watch them. */
+/** `ready` is null while the pods are unknown, which is permanent for a user who may not watch them. */
 function followReadyPods(
   kube: KubeClient,
   namespace: string,
@@ -75,7 +75,7 @@ function followReadyPods(
   });
   return {
     ready: () => {
-      // A watch that is only being replaced still knows its pods.
+      // A watch that is merely being replaced still has valid pod data.
       if (pods.unknownMs() > (silentMs ?? 0) || !isListed) return null;
       const { size } = pods.state();
       if (isChanged || size !== counted.size) counted = { size, ready: countReadyPods([...pods.state().values()]) };
