@@ -1,4 +1,4 @@
-// Nodes, pods and DNS: what is special about their drills. The rest is in test/drills.contract.test.ts.
+// Behaviour specific to node, pod and DNS drills. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
@@ -8,7 +8,7 @@ import type { Node, Pod, PodDisruptionBudget, Toleration } from "../core/kube/ob
 import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 
-describe("draining a node", () => {
+describe("node-drain", () => {
   const add = (target: MemoryTarget, name: string, owner: string | null, node: string, rest: Partial<Pod> = {}): void => {
     plane(target).kube.put("pods", { ...pod("demo", name, {}, owner, "x", node), ...rest });
   };
@@ -24,11 +24,11 @@ describe("draining a node", () => {
       .kube.all<Pod>("pods")
       .filter(({ metadata, spec }) => metadata.labels?.["app"] === "web" && spec?.nodeName === node).length;
 
-  test("one is a node that is ready, takes pods and has most to evict", async () => {
+  test("node: one picks the ready, schedulable node with the most pods to evict", async () => {
     const target = kubernetes();
     for (const n of [1, 2, 3]) add(target, `more-${n}`, "ReplicaSet", "node-3");
     expect((await planOf(target, "node-drain")).nodesDown).toEqual(["node-3"]);
-    // Refusing pods make another node the better one; there has to be none before the drill gives up.
+    // A pod that blocks the drain makes another node preferable. The drill only gives up if there is none.
     add(target, "bare", null, "node-3");
     expect((await planOf(target, "node-drain")).nodesDown).not.toEqual(["node-3"]);
     expect((await planOf(target, "node-drain", { force: true })).nodesDown).toEqual(["node-3"]);
@@ -37,7 +37,7 @@ describe("draining a node", () => {
     await expect(planOf(target, "node-drain", { node: "node-9" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   });
 
-  test("is refused with names and the consent before anything is touched", async () => {
+  test("refuses before any change, naming the pods and the consent needed", async () => {
     const target = kubernetes();
     add(target, "bare", null, "node-1");
     add(target, "scratch", "ReplicaSet", "node-1", { spec: { nodeName: "node-1", volumes: [{ name: "tmp", emptyDir: {} }] } });
@@ -50,7 +50,7 @@ describe("draining a node", () => {
     expect(target.performed.map(({ op }) => op)).toEqual(["kube.cordon", "kube.drain"]);
   });
 
-  test("the plan names pods that no other node takes", async () => {
+  test("the plan names pods that fit on no other node", async () => {
     const target = kubernetes();
     const notes = async () => (await planOf(target, "node-drain", { node: "node-1" })).notes?.join();
     expect(await notes()).not.toContain("no other node");
@@ -60,14 +60,14 @@ describe("draining a node", () => {
     expect(await notes()).toMatch(/no other node takes .*demo\/web/);
   });
 
-  test("an orphan of a DaemonSet that is gone needs force", async () => {
+  test("a pod whose DaemonSet is gone needs force", async () => {
     const target = kubernetes();
     plane(target).kube.drop("daemonsets", "demo", "agent");
     await expect(planOf(target, "node-drain", { node: "node-1" })).rejects.toThrow("which is gone");
     expect((await planOf(target, "node-drain", { node: "node-1", force: true })).output).toMatchObject({ skipped: [] });
   });
 
-  test("a node that was cordoned stays so; with nothing to evict there is no drill", async () => {
+  test("an already cordoned node stays cordoned, and is refused if it has nothing to evict", async () => {
     const target = kubernetes();
     await perform(target, [{ op: "kube.cordon", node: "node-2", unschedulable: true, tag: "fd-other-1" }]);
     const plan = await planOf(target, "node-drain", { node: "node-2" });
@@ -77,7 +77,7 @@ describe("draining a node", () => {
     await expect(planOf(target, "node-drain", { node: "node-2" })).rejects.toThrow("is cordoned and has no pod to evict");
   });
 
-  test("the plan foretells what goes, what stays, and what the budgets allow", async () => {
+  test("the plan lists evicted pods, skipped pods and what the budgets allow", async () => {
     const target = kubernetes();
     expect((await planOf(target, "node-drain", { node: "node-1" })).output).toMatchObject({
       node: "node-1",
@@ -105,7 +105,7 @@ describe("draining a node", () => {
     );
   });
 
-  test("a budget that allows nothing makes it fail, by name; going past budgets does not", async () => {
+  test("a budget that allows no disruption fails the drain and is named, unless eviction is disabled", async () => {
     const target = kubernetes();
     const before = webOn(target, "node-1");
     expect(before).toBeGreaterThan(0);
@@ -120,7 +120,7 @@ describe("draining a node", () => {
     expect(webOn(target, "node-1")).toBe(0);
   });
 
-  test("is not proved by half: pods left, or a node that takes pods again", async () => {
+  test("is not proved if pods remain or the node is schedulable again", async () => {
     const cordon: Op = { op: "kube.cordon", node: "node-1", unschedulable: true, tag: "fd-ab12-1" };
     const left = await proofOf(kubernetes(), "node-drain", { node: "node-1" }, () => [cordon]);
     expect(why(left)).toMatch(/^still on node-1: demo\/web/);
@@ -130,15 +130,15 @@ describe("draining a node", () => {
     expect(why(bound("node-drain").prove(empty, empty, { node: "node-1", pods: [] }, []))).toContain("so nothing changed");
   });
 
-  test("a node that goes away meanwhile is empty, and the proof says so", () => {
+  test("a node deleted during the drain counts as drained, and the proof mentions it", () => {
     const seen = (exists: boolean, left: readonly string[]): Json => ({ exists, unschedulable: false, left });
     const proof = bound("node-drain").prove(seen(true, ["demo/a"]), seen(false, []), { node: "node-1", pods: [] }, [{ complete: true }]);
     expect(proof).toMatchObject({ proved: true, because: "node-1 itself went away during the drain, and 1 pod with it" });
   });
 });
 
-describe("a node without a heartbeat", () => {
-  test("is one that has a kubelet of its own", async () => {
+describe("node-offline", () => {
+  test("picks only a ready node with its own running kubelet", async () => {
     const target = kubernetes();
     const hint = "nodes that are ready and have a kubelet of their own: node-1, node-2, node-3";
     await expect(planOf(target, "node-offline", { node: "node-4" })).rejects.toMatchObject({
@@ -148,7 +148,7 @@ describe("a node without a heartbeat", () => {
     await perform(target, [kill("kubelet-1"), { op: "component.pause", component: "kubelet-2" }]);
     expect(await planOf(target, "node-offline")).toMatchObject({ nodesDown: ["node-3"], componentsDown: ["kubelet-3"] });
     await expect(planOf(target, "node-offline", { node: "node-2" })).rejects.toThrow("its kubelet-2 is already down");
-    // The kubelet is gone and the cluster has not noticed yet; and the other way round.
+    // First the kubelet is gone but the node still looks ready, then the reverse.
     const fresh = kubernetes();
     Object.assign(plane(fresh).components.get("kubelet-2") ?? {}, { running: false });
     await expect(planOf(fresh, "node-offline", { node: "node-2" })).rejects.toThrow("its kubelet-2 is already down");
@@ -156,7 +156,7 @@ describe("a node without a heartbeat", () => {
     await expect(planOf(fresh, "node-offline", { node: "node-3" })).rejects.toThrow("it is not ready");
   });
 
-  test("is proved when the cluster has noticed, not before", () => {
+  test("is proved only once the cluster has noticed", () => {
     const seen = (process: string, ready: string, taints: readonly string[]): Json => ({
       components: { "kubelet-1": { process, paused: false, ready: null } },
       nodes: { "node-1": { power: null, ready, taints } },
@@ -176,7 +176,7 @@ describe("a node without a heartbeat", () => {
     expect(prove(seen("down", "Unknown", taint)).proved).toBe(true);
   });
 
-  test("says how long the pods on it tolerate that, as they say it themselves", async () => {
+  test("reports how long the node's pods tolerate it being unreachable", async () => {
     const on = "node-1";
     const emptied = (): MemoryTarget => {
       const target = kubernetes();
@@ -190,7 +190,7 @@ describe("a node without a heartbeat", () => {
     const key = "node.kubernetes.io/unreachable";
     const tolerating: Readonly<Record<string, readonly Toleration[]>> = {
       "short-1": [{ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: 30 }],
-      // The first that fits counts.
+      // The first matching toleration counts.
       "short-2": [
         { key, operator: "Exists", tolerationSeconds: 30 },
         { operator: "Exists", effect: "NoExecute" },
@@ -218,10 +218,10 @@ describe("a node without a heartbeat", () => {
   });
 });
 
-describe("killing pods", () => {
+describe("pod-kill", () => {
   const params = { namespace: "demo", selector: "app=web" };
 
-  test("an empty pick is an error, and so is one that is too small", async () => {
+  test("fails if the selector matches no pods or too few", async () => {
     await expect(planOf(kubernetes(), "pod-kill", { ...params, selector: "app=none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
     await expect(planOf(kubernetes(), "pod-kill", { ...params, pods: 7 })).rejects.toThrow(
       '"app=web" fits 6 live pods in namespace "demo", 7 are asked for',
@@ -229,7 +229,7 @@ describe("killing pods", () => {
     expect(() => bound("pod-kill", { ...params, pods: 0 })).toThrow();
   });
 
-  test("pods that are going or done are not picked", async () => {
+  test("skips terminating and completed pods", async () => {
     const target = kubernetes();
     const first = plane(target)
       .kube.all<Pod>("pods")
@@ -242,7 +242,7 @@ describe("killing pods", () => {
     expect(op.pods.map(({ uid }) => uid)).not.toContain(first.metadata.uid);
   });
 
-  test("a new pod with the old name is another one; one that stayed is not gone", async () => {
+  test("a new pod with the same name proves the kill, and a surviving pod does not", async () => {
     const target = kubernetes();
     expect(await proofOf(target, "pod-kill", params, () => [])).toMatchObject({ proved: false });
     const proof = await proofOf(target, "pod-kill", params, ({ breaks: [op] }) => {
@@ -262,8 +262,8 @@ describe("killing pods", () => {
   });
 });
 
-describe("the cluster's DNS", () => {
-  test("goes back to the number it had", async () => {
+describe("coredns-outage", () => {
+  test("the undo restores the original replica count", async () => {
     const target = kubernetes();
     const scale = (replicas: number, tag: string | null): Op => ({
       op: "kube.scale",
@@ -282,7 +282,7 @@ describe("the cluster's DNS", () => {
     await expect(planOf(target, "coredns-outage", { selector: "app=none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   });
 
-  test("is judged by the Service's endpoints, and by its pods only where there are none", () => {
+  test("is proved by the Service's endpoints, or by its pods if it had none", () => {
     const prove = (before: Json, after: Json): Proof => bound("coredns-outage").prove(before, after, {}, []);
     expect(prove({ endpoints: 2, pods: 2 }, { endpoints: 1, pods: 0 })).toMatchObject({ proved: false });
     expect(prove({ endpoints: 2, pods: 2 }, { endpoints: 0, pods: 1 })).toMatchObject({ proved: true });

@@ -1,4 +1,4 @@
-// Clusters whose member list, names and ports are not what kubeadm makes by default.
+// Clusters whose member list, names or ports differ from kubeadm's defaults.
 import { expect, test } from "vitest";
 import { kubernetes, planOf } from "../../test/support/drill-steps.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
@@ -17,24 +17,27 @@ const renamed = (): MemoryTarget =>
     members: members.map((member, at) => ({ ...member, name: `etcd${at + 1}`, machine: member.name, peerUrl: "https://peer:7001" })),
   }));
 
-test.each(["etcd-member-replace", "etcd-force-new-cluster", "etcd-corrupt-member"])("%s refuses beside a stray learner", async (drill) => {
-  const target = seenAs(() => ({ strays: [{ ...STRAY, learner: true }] }));
-  await expect(planOf(target, drill, {})).rejects.toMatchObject({ code: "GUARD_REFUSED" });
-});
+test.each(["etcd-member-replace", "etcd-force-new-cluster", "etcd-corrupt-member"])(
+  "%s is refused when there is a stray learner",
+  async (drill) => {
+    const target = seenAs(() => ({ strays: [{ ...STRAY, learner: true }] }));
+    await expect(planOf(target, drill, {})).rejects.toMatchObject({ code: "GUARD_REFUSED" });
+  },
+);
 
-test("a voter that never started uses up the spare", async () => {
+test("a voter that never started uses up the spare vote", async () => {
   const target = seenAs(() => ({ strays: [STRAY] }));
   expect((await planOf(target, "network-partition", { isolate: "cp-2" })).membersDown).toHaveLength(3);
   await expect(planOf(target, "etcd-member-crash", { member: "minority" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
 });
 
-test("a partition knows members by their machines and their own peer port", async () => {
+test("a partition finds members by their machine and custom peer port", async () => {
   const { membersDown, undo } = await planOf(renamed(), "network-partition", { ports: [7001] });
   expect(membersDown).toEqual(["etcd1"]);
   expect(undo).toContainEqual({ op: "wait.answers", members: ["etcd1", "etcd2", "etcd3"], withLeader: true });
 });
 
-test("a partition looks up named ports", async () => {
+test("a partition resolves named ports", async () => {
   const target = seenAs(({ kube, members }) => ({
     members: members.map((member) => ({ ...member, peerUrl: "https://peer:7001" })),
     kube: { leases: [], components: (kube?.components ?? []).map((each) => ({ ...each, url: "https://server:8443" })) },

@@ -1,4 +1,4 @@
-// Networks that are cut between nodes, and between members of etcd. The rest is in test/drills.contract.test.ts.
+// Network partitions between nodes and between etcd members. See also test/drills.contract.test.ts.
 
 import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
@@ -20,7 +20,7 @@ describe("a partition between nodes", () => {
     return { plan, cuts: op.cuts };
   };
 
-  test("by role: rules on the picked side alone", async () => {
+  test("selects nodes by role and installs rules only on the isolated side", async () => {
     const leader = await cutOf(machines(), {});
     expect(leader.cuts).toEqual([{ node: "cp-1", peers: ["cp-2", "cp-3"], ports: [] }]);
     expect(leader.plan).toMatchObject({ membersDown: ["cp-1"], componentsDown: ["apiserver-cp-1"], nodesDown: [] });
@@ -38,7 +38,7 @@ describe("a partition between nodes", () => {
       await expect(planOf(machines(), "network-partition", params)).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   });
 
-  test("who loses a quorum: counted with members that are down, and not when peers still talk", async () => {
+  test("quorum loss accounts for members already down, and requires peer traffic to be cut", async () => {
     expect((await planOf(machines(), "network-partition", { isolate: "cp-2" })).membersDown).toEqual(["cp-2"]);
     expect((await planOf(machines(), "network-partition", { isolate: "cp-2", from: "cp-3" })).membersDown).toEqual([]);
     expect((await planOf(machines(), "network-partition", { isolate: "cp-2", ports: [6443] })).membersDown).toEqual([]);
@@ -47,7 +47,7 @@ describe("a partition between nodes", () => {
     expect((await planOf(target, "network-partition", { isolate: "cp-2" })).membersDown).toEqual(["cp-1", "cp-2"]);
   });
 
-  test("two control planes apart: who has lost the leader counts; in one direction the other stays open", async () => {
+  test("a cut between two control plane nodes counts the one that lost the leader, and a one-way cut leaves the other direction open", async () => {
     const apart = await cutOf(machines(), { isolate: "etcd-leader", from: "one-control-plane" });
     const [other = ""] = apart.cuts[0]?.peers ?? [];
     expect(["cp-2", "cp-3"]).toContain(other);
@@ -69,7 +69,7 @@ describe("a partition between nodes", () => {
     expect(() => bound("network-partition", { direction: "outgoing" })).toThrow(/needs ports/);
   });
 
-  test("the undo heals, then waits for what was of use before", async () => {
+  test("the undo removes the cut, then waits for what was healthy before", async () => {
     const { plan } = await cutOf(machines(), { isolate: "cp-1" });
     expect(ops(plan.undo)).toEqual(["network.heal", "wait.answers", "wait.apiReady", "wait.nodesReady"]);
     const target = machines();
@@ -79,10 +79,10 @@ describe("a partition between nodes", () => {
     expect(undo.find((op) => op.op === "wait.nodesReady")).toMatchObject({ nodes: ["cp-1", "cp-2"] });
   });
 
-  test("is proved by packets and by ports that are not reached any more, both ways", async () => {
+  test("is proved by dropped packets and by ports unreachable in both directions", async () => {
     const proof = await proofOf(machines(), "network-partition", { isolate: "cp-1" });
     expect(proof).toMatchObject({ proved: true, because: expect.stringContaining("leader cp-1 to cp-2") });
-    // Another's rules, or rules that let through what counts, are not ours.
+    // Another step's rules prove nothing, nor do rules that let the relevant traffic through.
     const other = await proofOf(machines(), "network-partition", { isolate: "w-1" }, ({ breaks }) =>
       breaks.map((op) => (op.op === "network.cut" ? { ...op, tag: "fd-other-1" } : op)),
     );
@@ -101,7 +101,7 @@ describe("a partition between nodes", () => {
     expect(why(blind)).toContain("nothing was reachable both ways between w-1 and the others before");
   });
 
-  test("a cut from all nodes is not proved while their pods are left out, or still answer", async () => {
+  test("a cut from all nodes is not proved while pods are exempt from it or still answer", async () => {
     const target = machines();
     for (const node of ["w-1", "w-2"]) plane(target).kube.put("pods", pod("shop", `cart-${node}`, {}, null, "", node));
     const drill = bound("network-partition", { isolate: "w-1", from: "all" });
@@ -116,7 +116,7 @@ describe("a partition between nodes", () => {
     expect(why(drill.prove(before, await drill.fingerprint(bypassed, state), state, evidence))).toContain("eBPF");
   });
 
-  test("a leader that goes on, or nobody who takes over, is no partition of etcd", () => {
+  test("is not proved while an isolated member follows a leader or the majority has none", () => {
     const ways = [
       { from: "cp-1", to: "cp-2", port: 2380 },
       { from: "cp-2", to: "cp-1", port: 2380 },
@@ -137,7 +137,7 @@ describe("a partition between nodes", () => {
   });
 });
 
-test("etcd-partition where nobody counts bytes: what was held back has to show it", () => {
+test("without byte counters, etcd-partition is proved by blocked packets", () => {
   const links = [{ from: "cp-1", to: "cp-2", cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 }];
   const state = { links, losing: ["cp-1"], someKeep: true };
   const seen = (blocked: number, movedBytes: number | null = null): Json => ({

@@ -1,4 +1,4 @@
-// The probing pod starts after the plan and may carry a workload's labels. It must change no pick and block no step.
+// The probing pod starts after planning and may carry a workload's labels. It must not affect victim selection or block a step.
 import { expect, test } from "vitest";
 import { kubernetes, plane, planOf, proofOf } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
@@ -12,7 +12,7 @@ function probingPod(node: string, n = 0): Pod {
   return { ...made, status: { phase: "Running" } };
 }
 
-test.each(["node-1", "node-2", "node-3"])("on %s, it leaves the pick of a drain and its pods as planned", async (node) => {
+test.each(["node-1", "node-2", "node-3"])("a probing pod on %s does not change the node or pods chosen for a drain", async (node) => {
   const target = kubernetes();
   const picks = async () => [await planOf(target, "node-drain"), await planOf(target, "node-drain", { node })].map(({ output }) => output);
   const planned = await picks();
@@ -22,18 +22,18 @@ test.each(["node-1", "node-2", "node-3"])("on %s, it leaves the pick of a drain 
   expect((await picks())[1]).toEqual(planned[1]);
 });
 
-test("a drain doesn't wait for it", () => {
+test("a drain doesn't wait for the probing pod", () => {
   expect(drainFilter(probingPod("node-1"), { ignoreDaemonSets: true, deleteEmptyDirData: false, force: false }).action).toBe("skip");
 });
 
-test("killing all pods with its labels spares it", async () => {
+test("killing all pods with the same labels spares the probing pod", async () => {
   const target = kubernetes();
   plane(target).kube.put("pods", probingPod("node-1"));
   expect(await proofOf(target, "pod-kill", { namespace: "demo", selector: "app=web", pods: "all" })).toMatchObject({ proved: true });
   expect(JSON.stringify(target.performed)).not.toContain("firedrill-client");
 });
 
-test("a budget that selects it doesn't miss it as a healthy pod", () => {
+test("a budget that selects the probing pod is not violated when it goes away", () => {
   const tracker = trackBudgets(() => true);
   const spec = { selector: { matchLabels: { app: "web" } }, maxUnavailable: 0 };
   tracker.budgets.sync({ items: [{ metadata: { name: "web", namespace: "demo" }, spec }], resourceVersion: "1" }, 0);

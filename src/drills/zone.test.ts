@@ -1,4 +1,4 @@
-// Nodes that go together: what is special about losing a zone. The rest is in test/drills.contract.test.ts.
+// Behaviour specific to losing a whole zone. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import { kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
@@ -15,20 +15,20 @@ const rows = async (target: MemoryTarget, params = zone): Promise<readonly strin
     [messageText(what), name, messageText(there), messageText(fate)].join(" | "),
   );
 
-describe("a zone", () => {
-  test("goes whole, and its undo waits once for all of it", async () => {
+describe("losing a zone", () => {
+  test("powers off all its nodes, and the undo waits for them together", async () => {
     const plan = await planOf(kubernetes("kubeadm"), "node-offline", zone);
     expect(plan.breaks).toEqual([off("cp-1"), off("w-1")]);
     expect(names(plan.undo)).toEqual(["node.power", "node.power", "wait.answers", "wait.apiReady", "wait.nodesReady"]);
     expect(plan).toMatchObject({ nodesDown: ["cp-1", "w-1"], membersDown: ["cp-1"] });
   });
 
-  test("is not lost while one of its machines runs", async () => {
+  test("is not proved while one of its machines runs", async () => {
     const half = await proofOf(kubernetes("kubeadm"), "node-offline", zone, () => [off("cp-1")]);
     expect(why(half)).toBe("the machine of w-1 is running, not stopped");
   });
 
-  test("is refused when nothing fits, when a part of it is down, and beside a node's name", async () => {
+  test("is refused if no node matches, a node is already down, or a node name is also given", async () => {
     const target = kubernetes("kubeadm");
     await expect(planOf(target, "node-offline", { selector: "zone=x" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
     await expect(planOf(target, "node-offline", { ...zone, node: "w-2" })).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
@@ -37,8 +37,8 @@ describe("a zone", () => {
   });
 });
 
-describe("what stands in a zone alone", () => {
-  test("is said in one table: quorum, API servers, ways in, workloads and volumes", async () => {
+describe("resources that exist only in the zone", () => {
+  test("are listed in one table: quorum, API servers, entry points, workloads and volumes", async () => {
     const target = kubernetes("kubeadm");
     const { kube } = plane(target);
     const put = (resource: "pods" | "services" | "persistentvolumes", object: object): void =>
@@ -72,13 +72,13 @@ describe("what stands in a zone alone", () => {
     ]);
   });
 
-  test("counts members that are down already", async () => {
+  test("take members that are already down into account", async () => {
     const target = kubernetes("kubeadm");
     await perform(target, [{ op: "member.stop", member: "cp-2", how: "kill" }]);
     expect((await rows(target))[0]).toBe("etcd | cp-1 | 1 of 3 voting members | quorum is LOST: no writes");
   });
 
-  test("is cut short where there is much of it", async () => {
+  test("are truncated when there are many", async () => {
     const target = kubernetes("kubeadm");
     for (let n = 0; n < 20; n++) plane(target).kube.put("pods", pod("shop", `one-${n}`, {}, "StatefulSet", `one-${n}`, "w-1"));
     expect((await rows(target)).findLast((line) => line.startsWith("workload"))).toBe("workload | … | 5 more | ");

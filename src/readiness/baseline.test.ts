@@ -12,7 +12,7 @@ function broken() {
 
 const accept = (finding: string, until: string): Acceptance => ({ finding, until, by: "ops", why: "planned" });
 
-test("an accepted finding does not count until its day, and does after it", async () => {
+test("an accepted finding is suppressed until its expiry date and counts afterwards", async () => {
   const until = async (day: string) => checkReady(broken(), { accepted: [accept("etcd-members", day)] });
   const today = await until("2026-12-22");
   expect(today.findings.map(({ id }) => id)).toEqual(["nodes/w-2/cordoned"]);
@@ -24,14 +24,14 @@ test("an accepted finding does not count until its day, and does after it", asyn
   ]);
 });
 
-test("a star stands for all that begin like it, and an entry that matches nothing is told", async () => {
+test("a trailing star matches a prefix, and unmatched entries are reported", async () => {
   const entries = [accept("nodes/*", "2027-01-01"), accept("etcd-member", "2027-01-01")];
   const report = await checkReady(broken(), { accepted: entries });
   expect(report.findings.map(({ id }) => id)).toEqual(["etcd-members"]);
   expect(report.unmatched.map(({ finding }) => finding)).toEqual(["etcd-member"]);
 });
 
-test("what is written is read, and accepts everything", async () => {
+test("a generated baseline parses and accepts every finding", async () => {
   const report = await checkReady(broken());
   const parsed = parseBaseline(baselineOf(report, 'o\'hara: "ops"\n'), "accepted.yaml");
   if (!("accepted" in parsed)) throw new Error(JSON.stringify(parsed.problems));
@@ -39,7 +39,7 @@ test("what is written is read, and accepts everything", async () => {
   expect(parseBaseline(baselineOf({ ...report, findings: [] }, "ops"), "accepted.yaml")).toEqual({ accepted: [] });
 });
 
-test("every problem has its place", () => {
+test("every baseline problem has a line number", () => {
   const text =
     "apiVersion: firedrill.dev/v1\nkind: Baseline\naccepted:\n  - finding: nodes\n    untill: 2027-01-01\n    until: soon\n    by: ops\n";
   const parsed = parseBaseline(text, "accepted.yaml");

@@ -1,4 +1,4 @@
-// Findings that somebody accepts until a day: the text of a baseline file to its entries.
+// Parses baseline files, which list findings accepted until a given date.
 import { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
 import type { Acceptance, ReadinessReport } from "../core/records/readiness.ts";
@@ -25,7 +25,7 @@ const baselineShape = z.strictObject({
 
 const HINT = `it begins with apiVersion: ${BASELINE_VERSION} and kind: Baseline; firedrill check --write-baseline FILE writes one`;
 
-/** `file` is what problems name. */
+/** `file` is only used in problem messages. */
 export function parseBaseline(
   content: string,
   file: string,
@@ -35,11 +35,14 @@ export function parseBaseline(
   return "value" in parsed ? { accepted: parsed.value.accepted } : parsed;
 }
 
-/** Time to mend things in, or to come back to them. */
+/** Default expiry of an accepted finding. */
 const ACCEPTED_DAYS = 90;
 const DAY_MS = 86_400_000;
 
-/** A baseline that accepts what a check found. Texts are JSON strings, which are YAML too: nothing in a name can act as YAML. */
+/**
+ * Renders a baseline that accepts all findings of a check. Strings are JSON-quoted, which is valid YAML and keeps names from being read as YAML
+ * syntax.
+ */
 export function baselineOf({ checkedAt, findings }: ReadinessReport, by: string): string {
   const until = new Date(Date.parse(checkedAt) + ACCEPTED_DAYS * DAY_MS).toISOString().slice(0, 10);
   const items = findings.map(

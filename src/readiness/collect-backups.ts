@@ -1,4 +1,4 @@
-// Backups that show in the API: jobs that take them, and objects that stand for them.
+// Finds backups visible in the API: jobs that take them and objects that represent them.
 
 import type { KubeClient } from "../core/kube/client.ts";
 import { say } from "../text/say.ts";
@@ -12,13 +12,13 @@ interface Cluster extends Surroundings {
 }
 
 interface FoundBackup extends SeenBackup {
-  /** It may be of an application's etcd. */
+  /** The backup may be of an application's etcd. */
   readonly isDoubtful?: true;
 }
 
 interface Source {
   readonly path: string;
-  /** Null: this object has nothing to do with backups. */
+  /** Returns null if the object is unrelated to backups. */
   readonly backupOf: (object: AnyObject, cluster: Cluster) => FoundBackup | null;
 }
 
@@ -28,7 +28,7 @@ const SOURCES: readonly Source[] = [
   { path: "/apis/velero.io/v1/backups", backupOf: veleroBackup },
 ];
 
-/** Empty where none shows: backups may be taken by something outside of the cluster. */
+/** Empty if none is visible, although something outside the cluster may still take backups. */
 export async function backupsInCluster(
   kube: KubeClient | null,
   cluster: Cluster,
@@ -44,11 +44,11 @@ export async function backupsInCluster(
 }
 
 const SAVES = /snapshot\s+save|cluster-backup\.sh|talosctl\b.*\betcd snapshot|k0s backup/;
-/** Jobs that only work on backups. */
+/** Jobs that process backups rather than take them. */
 const OTHER_WORK = /clean|prune|purge|rotat|retention|defrag|verif|restor|rehears|check|monitor/i;
 
 function cronJob(object: AnyObject, cluster: Cluster): FoundBackup | null {
-  // Without an etcd of its own, a cluster's etcd jobs belong to an application.
+  // If the provider runs the datastore, any etcd job belongs to an application.
   if (cluster.datastore === "provider") return null;
   const [namespace, name] = [textAt(object, "metadata", "namespace"), textAt(object, "metadata", "name")];
   const spec = at(object, "spec", "jobTemplate", "spec", "template", "spec");
@@ -75,7 +75,7 @@ function cronJob(object: AnyObject, cluster: Cluster): FoundBackup | null {
   };
 }
 
-/** Of k3s and RKE2: pkg/apis/k3s.cattle.io/v1/types.go. */
+/** k3s and RKE2 snapshots; see pkg/apis/k3s.cattle.io/v1/types.go. */
 function k3sSnapshot(object: AnyObject): SeenBackup | null {
   if (at(object, "status", "readyToUse") !== true) return null;
   const location = textAt(object, "spec", "location");
@@ -86,7 +86,7 @@ function k3sSnapshot(object: AnyObject): SeenBackup | null {
   };
 }
 
-/** Velero copies objects through the API: it counts only where the user has no etcd to snapshot, and only if it takes everything. */
+/** Velero copies objects through the API, so it only counts if the user has no etcd to snapshot and it includes everything. */
 function veleroBackup(object: AnyObject, { datastore }: Cluster): SeenBackup | null {
   const takesAll = ["includedNamespaces", "includedResources", "includedNamespaceScopedResources"].every((key) => {
     const included = at(object, "spec", key);

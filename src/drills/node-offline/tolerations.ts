@@ -1,11 +1,11 @@
-// How long pods stay bound to a node that nobody hears of any more: what they say themselves counts, not the API server's default.
+// Computes how long pods stay bound to an unreachable node, from their own tolerations rather than the API server's default.
 
 import type { Pod, Toleration } from "../../core/kube/objects.ts";
 import { groupBy } from "../../util/group-by.ts";
 
 const UNREACHABLE = "node.kubernetes.io/unreachable";
 
-/** In words, most frequent first, e.g. "30 s (6 pods), for ever (1 pod)"; `null` when there is no pod. */
+/** Toleration times as text, most frequent first, e.g. "30 s (6 pods), for ever (1 pod)"; null without pods. */
 export function toleratedFor(pods: readonly Pod[]): string | null {
   const counted = groupBy(pods, ({ spec }) => secondsOf(spec?.tolerations ?? []));
   const groups = [...counted].map(([seconds, { length }]) => ({ seconds, count: length }));
@@ -14,7 +14,7 @@ export function toleratedFor(pods: readonly Pod[]): string | null {
   return sorted.map(({ seconds, count }) => `${words(seconds)} (${count} ${count === 1 ? "pod" : "pods"})`).join(", ");
 }
 
-/** The first that fits is the one that counts (k8s.io/component-helpers/scheduling/corev1, GetMatchingTolerations); 0 s without one. */
+/** The first matching toleration counts (k8s.io/component-helpers/scheduling/corev1, GetMatchingTolerations); 0 s without one. */
 function secondsOf(tolerations: readonly Toleration[]): number {
   const fitting = tolerations.find(fits);
   return fitting === undefined ? 0 : Math.max(0, fitting.tolerationSeconds ?? Number.POSITIVE_INFINITY);

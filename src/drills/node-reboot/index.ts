@@ -11,16 +11,16 @@ import { own } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
 type Seen = {
-  /** Null while it cannot be asked. */
+  /** Boot ID; null while the machine is unreachable. */
   readonly boot: string | null;
-  /** Pods on the node by name: whether they are ready, and the ids of their containers. */
+  /** Readiness and container IDs of the node's pods, by name. */
   readonly pods: { readonly [pod: string]: { readonly ready: boolean; readonly containers: readonly string[] } };
 };
 
-/** A machine boots, and its pods with it; control planes take several minutes on slow disks. */
+/** Time for a machine and its pods to start. Control plane nodes take several minutes on slow disks. */
 const BACK_WITHIN_MS = 180_000;
 
-/** Restarts a node's machine and waits until it is of use again by itself. */
+/** Reboots a node and waits until it recovers without help. */
 export const nodeReboot = defineDrill({
   id: "node-reboot",
   scenario: "machine",
@@ -74,7 +74,7 @@ export const nodeReboot = defineDrill({
     const is = own<Seen>(after);
     if (is.boot === null || is.boot === was.boot) return unproved(say`${node} has not rebooted`);
     const expected = Object.entries(was.pods).filter(([name, { ready }]) => ready && Object.hasOwn(is.pods, name));
-    // A kubelet that has just started has not corrected the statuses from before yet: only new containers count.
+    // A kubelet that just started hasn't updated the old pod statuses yet, so only new containers count.
     const old = new Set(Object.values(was.pods).flatMap(({ containers }) => containers));
     const waiting = expected.filter(([name]) => {
       const pod = is.pods[name];

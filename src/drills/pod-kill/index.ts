@@ -16,7 +16,7 @@ import { unproved } from "../shared/unproved.ts";
 
 type Seen = { readonly there: readonly string[] };
 
-/** Deletes pods behind their controllers' backs. */
+/** Deletes pods directly, bypassing their controllers. */
 export const podKill = defineDrill({
   id: "pod-kill",
   scenario: "component",
@@ -97,7 +97,7 @@ export const podKill = defineDrill({
   },
 });
 
-/** A static pod's mirror is a note in the API: deleting it ends nothing, and the kubelet writes it again. */
+/** Deleting a static pod's mirror stops no process, and the kubelet just recreates it. */
 function refuseMirrors(pods: readonly Pod[]): void {
   const mirrors = pods.filter(isMirrorPod).map(objectName);
   if (mirrors.length === 0) return;

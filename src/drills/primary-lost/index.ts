@@ -30,10 +30,10 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-/** Where the fault goes. */
+/** The target of the fault. */
 type Victim = { readonly selector: string; readonly node: string; readonly replicas: readonly string[] };
 
-/** It finds the primary, and leaves the fault, its proof and its undo to the drill for that way of losing it. */
+/** Finds the primary, then delegates the fault, proof and undo to the drill that `how` selects. */
 export function primaryLost(ways: Readonly<Record<Params["how"], Drill>>): Drill {
   const faultOn = ({ selector, node, replicas }: Victim, { how, namespace, alsoFrom }: Params): BoundDrill =>
     ways[how].bind(

@@ -1,4 +1,4 @@
-// Which pod is a database's primary.
+// Finds a database's primary pod.
 
 import { askServers, type DatabasePods, podsOf, primariesOf } from "../../core/data/postgres-pods.ts";
 import type { ReadContext } from "../../core/drill.ts";
@@ -9,7 +9,7 @@ import { some } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
 import { kubeOf } from "../shared/kube/kube.ts";
 
-/** CloudNativePG; Patroni, and Zalando's operator; Percona's and Crunchy's for PostgreSQL; Percona's for MySQL. Patroni said master up to version 3. */
+/** CloudNativePG; Patroni and Zalando's operator; Percona's and Crunchy's for PostgreSQL; Percona's for MySQL. Patroni used "master" up to version 3. */
 const PRIMARY_LABELS = [
   "cnpg.io/instanceRole=primary",
   ...["role", "spilo-role", "postgres-operator.crunchydata.com/role"].flatMap((key) => [`${key}=primary`, `${key}=master`]),
@@ -19,11 +19,11 @@ const PRIMARY_LABELS = [
 export interface Primary {
   readonly pod: Pod;
   readonly replicas: readonly Pod[];
-  /** Picks this pod alone, whatever its role becomes. */
+  /** Selects only this pod, even if its role changes. */
   readonly selector: string;
 }
 
-/** `find` is "label", "ask", or a label of the user's. */
+/** `find` is "label", "ask", or a custom label. */
 export async function findPrimary(context: ReadContext, pods: DatabasePods, find: string): Promise<Primary> {
   const kube = kubeOf(context);
   const all = (await podsOf(kube, pods, context.signal)).filter(({ metadata }) => metadata.deletionTimestamp === undefined);

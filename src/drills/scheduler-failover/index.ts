@@ -1,6 +1,6 @@
 import { failover } from "../shared/failover.ts";
 
-/** Ends the scheduler that works. */
+/** Stops the active scheduler. */
 export const schedulerFailover = failover({
   role: "scheduler",
   id: "scheduler-failover",

@@ -12,7 +12,7 @@ import { isUp } from "../shared/pick.ts";
 import { identities, namesOf, proveDown, waitFor } from "../shared/processes.ts";
 import { sample } from "../shared/sample.ts";
 
-/** Takes down the whole control plane of one node, while its machine and its workloads go on. */
+/** Takes down one node's entire control plane while its machine and workloads keep running. */
 export const serverLost = defineDrill({
   id: "server-lost",
   scenario: "component",
@@ -44,7 +44,7 @@ export const serverLost = defineDrill({
     return {
       members,
       hadLeader: view.leader !== null,
-      // Without a member, the API server's operation is the one that stops the service.
+      // Without an etcd member, the API server's operation stops the service.
       plane: { ...plane, along: along.filter((name) => members.length > 0 || !plane.servers.includes(name)) },
       down: [...new Set([...plane.servers, ...plane.controllers, ...along, ...serversWithout(view, members)])],
     };

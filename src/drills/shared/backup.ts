@@ -1,4 +1,4 @@
-// The parameters and the proof that all rehearsals of a backup share.
+// Parameters and proof shared by all backup rehearsals.
 import { z } from "zod";
 import { readInspection } from "../../core/backup/inspection.ts";
 import { blockingAnswers, judgeBackup } from "../../core/backup/verdict.ts";
@@ -9,7 +9,7 @@ import { parseDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { unproved } from "./unproved.ts";
 
-/** Text, so that a playbook's parameter can be passed on empty. */
+/** These accept strings, so that a playbook can pass through an empty parameter. */
 export const verdictFields = {
   maxAge: z
     .string({ error: 'a duration needs a unit, for example "36h" or "2d"' })
@@ -31,7 +31,7 @@ export const fetchField: z.ZodOptional<z.ZodString> = z
   .optional()
   .describe("A shell command that writes the backup named by $1 to standard output, for encrypted backups and other stores.");
 
-/** Drops empty values: operations that don't use a newer field keep the data, and so the plan digest, of released versions. */
+/** Drops empty values, so that operations without a newer field keep the same data and plan digest as in released versions. */
 export function givenOnly<K extends string>(fields: Readonly<Record<K, string | undefined>>): Partial<Record<K, string>> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined && value !== "")) as Partial<
     Record<K, string>
@@ -44,7 +44,7 @@ interface Demands {
   readonly kit?: string | undefined;
 }
 
-/** The reports make the headline from `backup`, so `because` stays short. */
+/** Reports build the headline from `backup`, so `because` stays short. */
 export function proveBackup(
   evidence: readonly Json[],
   { maxAge = "", ignore, kit = "" }: Demands,

@@ -1,4 +1,4 @@
-// A control plane node whose certificates are changed, and what has to be restarted for it there.
+// Chooses a control plane node for a certificate change, and the processes to restart on it.
 
 import { z } from "zod";
 import type { ReadContext } from "../../core/drill.ts";
@@ -18,20 +18,20 @@ const DAY_MS = 86_400_000;
 export type RenewalState = {
   readonly node: string;
   readonly tag: string;
-  /** Its etcd member, when that is up. */
+  /** The node's etcd member, if it is up. */
   readonly etcd: string | null;
   readonly hadLeader: boolean;
-  /** Its API server, when that is up; the list makes "none" easy. */
+  /** The node's API server if it is up, otherwise empty. */
   readonly servers: readonly string[];
-  /** Which of these were ready: only for these can be waited. */
+  /** The servers that were ready; only these can be waited for. */
   readonly ready: readonly string[];
-  /** Its controller manager and scheduler, when they are up. */
+  /** The node's controller manager and scheduler, if they are up. */
   readonly controllers: readonly string[];
-  /** What restarts with its etcd member. Absent: nothing. */
+  /** Components that restart with the etcd member; absent if none. */
   readonly along?: readonly string[];
-  /** API servers that are without etcd while this member restarts. */
+  /** API servers that lose etcd while this member restarts. */
   readonly withoutEtcd: readonly string[];
-  /** What its servers presented before. */
+  /** The certificates that the node served before the change. */
   readonly served: readonly { readonly name: string; readonly serial: string }[];
   readonly certificates: readonly {
     readonly name: string;
@@ -39,11 +39,11 @@ export type RenewalState = {
     readonly daysLeft: number;
     readonly authority: boolean;
   }[];
-  /** Whether the kubelet sees to its own certificates. */
+  /** Whether the kubelet rotates its own certificates. */
   readonly rotation: string;
 };
 
-/** The machines of a target. Throws where Firedrill does not get to them. */
+/** The target's machines. Throws if Firedrill can't reach them. */
 export function machinesOf({ target }: ReadContext): MachineReader {
   if (target.machines !== null) return target.machines;
   throw errorOf(
@@ -62,7 +62,7 @@ export function controlPlaneNode(): z.ZodDefault<z.ZodString> {
     .describe("Which control plane node: one (any, but the one where etcd's leader is only when there is no other), or a name.");
 }
 
-/** Looks at one control plane node and its certificates. */
+/** Picks a control plane node and reads its certificates. */
 export async function chooseControlPlane(context: ReadContext, wanted: string): Promise<RenewalState> {
   const { target, signal, tag } = context;
   const machines = machinesOf(context);
@@ -70,7 +70,7 @@ export async function chooseControlPlane(context: ReadContext, wanted: string): 
   const node = pick(view, wanted, context.random);
   const found = await machines.certificates(node, signal);
   const { constants } = await target.facts(signal);
-  // An etcd that was set up beside kubeadm has certificates of its own, which are not renewed.
+  // An etcd that kubeadm doesn't manage has its own certificates, which are not renewed.
   const etcd = found.some(({ name }) => name === "etcd-server") ? (membersOn(view, node).find(isUp)?.name ?? null) : null;
   const servers = componentsOf(view, "apiserver").filter((server) => server.name === `apiserver-${node}` && runs(server));
   const controllers = [...componentsOf(view, "controller-manager"), ...componentsOf(view, "scheduler")].filter(

@@ -1,18 +1,18 @@
-// What of the Kubernetes layer a view shows.
+// Queries on the Kubernetes components in a cluster view.
 import type { KubeComponentView, KubeRole } from "../../core/kube/client.ts";
 import { type ClusterView, machineOfMember } from "../../core/target/view.ts";
 
-/** Processes of one role, in name order as the target gives them. */
+/** Components of one role, in the target's name order. */
 export function componentsOf(view: ClusterView, role: KubeRole): readonly KubeComponentView[] {
   return (view.kube?.components ?? []).filter((component) => component.role === role);
 }
 
-/** Has a process, and it is not stopped; whether it is of use is another question. */
+/** Whether the component has a process that is not frozen. It may still be unhealthy. */
 export function runs(component: KubeComponentView): boolean {
   return component.running && !component.paused;
 }
 
-/** API servers that are without etcd once these members are down: every member they are bound to is one of them, or down already. */
+/** API servers that lose etcd once these members are down, because all their members are among them or already down. */
 export function serversWithout(view: ClusterView, members: readonly string[]): readonly string[] {
   const gone = (name: string): boolean =>
     members.includes(name) || view.members.some((member) => member.name === name && (!member.running || member.paused));
@@ -20,7 +20,7 @@ export function serversWithout(view: ClusterView, members: readonly string[]): r
   return without.map(({ name }) => name);
 }
 
-/** Processes on these nodes that stop along with any part of the node's control plane: all of them on k3s, the kubelet on RKE2. */
+/** Components on these nodes that stop with any part of the node's control plane: all of them on k3s, the kubelet on RKE2. */
 export function stoppedAlong(view: ClusterView, nodes: readonly (string | null)[]): readonly string[] {
   const along = (view.kube?.components ?? []).filter(
     ({ role, name }) => view.stopsTogether?.includes(role) === true && nodes.some((node) => name === `${role}-${node}`),
@@ -28,7 +28,7 @@ export function stoppedAlong(view: ClusterView, nodes: readonly (string | null)[
   return along.map(({ name }) => name);
 }
 
-/** The same for the nodes of these members. */
+/** Like `componentsStoppedOnNodes`, for the nodes of these members. */
 export function stoppedWithMembers(view: ClusterView, members: readonly string[]): readonly string[] {
   return stoppedAlong(view, view.members.filter(({ name }) => members.includes(name)).map(machineOfMember));
 }

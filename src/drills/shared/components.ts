@@ -1,4 +1,4 @@
-// What the drills on processes of the Kubernetes layer have in common.
+// Shared code for drills on Kubernetes components.
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
 import { componentOf, type KubeComponentView } from "../../core/kube/client.ts";
@@ -16,7 +16,7 @@ import { unproved } from "./unproved.ts";
 
 export type ServersState = {
   readonly servers: readonly string[];
-  /** Those that were ready: only for these can the undo wait. */
+  /** The servers that were ready; the undo can only wait for these. */
   readonly ready: readonly string[];
 };
 
@@ -30,7 +30,7 @@ export async function prepareServers(context: ReadContext, selector: string): Pr
   return { servers: namesOf(picked), ready: namesOf(picked.filter((server) => server.ready === true)) };
 }
 
-/** The API servers that "one", "minority", "all" or a name stands for. A minority leaves more than half of them, counting those already down. */
+/** Resolves "one", "minority", "all" or a name to API servers. A minority leaves more than half running, allowing for those already down. */
 export function pickServers(view: ClusterView, selector: string, random: () => number): readonly KubeComponentView[] {
   const all = componentsOf(view, "apiserver");
   const up = all.filter(runs);
@@ -53,12 +53,12 @@ export function pickServers(view: ClusterView, selector: string, random: () => n
   );
 }
 
-/** Waits until these API servers are ready; nothing to wait for when none was. */
+/** Waits until these API servers are ready; no operation for an empty list. */
 export function waitReady(servers: readonly string[]): readonly Op[] {
   return servers.length === 0 ? [] : [{ op: "wait.apiReady", components: [...servers] }];
 }
 
-/** The fingerprint of drills on components: process, whether it is stopped, and what it says of itself. */
+/** The fingerprint of component drills: each component's process, frozen state and readiness. */
 export async function seeComponents(context: ReadContext, names: readonly string[]): Promise<ComponentSeen> {
   const view = await context.target.readState(context.signal);
   return Object.fromEntries(
@@ -69,7 +69,7 @@ export async function seeComponents(context: ReadContext, names: readonly string
   );
 }
 
-/** Every victim's process is gone, nothing has taken its place, and no API server among them says that it is ready. */
+/** Proves that every victim's process is gone and not replaced, and that no API server among them reports ready. */
 export function proveGone(before: Json, after: Json, names: readonly string[]): Proof {
   const is = own<ComponentSeen>(after);
   const down = proveDown(processesIn(own<ComponentSeen>(before)), processesIn(is), { members: names });
@@ -77,7 +77,7 @@ export function proveGone(before: Json, after: Json, names: readonly string[]): 
   return down.proved && ready.length > 0 ? unproved(say`still answer that they are ready: ${ready.join(", ")}`) : down;
 }
 
-/** Every victim is the same process as before, stopped, and no API server among them says that it is ready. */
+/** Proves that every victim is the same process but frozen, and that no API server among them reports ready. */
 export function proveStopped(before: Json, after: Json, names: readonly string[]): Proof {
   const was = own<ComponentSeen>(before);
   const is = own<ComponentSeen>(after);

@@ -1,4 +1,4 @@
-// The control plane above etcd, for procedures that change etcd's data under it: what to stop first and start last.
+// Stops and starts the control plane around procedures that replace etcd's data.
 import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { componentsOf, runs, stoppedWithMembers } from "./component-view.ts";
@@ -10,15 +10,15 @@ export type ControlPlane = {
   readonly servers: readonly string[];
   /** Controller managers and schedulers that have a process. */
   readonly controllers: readonly string[];
-  /** Which of all these were frozen. */
+  /** The servers and controllers that were frozen. */
   readonly paused: readonly string[];
   /** API servers that were ready. */
   readonly ready: readonly string[];
-  /** What stops and starts with etcd's members, and so takes no operation of its own. Absent: nothing. */
+  /** Components that stop and start with etcd's members, and so need no operation; absent if none. */
   readonly along?: readonly string[];
 };
 
-/** What of the control plane runs now; all lists are empty where there is no Kubernetes. */
+/** The control plane components running now. All lists are empty without Kubernetes. */
 export function controlPlaneOf(view: ClusterView): ControlPlane {
   const servers = componentsOf(view, "apiserver").filter((component) => component.running);
   const controllers = [...componentsOf(view, "controller-manager"), ...componentsOf(view, "scheduler")].filter(
@@ -35,25 +35,25 @@ export function controlPlaneOf(view: ClusterView): ControlPlane {
 }
 
 /**
- * Those that act on what they read first, then those they read from. Killing is safe: what they hold is a copy of what etcd holds, and
- * an API server that is asked politely may wait a minute for its watches to end.
+ * Stops the controllers, then the API servers. Killing is safe because they only cache etcd's data, and a graceful API server stop may wait a minute
+ * for watches.
  */
 export function stopControlPlane(plane: ControlPlane): readonly Op[] {
   return apart(plane, [...plane.controllers, ...plane.servers]).map((component) => ({ op: "component.stop", component, how: "kill" }));
 }
 
-/** API servers first; whoever reads from them once these are `ready`. */
+/** Starts the API servers, then the controllers once the `ready` servers are ready. */
 export function startControlPlane(plane: ControlPlane, ready: readonly string[]): readonly Op[] {
   const start = (component: string): Op => ({ op: "component.start", component });
   return [...apart(plane, plane.servers).map(start), ...waitReady(ready), ...apart(plane, plane.controllers).map(start)];
 }
 
-/** Those of the components that take operations of their own. */
+/** The components that need their own stop and start operations. */
 export function apart({ along = [] }: Pick<ControlPlane, "along">, components: readonly string[]): readonly string[] {
   return components.filter((name) => !along.includes(name));
 }
 
-/** Freezes again what was frozen before. */
+/** Refreezes the components that were frozen before. */
 export function pauseAgain(plane: ControlPlane): readonly Op[] {
   return plane.paused.map((component) => ({ op: "component.pause", component }));
 }

@@ -1,4 +1,4 @@
-// The controller manager and the scheduler: several run, one holds a lease and works. The drill takes the one that works.
+// Failover drills for the controller manager and the scheduler. Several instances run, and the drill stops the lease holder.
 
 import { z } from "zod";
 import { type Drill, defineDrill, type ReadContext } from "../../core/drill.ts";
@@ -21,16 +21,16 @@ type Seen = {
   readonly transitions: number;
 };
 
-/** Longest a takeover may take with the default lease of 15 s and retries every 2.0 to 4.4 s, and as much again for slower settings. */
+/** Twice the longest takeover with the default 15 s lease and retries every 2.0 to 4.4 s, to allow for slower settings. */
 const TAKEOVER_WITHIN_MS = 60_000;
 
-/** A drill that ends the instance that holds the lease of its role. */
+/** Defines a drill that stops the instance holding its role's lease. */
 export function failover(of: {
   readonly role: Role;
   readonly id: string;
   readonly title: string;
   readonly summary: string;
-  /** What becomes of the lease on SIGTERM. */
+  /** Describes what happens to the lease on SIGTERM. */
   readonly onTerm: string;
 }): Drill {
   const { role, id, title, summary, onTerm } = of;
@@ -60,7 +60,7 @@ export function failover(of: {
     }),
     fingerprint: async (context: ReadContext, { victim }): Promise<Seen> => {
       const lease = leaseOf(await context.target.readState(context.signal), role);
-      // Not read is not "held by nobody": the next look tells.
+      // An unreadable lease is not a vacant one, so throw and let the next poll decide.
       if (lease === undefined) throw errorOf("KUBE_UNREACHABLE", say`the lease of the ${what} could not be read`);
       return {
         components: await seeComponents(context, [victim]),
@@ -92,7 +92,7 @@ function leaseOf(view: ClusterView, role: Role): LeaseView | undefined {
   return view.kube?.leases.find((lease) => lease.role === role);
 }
 
-/** Who works now, when there is somebody to take over. */
+/** The active instance. Throws if there is no standby to take over. */
 function holderOf(view: ClusterView, role: Role, what: string): string {
   const up = namesOf(componentsOf(view, role).filter(runs));
   if (up.length < 2) {

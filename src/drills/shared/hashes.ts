@@ -2,7 +2,7 @@ import type { EtcdReader } from "../../core/target/target.ts";
 
 export type Hashes = {
   readonly revision: number;
-  /** By member; a member that cannot be asked is missing. */
+  /** By member; unreachable members are omitted. */
   readonly hashes: { readonly [member: string]: string };
   readonly compactRevisions: { readonly [member: string]: number };
 };
@@ -15,7 +15,7 @@ export async function hashesAt(etcd: EtcdReader, members: readonly string[], sig
       try {
         return { member, ...(await etcd.hashKV(member, revision, signal)) };
       } catch {
-        // Down, or not yet at this revision: the caller tells from its absence.
+        // The member is down or not at this revision yet. The caller sees that it is missing.
         signal.throwIfAborted();
         return undefined;
       }

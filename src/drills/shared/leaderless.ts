@@ -1,4 +1,4 @@
-// Who of etcd is without service when some members no longer reach each other.
+// Determines which etcd members can't serve when some members no longer reach each other.
 import { areApart, type Pair } from "../../core/etcd/partition.ts";
 import { electorateOf } from "../../core/etcd/voters.ts";
 import { quorumOf } from "../../core/kube/selector.ts";
@@ -6,15 +6,15 @@ import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { isUp } from "./pick.ts";
 
 type Leaderless = {
-  /** Members that run and reach no leader. While none is elected yet, those that the least fortunate election leaves out. */
+  /** Running members that reach no leader. If an election is due, assumes its worst outcome. */
   readonly losing: readonly string[];
-  /** Some member can lead a quorum. */
+  /** Whether some member can lead a quorum. */
   readonly someKeep: boolean;
-  /** Members that reach a quorum, and do not reach each other: with one more member down, that may cost the quorum. */
+  /** Pairs of members that each reach a quorum but not each other. One more member down may then cost quorum. */
   readonly membersApart: readonly Pair[];
 };
 
-/** A leader that still reaches a quorum both ways stays. Otherwise whoever does may be elected. */
+/** A leader that still reaches a quorum in both directions stays. Otherwise any member that does may be elected. */
 export function leaderlessWith(view: ClusterView, pairs: readonly Pair[]): Leaderless {
   const up = view.members.filter(isUp);
   const voters = electorateOf(view);
@@ -33,8 +33,8 @@ export function leaderlessWith(view: ClusterView, pairs: readonly Pair[]): Leade
 }
 
 /**
- * Members left without service that still follow somebody, by whom each believes to lead: themselves, one whom the others have left, or one whom they
- * cannot hear (`deaf`). Who can hear the leader goes on following it, although nothing that it says arrives there.
+ * Cut-off members that believe in the wrong leader: themselves, a deposed one, or one they can't hear (`deaf`). A member that can hear the leader
+ * rightly keeps following it, even if its replies don't arrive.
  */
 export function followWrongly(
   believes: Readonly<Record<string, string | null>>,

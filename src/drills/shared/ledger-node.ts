@@ -13,7 +13,7 @@ export const SEE_LEDGER_NODE: Permission = {
   purpose: say`see which node the ledger's pod is on`,
 };
 
-/** Where the ledger's pod is; null without one. */
+/** The node of the ledger's pod; null if there is none. */
 export async function ledgerNode(context: ReadContext): Promise<string | null> {
   const kube = kubeOf(context);
   const pod = await kube.get<Pod>("pods", LEDGER_POD, { namespace: canaryNamespace(kube, context.runId) }, context.signal);

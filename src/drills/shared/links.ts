@@ -1,4 +1,4 @@
-// Peer links between two groups of members, both ways, with their state before.
+// Peer links between two groups of members, in both directions, with their prior state.
 
 import { errorOf } from "../../core/errors.ts";
 import type { LinkState } from "../../core/operations/network.ts";
@@ -12,11 +12,11 @@ export type Sides = {
   readonly rest: readonly string[];
 };
 
-/** Who opens the connections that a cut concerns, as seen from the picked side. */
+/** The direction of the connections to cut, seen from the picked side. */
 export const OPENED = ["both", "outgoing", "incoming"] as const;
 export type Opened = (typeof OPENED)[number];
 
-/** The picked members and all others; an error when there are no others. */
+/** Splits the members into the picked ones and the rest. Throws if none are left. */
 export function sidesOf(view: ClusterView, picked: readonly string[]): Sides {
   const rest = namesOf(view.members).filter((name) => !picked.includes(name));
   if (rest.length > 0) return { picked, rest };
@@ -28,8 +28,8 @@ export function sidesOf(view: ClusterView, picked: readonly string[]): Sides {
 }
 
 /**
- * The picked members, and those of the others that a role or a name stands for; all others when there is none. `minority` and `majority` are counted among
- * all members, so they stand for nobody here.
+ * The picked members, and those among the rest that `from` selects (all if unset). `minority` and `majority` refer to the whole cluster, so they
+ * select none here.
  */
 export function sidesBetween(view: ClusterView, picked: readonly string[], from: string | undefined, random: () => number): Sides {
   const { rest } = sidesOf(view, picked);
@@ -38,7 +38,7 @@ export function sidesBetween(view: ClusterView, picked: readonly string[], from:
     throw errorOf("NOTHING_PICKED", say`"${from}" cannot be cut off from itself`, say`name one of the others: ${rest.join(", ")}`);
   }
   const others = view.members.filter(({ name }) => rest.includes(name));
-  // With the leader on the other side, all that are left follow it.
+  // If the leader is on the picked side, every remaining member is a follower.
   const wanted = from === "follower" && view.leader !== null && picked.includes(view.leader) ? "one" : from;
   return { picked, rest: namesOf(pickUp({ ...view, members: others }, wanted, random)) };
 }
@@ -56,12 +56,12 @@ export function linksBetween(view: ClusterView, sides: Sides): readonly LinkStat
   );
 }
 
-/** Views of the same links, by "from>to". */
+/** The current views of these links. */
 export function linkViews(view: ClusterView, links: readonly { readonly from: string; readonly to: string }[]): readonly LinkView[] {
   return view.links.filter((link) => links.some((known) => known.from === link.from && known.to === link.to));
 }
 
-/** Those of these links that carry connections opened in one direction, as seen from the picked members. */
+/** The links that carry connections opened in the given direction, seen from the picked members. */
 export function linksOpened<L extends { readonly from: string }>(links: readonly L[], { picked }: Sides, opened: Opened): readonly L[] {
   return links.filter(({ from }) => opened === "both" || picked.includes(from) === (opened === "outgoing"));
 }

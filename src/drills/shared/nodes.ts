@@ -1,4 +1,4 @@
-// Nodes and their machines: which one a drill takes, what stands on it, and when it is back.
+// Picks nodes for a drill, records what runs on them, and waits for their recovery.
 
 import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -18,27 +18,27 @@ import { isUp } from "./pick.ts";
 import { waitFor } from "./processes.ts";
 import { sample } from "./sample.ts";
 
-/** What `node:` may be, for a parameter's description. */
+/** Valid values of `node:`, for parameter descriptions. */
 export const NODE_WORDS = "one (a worker where there is one, preferably with watched pods), one-control-plane, etcd-leader, or a name";
 
-/** What is of use on nodes now. */
+/** The members and components currently running on a set of nodes. */
 export type StandingTogether = {
   readonly nodes: readonly string[];
   /** Names of the etcd members that run there. */
   readonly members: readonly string[];
-  /** Processes of the Kubernetes layer that run there. */
+  /** Kubernetes components that run there. */
   readonly components: readonly string[];
   /** API servers there that are ready. */
   readonly ready: readonly string[];
   readonly hadLeader: boolean;
-  /** The only API servers that are ready are there: without them nobody can be asked. */
+  /** Whether these nodes have the only ready API servers, so that the API goes down with them. */
   readonly lastApi: boolean;
 };
 
-/** What is of use on one node now. */
+/** The members and components currently running on one node. */
 export type Standing = Omit<StandingTogether, "nodes"> & { readonly node: string };
 
-/** The reader of machines; an error where Firedrill does not get to them. */
+/** The target's machine reader. Throws if Firedrill can't reach the machines. */
 export function machinesOf({ target }: ReadContext): MachineReader {
   if (target.machines !== null) return target.machines;
   throw errorOf(
@@ -48,10 +48,10 @@ export function machinesOf({ target }: ReadContext): MachineReader {
   );
 }
 
-/** What picking a node takes. */
+/** The permission needed to pick a node. */
 export const PICK_NODE: Permission = { verbs: ["list"], on: "nodes", purpose: say`pick nodes that are ready` };
 
-/** Names of the nodes that say they are ready. */
+/** Names of the nodes that report Ready. */
 export async function readyNodes(context: ReadContext): Promise<ReadonlySet<string>> {
   const { items } = await kubeOf(context).list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   return new Set(items.filter(isNodeReady).map(({ metadata }) => metadata.name));
@@ -59,7 +59,7 @@ export async function readyNodes(context: ReadContext): Promise<ReadonlySet<stri
 
 type WithKubelet = { readonly node: string; readonly component: KubeComponentView };
 
-/** Nodes that have a kubelet of their own, and those of them that are ready, on a machine that runs. */
+/** Nodes with a dedicated kubelet, and the subset that is ready and on a running machine. */
 async function nodesToPick(
   context: ReadContext,
 ): Promise<{ readonly single: readonly WithKubelet[]; readonly usable: readonly WithKubelet[]; readonly view: ClusterView }> {
@@ -73,7 +73,7 @@ async function nodesToPick(
   return { single, usable, view };
 }
 
-/** Every node whose labels fit a selector, as the API reads it. All of them have to be ready: what is down already would not be seen to go. */
+/** Every node that matches a label selector. All must be ready, because the loss of a node that is already down can't be observed. */
 export async function pickNodes(
   context: ReadContext,
   selector: string,
@@ -100,7 +100,7 @@ export async function pickNodes(
   return { lost: lost.map(({ node, component }) => ({ node, kubelet: component.name })), view };
 }
 
-/** A node that is ready, on a machine that runs, with a kubelet that is its alone. */
+/** Picks a ready node on a running machine with a dedicated kubelet. */
 export async function pickNode(
   context: ReadContext,
   wanted: string,
@@ -110,7 +110,7 @@ export async function pickNode(
   const [first] = isWord(wanted) ? sample(fitting, 1, context.random) : fitting;
   const watched = wanted === "one" ? await findWatchedNodes(context) : new Set<string>();
   const holding = fitting.filter(({ node }) => watched.has(node));
-  // The seed's first pick stays where it has watched pods, so that pods which move elsewhere don't change a plan.
+  // Keep the seeded first pick if it has watched pods, so that pods moving between nodes don't change the plan.
   const picked = holding.length === 0 || holding.some((each) => each === first) ? first : sample(holding, 1, context.random)[0];
   if (picked !== undefined) {
     await context.target.machines?.enter?.([picked.node], context.signal);
@@ -134,19 +134,19 @@ export function machineOf(view: ClusterView, node: string): MachineView | undefi
   return view.machines?.find(({ name }) => name === node);
 }
 
-/** By pod, Firedrill gets into workers only, and not into all of them. */
+/** With access through pods, Firedrill can only enter workers, and not all of them. */
 export function canEnter(view: ClusterView, node: string): boolean {
   const machine = machineOf(view, node);
   return view.hiddenApi === undefined || (machine !== undefined && machine.closed !== true);
 }
 
-/** What runs on a node. */
+/** Lists what runs on a node. */
 export function standingOn(view: ClusterView, node: string): Standing {
   const { nodes: _node, ...standing } = standingOnAll(view, [node]);
   return { node, ...standing };
 }
 
-/** What runs on several nodes; processes of the Kubernetes layer are named by role and node. */
+/** Lists what runs on several nodes. Kubernetes components are named by role and node. */
 export function standingOnAll(view: ClusterView, nodes: readonly string[]): StandingTogether {
   const on = nodes.flatMap((node) => KUBE_ROLES.flatMap((role) => componentOf(view.kube, `${role}-${node}`) ?? [])).filter(runs);
   const ready = (components: readonly KubeComponentView[]): readonly string[] =>
@@ -162,17 +162,17 @@ export function standingOnAll(view: ClusterView, nodes: readonly string[]): Stan
   };
 }
 
-/** Until everything that stood on the node is of use again: etcd, then the API servers above it, then the node itself. */
+/** Waits for everything that ran on the node to recover: etcd, then the API servers, then the node itself. */
 export function waitBack({ node, ...standing }: Standing): readonly Op[] {
   return waitAllBack({ nodes: [node], ...standing });
 }
 
-/** The same for several nodes. */
+/** Like `waitForRecovery`, for several nodes. */
 export function waitAllBack({ nodes, members, ready, hadLeader }: StandingTogether): readonly Op[] {
   return [...waitFor(members, hadLeader, true), ...waitReady(ready), { op: "wait.nodesReady", nodes: [...nodes] }];
 }
 
-/** An address of a machine that is off may be given to another that starts: only those that go together, and come back in turn, are off at once. */
+/** A powered-off machine's address may go to another that starts. So several may be off only if they go down together and restart in order. */
 export function refuseSecondOff(view: ClusterView, ...going: readonly string[]): void {
   const off = (view.machines ?? []).filter(({ name, power }) => !going.includes(name) && power === "stopped").map(({ name }) => name);
   if (off.length === 0) return;
@@ -183,7 +183,7 @@ export function refuseSecondOff(view: ClusterView, ...going: readonly string[]):
   );
 }
 
-/** Refused where nobody can freeze a machine, or switch it off. */
+/** Throws if the target can't freeze or power off machines, as `how` requires. */
 export function needPower({ target }: ReadContext, how: string): void {
   if (how === "freeze" && !target.capabilities.has("nodeFreeze"))
     throw errorOf(
@@ -209,7 +209,7 @@ function fits(view: ClusterView, node: string, wanted: string): boolean {
   if (wanted === "etcd-leader") return leadsOn(view, node);
   const controlPlane = machineOf(view, node)?.controlPlane;
   if (wanted === "one-control-plane") return controlPlane === true;
-  // Where machines are not known any node is one; in a cluster of control planes alone, so is a control plane.
+  // Any node qualifies if machines are unknown, and a control plane node does if the cluster has no workers.
   return controlPlane !== true || (view.machines ?? []).every((machine) => machine.controlPlane || machine.isNode === false);
 }
 

@@ -1,7 +1,8 @@
 import type { Json } from "../../util/json.ts";
 
-/** Gives a fingerprint its type back: the only ones that come in are those the same drill gave out. */
-// The one cast for all drills; at each call the type is named and the value is theirs.
+/** Restores a fingerprint's type. This is safe because a drill only receives fingerprints it produced. */
+// The single cast for all drills; each caller names its own fingerprint type.
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters
 export function own<T extends Json>(fingerprint: Json): T {
   return fingerprint as T;

@@ -35,14 +35,14 @@ const three = view({ m1: {}, m2: {}, m3: {} });
 const oneDown = view({ m1: {}, m2: {}, m3: { running: false } });
 const five = view({ m1: {}, m2: {}, m3: {}, m4: { paused: true }, m5: {} });
 
-test("a majority is leader first and no larger than needed; who is down already counts", () => {
+test("a majority includes the leader and is minimal, counting members already down", () => {
   expect(pickUp(three, "majority", seeded(1))).toHaveLength(2);
   expect(names(pickUp(three, "majority", seeded(1)))).toContain("m1");
   expect(names(pickUp(oneDown, "majority", seeded(1)))).toEqual(["m1"]);
   expect(pickUp(five, "majority", seeded(1))).toHaveLength(2);
 });
 
-test("a minority never takes the leader, and is refused when one more would be too many", () => {
+test("a minority never includes the leader, and is refused if it would cost quorum", () => {
   for (let seed = 0; seed < 20; seed++) expect(["m2", "m3"]).toContain(names(pickUp(three, "minority", seeded(seed)))[0]);
   expect(pickUp(five, "minority", seeded(1))).toHaveLength(1);
   expect(() => pickUp(oneDown, "minority", seeded(1))).toThrow('"minority" fits no member now: 2 voting members are up');
@@ -59,7 +59,7 @@ test("a member that is down or frozen is never picked by role, and refused by na
   expect(() => pickUp(three, "m9", seeded(1))).toThrow('"m9" fits no member now');
 });
 
-test("several members where one is needed are an error", () => {
+test("pickOne rejects a selector that matches several members", () => {
   expect(pickOne(three, "leader", seeded(1)).name).toBe("m1");
   expect(() => pickOne(three, "all", seeded(1))).toThrow('"all" stands for 3 members, this drill takes one');
 });

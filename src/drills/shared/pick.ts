@@ -1,4 +1,4 @@
-// Victims are picked among members that are up: one that is already down stays down, and counts against quorum.
+// Picks victims among the members that are up. A member that is already down stays down and counts against quorum.
 
 import { errorOf } from "../../core/errors.ts";
 import { electorateOf, missingVotes } from "../../core/etcd/voters.ts";
@@ -7,7 +7,7 @@ import { inOne } from "../../core/records/recorded.ts";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 
-/** Runs and is not paused; whether it answers is another question. */
+/** Whether the member is running and not frozen. It may still not answer. */
 export function isUp(member: MemberView): boolean {
   return member.running && !member.paused;
 }
@@ -23,7 +23,7 @@ export function spareVoters(view: ClusterView): number {
   return up.length - quorumOf(all.length);
 }
 
-/** Like `pickMembers`, but only of members that are up; `minority` and `majority` count those that are down already. */
+/** Like `pickMembers`, but only among members that are up. `minority` and `majority` allow for those already down. */
 export function pickUp(view: ClusterView, selector: string, random: () => number): readonly MemberView[] {
   const up: ClusterView = { ...view, members: view.members.filter(isUp) };
   if (selector === "minority") return take(up, spareVoters(view), false, selector, random);
@@ -38,7 +38,7 @@ export function pickUp(view: ClusterView, selector: string, random: () => number
   );
 }
 
-/** The one member a role or name stands for; several are an error, because the drill works on one at a time. */
+/** The single member that a role or name selects. Throws if it selects several. */
 export function pickOne(view: ClusterView, selector: string, random: () => number): MemberView {
   const picked = pickUp(view, selector, random);
   const [only] = picked;

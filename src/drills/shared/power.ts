@@ -6,7 +6,7 @@ import { unproved } from "./unproved.ts";
 
 type PowerSeen = { readonly power: string | null };
 
-/** The machine ran, and is now as it was to be. */
+/** Proves that the machine was running and is now in the wanted power state. */
 export function provePower(was: PowerSeen, is: PowerSeen, node: string, wanted: "paused" | "stopped"): Proof {
   if (is.power !== wanted) return unproved(say`the machine of ${node} is ${powerText(is.power)}, not ${powerText(wanted)}`);
   if (was.power !== "running") return unproved(say`the machine of ${node} was ${powerText(was.power)} before, so nothing changed`);

@@ -1,4 +1,4 @@
-// Procedures that take the whole cluster apart put back what was there: data, and who ran, and who was paused.
+// Restores the prior state after procedures that dismantle the whole cluster: the data, and which members were running or frozen.
 import type { StepPlan } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/target/view.ts";
@@ -17,7 +17,7 @@ export type Prior = {
   readonly onMachines?: true;
 };
 
-/** What of these members is to be restored. */
+/** Captures the state to restore for these members. */
 export function priorOf(view: ClusterView, members: readonly string[]): Prior {
   const touched = view.members.filter((member) => members.includes(member.name));
   const names = (which: (member: (typeof touched)[number]) => boolean): readonly string[] =>
@@ -33,9 +33,9 @@ export function priorOf(view: ClusterView, members: readonly string[]): Prior {
 }
 
 /**
- * Old data back in place, and the same processes running as before. Killing is safe here: what the members wrote since is thrown
- * away with the data it went to, and data that was never set aside is safe in etcd's synced log. A control plane is started anew every
- * time: going back to old data is a revision that goes backwards under its caches, which nothing makes them notice. `withData` puts back what belongs to the old data.
+ * Restores the old data and the processes that ran before. Killing is safe: newer writes are discarded with their data, and data that was never set
+ * aside is in etcd's synced log. The control plane always restarts, because its caches would not notice the revision going backwards. `withData`
+ * restores whatever belongs with the old data.
  */
 export function bringAllBack(prior: Prior, tag: string, withData: readonly Op[] = []): readonly Op[] {
   const each = (op: (member: string) => Op, members = prior.members): readonly Op[] => members.map((member) => op(member));
@@ -54,20 +54,23 @@ export function bringAllBack(prior: Prior, tag: string, withData: readonly Op[] 
 }
 
 /**
- * Longest bringing all back may take, ms: the usual three minutes, and under a control plane another one for each member. Seen on kubeadm clusters
- * (src/targets/README.md): a kubelet that does not start a static pod again until it is itself started anew, after 45 s, and nodes come one after the other.
+ * Timeout for `restorePrior`: the usual three minutes, plus one per member under a control plane. On kubeadm clusters (src/targets/README.md) a
+ * kubelet may not restart a static pod until it is itself restarted after 45 s, and nodes recover in sequence.
  */
 function bringAllBackWithinMs({ members, controlPlane }: Prior): number {
   return 180_000 + (controlPlane.servers.length === 0 ? 0 : 60_000 * members.length);
 }
 
-/** On real machines the procedure restarts as much as its undo does. Cut short by its deadline, it would be undone after the new data has served. */
+/**
+ * On real machines the procedure restarts as much as its undo does. If its deadline cut it short, it would be undone after the new data had been
+ * served.
+ */
 export function timeToRebuild(prior: Prior): Pick<StepPlan, "undoWithinMs" | "recoverWithinMs"> {
   const withinMs = bringAllBackWithinMs(prior);
   return { undoWithinMs: withinMs, ...(prior.onMachines === true && { recoverWithinMs: withinMs }) };
 }
 
-/** For the plan: what `bringAllBack` leaves to a person. */
+/** Plan notes on the restarts that `restorePrior` leaves to the operator. */
 export function leftToRestart({ controlPlane }: Prior): readonly string[] {
   if (controlPlane.servers.length === 0) return [];
   return [

@@ -1,4 +1,4 @@
-// What the drills that take processes down have in common.
+// Shared code for drills that take processes down.
 
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
@@ -13,9 +13,9 @@ import { unproved } from "./unproved.ts";
 
 export type DownState = {
   readonly members: readonly string[];
-  /** API servers that are without etcd then, and whatever else goes down with the members. */
+  /** API servers that lose etcd, and any other components that go down with the members. */
   readonly servers: readonly string[];
-  /** A leader was known: then the members answer again once they run again, and the undo can wait for that. */
+  /** Whether there was a leader. If so, the members will answer after a restart, and the undo can wait for that. */
   readonly hadLeader: boolean;
 };
 
@@ -23,17 +23,17 @@ export type DownState = {
 export async function prepareDown(context: ReadContext, selector: string, how: "stop" | "pause" = "stop"): Promise<DownState> {
   const view = await context.target.readState(context.signal);
   const members = namesOf(pickUp(view, selector, context.random));
-  // A signal reaches only what is in etcd's own process.
+  // Freezing only affects components that share etcd's process.
   const along = how === "stop" || view.stopsTogether?.includes("etcd") === true ? stoppedWithMembers(view, members) : [];
   return { members, servers: [...new Set([...serversWithout(view, members), ...along])], hadLeader: view.leader !== null };
 }
 
-/** Starts them again, and waits until they answer if anybody could answer before. */
+/** Restarts the members, and waits until they answer if there was a leader before. */
 export function undoDown(state: DownState): readonly Op[] {
   return [...state.members.map((member): Op => ({ op: "member.start", member })), ...waitFor(state.members, state.hadLeader, false)];
 }
 
-/** A wait for these members; none when it could not be waited for, because there was no leader before either. */
+/** Waits for these members, unless there was no leader before and the wait could never end. */
 export function waitFor(members: readonly string[], hadLeader: boolean, withLeader: boolean): readonly Op[] {
   return hadLeader && members.length > 0 ? [{ op: "wait.answers", members: [...members], withLeader }] : [];
 }
@@ -48,7 +48,7 @@ export async function fingerprintDown(context: ReadContext, state: DownState): P
   return identities(await context.target.readState(context.signal), state.members);
 }
 
-/** Every victim's process is gone, and nothing has taken its place. */
+/** Proves that every victim's process is gone and not replaced. */
 export function proveDown(before: Json, after: Json, state: Pick<DownState, "members">): Proof {
   const was = own<{ readonly [member: string]: string }>(before);
   const is = own<{ readonly [member: string]: string }>(after);
@@ -63,23 +63,22 @@ export function proveDown(before: Json, after: Json, state: Pick<DownState, "mem
   return { proved: true, ...recorded("because", goneText(state.members)) };
 }
 
-/** Whose process is gone; the fingerprints beside it have pids and start times. */
+/** Names the processes that are gone. Pids and start times are in the fingerprints. */
 export function goneText(names: readonly string[]): Message {
   const [name = ""] = names;
   return names.length === 1 ? say`${name}'s process is gone` : say`the processes of ${names.join(", ")} are gone`;
 }
 
-/** A process by its pid and start time, or that there is none. */
+/** A process's pid and start time, or "down". */
 export function processText(process: string | undefined): Text {
   return process === undefined || process === "down" ? say`down` : process;
 }
 
-/** Names, in the order given. */
 export function namesOf(members: readonly { readonly name: string }[]): readonly string[] {
   return members.map((member) => member.name);
 }
 
-/** Who lost the leader, and who leads now. */
+/** Describes which members lost the leader and which one leads now. */
 export function leaderlessText(losing: readonly string[], was: string | null, is: string | null): Message {
   if (was !== null && was === is) return say`${losing.join(", ")} without a leader, ${is} still leads the others`;
   return say`${losing.join(", ")} without a leader, leader ${was ?? "–"} to ${is ?? "–"}`;

@@ -1,6 +1,6 @@
 import type { EtcdReader } from "../../core/target/target.ts";
 
-/** True when a read through quorum is answered; a failure is what the drill wants to see, not an error. */
+/** Whether a quorum read succeeds. The drill expects a failure, so it is not thrown. */
 export async function readsWork(etcd: EtcdReader, signal: AbortSignal): Promise<boolean> {
   try {
     await etcd.revision(signal);

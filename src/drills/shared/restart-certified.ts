@@ -5,12 +5,10 @@ import { apart } from "./control-plane.ts";
 import { waitFor } from "./processes.ts";
 
 /**
- * The four that read their certificates when they start: etcd and the API server keep the keys they speak to each other with, controller manager and
- * scheduler those of their kubeconfigs. All of the node's go down from above, and come up from below, each waited for: the node is out once. etcd goes
- * after the API server, whose watches do not end by themselves: with them there it waits 7 s before it ends (its request time-out).
- *
- * `term` asks politely. `kill` is for the way back, which has no time to lose: an API server with watches ends only when the kubelet's thirty seconds of
- * patience do.
+ * Restarts the four processes that load certificates at startup: etcd and the API server (their keys for each other), and the controller manager and
+ * scheduler (their kubeconfigs). They stop top-down and start bottom-up, each awaited, so the node has a single outage. etcd stops after the API
+ * server, whose open watches would delay it by 7 s (its request timeout).
+ * `term` is graceful. `kill` is for the undo, which must be fast: an API server with watches only exits when the kubelet's 30 s grace period ends.
  */
 export function restart(
   state: Pick<RenewalState, "etcd" | "hadLeader" | "servers" | "ready" | "controllers" | "along">,
@@ -31,7 +29,7 @@ export function restart(
   ];
 }
 
-/** Until what was presented before is presented again; nothing to wait for when nothing was. */
+/** Waits until these certificates are served; no operation for an empty list. */
 export function waitServed(node: string, served: RenewalState["served"]): readonly Op[] {
   return served.length === 0 ? [] : [{ op: "wait.served", node, certificates: [...served] }];
 }

@@ -1,4 +1,4 @@
-// What the drills that bring the user's own data back have in common.
+// Shared code for drills that restore the user's own data.
 import type { z } from "zod";
 import { restoredEvidence, restoredText, thingsThatAre } from "../../core/backup/restored.ts";
 import type { Proof } from "../../core/drill.ts";
@@ -15,7 +15,7 @@ export const withinField: z.ZodPrefault<ReturnType<typeof duration>> = duration(
   .prefault("15m")
   .describe("Longest until everything is back. What isn't by then is missing, and fails the run.");
 
-/** "shop, billing" as a list. */
+/** Splits "shop, billing" into a list. */
 export function namesIn(text: string): readonly string[] {
   return [...new Set(text.split(/[\s,]+/).filter((name) => name !== ""))];
 }

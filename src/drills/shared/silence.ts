@@ -1,4 +1,4 @@
-// What the cluster says of a node that it no longer hears of.
+// The cluster's view of a node that has stopped reporting.
 
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import { conditionOf, type Node } from "../../core/kube/objects.ts";
@@ -10,15 +10,15 @@ import { unproved } from "./unproved.ts";
 
 export type NodeSaid = { readonly ready: string; readonly taints: readonly string[] };
 
-/** What seeing it takes. */
+/** The permission that `readNodeReadiness` needs. */
 export const SEE_NODE: Permission = { verbs: ["get"], on: "nodes", purpose: say`see that a node is no longer ready` };
 
 const TAINTS: ReadonlySet<string> = new Set(["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]);
 
-/** Twice the default node-monitor-grace-period of 50 s (40 s before 1.32), and one round of the monitor more. */
+/** Twice the default node-monitor-grace-period of 50 s (40 s before 1.32), plus one monitor round. */
 export const NOTICED_WITHIN_MS = 120_000;
 
-/** A node's condition Ready and its taints for not being so. */
+/** Reads a node's Ready condition and its not-ready and unreachable taints. */
 export async function seeNode(context: ReadContext, node: string): Promise<NodeSaid> {
   const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
   const taints = (found?.spec?.taints ?? []).filter(({ key }) => TAINTS.has(key));
@@ -28,7 +28,7 @@ export async function seeNode(context: ReadContext, node: string): Promise<NodeS
   };
 }
 
-/** The node was ready, is not so any more, and is tainted for it. */
+/** Proves that the node was ready, no longer is, and is tainted accordingly. */
 export function proveUnheard(was: NodeSaid, is: NodeSaid, node: string): Proof {
   if (is.ready === "True") return unproved(say`${node} still counts as ready`);
   if (is.taints.length === 0) return unproved(say`${node} is not ready (${is.ready}), and has no taint for it yet`);

@@ -15,15 +15,15 @@ export interface RestoreOptions {
 
 export type SnapshotFile = {
   readonly file: string;
-  /** Null: it can be restored as it is. */
+  /** Null if the file needs no unpacking. */
   readonly packing: Packing | null;
-  /** Unpacked; 0 when it is still to be taken. */
+  /** Unpacked size; 0 if the snapshot has not been taken yet. */
   readonly sizeBytes: number;
-  /** Of a backup file that exists already. */
+  /** Only set for an existing backup file. */
   readonly dated?: BackupDate;
 };
 
-/** The parameter that names it. */
+/** The parameter that names the snapshot. */
 export const snapshotSource: z.ZodString = z
   .string()
   .min(1)
@@ -32,7 +32,7 @@ export const snapshotSource: z.ZodString = z
   )
   .register(snapshotSources, { files: true });
 
-/** The snapshot a step restores: what an earlier step of the run produced, or a backup named by its path, which is read whole. */
+/** Resolves the snapshot to restore: an earlier step's output, or a backup file, which is read in full. */
 export async function snapshotFile(context: ReadContext, from: string, options: RestoreOptions): Promise<SnapshotFile> {
   if (options.bumpRevision > 0 && !options.markCompacted) {
     throw errorOf(
@@ -56,14 +56,14 @@ export async function snapshotFile(context: ReadContext, from: string, options: 
   try {
     return { file: from, ...(await context.target.readBackup(from, context.signal)) };
   } catch (error) {
-    // An earlier step may be about to write it; whoever read the playbook has looked, and this step looks again.
+    // An earlier step may still create the file. It was checked when the playbook was loaded, and is checked again when this step runs.
     if (context.ahead && error instanceof FiredrillError && error.code === "SNAPSHOT_INVALID")
       return { file: from, packing: null, sizeBytes: 0 };
     throw error;
   }
 }
 
-/** A backup file's age, for the plan, which cuts long lines and so gets no path. Null for a snapshot that this run takes. */
+/** A backup file's age, for the plan. Omits the path because the plan truncates long lines. Null for a snapshot that this run takes. */
 export function describeAge({ dated }: SnapshotFile, nowMs: number): string | null {
   if (dated === undefined) return null;
   const ageMs = nowMs - Date.parse(dated.at);

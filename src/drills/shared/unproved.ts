@@ -2,7 +2,7 @@ import type { Proof } from "../../core/drill.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import type { Message } from "../../text/say.ts";
 
-/** It is not shown that the fault is in. */
+/** A proof stating that the fault's effect was not demonstrated. */
 export function unproved(because: Message): Proof {
   return { proved: false, ...recorded("because", because) };
 }

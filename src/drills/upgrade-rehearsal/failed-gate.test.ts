@@ -1,4 +1,4 @@
-// What becomes of a run whose upgrade does not get through a gate: the runner's own code around this drill, on a cluster in memory.
+// The outcome of a run whose upgrade fails a gate, using the real runner on an in-memory cluster.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -37,7 +37,7 @@ spec:
     - { name: Later, hold: 1s }
 `;
 
-/** The run as far as its journal tells it: the method, the undo of what is in, and the verdict. */
+/** Runs the method and the undo of active faults, and derives the verdict from the journal. */
 async function run(target: Target, gate: string) {
   const registry = await loadRegistry();
   const parsed = parsePlaybook(book(gate), "upgrade.yaml", registry, { set: {} });
@@ -82,7 +82,7 @@ async function run(target: Target, gate: string) {
 const versions = ({ plane }: MemoryTarget): ReadonlySet<string> =>
   new Set([...(plane?.machines?.all.values() ?? [])].map(({ version }) => version));
 
-test("a gate that stays shut fails the run, and the roll back is carried out and verified", async () => {
+test("a failed gate fails the run, and the rollback runs and is verified", async () => {
   const target = memoryTarget({ kubernetes: "kubeadm" });
   const { brokenOff, outcome, exit, leftBroken, reasons, events } = await run(target, "[refuse, cp-3]");
   expect([outcome, exit, leftBroken], reasons.join("\n")).toEqual(["failed", 1, false]);
@@ -101,7 +101,7 @@ test("a gate that stays shut fails the run, and the roll back is carried out and
   expect(events.some((event) => event.type === "step.started" && event.data.name === "Later")).toBe(false);
 });
 
-test("an upgrade that cannot be carried out is an error: nothing was found out about the cluster", async () => {
+test("an upgrade that can't be executed is an error, not a finding about the cluster", async () => {
   const target = memoryTarget({ kubernetes: "kubeadm" });
   const broken: Target = {
     ...target,

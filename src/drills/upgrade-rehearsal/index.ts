@@ -9,7 +9,7 @@ import { preflight } from "./preflight.ts";
 import { proveUpgraded } from "./prove.ts";
 import { type NodeOptions, planNode, rollBackOps, rollBackWithinMs, upgradeNode } from "./steps.ts";
 
-/** kubeadm's upgrade to another version, node by node, with a snapshot as the way back. */
+/** Upgrades the cluster with kubeadm, node by node, with a snapshot for rollback. */
 export const upgradeRehearsal = defineDrill({
   id: "upgrade-rehearsal",
   scenario: "change",
@@ -91,7 +91,7 @@ export const upgradeRehearsal = defineDrill({
       undo: rollBack,
       undoWithinMs: rollBackWithinMs(state),
       cleanup: [...nodes.map((node) => ({ op: "upgrade.discardAside", node, tag }) as const), { op: "snapshot.remove", file: snapshot }],
-      // One node at a time: the first stands for each.
+      // Only one node is down at a time, so the first represents them all.
       membersDown: [first],
       componentsDown: [`apiserver-${first}`, `controller-manager-${first}`, `scheduler-${first}`],
       nodesDown: [first],

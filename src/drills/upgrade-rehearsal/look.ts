@@ -6,14 +6,14 @@ import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
 
 export type UpgradeSeen = {
   readonly nodes: { readonly [name: string]: { readonly kubelet: string | null; readonly ready: boolean; readonly cordoned: boolean } };
-  /** API servers and what they say they are; null when one does not say. */
+  /** Version reported by each API server; null if it reports none. */
   readonly servers: { readonly [name: string]: string | null };
-  /** Members of etcd; null for one that does not answer. */
+  /** Version of each etcd member; null if it does not answer. */
   readonly etcd: { readonly [member: string]: string | null };
   readonly leader: string | null;
 };
 
-/** Which version everything is of, and whether nodes are ready. */
+/** Reads the version of every component, and node readiness. */
 export async function seeVersions(context: ReadContext): Promise<UpgradeSeen> {
   const kube = kubeOf(context);
   const view = await context.target.readState(context.signal);

@@ -1,4 +1,4 @@
-// Whether the cluster may be upgraded now, and in which order.
+// Checks whether the cluster may be upgraded now, and determines the node order.
 
 import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -13,13 +13,13 @@ import { checkSkew } from "./skew.ts";
 export type UpgradeState = {
   readonly tag: string;
   readonly snapshot: string;
-  /** Which member the snapshot is taken from. */
+  /** The member that the snapshot is taken from. */
   readonly member: string;
-  /** All control plane nodes: a roll back restores etcd on each. */
+  /** All control plane nodes, since a rollback restores etcd on each. */
   readonly controlPlanes: readonly string[];
   /** Nodes to upgrade, in this order. */
   readonly nodes: readonly string[];
-  /** Those that were cordoned before stay so. */
+  /** Nodes that were already cordoned and stay that way. */
   readonly cordoned: readonly string[];
   readonly from: { readonly [name: string]: string | null };
   readonly warnings: readonly string[];
@@ -27,7 +27,7 @@ export type UpgradeState = {
 
 export type Which = "first" | "control-planes" | "all";
 
-/** Looks at everything that an upgrade relies on. Refuses with GUARD_REFUSED when something stands against it. */
+/** Checks every precondition of an upgrade. Throws GUARD_REFUSED if one is not met. */
 export async function preflight(context: ReadContext, version: string, which: Which): Promise<UpgradeState> {
   const view = await context.target.readState(context.signal);
   const seen = await seeVersions(context);
@@ -45,7 +45,7 @@ export async function preflight(context: ReadContext, version: string, which: Wh
   }
   const planes = machines.filter(({ controlPlane }) => controlPlane).map(({ name }) => name);
   const workers = machines.filter(({ controlPlane }) => !controlPlane).map(({ name }) => name);
-  // etcd's leader last: it moves once instead of once a node.
+  // Upgrade etcd's leader last, so that leadership moves once rather than once per node.
   const controlPlanes = [...planes.filter((name) => !leadsOn(view, name)), ...planes.filter((name) => leadsOn(view, name))];
   const [first] = controlPlanes;
   if (first === undefined) {

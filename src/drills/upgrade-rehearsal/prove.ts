@@ -7,7 +7,7 @@ import { unproved } from "../shared/unproved.ts";
 import type { UpgradeSeen } from "./look.ts";
 import type { UpgradeState } from "./preflight.ts";
 
-/** Every node passed its gate, and is now what it should be: of the new version, or after a roll back of the old one again. */
+/** Proves that every node passed its gate and runs the expected version: the new one, or the old one after a rollback. */
 export function proveUpgraded(
   was: UpgradeSeen,
   is: UpgradeSeen,
@@ -36,7 +36,7 @@ export function proveUpgraded(
   return { proved: true, ...recorded("because", afterwards === "keep" ? upgraded : say`${upgraded}, and all of it back to what it was`) };
 }
 
-/** Each that is not of the version it should be. */
+/** A failed proof that names each component with an unexpected version. */
 function versionsUnproved(names: readonly string[], versionOf: (name: string) => Text): Proof {
   const told = names.map((name) => say`${name} is ${versionOf(name)}`);
   return { proved: false, ...recorded("because", joinTexts(told)) };

@@ -7,14 +7,14 @@ const skew = (target: string, own: Partial<Versions> = {}) =>
   inWords(checkSkew({ target, servers: list("v1.33.13"), kubelets: list("v1.33.13"), etcd: list("3.5.35"), ...own }));
 const inWords = ({ problems, warnings }: Skew) => ({ problems: problems.map((each) => messageText(each)), warnings });
 
-test("one minor version up, or a patch, is the way", () => {
+test("upgrading by one minor version or a patch is allowed", () => {
   expect(skew("v1.34.4")).toEqual({ problems: [], warnings: [] });
   expect(skew("v1.33.14").problems).toEqual([]);
-  // The second control plane of an upgrade that is half way.
+  // The second control plane node of a half-finished upgrade.
   expect(skew("v1.34.4", { servers: list("v1.34.4", "v1.33.13") }).problems).toEqual([]);
 });
 
-test("no minor version is skipped, and there is no way down", () => {
+test("skipping a minor version and downgrading are rejected", () => {
   expect(skew("v1.35.0").problems).toEqual(["n1 is v1.33.13: kubeadm skips no minor version on the way to v1.35.0"]);
   expect(skew("v1.33.12").problems).toEqual(["n1 is v1.33.13, newer than v1.33.12: there is no downgrade"]);
   expect(skew("v1.33.13").problems).toEqual(["every API server is v1.33.13 already"]);
@@ -34,12 +34,12 @@ test("a kubelet is never newer than an API server, and at most three minor versi
   expect(skew("v1.27.0", old).problems).toEqual(["the kubelet of n2 is v1.24.0: more than 2 minor versions behind v1.27.0"]);
 });
 
-test("what is not known is not guessed", () => {
+test("an unknown or invalid version is a problem", () => {
   expect(skew("v1.34.4", { servers: list(null) }).problems).toEqual(["the version of n1 is not known"]);
   expect(skew("latest").problems).toEqual(['"latest" is not a version']);
 });
 
-test("an etcd that should be mended before 3.6 is a warning, and only where 3.6 comes", () => {
+test("an etcd too old for 3.6 causes a warning, but only if the upgrade brings 3.6", () => {
   expect(skew("v1.34.4", { etcd: list("3.5.31", "3.5.32", null, "3.6.5") }).warnings).toEqual([
     expect.stringContaining("etcd member n1 is 3.5.31") as string,
   ]);

@@ -10,9 +10,9 @@ export interface Versions {
 }
 
 export interface Skew {
-  /** Each forbids the upgrade. */
+  /** Each of these blocks the upgrade. */
   readonly problems: readonly Message[];
-  /** Each is worth knowing, and forbids nothing. */
+  /** These are informational and don't block the upgrade. */
   readonly warnings: readonly string[];
 }
 
@@ -21,12 +21,12 @@ type Parsed = { readonly major: number; readonly minor: number; readonly patch: 
 /** A kubelet may be this many minor versions older than its API server; two before 1.28. */
 const KUBELET_BEHIND = 3;
 const KUBELET_BEHIND_BEFORE_28 = 2;
-/** etcd's guide to upgrading to 3.6 asks for this release first. */
+/** etcd's 3.6 upgrade guide requires at least this release first. */
 const ETCD_35_FIT_FOR_36: Parsed = { major: 3, minor: 5, patch: 32 };
 /** kubeadm's etcd is 3.6 from this minor version on. */
 const ETCD_36_SINCE = 34;
 
-/** What stands against upgrading to a version. */
+/** Finds the skew problems and warnings for an upgrade. */
 export function checkSkew(versions: Versions): Skew {
   const target = parse(versions.target);
   if (target === null) return { problems: [say`"${versions.target}" is not a version`], warnings: [] };

@@ -16,12 +16,12 @@ export interface NodeOptions {
   readonly gateCommand: readonly string[] | undefined;
 }
 
-/** Whether a node can be upgraded: the programs are there, and kubeadm sees a way. */
+/** Checks that a node can be upgraded: the binaries exist and kubeadm's plan succeeds. */
 export function planNode(node: string, { version, binaries, ignorePreflight }: NodeOptions): Op {
   return { op: "upgrade.plan", node, version, binaries, ignorePreflight: [...ignorePreflight] };
 }
 
-/** One node: emptied, upgraded, let back in, looked at. The next one comes only when this one has passed its gate. */
+/** Drains, upgrades, uncordons and checks one node. The next node starts only after this one passes its gate. */
 export function upgradeNode({ tag, controlPlanes, cordoned }: UpgradeState, node: string, options: NodeOptions): readonly Op[] {
   const { version, binaries, drainMs, nodeMs, gateMs, deleteEmptyDirData, force, ignorePreflight, gateCommand } = options;
   const cordon = (unschedulable: boolean): readonly Op[] =>
@@ -54,15 +54,14 @@ export function upgradeNode({ tag, controlPlanes, cordoned }: UpgradeState, node
 }
 
 /**
- * Longest a roll back may take, ms. Seen on kind: 43 s for one control plane node on a busy machine, and a machine that has all of them does
- * them one after the other: a minute each. Before that a kubeadm that was left behind is ended (30 s) and the snapshot restored (29 s seen, once for
- * all), after it nodes are waited for, for up to 180 s.
+ * Timeout for a rollback. Allows a minute per node, since nodes on one host go in sequence (43 s measured for a control plane node on a busy kind
+ * host). The rest covers stopping a leftover kubeadm (30 s), restoring the snapshot once (29 s measured) and waiting for nodes (up to 180 s).
  */
 export function rollBackWithinMs({ nodes, controlPlanes }: UpgradeState): number {
   return 240_000 + 60_000 * new Set([...nodes, ...controlPlanes]).size;
 }
 
-/** The way back, from wherever the upgrade was: the cluster as it was, and pods let onto every node that took them before. */
+/** Rolls back from any stage of the upgrade, and uncordons every node that was schedulable before. */
 export function rollBackOps({ tag, controlPlanes, nodes, snapshot, cordoned }: UpgradeState): readonly Op[] {
   const workers = nodes.filter((node) => !controlPlanes.includes(node));
   return [

@@ -37,7 +37,7 @@ const one = (node: string): readonly string[] =>
   ["kube.cordon", "kube.drain", "upgrade.node", "kube.cordon", "upgrade.gate"].map((op) => `${op} ${node}`);
 const versions = ({ plane }: MemoryTarget): readonly string[] => [...(plane?.machines?.all.values() ?? [])].map(({ version }) => version);
 
-test("the way back is there before anything is touched; control planes come first, etcd's leader last of them", async () => {
+test("the rollback is prepared before any change, and control plane nodes go first with etcd's leader last", async () => {
   const target = kubeadm();
   expect(target.cluster.leader).toBe("cp-1");
   const plan = await planOf(target);
@@ -55,21 +55,21 @@ test("the way back is there before anything is touched; control planes come firs
   expect(plan.undo[0]).toMatchObject({ op: "upgrade.rollBack", controlPlanes: ["cp-2", "cp-3", "cp-1"], workers: ["w-1", "w-2"] });
 });
 
-test("no further than asked for; a roll back of the first restores etcd on all", async () => {
+test("the upgrade stops at the requested nodes, but its rollback restores etcd on all", async () => {
   const first = await planOf(kubeadm(), { nodes: "first" });
   expect(names(first.recovers)).toEqual(one("cp-2"));
   expect(first.undo[0]).toMatchObject({ controlPlanes: ["cp-2", "cp-3", "cp-1"], workers: [] });
   expect(names((await planOf(kubeadm(), { nodes: "control-planes" })).recovers)).toEqual(["cp-2", "cp-3", "cp-1"].flatMap(one));
 });
 
-test("a node that was cordoned before is not let back in", async () => {
+test("a node that was already cordoned is not uncordoned", async () => {
   const target = kubeadm();
   await perform(target, [{ op: "kube.cordon", node: "w-1", unschedulable: true, tag: "fd-other-1" }]);
   const plan = await planOf(target);
   expect(names([...plan.recovers, ...plan.undo])).not.toContain("kube.cordon w-1");
 });
 
-test("an upgrade is proved by gates passed and versions seen", async () => {
+test("an upgrade is proved by passed gates and observed versions", async () => {
   const proof = await proofOf(kubeadm(), {}, ({ breaks, recovers }) => [...breaks, ...recovers]);
   expect(proof).toMatchObject({ proved: true });
   expect(proof.because).toContain("v1.34.4 to v1.35.0");
@@ -77,7 +77,7 @@ test("an upgrade is proved by gates passed and versions seen", async () => {
   expect(short).toMatchObject({ proved: false, because: "not upgraded to v1.35.0: w-2" });
 });
 
-test("a roll back that is rehearsed has to have been an upgrade first, and to be over", async () => {
+test("a rehearsed rollback is proved only after both the upgrade and the rollback complete", async () => {
   const target = kubeadm();
   const proof = await proofOf(target, { afterwards: "rollBack" }, ({ breaks, recovers }) => [...breaks, ...recovers]);
   expect(proof).toMatchObject({ proved: true });
@@ -91,7 +91,7 @@ test("a roll back that is rehearsed has to have been an upgrade first, and to be
   expect(kept).toMatchObject({ proved: false, because: expect.stringContaining("cp-2 is v1.35.0") as string });
 });
 
-test("a gate that stays shut ends the upgrade, and the undo brings everything back", async () => {
+test("a failed gate ends the upgrade, and the undo restores all versions", async () => {
   const target = kubeadm();
   const plan = await planOf(target);
   await perform(target, [...plan.breaks, ...plan.recovers.slice(0, 8)]);
@@ -101,7 +101,7 @@ test("a gate that stays shut ends the upgrade, and the undo brings everything ba
   await perform(target, plan.undo);
 });
 
-test("refused while the cluster is not fit for it, naming why", async () => {
+test("the upgrade is refused with a reason if the cluster is unhealthy or the version is unsuitable", async () => {
   const ill = kubeadm();
   await perform(ill, [{ op: "member.stop", member: "cp-3", how: "kill" }]);
   await expect(planOf(ill)).rejects.toMatchObject({

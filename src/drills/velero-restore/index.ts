@@ -10,7 +10,7 @@ import { givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";
 import { kubeOf } from "../shared/kube/kube.ts";
 import { namesIn, withinField } from "../shared/restored.ts";
 
-/** For proving the fence, fetching Velero's lists, and ending a restore that is late. */
+/** Extra time for verifying the isolation, fetching Velero's lists and cancelling an overdue restore. */
 const AROUND_MS = 420_000;
 
 export const veleroRestore = defineDrill({
@@ -63,7 +63,7 @@ export const veleroRestore = defineDrill({
       throw errorOf("GUARD_REFUSED", say`with workloads: open, the copy could act on production`, say`use idle or isolated`);
     return { tag: context.tag, backup: (await findVeleroBackup(kubeOf(context), velero, from, context.signal)).metadata.name };
   },
-  // The operation picks the backup again, so that an approved plan still fits the next night's.
+  // The operation selects the backup again, so that an approved plan still applies to the next night's backup.
   plan: ({ tag, backup }, { namespaces, within, maxAge: _maxAge, storageClass, ...rest }) => ({
     breaks: [
       { op: "kube.restoreVelero", tag, ...rest, ...givenOnly({ storageClass }), namespaces: [...namesIn(namespaces)], timeoutMs: within },

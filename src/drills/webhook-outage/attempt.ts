@@ -1,4 +1,4 @@
-// A pod that is asked for and never made: a dry run passes the same webhooks as a real one.
+// Tries to create a pod with a dry run, which passes through the same webhooks as a real request.
 
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import { canaryMeta, canaryPodSpec } from "../../core/kube/canaries.ts";
@@ -11,7 +11,7 @@ import { unproved } from "../shared/unproved.ts";
 
 export type Attempt = {
   readonly accepted: boolean;
-  /** The webhook that could not be called; null when it was refused for something else. */
+  /** The webhook that could not be called; null if the pod was refused for another reason. */
   readonly webhook: string | null;
   readonly said: string;
 };
@@ -31,13 +31,13 @@ export async function attemptPod(context: ReadContext, namespace: string): Promi
   } catch (error) {
     context.signal.throwIfAborted();
     const status = kubeStatusOf(error);
-    // Without an answer nobody has refused anything.
+    // No response is not a refusal.
     if (status === undefined || status.code === 0) throw error;
     return { accepted: false, webhook: NOT_CALLED.exec(status.message)?.[1] ?? null, said: status.message };
   }
 }
 
-/** Refused now and not before, because one of these webhooks cannot be called. */
+/** Proves that a pod accepted before is now refused because one of these webhooks can't be called. */
 export function proveRefused(was: Attempt, is: Attempt, namespace: string, webhooks: readonly string[]): Proof {
   if (is.accepted) return unproved(say`a pod can still be created in ${namespace}`);
   if (!was.accepted) return unproved(say`no pod could be created in ${namespace} before either, so nothing changed: ${was.said}`);
@@ -52,7 +52,7 @@ export function proveRefused(was: Attempt, is: Attempt, namespace: string, webho
   };
 }
 
-/** What went wrong with the call, without the address that was called. */
+/** The cause of the failed call, without the URL. */
 function causeIn(said: string): string {
   return said.replace(/^.*\bPost "[^"]*": /, "");
 }

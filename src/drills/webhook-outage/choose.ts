@@ -1,4 +1,4 @@
-// Whose webhooks are left without anybody to answer.
+// Chooses the webhooks whose backend is taken down.
 
 import type { ReadContext } from "../../core/drill.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -10,7 +10,7 @@ import { kubeOf } from "../shared/kube/kube.ts";
 
 export type WebhookState = {
   readonly tag: string;
-  /** Null: a webhook of Firedrill's own. */
+  /** Null means Firedrill's own webhook. */
   readonly engine: {
     readonly namespace: string;
     readonly name: string;

@@ -9,7 +9,7 @@ import { own } from "../shared/own.ts";
 import { type Attempt, attemptPod, proveRefused } from "./attempt.ts";
 import { chooseWebhooks } from "./choose.ts";
 
-/** A webhook that fails closed, with nobody to answer it. */
+/** Takes down the backend of a fail-closed webhook. */
 export const webhookOutage = defineDrill({
   id: "webhook-outage",
   scenario: "dependency",
@@ -57,7 +57,7 @@ export const webhookOutage = defineDrill({
       ...none,
       breaks: [scale(0, tag)],
       undo: throughWebhooks(failClosed, scale(replicas, null), tag),
-      // Its pods are pulled and started, and each configuration waits until they answer.
+      // The engine's images are pulled and its pods started, and each configuration waits until they answer.
       undoWithinMs: 600_000,
       output: { failClosed },
     };

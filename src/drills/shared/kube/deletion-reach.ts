@@ -1,4 +1,4 @@
-// Lists all that deleting namespaces reaches, and refuses what lies outside them.
+// Lists everything that deleting namespaces would affect, and refuses effects outside them.
 import { z } from "zod";
 import type { PersistentVolume } from "../../../core/data/persistent-volume.ts";
 import type { ReadContext } from "../../../core/drill.ts";
@@ -21,7 +21,7 @@ export const acceptField: z.ZodOptional<z.ZodArray<z.ZodString>> = z
   .meta({ examples: [["Service shop/front"]] })
   .describe("Objects through which the drill may act outside the namespace, as the refusal names them. Firedrill doesn't undo that.");
 
-/** Gives the plan's notes. Volumes are only named here, since each drill has its own rule for them. */
+/** Returns the plan's notes. Volumes are only listed here, since each drill has its own rule for them. */
 export async function checkReach(context: ReadContext, deleted: Deleted, accept: readonly string[] = []): Promise<readonly string[]> {
   const counts = new Map<string, number>();
   const beyond: { readonly name: string; readonly why: Text }[] = [];

@@ -1,11 +1,11 @@
-// Whether deleting a namespace acts outside it. Only what is listed here is known to stay inside.
+// Decides whether deleting a namespace has effects outside it. Only the kinds listed here are known to be contained.
 import { type ApplierObject, appliedName, appliedOutside } from "../../../core/backup/gitops.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
 import type { ObjectType } from "../../../core/kube/walk.ts";
 import { some } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 
-/** Groups, or GROUP/KIND, whose controllers remove nothing elsewhere that they don't make again from the same object. */
+/** Groups, or GROUP/KIND, whose controllers delete nothing elsewhere that they wouldn't recreate from the same object. */
 const CONTAINED: ReadonlySet<string> = new Set([
   "",
   "apps",
@@ -44,7 +44,7 @@ const CONTAINED_FINALIZERS: ReadonlySet<string> = new Set([
   "finalizers.fluxcd.io",
   "externalsecrets.external-secrets.io/externalsecret-cleanup",
 ]);
-/** These make DNS records or copies in other namespaces, and remove them without a finalizer. */
+/** Annotations that create DNS records or copies in other namespaces, which are removed without a finalizer. */
 const MIRRORING =
   /^(external-dns\.(alpha\.)?kubernetes\.io\/|reflector\.v1\.k8s\.emberstack\.com\/reflection-auto|replicator\.v1\.mittwald\.de\/replicate-to|kubed\.appscode\.com\/sync)/;
 
@@ -52,7 +52,7 @@ interface Served {
   readonly service?: { readonly namespace?: string };
 }
 
-/** The fields of all kinds that the rules read. */
+/** The fields that the rules read, across all kinds. */
 interface Examined extends KubeObject {
   readonly webhooks?: readonly { readonly clientConfig?: Served }[];
   readonly spec?: Served & {
@@ -65,11 +65,11 @@ interface Examined extends KubeObject {
 
 export interface Deleted {
   readonly namespaces: readonly string[];
-  /** Of those namespaces. */
+  /** UIDs of those namespaces. */
   readonly uids: readonly string[];
 }
 
-/** For an object that is deleted. Null when its deletion stays inside. */
+/** The reason that deleting this object has effects outside the namespaces; null if it has none. */
 export function whyItReachesOut({ group, kind }: ObjectType, object: Examined, { namespaces }: Deleted): Text | null {
   const isNamespace = group === "" && kind === "Namespace";
   if (group === "" && kind === "Service" && object.spec?.type === "LoadBalancer") return say`its load balancer and address are given up`;
@@ -84,7 +84,7 @@ export function whyItReachesOut({ group, kind }: ObjectType, object: Examined, {
   return isRelease ? whyReleaseReachesOut(object, namespaces) : null;
 }
 
-/** A release without an inventory is still found, by the labels on its objects. */
+/** A release without an inventory is still detected through the labels on its objects. */
 function whyReleaseReachesOut(release: Examined, namespaces: readonly string[]): Text | null {
   const { spec } = release as ApplierObject;
   if (spec?.kubeConfig !== undefined) return say`it uninstalls a release in another cluster`;
@@ -94,13 +94,13 @@ function whyReleaseReachesOut(release: Examined, namespaces: readonly string[]):
   return outside.length === 0 ? null : say`it uninstalls ${some(outside)}`;
 }
 
-/** For an object outside. Null when the deletion leaves it alone. */
+/** The reason that an outside object is affected by the deletion; null if it is not. */
 export function whyItIsReached({ group }: ObjectType, object: Examined, { namespaces, uids }: Deleted): Text | null {
   const { metadata } = object;
   const owner = metadata.ownerReferences?.find(({ uid }) => uids.includes(uid));
   if (owner !== undefined) return say`it is deleted with its owner, namespace "${owner.name}"`;
   const { "helm.toolkit.fluxcd.io/namespace": from = "", "helm.toolkit.fluxcd.io/name": release = "" } = metadata.labels ?? {};
-  // Helm never uninstalls what is in a chart's folder crds, which lacks this annotation.
+  // Helm never uninstalls objects from a chart's crds folder, and those lack this annotation.
   if (namespaces.includes(from) && metadata.annotations?.["meta.helm.sh/release-name"] !== undefined)
     return say`it is uninstalled with HelmRelease ${`${from}/${release}`}`;
   const source = copiedFrom(metadata).find((name) => namespaces.includes(name));
@@ -111,7 +111,7 @@ export function whyItIsReached({ group }: ObjectType, object: Examined, { namesp
   return server === undefined ? null : say`the whole cluster calls it, and it is served from namespace "${server}"`;
 }
 
-/** The namespaces from which kubernetes-replicator or Kyverno keep this object in step. The source carries no sign of it. */
+/** The namespaces from which kubernetes-replicator or Kyverno sync this object. The source itself carries no marker. */
 function copiedFrom({ annotations, labels }: KubeObject["metadata"]): readonly string[] {
   const replicated = annotations?.["replicator.v1.mittwald.de/replicate-from"]?.split("/")[0];
   return [replicated, labels?.["generate.kyverno.io/source-namespace"]].filter((name) => name !== undefined);

@@ -9,7 +9,7 @@ const silent = (): never => {
   throw errorOf("KUBE_UNREACHABLE", say`no answer`, say``);
 };
 
-/** `front`: what the usual way does; `servers`: what each does when it is asked by name. */
+/** `front` handles calls through the load balancer; `servers` handle calls to each server by name. */
 function fake(
   front: (signal: AbortSignal) => unknown,
   servers: Readonly<Record<string, () => unknown>>,
@@ -25,7 +25,7 @@ function fake(
   return { kube: readsAnywhere(kube, 20), asked };
 }
 
-test("one that answers is asked alone, whatever it says", async () => {
+test("only the front is asked if it answers, even with an error", async () => {
   const well = fake(() => "front", { a: silent, b: silent });
   expect(await well.kube.get("nodes", "n", {}, never)).toBe("front");
   expect(well.asked).toEqual(["front"]);
@@ -39,7 +39,7 @@ test("one that answers is asked alone, whatever it says", async () => {
   expect(refused.asked).toEqual(["front"]);
 });
 
-test("silence is no answer: the others are asked, and one that hangs is let go", async () => {
+test("if the front doesn't answer, each server is asked and a hanging call is aborted", async () => {
   expect(await fake(silent, { a: silent, b: () => "b" }).kube.get("nodes", "n", {}, never)).toBe("b");
   let aborted = false;
   const hangs = async (signal: AbortSignal): Promise<never> =>
@@ -53,7 +53,7 @@ test("silence is no answer: the others are asked, and one that hangs is let go",
   expect(aborted).toBe(true);
 });
 
-test("nobody answers: the first error, by name; whoever is asked by name is asked alone", async () => {
+test("if no server answers the first error is thrown, and a call to a named server has no fallback", async () => {
   const none = fake(silent, { a: silent, b: silent });
   await expect(none.kube.get("nodes", "n", {}, never)).rejects.toMatchObject({ code: "KUBE_UNREACHABLE" });
   expect(none.asked).toEqual(["front", "a", "b"]);

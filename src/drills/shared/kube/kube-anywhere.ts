@@ -1,12 +1,12 @@
-// Reading the Kubernetes API while something is broken: the load balancer may still send us to a server that is paused, or that has lost its etcd.
+// Reads the Kubernetes API during a fault, when the load balancer may still route to a server that is frozen or has lost etcd.
 import { FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { sleep } from "../../../util/clock.ts";
 
-/** After this long without an answer the servers are asked one by one as well. A list of 20,000 pods takes a healthy one less, ms. */
+/** After this long without an answer, also ask each server directly. A healthy server lists 20,000 pods in less. */
 const PATIENCE_MS = 10_000;
 
-/** The same client, whose reads go to each API server when the way they usually take gives no answer; the first answer counts. */
+/** Wraps a client so that unanswered reads are retried on every API server. The first answer wins. */
 export function readsAnywhere(kube: KubeClient, patienceMs: number = PATIENCE_MS): KubeClient {
   return {
     ...kube,
@@ -42,7 +42,7 @@ async function anywhere<T>(
       ),
       sleep(patienceMs, inner).then(() => true),
     ]);
-    // What it answered, be it a refusal, is the answer.
+    // Any response is final, even a refusal.
     if (!late) return await first;
     signal.throwIfAborted();
     return await Promise.any([first, ...servers.map(async (server) => ask(server, inner))]).catch(async () => first);

@@ -8,10 +8,10 @@ import { isProbingPod } from "../../../core/records/customers.ts";
 import { say } from "../../../text/say.ts";
 import { readsAnywhere } from "./kube-anywhere.ts";
 
-/** Longest a list of everything may take, ms: 20,000 pods are forty pages. */
+/** Timeout for a cluster-wide list; 20,000 pods are forty pages. */
 export const LIST_WITHIN_MS = 30_000;
 
-/** The target's client of the Kubernetes API, which reads from whichever server answers; an error where there is none. */
+/** The target's Kubernetes client, reading from whichever server answers. Throws if there is none. */
 export function kubeOf({ target }: ReadContext): KubeClient {
   if (target.kube !== null) return readsAnywhere(target.kube);
   throw errorOf(
@@ -21,16 +21,16 @@ export function kubeOf({ target }: ReadContext): KubeClient {
   );
 }
 
-/** What `podsOn` takes. */
+/** The permission that `listNodePods` needs. */
 export const PODS_ON_NODE: Permission = { verbs: ["list"], on: "pods", purpose: say`see the pods of a node` };
 
-/** The pods that are bound to a node, without those that Firedrill reaches it by or probes from. */
+/** The pods bound to a node, except Firedrill's node access and probing pods. */
 export async function podsOn(context: ReadContext, node: string): Promise<readonly Pod[]> {
   const { items } = await kubeOf(context).list<Pod>("pods", { fieldSelector: `spec.nodeName=${node}` }, context.signal);
   return items.filter((pod) => !isNodePod(pod.metadata.name) && !isProbingPod(pod));
 }
 
-/** Which DaemonSets there are. Pods whose own is gone are orphans. */
+/** Returns a test for whether a DaemonSet exists. Pods whose DaemonSet is gone are orphans. */
 export async function daemonSetsThere(context: ReadContext): Promise<(namespace: string, name: string) => boolean> {
   const { items } = await kubeOf(context).list("daemonsets", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   const there = new Set(items.map(({ metadata }) => `${metadata.namespace ?? ""}/${metadata.name}`));

@@ -4,10 +4,10 @@ import type { Namespace } from "../../../core/kube/objects.ts";
 import { say } from "../../../text/say.ts";
 import { kubeOf } from "./kube.ts";
 
-/** Kubernetes refuses to delete the first three, and lives on the leases in the last. */
+/** Kubernetes refuses to delete the first three, and depends on the leases in the last. */
 const NEEDED: ReadonlySet<string> = new Set(["default", "kube-system", "kube-public", "kube-node-lease"]);
 
-/** Throws for one that doesn't exist, or that the cluster needs. */
+/** Throws if the namespace doesn't exist or the cluster needs it. */
 export async function findDeletable(context: ReadContext, name: string): Promise<Namespace> {
   if (NEEDED.has(name)) throw errorOf("GUARD_REFUSED", say`the cluster can't do without namespace "${name}"`, say`name one of your own`);
   const found = await kubeOf(context).get<Namespace>("namespaces", name, {}, context.signal);

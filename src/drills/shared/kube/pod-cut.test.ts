@@ -12,7 +12,7 @@ import { provePodsCut } from "./pod-cut.ts";
 type Dial = MachineReader["reachesPods"];
 type Trouble = { readonly before?: Dial; readonly during?: Dial; readonly podsUncut?: string; readonly isMeshed?: boolean };
 
-/** The proof of cutting off w-1, with other answers to its pods before or during the cut. */
+/** The proof for cutting off w-1, with its pods' dial results overridden before or during the cut. */
 async function proveCut(dials: Trouble): Promise<Proof> {
   const target = kubernetes("kubeadm");
   for (const node of ["w-1", "w-2"]) plane(target).kube.put("pods", pod("shop", `cart-${node}`, {}, null, "", node));
@@ -44,7 +44,7 @@ test("a cut that pods bypass is not proved, although it drops packets", async ()
   expect(why(proof)).toMatch(/on w-1 still reaches .*eBPF/);
 });
 
-test("the silence of a pod that has ended proves nothing", async () => {
+test("failed dials from a pod that has exited prove nothing", async () => {
   expect(why(await proveCut({ during: async () => [] }))).toBe("no pod on w-1 is left to try the cut from");
 });
 
@@ -58,6 +58,6 @@ test.each<readonly [string, Trouble]>([
   expect(why(await proveCut(trouble))).toContain(reason);
 });
 
-test("a node without pods needs no pair of them", () => {
+test("a node without pods needs no pod-to-pod proof", () => {
   expect(provePodsCut("w-1", "noPod", null, [])).toMatchObject({ proved: true, because: expect.stringContaining("not tried") });
 });

@@ -1,5 +1,5 @@
-// Proof that a cut parts pods too: their packets may take a way that the node's packet filter never sees. Connections start on the cut node, which
-// Firedrill has entered anyway.
+// Proves that a cut also separates pods, whose packets may bypass the node's packet filter. Connections start on the cut node, which Firedrill has
+// already entered.
 import type { Proof, ReadContext } from "../../../core/drill.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import { isMeshed } from "../../../core/kube/mesh.ts";
@@ -17,7 +17,7 @@ import { podsOn } from "./kube.ts";
 type PodEnd = { readonly namespace: string; readonly pod: string; readonly address: string; readonly port: number };
 /** A pod on a cut node, and the pods on other nodes that answered it before the cut. */
 type PodPath = { readonly from: PodEnd; readonly to: readonly PodEnd[] };
-/** The paths from one node, or why it has none. */
+/** The paths from one node, or the reason it has none. */
 export type PodPaths = readonly PodPath[] | "noPod" | "meshed" | "noAnswer" | "noTool";
 /** A path that was tried during the cut, and the pods that still answer. */
 export type PodsTried = { readonly from: string; readonly tried: number; readonly answering: readonly string[] };
@@ -26,10 +26,10 @@ const MAX_PEERS = 10;
 const MAX_PODS_PER_PEER = 2;
 const MAX_SOURCES = 4;
 const DIAL_MS = 2_000;
-/** Dialled where a pod names no port: a refusal shows as much as an answer. */
+/** Dialled if a pod declares no port. A refused connection proves reachability as well as an accepted one. */
 const ANY_PORT = 80;
 
-/** By cut node: which of its pods reach pods on the peers now. */
+/** For each node to be cut, finds its pods that currently reach pods on the peers. */
 export async function findPodPaths(
   context: ReadContext,
   nodes: readonly string[],
@@ -55,7 +55,7 @@ export async function tryAllPodPaths(
 async function tryPodPaths(context: ReadContext, node: string, paths: PodPaths): Promise<PodsTried | null> {
   for (const { from, to } of typeof paths === "string" ? [] : paths) {
     let answering = await dial(context, node, from, to);
-    // One silence may be a busy machine's.
+    // Retry once, since a busy machine can cause a single timeout.
     if (answering?.length === 0) answering = await dial(context, node, from, to);
     if (answering !== null) return { from: podName(from), tried: to.length, answering: answering.map(podName) };
   }
@@ -76,7 +76,10 @@ export function provePodsCut(node: string, paths: PodPaths, seen: PodsTried | nu
   return { proved: true, ...recorded("because", say`pod ${from} on ${node} no longer reaches ${counted(tried, "pod")} on other nodes`) };
 }
 
-/** Null unless `network.cut` set no rules for the peers' pods on one of these nodes. Where a gateway routes pods, those keep talking. */
+/**
+ * A failed proof if `network.cut` set no rules for the peers' pods on one of these nodes, else null. Pods routed through a gateway would stay
+ * connected.
+ */
 function findUncutPods(nodes: readonly string[], evidence: readonly Json[]): Proof | null {
   const cuts = evidence.flatMap((each): readonly Json[] => (isObject(each) && Array.isArray(each["nodes"]) ? each["nodes"] : []));
   for (const node of nodes) {
@@ -109,7 +112,7 @@ async function pathsFrom(context: ReadContext, node: string, targets: readonly P
   return paths.length === 0 ? "noAnswer" : paths.toSorted((a, b) => b.to.length - a.to.length);
 }
 
-/** The pods that answer. Null when the pod doesn't even reach itself: it has ended, and silence shows nothing. */
+/** The pods that answer. Null if the source pod can't even reach itself: it has exited, so failures prove nothing. */
 async function dial(context: ReadContext, node: string, from: PodEnd, to: readonly PodEnd[]): Promise<readonly PodEnd[] | null> {
   const reached = await machinesOf(context).reachesPods({ ...from, node }, [from, ...to], DIAL_MS, context.signal);
   return reached.includes(from.address) ? to.filter(({ address }) => reached.includes(address)) : null;
@@ -122,7 +125,7 @@ function whyUntried(node: string, reason: Extract<PodPaths, string>): Message {
   return say`no pod on another node answered the pods on ${node}; run a DaemonSet whose pods may reach each other`;
 }
 
-/** Ready pods come first. The others answer too, and their status lags after an earlier fault. */
+/** Ready pods come first. Unready ones answer too, and their status may just lag after an earlier fault. */
 async function networkedPods(context: ReadContext, node: string): Promise<readonly Pod[]> {
   return (await podsOn(context, node))
     .filter(({ metadata, status }) => status?.phase === "Running" && metadata.deletionTimestamp === undefined)

@@ -3,7 +3,7 @@ import { isMirrorPod, objectName, type Pod } from "../../../core/kube/objects.ts
 
 const MAX_NAMED = 10;
 
-/** For a plan: what no undo brings back when these pods go. */
+/** Plan notes on what no undo can restore once these pods are deleted. */
 export function podLosses(pods: readonly Pod[]): readonly string[] {
   const all = pods.flatMap((pod) => lossesOf(pod).map((loss) => `${objectName(pod)} ${loss}`));
   return all.length <= MAX_NAMED ? all : [...all.slice(0, MAX_NAMED), `and ${all.length - MAX_NAMED} more like these`];
