@@ -4,7 +4,7 @@ import { probes } from "./index.ts";
 import { feeds, probers } from "./probers/index.ts";
 import { planRows } from "./rows.ts";
 
-it("has shots for every kind of probe, and describes every parameter", () => {
+it("every probe kind has an implementation and describes all its parameters", () => {
   expect(Object.keys({ ...probers, ...feeds }).toSorted()).toEqual(probes.map((kind) => kind.id));
   expect(probes.map((kind) => kind.id)).toEqual(probes.map((kind) => kind.id).toSorted());
   for (const kind of probes) {
@@ -14,7 +14,7 @@ it("has shots for every kind of probe, and describes every parameter", () => {
   }
 });
 
-it("plans a row for each member of a per-member kind, asked in turn over the interval", () => {
+it("plans one row per member for a per-member kind, staggered over the interval", () => {
   const connection = {
     members: ["m1", "m2"].map((name) => ({ name, clientUrl: "http://127.0.0.1:1" })),
     tls: null,
@@ -37,7 +37,7 @@ it("plans a row for each member of a per-member kind, asked in turn over the int
   ]);
 });
 
-it("spares shots of fast probes while all is well, but no write that the sentinel needs", () => {
+it("thins out fast probes while healthy, but keeps every write that the sentinel needs", () => {
   const members = ["m1", "m2", "m3"].map((name) => ({ name, clientUrl: "http://127.0.0.1:1" }));
   const oneIn = (type: string, everyMs: number, sentinelMs?: number) =>
     planRows([{ id: "p", type, everyMs, deadlineMs: 1000, params: {} }], probes, { members, tls: null, kube: null }, 0, sentinelMs)[0]
@@ -56,7 +56,7 @@ it("plans one row through the front, or one for each API server", () => {
     ["apiserver-2", 10],
     ["apiserver-3", 20],
   ];
-  // As a playbook without the parameter is parsed.
+  // Parsed like a playbook that omits the parameter.
   expect(plan("api-read", kindOf("api-read")?.params.parse({}) ?? {})).toEqual([["front", 0]]);
   expect(plan("api-write", { through: "servers" })).toEqual(each);
   expect(plan("watch-delivery", kindOf("watch-delivery")?.params.parse({}) ?? {})).toEqual(each);

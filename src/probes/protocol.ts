@@ -1,4 +1,4 @@
-// What the run's thread and the probe worker tell each other. Plain data.
+// Messages between the runner's thread and the probe worker. Plain data.
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ProbeSpec } from "../core/probe.ts";
 import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
@@ -13,7 +13,7 @@ export interface ProbeSetup {
   readonly probes: readonly ProbeSpec[];
   readonly sentinel: { readonly everyMs: number; readonly deadlineMs: number } | null;
   readonly runId: string;
-  /** The monotonic clock's reading at the run's start; all times are ms since then. */
+  /** Monotonic clock value at the run's start. All times are ms since then. */
   readonly monoAnchorMs: number;
   readonly batchEveryMs: number;
   /** For probes that run commands, or take a password from the environment. */
@@ -28,9 +28,9 @@ export type FromWorker =
       readonly writes: readonly SentinelWrite[];
     }
   | { readonly type: "stall"; readonly fromMs: number; readonly toMs: number }
-  /** Something stopped answering or answers again, or who leads has changed: worth a look at once. */
+  /** An endpoint went down or came back, or the leader changed, so the state is worth rereading now. */
   | { readonly type: "changed" }
-  /** Why a shot failed before the first fault. */
+  /** The reason a sample failed before the first fault. */
   | { readonly type: "failure"; readonly probe: string; readonly why: Text }
   | { readonly type: "clock"; readonly probe: string; readonly errorMs: number }
   /** A probe's own process has ended, so it delivers no more samples. */
@@ -40,16 +40,16 @@ export type FromWorker =
   | { readonly type: "stopped" };
 
 export interface ToWorker {
-  /** "attend": a fault goes in or comes out, every shot counts. */
+  /** "attend" requests full-rate sampling, around the injection or undo of a fault. */
   readonly type: "stop" | "attend";
 }
 
-/** Under this prefix the sentinel writer of a run keeps its keys. */
+/** Key prefix of a run's sentinel writer. */
 export function sentinelPrefix(runId: string): string {
   return `/firedrill/${runId}/s/`;
 }
 
-/** The key of one sentinel write; padded, so that keys sort as numbers do. */
+/** The key of one sentinel write, zero-padded so that keys sort numerically. */
 export function sentinelKey(prefix: string, seq: number): string {
   return `${prefix}${String(seq).padStart(10, "0")}`;
 }

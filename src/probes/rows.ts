@@ -7,19 +7,18 @@ import { tenths } from "./protocol.ts";
 
 export interface PlannedRow extends ProbeRow {
   readonly params: ProbeSpec["params"];
-  /** While all is well, one number in how many has a turn at all; without it each has one. */
+  /** While healthy, only every nth sample number is eligible. Without it, all are. */
   readonly pace?: number;
 }
 
 /** Endpoint of a row that goes through the load balancer. */
 export const FRONT = "front";
-/** Endpoint of a row without one. */
+/** Placeholder for a row that has no endpoint. */
 export const NO_ENDPOINT = "-";
 
 /**
- * A row for each probe and, of kinds that ask several, each member or API server. The endpoints of one probe are asked in turn, spread
- * evenly over the interval: the row that is up when any endpoint answers then sees an interruption's end sooner than each alone, and no
- * burst of equal questions adds to its own latency.
+ * Plans one row per probe, or one per member or API server for kinds that query several. A probe's endpoints are staggered evenly over the interval,
+ * so the combined row detects recovery sooner and no burst of requests inflates latency.
  */
 export function planRows(
   probes: readonly ProbeSpec[],
@@ -32,7 +31,7 @@ export function planRows(
   for (const [index, probe] of probes.entries()) {
     const kind = kinds.find((each) => each.id === probe.type);
     const endpoints = endpointsOf(kind?.rows ?? "single", probe, connection);
-    // Probes start a little apart, so that those of equal rate do not all fire in the same millisecond.
+    // Stagger the probes, so that those with equal rates don't all send in the same millisecond.
     const probeT0Ms = firstT0Ms + ((index * STAGGER_MS) % probe.everyMs);
     const inTurn = restOf(probe, endpoints.length);
     const pace = inTurn === 1 || INWARD.has(probe.type) ? 1 : paceOf(probe, sentinelMs);
@@ -56,28 +55,28 @@ export function planRows(
   return rows;
 }
 
-/** By the API's proxy, or by port forwarding. */
+/** Whether the probe uses the API's proxy or port forwarding. */
 function passesApi({ type, params }: ProbeSpec): boolean {
   return type === "pod-network" || (isLedgerProbe(type) && params["service"] !== undefined);
 }
 
 const STAGGER_MS = 3;
-/** While all is well nobody needs to be asked more often than this, ms: the verdict is about faults, and around those every shot is fired. */
+/** Sampling interval that suffices while healthy, ms. Verdicts concern faults, and around those every sample is sent. */
 const CALM_MS = 40;
-/** A row rests for fewer shots than a pause needs to count as an interruption, and never for longer than the shortest such pause, ms. */
+/** Limits on skipping. A row skips fewer samples than make an interruption, and pauses no longer than the shortest interruption (ms). */
 const MAX_SAMPLES = 3;
 const MAX_MS = 500;
-/** They watch the cluster itself, where nothing changes without a cause that shows elsewhere first. */
+/** Probes of the cluster's internal state, where any change shows in another probe first. */
 const INWARD: ReadonlySet<string> = new Set(["etcd-redundancy", "kube-redundancy"]);
 
-/** One shot in how many is fired while all is well: the endpoints of a probe take turns. */
+/** While healthy, a probe's endpoints take turns, and each sends one in this many samples. */
 function restOf({ type, everyMs }: ProbeSpec, endpoints: number): number {
   return Math.max(1, Math.min(INWARD.has(type) ? MAX_SAMPLES : endpoints, MAX_SAMPLES, Math.floor(MAX_MS / everyMs)));
 }
 
 function paceOf({ type, everyMs }: ProbeSpec, sentinelMs: number): number {
   const most = Math.max(1, Math.floor(CALM_MS / everyMs));
-  // The sentinel's writes ride on these shots, and come as often as they were asked for.
+  // Sentinel writes piggyback on these samples and must keep their configured rate.
   const stride = type === "etcd-write" ? Math.floor(sentinelMs / everyMs) : 0;
   for (let pace = most; pace > 1; pace--) if (stride % pace === 0) return pace;
   return 1;

@@ -17,7 +17,7 @@ function drive(sampler: ReturnType<typeof openLoop>, fromMs: number, untilMs: nu
 }
 
 describe("openLoop", () => {
-  it("fires every row at its own rate, exactly when due", () => {
+  it("samples every row at its own rate, exactly when due", () => {
     const sampler = openLoop(
       [
         { t0Ms: 100, everyMs: 20 },
@@ -31,7 +31,7 @@ describe("openLoop", () => {
     expect(seen.stalls).toBe(0);
   });
 
-  it("does not fire what fell into a stall, row by row", () => {
+  it("skips samples that fell into a stall, judging each row separately", () => {
     const sampler = openLoop(
       [
         { t0Ms: 0, everyMs: 20 },
@@ -43,17 +43,17 @@ describe("openLoop", () => {
     const step = sampler.advance(210);
     expect(step.stall).toMatchObject({ toMs: 210 });
     expect(step.notSampled.map((due) => `${due.row}:${due.n}`)).toEqual(["0:6", "0:7", "0:8", "0:9", "0:10"]);
-    // 90 ms late is less than the slow row's own 200 ms: its shot is fired, and its lateness is part of its latency.
+    // 90 ms is within the slow row's 200 ms interval, so its sample is sent and the delay adds to its latency.
     expect(step.fire.map((due) => `${due.row}:${due.n} due ${due.dueMs}`)).toEqual(["1:1 due 200"]);
-    // Stood still for most of it, and at its end.
+    // We stalled for most of the sample, including its end.
     expect(sampler.blames(0, 100, 150)).toBe(true);
-    // Over before the stall, begun after it, and a row that tolerates it.
+    // One sample ended before the stall, one began after it, and one row tolerates it.
     expect(sampler.blames(0, 0, 90)).toBe(false);
     expect(sampler.blames(0, 225, 300)).toBe(false);
     expect(sampler.blames(1, 100, 150)).toBe(false);
   });
 
-  it("does not excuse a shot that waited out its deadline by a short stall at its beginning", () => {
+  it("does not blame a timeout on a short stall at the start of the sample", () => {
     const sampler = openLoop([{ t0Ms: 0, everyMs: 20 }], 0);
     drive(sampler, 0, 110);
     sampler.advance(200);
@@ -62,7 +62,7 @@ describe("openLoop", () => {
     expect(sampler.blames(0, 0, 195)).toBe(true);
   });
 
-  it("takes lateness up to the tolerance as jitter", () => {
+  it("treats lateness within the tolerance as jitter", () => {
     const sampler = openLoop([{ t0Ms: 0, everyMs: 5 }], 0);
     sampler.advance(0);
     const step = sampler.advance(24);
@@ -71,7 +71,7 @@ describe("openLoop", () => {
     expect(sampler.advance(24 + 5 + 21).stall).not.toBeNull();
   });
 
-  it("accounts for every shot exactly once, whatever the ticks do", () => {
+  it("accounts for every sample exactly once, however the ticks fall", () => {
     assert(
       property(
         array(integer({ min: 1, max: 300 }), { maxLength: 60 }),

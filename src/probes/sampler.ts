@@ -1,7 +1,7 @@
-// When shots are due, and what a stall of our own does to them. Pure: time comes in as a number.
+// Schedules samples and accounts for stalls of our own process. Pure: time is passed in.
 
 export interface Schedule {
-  /** Shot n is due at t0Ms + n × everyMs, whatever became of shot n − 1. */
+  /** Sample n is due at t0Ms + n × everyMs, regardless of the outcome of sample n − 1. */
   readonly t0Ms: number;
   readonly everyMs: number;
 }
@@ -19,38 +19,38 @@ export interface Stall {
 
 interface Advance {
   readonly fire: readonly Due[];
-  /** Their time passed while we stood still: they are not fired and say nothing about the target. */
+  /** Samples that came due during a stall. They are not sent, and tell us nothing about the target. */
   readonly notSampled: readonly Due[];
   readonly stall: Stall | null;
 }
 
 export interface Sampler {
-  /** Call at every tick and at every completion: two calls far apart are the evidence of a stall. */
+  /** Call on every tick and every completion. A long gap between calls indicates a stall. */
   readonly advance: (nowMs: number) => Advance;
-  /** When the next tick has to come. */
+  /** The time at which the next tick is due. */
   readonly nextTickMs: () => number;
   /**
-   * A failure of a shot that was due at `dueMs` and known at `doneMs` may be our own doing: we stood still at its end, or for a good part
-   * of it. A short stall early in a shot that then waited out its deadline explains nothing.
+   * Whether our own stall may explain a failed sample, because it covered the sample's end or a large part of it. A short stall early in a sample
+   * that later timed out does not.
    */
   readonly blames: (row: number, dueMs: number, doneMs: number) => boolean;
 }
 
-/** Longest time between two ticks: short enough that a stall is seen at its true length. */
+/** Maximum time between ticks, short enough to measure stalls accurately. */
 export const TICK_MS = 10;
-/** The same while rows rest: being woken costs as much as a shot, and there is no failure that a stall could explain. */
+/** Tick interval while rows are skipping samples. A wake-up costs as much as a sample, and there are no failures for a stall to explain. */
 const RESTING_TICK_MS = 20;
 /** Lateness below this is the ordinary jitter of timers and garbage collection, and only adds to a latency. */
 const TOLERANCE_MS = 20;
-/** Share of a shot's time that we may have stood still and still believe its failure. */
+/** Largest share of a sample's duration that we may stall and still trust its failure. */
 const MAX_STALL_SHARE = 0.25;
-/** Stalls kept for shots in flight: far more than can overlap one deadline. */
+/** Stalls kept for samples in flight, far more than can overlap one deadline. */
 const KEPT_STALLS = 1000;
 
-/** Whether the next shot of a row is going to be left out, so that nobody has to wake for it. */
+/** Whether a row's next sample will be skipped, so that the loop need not wake for it. */
 type Rests = (row: number, n: number, nowMs: number) => boolean;
 
-/** An open loop over rows of their own rates. `nowMs` is the time of the call: what is due before it is not made up for. */
+/** An open loop over rows with individual rates. Samples due before `nowMs` are not made up. */
 export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: Rests = () => false, maxTickMs = TICK_MS): Sampler {
   const rows = schedules.map(({ t0Ms, everyMs }) => ({
     t0Ms,
@@ -100,7 +100,7 @@ export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: R
       const toleranceMs = rows[row]?.toleranceMs ?? TOLERANCE_MS;
       const during = stalls.filter((stall) => stall.lateMs > toleranceMs && stall.fromMs < doneMs && stall.toMs > dueMs);
       const stoodMs = during.reduce((sum, stall) => sum + Math.min(stall.toMs, doneMs) - Math.max(stall.fromMs, dueMs), 0);
-      // At its end: the answer may have come while we stood still, and the deadline was looked at first.
+      // After a stall at the end, the deadline may have fired before we saw a reply that had already arrived.
       return during.some((stall) => stall.toMs >= doneMs - TICK_MS) || stoodMs > (doneMs - dueMs) * MAX_STALL_SHARE;
     },
   };

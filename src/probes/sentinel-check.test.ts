@@ -18,7 +18,7 @@ test("writes that are acknowledged while the check reads are left to the next on
   expect(check).toMatchObject({ complete: true, acked: 1, present: 1, lost: 0, wentBackwards: false });
 });
 
-test("keys from before the writes that are asked about do not count", async () => {
+test("keys older than the checked writes are ignored", async () => {
   const { etcd } = memoryTarget();
   const kvs = [1, 2, 3].map((seq) => ({ key: key(seq), value: `${seq}:0`, modRevision: seq + 1 }));
   const range = async () => ({ revision: 7, kvs });

@@ -7,7 +7,7 @@ import { sleep } from "../util/clock.ts";
 import { compareSentinel } from "./compare-sentinel.ts";
 import { sentinelKey } from "./protocol.ts";
 
-/** Revisions move and compactions happen while members are hashed one after another; a second look settles it. */
+/** Revisions advance and compactions happen while members are hashed in sequence, so retry. */
 const HASH_ATTEMPTS = 3;
 const HASH_PAUSE_MS = 200;
 
@@ -29,11 +29,11 @@ export async function checkSentinel(
   },
   signal: AbortSignal,
 ): Promise<SentinelCheck> {
-  // The writer goes on: what is acknowledged after the read can be neither in it nor below its revision.
+  // Copy first, since the writer keeps running and later acknowledgements would be missing from the read.
   const writes = [...options.writes];
   try {
     const { revision, kvs: found } = await options.etcd.range(options.prefix, signal);
-    // Older keys belong to writes that are counted apart.
+    // Older keys belong to writes that are counted separately.
     const first = sentinelKey(
       options.prefix,
       writes.reduce((least, [seq]) => Math.min(least, seq), Number.MAX_SAFE_INTEGER),
@@ -45,7 +45,7 @@ export async function checkSentinel(
   } catch (error) {
     signal.throwIfAborted();
     const { firstLost: _firstLost, ...comparison } = compareSentinel({ ...options, kvs: [], revisionNow: 0 });
-    // Nothing was read, so nothing can be called lost.
+    // Nothing was read, so nothing counts as lost.
     const unknown = { lost: 0, lostExamples: [], lostMs: 0, mismatched: 0, landed: 0, wentBackwards: false };
     return { ...comparison, ...unknown, complete: false, ...recorded("problem", errorText(error)), hashes: {}, hashesAgree: false };
   }
@@ -59,13 +59,13 @@ async function hashMembers(etcd: EtcdReader, members: readonly string[], signal:
       const revision = await etcd.revision(signal);
       const seen: (readonly [string, { readonly hash: string; readonly compactRevision: number }])[] = [];
       for (const member of members) {
-        // A linearizable read through the member itself: afterwards it has applied at least this revision.
+        // A linearizable read through the member ensures that it has applied at least this revision.
         await etcd.get("/firedrill/", { member }, signal);
         seen.push([member, await etcd.hashKV(member, revision, signal)]);
       }
       const hashes = Object.fromEntries(seen.map(([member, { hash }]) => [member, hash]));
       const compactions = new Set(seen.map(([, { compactRevision }]) => compactRevision));
-      // Hashes leave out what is compacted away: they can only be compared at equal compaction.
+      // Hashes exclude compacted history, so they are comparable only at the same compacted revision.
       if (compactions.size <= 1) return { hashes, agree: new Set(Object.values(hashes)).size <= 1, problem: null };
       last = {
         hashes,

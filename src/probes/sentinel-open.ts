@@ -1,4 +1,4 @@
-// Where the sentinel's writes go: a probe that writes anyway takes them along, so that the cluster has one writer and not two.
+// Routes the sentinel's writes. They piggyback on a write probe if there is one, so that the cluster sees one writer instead of two.
 
 import { classifyEtcdError, connectEtcd } from "../clients/etcd/client.ts";
 import type { ProbeRow, SentinelWrite } from "../core/records/event.ts";
@@ -7,9 +7,9 @@ import { type Sentinel, sentinelWriter } from "./sentinel.ts";
 
 export interface OpenSentinel extends Disposable {
   readonly writer: Sentinel;
-  /** Interval at which it writes by itself, ms; null: its writes ride on a probe's shots. */
+  /** Its own write interval, ms. Null if its writes piggyback on a probe's samples. */
   readonly ownMs: number | null;
-  /** Whether the next write rides on this shot, whose row has its probe's turn. */
+  /** Whether the next write piggybacks on this sample. Call it only for the row whose turn it is. */
   readonly rides: (row: ProbeRow | undefined, n: number) => boolean;
 }
 
@@ -29,7 +29,7 @@ export function openSentinel(setup: ProbeSetup, nowMs: () => number, report: (wr
   const carrier = setup.probes.find(
     ({ type, everyMs, deadlineMs }) => type === "etcd-write" && everyMs <= sentinel.everyMs && deadlineMs === sentinel.deadlineMs,
   );
-  // As often as it was asked for, or a little more often.
+  // Rounds down, so the sentinel writes at least as often as configured.
   const stride = carrier === undefined ? 0 : Math.floor(sentinel.everyMs / carrier.everyMs);
   let last = Number.NEGATIVE_INFINITY;
   return {

@@ -33,7 +33,7 @@ describe("sentinelWriter", () => {
     ]);
   });
 
-  it("moves on once when many writes in flight fail at one member, and sends nothing twice", async () => {
+  it("switches member once when many concurrent writes fail, and never resends", async () => {
     const keys: string[] = [];
     const { sentinel, writes } = setup(async (member, key) => {
       keys.push(key);

@@ -1,16 +1,16 @@
-// The sentinel writer: numbered writes, each sent once, so that afterwards it can be said which acknowledged ones are gone.
+// The sentinel writer sends numbered writes once each, so that lost acknowledged writes can be identified afterwards.
 
 import { WRITE, type WriteCode } from "../core/probe.ts";
 import type { SentinelWrite } from "../core/records/event.ts";
 import { sentinelKey, sentinelValue, tenths } from "./protocol.ts";
 
-/** One attempt, ended by its own deadline. */
+/** A single attempt with its own deadline. */
 export type Put = (key: string, value: string) => Promise<{ readonly revision: number }>;
 
 export interface SentinelOptions {
   readonly prefix: string;
   readonly members: readonly string[];
-  /** One attempt at one member, ended by its own deadline. */
+  /** A single attempt at one member, with its own deadline. */
   readonly put: (member: string, key: string, value: string) => Promise<{ readonly revision: number }>;
   readonly classify: (error: unknown) => WriteCode;
   /** ms since the run's start. */
@@ -19,7 +19,7 @@ export interface SentinelOptions {
 }
 
 export interface Sentinel {
-  /** Sends the next write, through `put` instead of the writer's own member where that is given. Reports when its outcome is known, and gives the error. */
+  /** Sends the next write, through `put` if given and otherwise to the current member. Reports the outcome and returns any error. */
   readonly write: (put?: Put) => Promise<{ readonly error: unknown } | null>;
   /** The member that the next write goes to. */
   readonly member: () => string;
@@ -47,7 +47,7 @@ export function sentinelWriter(options: SentinelOptions): Sentinel {
       } catch (error) {
         failed = { error };
         code = options.classify(error);
-        // Many writes may be in flight at a member that stopped answering: only the first failure moves on.
+        // Many writes may be in flight at an unresponsive member. Only the first failure switches to the next.
         if (current === to) current += 1;
       }
       options.report([mine, code, revision, sentMs, tenths(options.nowMs())]);

@@ -1,4 +1,4 @@
-// Fills a request's credentials in from the environment, files and Secrets, and puts its failures into words.
+// Resolves a request's credentials from the environment, files and Secrets, and describes its failures.
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { createSecureContext } from "node:tls";

@@ -36,7 +36,7 @@ test.each([
   expect(await send({ url: `http://${server.host}${path}`, ...settings })).toBe(code);
 });
 
-test("silence, a closed port and a name that doesn't resolve each have their own reason", async () => {
+test("a timeout, a closed port and an unresolvable name each get their own code", async () => {
   using server = await webServer(() => undefined);
   expect(await send({ url: `http://${server.host}` }, 50)).toBe(SAMPLE.deadline);
   expect(await send({ url: `tcp://${server.host}` })).toBe(SAMPLE.ok);
@@ -45,7 +45,7 @@ test("silence, a closed port and a name that doesn't resolve each have their own
   expect((await unanswered.send()).code).toBe(SAMPLE.dns);
 });
 
-test("a page that stalls or breaks off after its headers fails, and a stream of events doesn't", async () => {
+test("a page that stalls or is cut off after its headers fails, but an event stream succeeds", async () => {
   using server = await webServer((request, response) => {
     response.writeHead(200, { "content-type": request.url?.split("?")[1] ?? "text/plain" });
     response.write("in stock", () => request.url === "/cut" && request.socket.destroy());
@@ -119,7 +119,7 @@ test("method, body, host name and credentials reach the server, and a failure na
   await expect(buildRequest(settings, NO_SOURCES, signal)).rejects.toThrow('the variable "KEY" is empty or not set');
 });
 
-test("TLS needs the server's authority and name, and a client certificate where the server asks for one", async () => {
+test("TLS needs the right CA and server name, and a client certificate if the server requires one", async () => {
   using pki = await testPki();
   const pem = (name: string): Buffer => readFileSync(pki.file(name));
   const tls = { cert: pem("server.crt"), key: pem("server.key"), ca: pem("ca.crt"), requestCert: true };

@@ -1,4 +1,4 @@
-// Sends one HTTP or TCP request within a deadline. The probing pod runs this too, so it imports only Node and the shot codes.
+// Sends one HTTP or TCP request within a deadline. The probing pod runs this too, so it imports only Node and the sample codes.
 import { lookup as systemLookup } from "node:dns";
 import * as http from "node:http";
 import * as https from "node:https";
@@ -7,12 +7,12 @@ import { SAMPLE, type SampleCode, statusCode } from "../../core/probe.ts";
 
 /** A request with its credentials filled in. Never journaled. */
 export interface Request {
-  /** http, https, or tcp://HOST:PORT for a connection alone. */
+  /** http, https, or tcp://HOST:PORT for a bare connection. */
   readonly url: string;
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string | undefined;
-  /** Null: 200 to 399, as for a readiness probe. */
+  /** Null accepts 200 to 399, like a readiness probe. */
   readonly status: number | null;
   readonly expectText?: string | undefined;
   readonly tls: {
@@ -39,7 +39,7 @@ interface SenderOptions {
   readonly lookup?: LookupFunction | undefined;
   /** Picks a new connection's source port instead of the kernel. */
   readonly nextPort?: (() => number) | undefined;
-  /** How many connections are kept and used in turn, where the request keeps any. */
+  /** Number of kept connections, used round-robin. Applies only if the request keeps connections. */
   readonly connections?: number;
 }
 
@@ -112,7 +112,7 @@ function openConnection(url: URL, attempt: Attempt): void {
   socket.on("connect", () => attempt.settle(SAMPLE.ok)).on("error", (error) => fail(attempt, error));
 }
 
-/** One connection that outlives deadlines, as a client's without timeouts does: requests wait behind one that hangs. */
+/** A connection that outlives deadlines, like that of a client without timeouts. Requests queue behind one that hangs. */
 function keepConnection(request: Request, url: URL): { readonly enqueue: (attempt: Attempt) => void; readonly close: () => void } {
   const agent = new (url.protocol === "https:" ? https.Agent : http.Agent)({ keepAlive: true, maxSockets: 1 });
   const waiting = new Set<Attempt>();
@@ -125,7 +125,7 @@ function keepConnection(request: Request, url: URL): { readonly enqueue: (attemp
       if (call.socket?.connecting !== false) call.destroy();
     };
     call.on("error", (error: NodeJS.ErrnoException) => {
-      // A server may close an idle connection just as it is used, and clients then repeat a request that changes nothing.
+      // A server may close an idle connection just as it is reused. Real clients then retry read-only requests.
       isRepeated = call.reusedSocket && RESET.test(error.code ?? "") && ["GET", "HEAD"].includes(request.method);
       if (!isRepeated) fail(attempt, error);
     });

@@ -15,11 +15,14 @@ export function searchNames(host: string, resolvConf: string): readonly string[]
   return host.split(".").length > ndots ? [host, ...searched] : [...searched, host];
 }
 
-/** Once a name has answered, other names of the cluster's own domain are skipped to save queries. Those that go upstream can fail, and stay. */
+/**
+ * After a name resolves, the other candidates in the cluster domain are skipped to save queries. Upstream candidates are kept, because they can
+ * fail.
+ */
 export function clusterLookup(
   resolvConf: string,
   timeoutMs: number,
-  // A resolver of its own has a new source port; connection tracking would keep sending an old one to a DNS pod that is gone.
+  // A fresh resolver gets a new source port. Connection tracking would keep routing an old port to a dead DNS pod.
   newResolver = (): AddressResolver => new Resolver({ timeout: timeoutMs, tries: 1 }),
 ): LookupFunction {
   const clusterDomain = /^search\s.*?\ssvc(\.\S+)/m.exec(resolvConf)?.[1];

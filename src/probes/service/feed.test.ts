@@ -1,4 +1,4 @@
-// The probing pod's program and the runner's side of it, over a socket that stands in for port forwarding.
+// Tests the probing pod's program together with the runner's side, over a socket in place of port forwarding.
 import { once } from "node:events";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { expect, test } from "vitest";
@@ -68,7 +68,7 @@ async function startFeed(maxBuffered?: number) {
   return { state, kube, feed, dial, stopApi, rideOut, [Symbol.asyncDispose]: starting.keep() };
 }
 
-test("the pod samples on while the API is down, and each sample arrives once", async () => {
+test("the pod keeps sampling while the API is down, and each sample arrives once", async () => {
   await using run = await startFeed();
   const numbers = await run.rideOut(30);
   expect(numbers.length).toBeGreaterThan(30);

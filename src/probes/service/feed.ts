@@ -1,4 +1,4 @@
-// Collects a `service` probe's samples from its pod, and holds the pod's clock against the runner's.
+// Collects a `service` probe's samples from its pod, and tracks the offset between the pod's clock and the runner's.
 
 import { openKube } from "../../clients/kube/client.ts";
 import { openForwarder } from "../../clients/kube/port-forward.ts";
@@ -17,12 +17,12 @@ import { AGENT_PORT, type AgentPod, type Question, type Reply } from "./protocol
 
 const READ_EVERY_MS = 250;
 const REDIAL_MS = 1000;
-/** Time for the last samples, beyond their deadline. */
+/** Extra time to collect the last samples, after their deadline. */
 const DRAIN_MS = 15_000;
 /** The quickest of this many round trips gives the clock's offset. */
 const ROUND_TRIPS = 8;
 
-/** The pod's clock less the runner's, and the most by which that may be wrong. */
+/** The pod's clock minus the runner's, and the error bound. */
 interface Offset {
   readonly ms: number;
   readonly errorMs: number;
@@ -79,7 +79,7 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
         from ??= 0;
         const reply = await ask({ op: "read", id, from, stop: Number.isFinite(stoppedMs) }, signal);
         from = reply.next ?? from;
-        // Later shots would make the other rows look cut short.
+        // Later samples would make the other rows look truncated.
         for (const sample of reply.shots ?? []) if (firstDueMs + sample[0] * everyMs <= stoppedMs) sink.sample(sample);
         if (reply.lastFailure !== undefined) context.onFailure?.(describeFailure(sent, reply.lastFailure, deadlineMs));
         if (reply.isDone === true) {
@@ -120,7 +120,7 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
   };
 }
 
-/** Null while the pod runs, and while the API can't say. */
+/** The reason the pod is gone. Null if it is running or the API is unavailable. */
 async function whyGone(kube: PodAccess["kube"], { namespace, name }: AgentPod, signal: AbortSignal): Promise<Text | null> {
   const pod = await kube.get<Pod>("pods", name, { namespace }, signal).catch(() => undefined);
   if (pod === null) return say`its pod was deleted or evicted`;

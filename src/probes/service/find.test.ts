@@ -52,7 +52,7 @@ function shop() {
   return { kube, ask };
 }
 
-test("found Services get their readiness page or a bare connection, those that the fault hits first", async () => {
+test("discovered Services are probed by readiness page or bare connection, affected ones first", async () => {
   expect(await shop().ask({}, ["b"])).toEqual(["TCP cache.shop.svc:6379", "TCP admin-port.shop.svc:80", "GET http://web.shop.svc/ready"]);
 });
 
@@ -63,7 +63,7 @@ test.each([
   [{ service: "shop/meshed", path: "/" }, "GET http://meshed.shop.svc/"],
   [{ service: "shop/headless" }, "TCP headless.shop.svc:8080"],
   [{ service: "shop/web", url: "https://shop.test/?key=1" }, "GET https://shop.test/"],
-])("%j asks %s", async (params, request) => {
+])("%j sends %s", async (params, request) => {
   expect(await shop().ask(params)).toEqual([request]);
 });
 
@@ -83,7 +83,7 @@ test.each([
   await expect(shop().ask(params)).rejects.toThrow(why);
 });
 
-test("Services that can't be asked soundly are named with the reason, and one that prefers a zone says so", async () => {
+test("unsuitable Services are listed with a reason, and zone-preferring ones are flagged", async () => {
   const find = async (params: object) => findDestinations(shop().kube, serviceParams.parse(params), new Set(), signal);
   expect((await find({})).objections.map(({ message }) => /shop\/\w+/.exec(message)?.[0])).toEqual([
     "shop/db",
@@ -94,7 +94,7 @@ test("Services that can't be asked soundly are named with the reason, and one th
   expect((await find({ namespace: "kube-system" })).asked.map(({ isZonal }) => isZonal)).toEqual([false, true]);
 });
 
-test("probing pods stand on ready nodes that the drill spares", async () => {
+test("probing pods are placed on ready nodes that the drill spares", async () => {
   const { kube } = shop();
   const nodes = { a1: {}, a2: {}, b1: {}, b2: { unschedulable: true }, c1: { taints: [{ key: "gpu", effect: "NoSchedule" }] } };
   for (const [name, spec] of Object.entries(nodes))

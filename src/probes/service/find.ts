@@ -1,4 +1,5 @@
-// Decides what a `service` probe asks. Unless the playbook names a page, that is a readiness probe's or a bare connection, which change nothing.
+// Chooses the requests of a `service` probe. Unless the playbook names a page, it uses a readiness page or a bare connection, which have no side
+// effects.
 import { errorOf, type FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isMeshed } from "../../core/kube/mesh.ts";
@@ -15,7 +16,7 @@ export interface Destination {
   /** "shop/web", or the host of a URL. */
   readonly subject: string;
   readonly settings: RequestSettings;
-  /** Clients reach only the pods of their own zone, so one probing pod can't speak for the others. */
+  /** Clients reach only pods in their own zone, so one probing pod can't represent all zones. */
   readonly isZonal?: boolean;
 }
 
@@ -23,7 +24,7 @@ export interface Destinations {
   readonly asked: readonly Destination[];
   /** Services that were found beyond the limit. */
   readonly unasked: readonly string[];
-  /** Why other Services that were found can't be asked. */
+  /** Reasons why the other discovered Services can't be probed. */
   readonly objections: readonly FiredrillError[];
 }
 
@@ -31,16 +32,16 @@ type Port = NonNullable<NonNullable<Service["spec"]>["ports"]>[number];
 type Lister = Pick<KubeClient, "list">;
 
 const MAX_ASKED = 5;
-/** Each costs a list of pods. */
+/** Each examined Service costs one pod list. */
 const MAX_EXAMINED = 40;
-/** MySQL blocks a host after 100 connections without a handshake (max_connect_errors), and so do guards of SSH. */
+/** MySQL blocks a host after 100 connections without a handshake (max_connect_errors). SSH brute-force protection does the same. */
 const COUNTS_CONNECTIONS = /^(22|3306|ssh|.*mysql.*|.*mariadb.*)$/;
-/** An exporter beside the application answers when the application doesn't. */
+/** A sidecar exporter still answers when the application is down. */
 const METRICS_PORT = /metrics|exporter|prometheus|monitoring/;
 const ZONAL_ANNOTATIONS = ["service.kubernetes.io/topology-mode", "service.kubernetes.io/topology-aware-hints"];
 const PAGE_SETTINGS = ["method", "headers", "bearerToken", "basicAuth", "body", "expectText", "status", "clientCertificate"] as const;
 
-/** `hit`: the nodes that the drill breaks. Services with pods there come first. */
+/** `hit` holds the nodes that the drill breaks. Services with pods on them come first. */
 export async function findDestinations(
   kube: Lister,
   params: ServiceParams,
@@ -62,7 +63,7 @@ export async function findDestinations(
   const examined = await mapAtOnce(services.slice(0, MAX_EXAMINED), 4, async (service) => {
     const pods = await readyPods(kube, service, params.selector, signal);
     const destination = pods.length === 0 ? null : harmlessRequest(service, tcpPorts(service).filter(isForClients), pods, params);
-    // A client of a headless Service picks among its pods in a way of its own, which a probe can't know.
+    // Clients of a headless Service choose a pod themselves, in a way that a probe can't reproduce.
     if (destination === null || service.spec?.clusterIP === "None") return [];
     const isHit = pods.some(({ spec }) => hit.has(spec?.nodeName ?? ""));
     return [{ destination, isHit, objection: findObjection(service, tcpPorts(service), pods, destination) }];
@@ -115,7 +116,7 @@ async function findNamed(kube: Lister, params: ServiceParams, signal: AbortSigna
   return chosen;
 }
 
-/** Why asking would do harm, or would succeed while clients fail. */
+/** The reason probing would do harm, or would succeed while clients fail. */
 function findObjection(
   service: Service,
   ports: readonly Port[],
@@ -167,7 +168,7 @@ function harmlessRequest(service: Service, ports: readonly Port[], pods: readonl
     : { ...about, settings: { ...params, url: `tcp://${address(service, ports[0], pods)}`, connection: "new" } };
 }
 
-/** The page that every pod's readiness probe asks at the port behind this one; a request may reach any of them. */
+/** The readiness page on this port's target. All pods must share it, since a request may reach any of them. */
 function readinessPage(port: Port, pods: readonly Pod[]): HttpCheck | null {
   const pages = pods.map((pod) =>
     pod.spec?.containers
@@ -183,7 +184,7 @@ function portNumber(port: number | string, pod: Pod | undefined): number {
   return pod?.spec?.containers?.flatMap(({ ports = [] }) => ports).find(({ name }) => name === port)?.containerPort ?? Number.NaN;
 }
 
-/** A headless Service's name gives a pod's address, so the port is the pod's too. */
+/** A headless Service resolves to pod addresses, so use the pod's port. */
 function address({ metadata, spec }: Service, port: Port | undefined, [pod]: readonly Pod[]): string {
   const onPod = spec?.clusterIP === "None" ? portNumber(port?.targetPort ?? Number.NaN, pod) : Number.NaN;
   return `${metadata.name}.${metadata.namespace ?? ""}.svc:${Number.isNaN(onPod) ? port?.port : onPod}`;

@@ -1,4 +1,4 @@
-// The runner's connection to a probing pod. It is dialled again after any failure, since the API in between may be what the drill breaks.
+// The runner's connection to a probing pod. It redials after any failure, since the drill may break the API in between.
 import { createInterface } from "node:readline";
 import type { Duplex } from "node:stream";
 import { errorOf } from "../../core/errors.ts";
@@ -10,7 +10,7 @@ import type { Question, Reply } from "./protocol.ts";
 export type Dial = (signal: AbortSignal) => Promise<Duplex>;
 
 export interface AgentLink extends Disposable {
-  /** One question at a time. */
+  /** Allows only one request at a time. */
   readonly ask: (question: Question, signal: AbortSignal) => Promise<Reply>;
 }
 

@@ -35,7 +35,7 @@ test("later lookups skip the cluster's other domains, but still ask those that g
   expect(asked).toEqual(["db.example.test.corp.test", "db.example.test"]);
 });
 
-test("the probing pod leaves its user to a cluster that refuses ours, as OpenShift does", async () => {
+test("the probing pod omits runAsUser if the cluster rejects it, as OpenShift does", async () => {
   const kube = fakeKube();
   kube.put("serviceaccounts", { metadata: { namespace: "firedrill-probes", name: "default" } });
   const users: unknown[] = [];

@@ -1,4 +1,4 @@
-// Starts a `service` probe's pods, and tries each request from there before any fault: what fails now is no outage.
+// Starts a `service` probe's pods and tries each request before any fault, so that an existing failure is not mistaken for an outage.
 
 import { openForwarder } from "../../clients/kube/port-forward.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -21,7 +21,7 @@ import { AGENT_PORT, type AgentPod } from "./protocol.ts";
 /** Network policies and meshes take some seconds to learn of a new pod. */
 const MAX_TRIES = 12;
 const RETRY_MS = 500;
-/** One success may have met the only pod that works. */
+/** A single success may have reached the only working pod. */
 const SUCCESSES_IN_A_ROW = 5;
 
 export interface Placing {
@@ -42,7 +42,7 @@ export interface Placement {
 
 interface Trial {
   readonly failure: Message | null;
-  /** The status of every success. It is expected from then on, so that a redirect to a login page fails. */
+  /** The status that all successes returned. It is required from then on, so that a redirect to a login page fails. */
   readonly status?: number;
 }
 

@@ -1,4 +1,4 @@
-// The probing pod: where it may stand, what it looks like, and why it doesn't start.
+// Placement, manifest and start-up diagnosis of the probing pod.
 import { readFileSync } from "node:fs";
 import { errorOf, errorWhat } from "../../core/errors.ts";
 import { canariesOf, canaryMeta, restrictedPod } from "../../core/kube/canaries.ts";
@@ -29,7 +29,7 @@ import { probeImage, type ServiceParams } from "../kinds/service.ts";
 import type { AgentPod } from "./protocol.ts";
 
 const ZONE_LABEL = "topology.kubernetes.io/zone";
-/** The scheduler picks among so many nodes at most. */
+/** Maximum number of candidate nodes offered to the scheduler. */
 const MAX_NODES = 50;
 const STARTS_WITHIN_MS = 120_000;
 const UNSCHEDULABLE_AFTER_LOOKS = 20;
@@ -37,7 +37,7 @@ const RESOURCES = { requests: { cpu: "20m", memory: "64Mi" }, limits: { cpu: "50
 const NEVER_STARTS = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer|RunContainerError)/;
 
 export interface Place {
-  /** Null: any. */
+  /** Null means any zone. */
   readonly zone: string | null;
   readonly nodes: readonly string[];
 }
@@ -68,7 +68,7 @@ export async function findPlaces(
   return [...byZone].map(([zone, nodes]) => ({ zone, nodes: nodes.slice(0, MAX_NODES).map(({ metadata }) => metadata.name) }));
 }
 
-/** The pod is never ready, but a Service that publishes such pods would send it real requests. */
+/** The pod is never ready, but a Service with publishNotReadyAddresses would still send it real requests. */
 export async function refuseTraffic(kube: KubeClient, { labels }: ServiceParams, signal: AbortSignal): Promise<void> {
   const namespace = kube.canaries?.namespace;
   if (labels === undefined || namespace == null) return;
@@ -99,7 +99,7 @@ export async function createPod(kube: KubeClient, request: PodRequest, signal: A
   const isPrepared =
     kube.canaries?.namespace == null &&
     (await kube.get("serviceaccounts", "default", { namespace: PROBES_NAMESPACE }, limit.signal)) !== null;
-  // An administrator who never applied the roles gets the run's own namespace, which leaves nothing behind.
+  // If the roles were never applied, use the run's own namespace, which leaves nothing behind.
   const namespace = isPrepared ? PROBES_NAMESPACE : await namespaceForPods(kube, request.runId, limit.signal);
   const pod = { namespace, name: `firedrill-client-${randomHex(3)}`, token: randomHex(16) };
   const program = readFileSync(packageFile("dist/probes/service/agent.js"), "utf8");
@@ -139,7 +139,7 @@ function podManifest(
     securityContext: { ...restricted.securityContext, ...(!hasUser && { runAsUser: undefined }) },
     restartPolicy: "Never",
     terminationGracePeriodSeconds: 0,
-    // Never ready: a client's labels may also be a Service's selector, and real requests must not be sent here.
+    // Never ready, because a client's labels may match a Service's selector and real requests must not come here.
     readinessGates: [{ conditionType: "firedrill.dev/serves-nothing" }],
     affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
     tolerations: [...staysOn, ...(canariesOf(kube).tolerations ?? [])],
@@ -147,11 +147,11 @@ function podManifest(
     containers: [{ ...containers[0], command, terminationMessagePolicy: "FallbackToLogsOnError" }],
   };
   const metadata = canaryMeta(kube, name, runId, params.labels);
-  // A lost node makes Karpenter repack the others, which would evict the pod in mid-drill.
+  // Losing a node makes Karpenter consolidate the others, which would evict the pod mid-drill.
   return { metadata: { ...metadata, annotations: { "karpenter.sh/do-not-disrupt": "true", ...metadata.annotations } }, spec } as KubeObject;
 }
 
-/** Gives the pod once `answers` holds. */
+/** Returns the pod once `answers` succeeds. */
 export async function awaitPod(
   kube: Pick<KubeClient, "get">,
   { namespace, name }: AgentPod,

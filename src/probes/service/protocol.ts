@@ -8,7 +8,7 @@ export const AGENT_PORT = 14_780;
 export type Question =
   | { readonly op: "clock" }
   | { readonly op: "try"; readonly request: Request; readonly deadlineMs: number }
-  /** `t0Ms` is on the pod's clock. Asking again changes nothing. */
+  /** `t0Ms` is on the pod's clock. Idempotent. */
   | {
       readonly op: "start";
       readonly id: string;
@@ -17,7 +17,7 @@ export type Question =
       readonly t0Ms: number;
       readonly everyMs: number;
     }
-  /** Samples are numbered in the order in which they ended. The pod forgets those before `from`. */
+  /** Samples are numbered in completion order. The pod discards those before `from`. */
   | { readonly op: "read"; readonly id: string; readonly from: number; readonly stop: boolean };
 
 export interface Reply {
@@ -32,10 +32,10 @@ export interface Reply {
   readonly lastFailure?: Answer | undefined;
 }
 
-/** Where a probe's pod is, as the runner hands it to the probes' thread. */
+/** A probe's pod, as the runner passes it to the probe worker. */
 export interface AgentPod {
   readonly namespace: string;
   readonly name: string;
-  /** The pod knows its digest, and answers no one else. */
+  /** The pod holds this token's digest and rejects other callers. */
   readonly token: string;
 }

@@ -1,4 +1,4 @@
-// The probing pod's side: it keeps each probe's schedule and buffers the samples, so it measures on while the API is down.
+// Runs in the probing pod. It keeps each probe's schedule and buffers samples, so measuring continues while the API is down.
 import { createHash } from "node:crypto";
 import { createServer, type LookupFunction, type Server } from "node:net";
 import { createInterface } from "node:readline";
@@ -23,7 +23,7 @@ const MAX_BUFFERED = 100_000;
 const MAX_REPLY_SAMPLES = 5000;
 /** One kept connection would usually miss the lost pod. Ten miss one of three pods in 2 % of runs. */
 const MAX_KEPT = 10;
-/** Servers close connections that are idle for longer, which would make them new ones. */
+/** Servers close connections that idle for longer, which would defeat keeping them. */
 const MAX_IDLE_MS = 2000;
 /** Waking every 10 ms, as the runner does to find its own stalls, would cost a pod more CPU than its requests. */
 const MAX_TICK_MS = 50;
