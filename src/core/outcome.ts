@@ -1,7 +1,7 @@
-/** Of one objective or assertion. "We could not measure" is not "it failed", and never "it passed". */
+/** Result of one objective or assertion. Something that could not be measured has neither failed nor passed. */
 export type Verdict = "met" | "missed" | "inconclusive";
 
-/** Of a whole run. */
+/** Result of an entire run. */
 export type Outcome = "passed" | "failed" | "inconclusive" | "refused" | "aborted" | "error";
 
 export const EXIT = {
@@ -9,7 +9,7 @@ export const EXIT = {
   failed: 1,
   usage: 2,
   inconclusive: 3,
-  /** Something is left broken. Beats every other code. */
+  /** Something is left broken. Takes precedence over every other code. */
   leftBroken: 4,
   refused: 5,
   bug: 70,
@@ -23,7 +23,7 @@ export interface Ending {
   readonly byGuard: boolean;
 }
 
-/** The process's exit code for how a run ended. */
+/** The process exit code for a run's ending. */
 export function exitCode(ending: Ending): number {
   if (ending.leftBroken) return EXIT.leftBroken;
   switch (ending.outcome) {
@@ -37,8 +37,7 @@ export function exitCode(ending: Ending): number {
       return EXIT.refused;
     case "aborted":
       return ending.byGuard ? EXIT.refused : EXIT.interrupted;
-    // Something in the surroundings ended the run (a full disk, a cluster that went away): nothing can be concluded from it.
-    // Bugs of ours never come this way; they leave with 70.
+    // An external cause (a full disk, a vanished cluster) ended the run, so it proves nothing. Bugs don't get here; they exit with 70.
     case "error":
       return EXIT.inconclusive;
   }

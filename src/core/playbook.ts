@@ -9,7 +9,7 @@ import type { ProbeKind, ProbeSpec } from "./probe.ts";
 import type { Alerting } from "./records/alarm.ts";
 import type { Environment } from "./target/environment.ts";
 
-/** What a playbook may name. One array each; see src/drills/index.ts, src/assertions/index.ts, src/probes/index.ts. */
+/** The drills, assertions and probes that a playbook can name; see src/drills/index.ts, src/assertions/index.ts, src/probes/index.ts. */
 export interface Registry {
   readonly drills: readonly Drill[];
   readonly assertions: readonly Assertion[];
@@ -20,7 +20,7 @@ export interface Expectation {
   readonly assertion: string;
   /** Raw parameters, as validated; `Assertion.bind` parses them. */
   readonly params: Readonly<Record<string, unknown>>;
-  /** Polled until true or this long, ms; 0 looks once. */
+  /** Polling timeout in ms; 0 checks once. */
   readonly withinMs: number;
 }
 
@@ -45,7 +45,7 @@ export interface LocalTargetSpec {
   readonly members: number;
   /** etcd's --quota-backend-bytes; null leaves etcd's default (2 GiB). */
   readonly quotaBytes: number | null;
-  /** Further etcd arguments, e.g. ["--snapshot-count=1000"]. */
+  /** Extra etcd arguments, e.g. ["--snapshot-count=1000"]. */
   readonly etcdArgs: readonly string[];
   /** Null: etcd only. */
   readonly kubernetes: LocalKubernetesSpec | null;
@@ -53,13 +53,13 @@ export interface LocalTargetSpec {
 
 /** The Kubernetes layer of a local target. */
 export interface LocalKubernetesSpec {
-  /** KWOK nodes, 0 to 1000 and a bit; the first five have a kubelet process of their own. */
+  /** Number of KWOK nodes, from 0 to just over 1000. The first five have their own kubelet process. */
   readonly nodes: number;
-  /** "own": API server n is bound to etcd member n, as kubeadm does it; "all": each to every member. */
+  /** "own" connects API server n to etcd member n, as kubeadm does; "all" connects each to every member. */
   readonly etcd: "own" | "all";
-  /** Workloads to drill with: namespace demo, and CoreDNS in kube-system. */
+  /** Whether to add sample workloads: namespace demo, and CoreDNS in kube-system. */
   readonly sample: boolean;
-  /** Further arguments, --name=value each; the last one counts. */
+  /** Extra arguments as --name=value; the last occurrence wins. */
   readonly apiServerArgs: readonly string[];
   readonly controllerManagerArgs: readonly string[];
   readonly schedulerArgs: readonly string[];
@@ -70,13 +70,12 @@ export interface KindTargetSpec {
   readonly type: "kind";
   /** One of Firedrill's layouts by name ("ha"), or the path of a kind configuration file. */
   readonly config: string;
-  /** Node image; null takes FIREDRILL_KIND_IMAGE, else kind's own. */
+  /** Node image; null uses FIREDRILL_KIND_IMAGE, or else kind's default. */
   readonly image: string | null;
-  /** A cluster that stays: used when it is there, else made. Null: one for this run alone. */
+  /** Name of a persistent cluster, created if it doesn't exist. Null creates one for this run only. */
   readonly name: string | null;
 }
 
-/** What a playbook's target is made of. */
 export type TargetSpec = LocalTargetSpec | KindTargetSpec | { readonly type: "standalone" };
 
 export interface Playbook {
@@ -94,7 +93,7 @@ export interface Playbook {
       { readonly type: string; readonly value: string | number | boolean; readonly default: Json; readonly description: string | null }
     >
   >;
-  /** Parameters with `find`; absent where there are none. */
+  /** Parameters with `find`, if any. */
   readonly lookups?: readonly Lookup[];
   readonly requires: {
     readonly members: { readonly op: ">=" | "="; readonly count: number } | null;
@@ -104,46 +103,46 @@ export interface Playbook {
   };
   /** Environments that it may be run in. */
   readonly environments: readonly Environment[];
-  /** Clusters that others use are asked less often than it says. */
+  /** On shared clusters, probe less often than the playbook specifies. */
   readonly gentle: boolean;
   readonly target: TargetSpec | null;
   readonly objectives: readonly ObjectiveSpec[];
-  /** Null: no alarm is followed. */
+  /** Null if no alarm is tracked. */
   readonly alerting: Alerting | null;
   readonly probes: readonly ProbeSpec[];
-  /** What people need for a repair. */
+  /** Probes of the services that people need for a repair. */
   readonly lifelines: readonly ProbeSpec[];
-  /** Sentinel writer; null turned off. */
+  /** The sentinel writer; null if disabled. */
   readonly sentinel: { readonly everyMs: number; readonly deadlineMs: number } | null;
   readonly steadyState: readonly Expectation[];
   readonly guards: {
-    /** null: the largest number that keeps quorum. */
+    /** Null means the largest number that keeps quorum. */
     readonly maxUnavailableMembers: number | null;
     readonly allowQuorumLoss: boolean;
     readonly allowDataLoss: boolean;
-    /** The playbook may leave no API server. */
+    /** The playbook may take down every API server. */
     readonly allowApiOutage: boolean;
     readonly maxDurationMs: number;
     readonly stopWhen: readonly { readonly probe: string; readonly downForMs: number }[];
     /** The run is stopped as soon as one of these holds. */
     readonly stopWhenTrue: readonly Expectation[];
   };
-  /** What Firedrill's own objects in the cluster look like. */
+  /** Settings for the objects that Firedrill creates in the cluster. */
   readonly canaries: CanarySpec;
-  /** How long probes run before the first step, ms. */
+  /** Time in ms that probes run before the first step. */
   readonly baselineMs: number;
   readonly method: readonly MethodStep[];
   readonly after: {
-    /** Hold window: recovered means good for this long. */
+    /** The target must stay healthy for this long to count as recovered. */
     readonly recoveredForMs: number;
-    /** Longest wait for recovery. */
+    /** Timeout for recovery. */
     readonly recoverWithinMs: number;
     readonly soakMs: number;
     readonly expect: readonly Expectation[];
   };
 }
 
-/** One thing wrong with a playbook, with its place. Lines and columns from 1; end is exclusive. */
+/** One problem in a playbook, with its position. Lines and columns start at 1; the end is exclusive. */
 export interface Problem {
   readonly file: string;
   readonly line: number;

@@ -4,8 +4,8 @@ import type { FindObstacle } from "./target/obstacles.ts";
 import type { Capability } from "./target/target.ts";
 
 /**
- * A kind of probe, as the playbook knows it: description and parameters. How a shot is fired lives in src/probes/probers, which only the
- * probe worker loads, so that `firedrill explain` need not load gRPC.
+ * Description and parameters of a probe type. The sampling code is in src/probes/probers, which only the probe worker loads, so that `firedrill
+ * explain` need not load gRPC.
  */
 export interface ProbeKind {
   readonly id: string;
@@ -13,16 +13,16 @@ export interface ProbeKind {
   readonly summary: string;
   readonly needs: readonly Capability[];
   /**
-   * One row for each etcd member, or one row in all. "per-server": what the parameter `through` says, "front" one row through the load
-   * balancer, "servers" one for each API server; a kind without that parameter has one for each API server.
+   * "per-member": one row per etcd member. "single": one row in total. "per-server": one row per API server, or a single row through the load
+   * balancer if the parameter `through` is "front".
    */
   readonly rows: "per-member" | "per-server" | "single";
-  /** How many writes one shot makes; absent: it only reads. */
+  /** Writes per sample; absent if it only reads. */
   readonly writes?: number;
-  /** What its shots ask of the Kubernetes API, with its own parameters as parsed. Absent: nothing. */
+  /** Kubernetes API permissions that its samples need, given its parsed parameters. */
   readonly permissions?: (params: Readonly<Record<string, unknown>>) => readonly Permission[];
   readonly obstacle?: FindObstacle;
-  /** With these parameters, a run goes on without the probe where it can't work. */
+  /** Whether, with these parameters, a run continues without the probe if it can't work. */
   readonly isOptional?: (params: Readonly<Record<string, unknown>>) => boolean;
   /** Own parameters, besides `every` and `deadline`. */
   readonly params: z.ZodObject;
@@ -32,7 +32,7 @@ export function defineProbe(kind: ProbeKind): ProbeKind {
   return kind;
 }
 
-/** One probe of a playbook, parsed. Milliseconds. */
+/** A parsed playbook probe. Times are in milliseconds. */
 export interface ProbeSpec {
   readonly id: string;
   readonly type: string;
@@ -44,7 +44,7 @@ export interface ProbeSpec {
 
 const LIFELINE = "lifeline:";
 
-/** The type of a row that people need for a repair: it says nothing about service to clients. */
+/** Row type for a service that people need for a repair. Such rows don't measure client availability. */
 export function lifelineType(type: string): string {
   return `${LIFELINE}${type}`;
 }
@@ -54,8 +54,8 @@ export function isLifeline(type: string): boolean {
 }
 
 /**
- * How one shot ended, as the journal writes it. Codes are part of the journal's format.
- * `notSampled`: our own process stalled; says nothing about the target.
+ * Result codes of a sample, which are part of the journal format. `notSampled` means that Firedrill itself stalled, and implies nothing about the
+ * target.
  */
 export const SAMPLE = {
   ok: 0,
@@ -85,11 +85,11 @@ const STATUS_CODES: Readonly<Record<number, SampleCode>> = {
   504: SAMPLE.status504,
 };
 
-/** The code for an HTTP status that was not the expected one. */
+/** The code for an unexpected HTTP status. */
 export function statusCode(status: number): SampleCode {
   return STATUS_CODES[status] ?? (status >= 500 ? SAMPLE.status5xx : status >= 400 ? SAMPLE.status4xx : SAMPLE.otherStatus);
 }
 
-/** How a sentinel write ended. Indeterminate: it may have landed. */
+/** Result codes of a sentinel write. An indeterminate write may have been applied. */
 export const WRITE = { acked: 0, failed: 1, indeterminate: 2 } as const;
 export type WriteCode = (typeof WRITE)[keyof typeof WRITE];

@@ -39,8 +39,8 @@ export const etcdOperations = [
   operation("etcd.memberAdd", { role: "change", data: { member, learner: z.boolean() }, permissions: null, part: "etcd-membership" }),
   operation("etcd.memberPromote", { role: "change", data: { member }, permissions: null, part: "etcd-membership" }),
   /**
-   * Makes `member` a running voter again whatever stage a replacement was interrupted at: its old data comes back while its old
-   * id is still in the member list, else it joins anew as a learner and is promoted.
+   * Makes `member` a running voter again after a replacement was interrupted at any stage. If its old id is still in the member list, its old data
+   * is restored; otherwise it rejoins as a learner and is promoted.
    */
   operation("etcd.reinstate", {
     role: "undo",
@@ -58,12 +58,12 @@ export const etcdOperations = [
   operation("wait.answers", { role: "wait", data: { members: z.array(member), withLeader: z.boolean() }, permissions: null }),
 ] as const;
 
-/** Removes the keys that a run wrote to measure. */
+/** Removes the keys that a run wrote for its measurements. */
 export function deleteRunKeys(runId: string): Op {
   return { op: "etcd.deletePrefix", prefix: `/firedrill/${runId}/` };
 }
 
-/** Whether the part of a recovery that is `done` started a majority of the members, or saw a leader. */
+/** Whether the completed part of a recovery started a majority of the members or saw a leader. */
 export function reachesQuorum(done: readonly Op[], recovers: readonly Op[]): boolean {
   const countStarts = (ops: readonly Op[]): number => ops.filter(({ op }) => op === "member.start").length;
   return done.some((op) => op.op === "wait.answers" && op.withLeader) || countStarts(done) >= quorumOf(countStarts(recovers));

@@ -6,24 +6,24 @@ import { FOLLOW, type Permission } from "../kube/permission.ts";
 import { operation, tag } from "./define.ts";
 import { isLeft } from "./undone.ts";
 
-/** Enough for three API servers, and for the machine that asks. */
+/** Enough to overload three API servers, and within the runner machine's capacity. */
 export const MAX_CLIENTS = 1024;
 
 export const floodOperations = [
   /**
-   * Has more and more clients of ours list and watch nodes and pods, until others feel it or there are as many as `clients`. They go on until `kube.endFlood`,
-   * until whoever started them dies, or until `lastsMs` are over.
+   * Ramps up simulated clients that list and watch nodes and pods, until others are affected or there are `clients` of them. They run until
+   * `kube.endFlood`, the death of the process that started them, or the end of `lastsMs`.
    */
   operation("kube.flood", {
     role: "fault",
     data: {
       tag,
-      /** Past the API's own limits, by a FlowSchema. */
+      /** Bypass the API's own limits with a FlowSchema. */
       exempt: z.boolean(),
       clients: z.number().int().min(1).max(MAX_CLIENTS),
-      /** How many begin. */
+      /** Initial number of clients. */
       from: z.number().int().min(1).max(MAX_CLIENTS),
-      /** Longest they may take to become that many. */
+      /** Timeout for the ramp-up. */
       timeoutMs: z.number().positive(),
       lastsMs: z.number().positive(),
     },
@@ -31,7 +31,7 @@ export const floodOperations = [
       ...(["clusterroles", "clusterrolebindings"] as const).map(
         (on): Permission => ({ verbs: ["create"], on, purpose: say`let simulated clients list nodes and pods` }),
       ),
-      // Nobody may give rights that he does not have.
+      // RBAC only lets a user grant permissions that they already hold.
       ...(["nodes", "pods"] as const).map(
         (on): Permission => ({ verbs: FOLLOW, on, purpose: say`let simulated clients list nodes and pods` }),
       ),

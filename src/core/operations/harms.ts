@@ -1,7 +1,7 @@
-// The harms that add up over a step's operations: two kills read "etcd members m2 and m3 were killed".
+// Harms that are merged across a step's operations: two kills read "etcd members m2 and m3 were killed".
 import { type Message, say, type Text } from "../../text/say.ts";
 
-/** Gravest first: a report names only the gravest harm of a step. */
+/** Most severe first. A report names only the most severe harm of a step. */
 export const HARMS = {
   destroyed: (who, many) => (many ? say`${who} lost their data` : say`${who} lost its data`),
   switchedOff: (who, many) => (many ? say`${who} were switched off` : say`${who} was switched off`),
@@ -17,17 +17,17 @@ export const HARMS = {
   scaledDown: (who, many) => (many ? say`${who} were scaled to zero` : say`${who} was scaled to zero`),
 } satisfies Record<string, (who: Text, many: boolean) => Message>;
 
-/** The first can no longer open connections to the second. */
+/** `from` can no longer open connections to `to`. */
 export type CutPath = readonly [from: string, to: string];
 
-/** What one operation does, and to whom. */
+/** One operation's harm and its victims. */
 export interface Hit {
   readonly harm: keyof typeof HARMS;
-  /** Empty: the step's victims. */
+  /** Empty means the step's victims. */
   readonly names: readonly string[];
-  /** Plain words for the victim, used where it is the only one. */
+  /** Plain-language name of the victim, used if it is the only one. */
   readonly called?: Text | undefined;
-  /** They are etcd members. */
+  /** The victims are etcd members. */
   readonly etcd?: true;
   readonly cuts?: readonly CutPath[];
 }

@@ -1,5 +1,5 @@
-// Operations: everything Firedrill does to a target, as data. Because an operation is data it can be planned, printed, journaled
-// before it acts, handed to a dead-man timer, and carried out by another process after the runner died.
+// Everything that Firedrill does to a target, as data. This lets an operation be planned, printed, journaled before it runs, handed to an undo
+// timer, and run by another process after the runner dies.
 import { z } from "zod";
 import type { Permission } from "../kube/permission.ts";
 import { backupOperations } from "./backups.ts";
@@ -52,19 +52,19 @@ export const opsSchema: z.ZodArray<typeof opSchema> = z.array(opSchema);
 
 export type Op = z.output<Schema>;
 export type OpOf<Name extends Op["op"]> = Extract<Op, { readonly op: Name }>;
-/** An operation as far as a drill knows it before it has looked at the cluster. */
+/** The part of an operation that a drill knows before inspecting the cluster. */
 export type PartialOp = { [Name in Op["op"]]: { readonly op: Name } & Known<OpOf<Name>> }[Op["op"]];
 
 const FACTS = new Map<string, unknown>(OPERATIONS.map(({ name, facts }) => [name, facts]));
-/** A journal of a later version may hold operations that this one lacks, and must still render. */
+/** Fallback for operations in a later version's journal, which must still render. */
 const UNKNOWN: Facts<Op> = { role: "change", permissions: null };
 
-/** What the definition of an operation says about it. */
+/** The facts from an operation's definition. */
 export function factsOf({ op }: Pick<Op, "op">): Facts<Op> {
   return (FACTS.get(op) as Facts<Op> | undefined) ?? UNKNOWN;
 }
 
-/** What an operation asks of the Kubernetes API. A field that is left out may be anything. */
+/** Kubernetes API permissions that an operation needs. An omitted field may have any value. */
 export function opPermissions(op: PartialOp): readonly Permission[] {
   return factsOf(op).permissions?.(op) ?? [];
 }
@@ -74,12 +74,12 @@ export function partOf(op: Op): ClusterPart | null {
   return typeof part === "function" ? part(op) : part;
 }
 
-/** The member, component or node that an operation acts on; empty when it names none. */
+/** The member, component or node that an operation acts on; empty if it names none. */
 export function subjectOf(op: Op): string {
   return "member" in op ? op.member : "component" in op ? op.component : "node" in op ? op.node : "";
 }
 
-/** Whether these operations take etcd back to older data. */
+/** Whether these operations rewind etcd to older data. */
 export function rewindsEtcd(ops: readonly Op[]): boolean {
   return ops.some((op) => factsOf(op).rewindsEtcd === true);
 }

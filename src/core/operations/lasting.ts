@@ -1,11 +1,11 @@
-// How an operation tells that something else has ended its fault. What could not be seen never counts.
+// Detects that something else ended an operation's fault. Missing observations never count as an end.
 import { type Message, say, type Text } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import type { KubeClient } from "../kube/client.ts";
 import type { KubeObject } from "../kube/objects.ts";
 import type { ClusterView, MemberView } from "../target/view.ts";
 
-/** Each gives what has changed, and by whom where that is known; null while the fault lasts. */
+/** Each check describes what changed and, if known, what changed it. Null while the fault lasts. */
 export interface EndCheck<O> {
   /** `before` is an earlier view, and Firedrill has not acted since. */
   readonly inView?: (op: O, before: ClusterView, now: ClusterView) => Message | null;
@@ -18,21 +18,21 @@ export function restarted(before: Process, now: Process): Message | null {
   return before?.running === false && now?.running === true && now.pid !== null ? say`something else started ${now.name}` : null;
 }
 
-/** A frozen process that its liveness probe replaces is the recovery under test, so only the same process counts. */
+/** Only the same process counts, because a liveness probe replacing a frozen process is the recovery under test. */
 export function resumed(before: Process, now: Process): Message | null {
   return before?.paused === true && now?.paused === false && now.running && now.pid === before.pid
     ? say`something else resumed ${now.name}`
     : null;
 }
 
-/** Who last wrote a field, by the object's managedFields. */
+/** The last manager to write a field, from the object's managedFields. */
 export function writerOf({ metadata }: KubeObject, ...path: readonly string[]): Text {
   const owns = (fields: unknown): boolean => path.reduce((at, key) => (isObject(at) ? at[`f:${key}`] : undefined), fields) !== undefined;
   const manager = metadata.managedFields?.findLast(({ fieldsV1 }) => owns(fieldsV1))?.manager;
   return manager === undefined ? say`something else` : `"${manager}"`;
 }
 
-/** The machine runs and has answered this look. */
+/** Whether the machine is running and responded in this view. */
 export function isMachineUp({ machines }: ClusterView, node: string): boolean {
   return machines?.some(({ name, power, boot }) => name === node && power === "running" && boot !== null) === true;
 }

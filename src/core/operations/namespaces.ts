@@ -1,4 +1,4 @@
-// Whole namespaces. They are saved and restored through etcd, so that each object keeps the uid that its dependents know it by.
+// Operations on entire namespaces. They are saved and restored through etcd, so that each object keeps the uid that its dependents reference.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { runLabel, runNamespace } from "../kube/client.ts";
@@ -9,9 +9,9 @@ import { isLeft } from "./undone.ts";
 const namespace = z.string().regex(/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/);
 
 export const namespaceOperations = [
-  /** Writes everything in a namespace to a file that nobody else may read. */
+  /** Saves everything in a namespace to a file that only its owner can read. */
   operation("etcd.keepNamespace", { role: "change", data: { namespace, file: z.string() }, permissions: null, part: null }),
-  /** Adds what is missing of what was kept, once a deletion has ended, and removes the file; nothing without one. */
+  /** After any deletion finishes, restores the saved objects that are missing and removes the file. Does nothing without the file. */
   operation("etcd.bringNamespaceBack", {
     role: "undo",
     data: { namespace, file: z.string() },
@@ -21,14 +21,14 @@ export const namespaceOperations = [
       problems: (op, observed) => (isLeft(observed, "namespace-deleted", op) ? [say`namespace ${op.namespace} is not fully restored`] : []),
     },
   }),
-  /** The same from a snapshot, and tells what differs from what was kept. */
+  /** Restores a namespace from a snapshot, and reports differences from the saved copy. */
   operation("etcd.restoreNamespace", {
     role: "change",
     data: { namespace, snapshot: z.string(), kept: z.string() },
     permissions: null,
     part: "backup",
   }),
-  /** Removes a namespace of ours and waits until it is gone; refuses one without our label. */
+  /** Deletes a Firedrill namespace and waits until it is gone. Refuses one without Firedrill's label. */
   operation("kube.deleteNamespace", {
     role: "change",
     data: { name: z.string().regex(/^firedrill-/) },
@@ -38,7 +38,7 @@ export const namespaceOperations = [
     ],
     part: null,
   }),
-  /** Deletes somebody else's namespace with everything in it, when it is still that very one, and waits until it is gone. */
+  /** Deletes a user's namespace and its contents if the uid still matches, and waits until it is gone. */
   operation("kube.wipeNamespace", {
     role: "fault",
     data: { name: namespace, uid: z.string().min(1) },
@@ -48,7 +48,7 @@ export const namespaceOperations = [
     part: null,
     fault: ({ name }) => say`namespace ${name} was deleted`,
   }),
-  /** Removes a run's canaries from a namespace that is not ours, by their label. */
+  /** Deletes a run's canaries by label from a namespace that Firedrill doesn't own. */
   operation("kube.deleteCanaries", {
     role: "change",
     data: { namespace: z.string().min(1), run: z.string().min(1) },
@@ -63,13 +63,13 @@ export const namespaceOperations = [
   }),
 ] as const;
 
-/** Removes a run's canaries: from the namespace that its playbook names, or else with the run's own namespace. */
+/** Deletes a run's canaries from the namespace that its playbook names, or else deletes the run's own namespace. */
 export function deleteRunCanaries(runId: string, named: string | null): Op {
   if (named === null) return { op: "kube.deleteNamespace", name: runNamespace(runId) };
   return { op: "kube.deleteCanaries", namespace: named, run: runLabel(runId) };
 }
 
-/** As much of `deleteRunCanaries` as is known before the run has an id. */
+/** The part of `deleteRunCanaries` that is known before the run has an id. */
 export function canaryCleanup(named: string | null): PartialOp {
   return named === null ? { op: "kube.deleteNamespace" } : { op: "kube.deleteCanaries", namespace: named };
 }

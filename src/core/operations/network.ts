@@ -33,7 +33,7 @@ export const networkOperations = [
     },
     ended: {
       inView: ({ links }, before, now) => {
-        // A link's rules can't be seen while a machine is silent.
+        // A link's rules can't be read while a machine is unreachable.
         if (now.machines?.some(({ name }) => !isMachineUp(now, name)) === true) return null;
         const healed = links.find(
           (link) => isLinkSet(before, link) && !isLinkSet(now, link) && isLinkSet(now, { ...link, cut: false, delayMs: 0, rateBytes: 0 }),
@@ -43,8 +43,8 @@ export const networkOperations = [
     },
   }),
   /**
-   * On each `node`, drops what comes from and goes to `peers`; only TCP to and from these ports when there are any, and then only connections that the node
-   * opened (outgoing) or that were opened to it (incoming) when `opened` says so. Tagged, so that it is found.
+   * On each `node`, drops traffic to and from `peers`. With `ports`, drops only TCP on those ports; `opened` narrows that to outgoing or incoming
+   * connections. The rules are tagged so that they can be found.
    */
   operation("network.cut", {
     role: "fault",
@@ -87,7 +87,7 @@ function isLinkSet(view: ClusterView, wanted: LinkState): boolean {
   return link?.cut === wanted.cut && link.delayMs === wanted.delayMs && link.rateBytes === wanted.rateBytes;
 }
 
-/** Names a node that has lost the rules of a tag between two views. */
+/** Names a node that lost the tagged rules between two views. */
 export function rulesRemoved(
   cuts: readonly { readonly node: string }[],
   tagged: string,

@@ -1,4 +1,4 @@
-// Nodes as places for pods: cordons, drains, labels and taints.
+// Node scheduling operations: cordons, drains, labels and taints.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import type { Node } from "../kube/objects.ts";
@@ -8,14 +8,14 @@ import { writerOf } from "./lasting.ts";
 import { isLeft } from "./undone.ts";
 
 export const nodeOperations = [
-  /** Taints a node as out of service, so that its pods and volumes can move to others. Refuses one whose machine is not proved to be off. */
+  /** Taints a node as out of service so that its pods and volumes can move. Refuses unless its machine is proven to be off. */
   operation("node.fence", {
     role: "change",
     data: { node, tag },
     permissions: (op) => [{ verbs: ["get", "patch"], on: "nodes", name: op.node, purpose: say`taint a node as out of service` }],
     part: "nodes",
   }),
-  /** Takes that taint off once the node is ready, and after a while also where it is not; nothing where it is not ours. */
+  /** Removes that taint once the node is ready, or after a timeout. Leaves the taint alone if Firedrill didn't set it. */
   operation("node.unfence", {
     role: "undo",
     data: { node, tag },
@@ -26,7 +26,7 @@ export const nodeOperations = [
         isLeft(observed, "node-fenced", { node: op.node, tag: op.tag }) ? [say`node ${op.node} is still tainted as out of service`] : [],
     },
   }),
-  /** Cordons or uncordons; `tag` is put on the node as a label while we hold it, and taken off again. */
+  /** Cordons or uncordons a node, which carries `tag` as a label while it is cordoned. */
   operation("kube.cordon", {
     role: "change",
     anyTime: true,
@@ -49,18 +49,21 @@ export const nodeOperations = [
       },
     },
   }),
-  /** Evicts what is on a node, as kubectl drain does. Ends at `timeoutMs` with what is left in its evidence; does not throw for a budget. */
+  /**
+   * Evicts a node's pods like kubectl drain. At `timeoutMs` it stops and lists the remaining pods in its evidence; a blocking budget is not an
+   * error.
+   */
   operation("kube.drain", {
     role: "fault",
     data: {
       node,
       ignoreDaemonSets: z.boolean(),
       deleteEmptyDirData: z.boolean(),
-      /** Pods without a controller go, too. */
+      /** Also evict pods without a controller. */
       force: z.boolean(),
-      /** Plain deletes, which budgets do not see. */
+      /** Use plain deletes, which bypass budgets. */
       disableEviction: z.boolean(),
-      /** Null: each pod's own. */
+      /** Null uses each pod's own grace period. */
       gracePeriodSeconds: z.number().int().min(0).nullable(),
       timeoutMs: z.number().positive(),
     },
@@ -78,8 +81,8 @@ export const nodeOperations = [
     fault: (op) => ({ harm: "drained", names: [op.node] }),
   }),
   /**
-   * Sets a label of a node, or removes it with null: what it was, and the step's tag, are noted on the node until somebody sets it again. Only with such a
-   * note is anything set.
+   * Removes a node label (value null), noting its old value and the step's tag on the node. Setting a value clears that note, and does nothing
+   * without one.
    */
   operation("kube.labelNode", {
     role: "fault",

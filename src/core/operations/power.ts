@@ -5,21 +5,21 @@ import { POWER_TEXT } from "../target/view.ts";
 import { node, operation } from "./define.ts";
 import { isMachineUp } from "./lasting.ts";
 
-/** What makes pods, as "demo/web", and how many of them there are. */
+/** A workload, as "demo/web", and its number of pods. */
 const workload = z.strictObject({ name: z.string().min(1), pods: z.number().int().positive() });
 export type ReturningWorkload = z.output<typeof workload>;
 
 export const powerOperations = [
   /**
-   * `pause` freezes everything on it, `stop` shuts it down, `start` boots it, with the address it had; `reboot` does both. Each does nothing when
-   * that is how it is.
+   * `pause` freezes the machine, `stop` shuts it down, `start` boots it with its previous address, and `reboot` does both. Does nothing if it is
+   * already in that state.
    */
   operation("node.power", {
     role: "fault",
     data: { node, how: z.enum(["pause", "unpause", "stop", "start", "reboot"]) },
     permissions: null,
     part: "machine",
-    // A zone goes down and comes back as one.
+    // A zone's machines go down and come back together.
     batch: ({ how }) => how,
     downs: (op) => (op.how === "start" || op.how === "unpause" ? null : op.node),
     fault: (op) => {
@@ -44,15 +44,15 @@ export const powerOperations = [
     },
   }),
   /**
-   * Until etcd, the API servers, these nodes and these workloads are back after all machines were off, each with when it was; fails, naming what is missing
-   * and what keeps it. A pod counts when its containers started after its machine did: what the API says of it is old until then.
+   * After all machines were off, waits for etcd, the API servers, these nodes and these workloads, and records when each returned. On failure, names
+   * what is missing and why. A pod counts only if its containers started after its machine booted, since its API status is stale until then.
    */
   operation("wait.returned", {
     role: "wait",
     data: {
       nodes: z.array(node).min(1),
       workloads: z.array(workload),
-      /** Webhooks that fail closed, and the workload that answers each: one that waits for itself is a circle. */
+      /** Webhooks that fail closed, with the workload behind each. A workload that waits for itself is a dependency cycle. */
       webhooks: z.array(z.strictObject({ name: z.string().min(1), answeredBy: z.string().min(1) })),
       timeoutMs: z.number().positive(),
     },
@@ -63,7 +63,7 @@ export const powerOperations = [
       { verbs: ["list"], on: "events", purpose: say`see why pods are not created`, optional: true },
     ],
   }),
-  /** Until the machine runs, its kubelet runs, and the API says that the node is ready. */
+  /** Waits until each machine and its kubelet are running and the API reports the node ready. */
   operation("wait.nodesReady", {
     role: "wait",
     data: { nodes: z.array(node).min(1) },

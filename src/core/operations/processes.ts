@@ -10,7 +10,7 @@ import type { Observed, UndoProblem } from "./undone.ts";
 
 const component = z.string().min(1);
 
-/** By the container of its static pod. */
+/** Keyed by the container name in the static pod. */
 const CONTROL_PLANE = new Map([
   ["kube-apiserver", (on: string) => say`the API server on ${on}`],
   ["kube-controller-manager", (on: string) => say`the controller manager on ${on}`],
@@ -41,7 +41,7 @@ export const processOperations = [
       member,
       /** Appended to the member's own arguments, for this start only. */
       extraArgs: z.array(z.string()).optional(),
-      /** Which value `--initial-cluster-state` takes; by default what the member last used. */
+      /** Selects the `--initial-cluster-state` value; defaults to what the member last used. */
       joining: z.boolean().optional(),
     },
     permissions: null,
@@ -75,7 +75,7 @@ export const processOperations = [
     data: { component, how: z.enum(["term", "kill"]) },
     permissions: null,
     part: componentPart,
-    // Killed processes are all gone within a second; only those that shut down need an order.
+    // Killed processes all exit within a second, so only graceful stops need an order.
     batch: (op) => (op.how === "kill" && layerOf(op.component) !== "kubelet" ? "kill" : layerOf(op.component)),
     fault: (op) => ({ harm: op.how === "kill" ? "killed" : "stopped", names: [op.component] }),
     undone: {
@@ -112,7 +112,7 @@ export const processOperations = [
     permissions: null,
     undone: { place: "component", problems: componentUpProblems },
   }),
-  /** SIGKILL to a container's first process, when it is still that very process. */
+  /** Sends SIGKILL to a container's first process, if it is still the same process. */
   operation("container.kill", {
     role: "fault",
     data: {
@@ -132,7 +132,7 @@ export const processOperations = [
         ? { harm: "killed", names: [op.pod], called: CONTROL_PLANE.get(op.container)?.(op.node) }
         : { harm: "killed", names: [`${op.pod}/${op.container}`] },
   }),
-  /** Until each of these API servers says on /readyz that it is ready. */
+  /** Waits until each of these API servers reports ready on /readyz. */
   operation("wait.apiReady", {
     role: "wait",
     data: { components: z.array(component).min(1) },
@@ -160,18 +160,18 @@ function componentUpProblems({ component: name }: { readonly component: string }
   const found = componentOf(view.kube, name);
   if (found === undefined || !found.running) return [say`${name} is down`];
   if (found.paused) return [say`${name} is paused`];
-  // An API server whose etcd is down cannot be ready, and that is not this step's to fix.
+  // An API server can't be ready while its etcd is down, and this step isn't responsible for that.
   const etcdUp = found.etcd.length === 0 || found.etcd.some((each) => memberOf(view, each)?.answers === true);
   return found.ready === false && etcdUp ? [{ pending: say`${name} is not ready{@yet}` }] : [];
 }
 
-/** Controllers need an API server, and a kubelet starts them all: layers go down and come up in order. */
+/** Layers stop and start in order, since controllers need an API server and a kubelet starts them all. */
 function layerOf(name: string): string {
   const kind = /^[a-z]+/.exec(name)?.[0] ?? name;
   return kind === "controller" || kind === "scheduler" ? "controllers" : kind;
 }
 
-/** A component is named after what it is: `apiserver-m1`, `kubelet-worker2`. */
+/** Component names start with their role: `apiserver-m1`, `kubelet-worker2`. */
 function componentPart({ component: name }: { readonly component: string }): ClusterPart | null {
   const parts = ["apiserver", "controller-manager", "scheduler", "kubelet"] as const;
   return parts.find((part) => name === part || name.startsWith(`${part}-`)) ?? null;

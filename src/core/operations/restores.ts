@@ -1,4 +1,4 @@
-// Bringing the user's own objects and data back through the Kubernetes API: as a copy beside the original, or from git.
+// Restores the user's objects and data through the Kubernetes API, as a copy beside the original or from git.
 import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
 import { APPLIERS } from "../backup/gitops.ts";
@@ -25,10 +25,10 @@ function all(
 }
 
 export const restoreOperations = [
-  /** Makes fenced scratch namespaces, has Velero restore into them, and compares them with what the backup lists. */
+  /** Creates fenced scratch namespaces, has Velero restore into them, and compares them with the backup's object list. */
   operation("kube.restoreVelero", {
     role: "change",
-    /** `velero` is its namespace. Without `namespaces`: all of the backup but the cluster's own. */
+    /** `velero` is Velero's namespace. Empty `namespaces` means everything in the backup except system namespaces. */
     data: {
       tag,
       velero: name,
@@ -66,7 +66,7 @@ export const restoreOperations = [
     },
     part: "backup",
   }),
-  /** Ends that restore, and deletes all that it made. */
+  /** Stops that restore and deletes everything that it created. */
   operation("kube.discardVeleroCopy", {
     role: "undo",
     data: { tag, velero: name },
@@ -84,7 +84,7 @@ export const restoreOperations = [
     },
     undone: { place: "api", problems: (op, observed) => (isLeft(observed, "copy", op) ? [say`the restored copy is still there`] : []) },
   }),
-  /** Has CloudNativePG recover a one-instance Cluster from the newest backup of another, and asks it. */
+  /** Has CloudNativePG recover a single-instance Cluster from another's newest backup, and queries it. */
   operation("kube.restoreCnpg", {
     role: "change",
     data: { tag, from: name, ...databaseCheck, timeoutMs },
@@ -108,25 +108,25 @@ export const restoreOperations = [
     ],
     undone: null,
   }),
-  /** Writes a namespace's objects to a file that nobody else may read. */
+  /** Saves a namespace's objects to a file that only its owner can read. */
   operation("kube.keepObjects", {
     role: "change",
     data: { namespace: name, file: name },
     permissions: ({ namespace }) => all(say`keep a copy of a namespace's objects`, namespace, ["list"], "*.*"),
     part: null,
   }),
-  /** Has Argo CD or Flux apply these namespaces now, waits until their workloads are available, and compares them with what was kept. */
+  /** Has Argo CD or Flux sync these namespaces, waits until their workloads are available, and compares them with the saved copy. */
   operation("kube.rebuildFromGit", {
     role: "change",
     data: { tag, kept: z.array(z.strictObject({ namespace: name, file: name })), ignore, timeoutMs },
     permissions: () => all(say`have Argo CD or Flux apply git now`, undefined, ["list", "patch"], ...APPLIERS),
     part: null,
   }),
-  /** Creates what is missing of what was kept, once a deletion has ended, and removes the file; nothing without one. */
+  /** After any deletion finishes, recreates the saved objects that are missing and removes the file. Does nothing without the file. */
   operation("kube.bringObjectsBack", {
     role: "undo",
     data: { namespace: name, file: name },
-    // In every namespace: a Role inside this one is deleted with it.
+    // Cluster-wide, because a Role inside the namespace would be deleted with it.
     permissions: () => [
       ...all(say`put a namespace's objects back`, undefined, ["get", "list", "watch", "create"], "*.*"),
       ...all(say`put a namespace's objects back`, undefined, ["bind", "escalate"], "roles", "clusterroles"),

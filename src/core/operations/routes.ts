@@ -11,9 +11,9 @@ const networkService = z.string().regex(/^[A-Za-z][\w.-]*$/);
 const podName = { namespace: z.string().min(1), pod: z.string().min(1) };
 
 export const routeOperations = [
-  /** Writes down a node's routes and routing rules, and the service that looks after its network. */
+  /** Saves a node's routes, routing rules and the name of its network service. */
   operation("routes.keep", { role: "change", data: { node, tag, service: networkService.nullable() }, permissions: null, part: null }),
-  /** Deletes the routes to pods on other nodes, as a network service does that does not know them. */
+  /** Deletes the routes to pods on other nodes, as a network service that doesn't know about them would. */
   operation("routes.drop", {
     role: "fault",
     data: { node },
@@ -21,7 +21,7 @@ export const routeOperations = [
     part: null,
     fault: (op) => ({ harm: "unrouted", names: [op.node] }),
   }),
-  /** Starts the service if it is down and adds what is missing of what was kept; nothing when nothing was. */
+  /** Starts the service if it is down and restores any missing saved routes. Does nothing if none were saved. */
   operation("routes.bringBack", {
     role: "undo",
     data: { node, tag },
@@ -39,7 +39,10 @@ export const routeOperations = [
     part: null,
     fault: (op) => ({ harm: "networkRestarted", names: [op.node] }),
   }),
-  /** Until pods on a node answer one of the `observers`, pods on other nodes; fails, naming those that do not. Pods that are gone are not waited for. */
+  /**
+   * Waits until a node's pods respond to one of the `observers` (pods on other nodes), or fails and names those that don't. Skips pods that are
+   * gone.
+   */
   operation("wait.podsReached", {
     role: "wait",
     data: {
@@ -58,7 +61,7 @@ export interface PodOutage {
   readonly limitMs: number;
 }
 
-/** How long a node's pods were unreachable in a step, where they came back without an undo. */
+/** Duration for which a node's pods were unreachable in a step, if they recovered without an undo. */
 export function podOutages(acts: readonly Act[]): readonly PodOutage[] {
   const broke = acts.find(({ op }) => op.op === "routes.drop" || op.op === "network.restart");
   if (broke === undefined) return [];

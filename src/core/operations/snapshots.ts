@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { member, operation } from "./define.ts";
 
-/** What backups may be compressed with. */
+/** Supported compression formats of backups. */
 const PACKINGS = ["gzip", "zip", "zstd", "xz"] as const;
 export type Packing = (typeof PACKINGS)[number];
 
@@ -16,30 +16,30 @@ export const snapshotOperations = [
     snapshot: "verified",
   }),
   operation("snapshot.remove", { role: "offline", data: { file: z.string() }, permissions: null }),
-  /** Writes what a compressed backup holds to `file`, which nobody else may read. */
+  /** Decompresses a backup to `file`, which only its owner can read. */
   operation("snapshot.unpack", {
     role: "offline",
     data: {
       backup: z.string(),
       packing: z.enum(PACKINGS),
       file: z.string(),
-      /** Of what it holds, as far as it is known: that much room is needed. */
+      /** Unpacked size, if known; this much free space is needed. */
       sizeBytes: z.number().optional(),
     },
     permissions: null,
   }),
   /**
-   * Makes `file` of a snapshot: the same data, at a revision past everything that the cluster which is lost can have handed out, and compacted up to there.
-   * For an etcd whose own tool cannot raise the revision when it restores.
+   * Copies a snapshot to `file` with its revision raised above any that the lost cluster can have issued, and compacted up to there. For etcd
+   * versions whose restore tool can't bump the revision.
    */
   operation("snapshot.raise", {
     role: "offline",
     data: {
       snapshot: z.string(),
       file: z.string(),
-      /** The newest revision seen of that cluster, and when on the monotonic clock; null: none was. */
+      /** The cluster's last observed revision and its time on the monotonic clock; null if none was observed. */
       lastSeen: z.strictObject({ revision: z.number().int().positive(), atMonoMs: z.number() }).nullable(),
-      /** Added to the snapshot's own revision when none was seen. */
+      /** Added to the snapshot's own revision if none was observed. */
       bumpRevision: z.number().int().positive(),
     },
     permissions: null,

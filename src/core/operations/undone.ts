@@ -1,21 +1,21 @@
-// How an operation says what the cluster must look like after an undo that holds it.
+// Checks of the cluster state that an operation expects after an undo.
 import type { Message } from "../../text/say.ts";
 import type { ClusterView } from "../target/view.ts";
 
-/** Where a check looks, in the order in which problems are reported. */
+/** Areas that checks inspect, in the order in which problems are reported. */
 export const CHECKED_PLACES = ["member", "component", "api", "power", "machine", "etcd"] as const;
 export type CheckedPlace = (typeof CHECKED_PLACES)[number];
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A look at the target after an undo. */
+/** The target's state after an undo. */
 export interface Observed {
   readonly view: ClusterView;
-  /** Not typed as `Residue`: that holds operations, whose type is inferred from the definitions that use this one. */
+  /** Not typed as `Residue`, which would be circular: it contains operations, whose type is inferred from definitions that use this one. */
   readonly residue: readonly { readonly kind: string; readonly what: string; readonly tag?: string; readonly fix: readonly Fields[] }[];
 }
 
-/** `pending`: it runs again and has yet to answer, so the undo waits for as long as it has time. */
+/** `pending` means running again but not yet responding, so the undo waits until its timeout. */
 export type UndoProblem = Message | { readonly pending: Message };
 
 export interface UndoCheck<O> {
@@ -24,7 +24,7 @@ export interface UndoCheck<O> {
   readonly problems: (op: O, observed: Observed) => readonly UndoProblem[];
 }
 
-/** Whether residue of this kind is left whose fix has these fields. The kind matters: an armed dead-man lists the same operations. */
+/** Whether any residue of this kind has a fix with these fields. The kind matters because an armed undo timer lists the same operations. */
 export function isLeft({ residue }: Observed, kind: string, fields: Fields): boolean {
   const matches = (op: Fields): boolean => Object.entries(fields).every(([key, value]) => op[key] === value);
   return residue.some((left) => left.kind === kind && left.fix.some(matches));

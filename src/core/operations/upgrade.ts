@@ -10,11 +10,11 @@ import type { Observed } from "./undone.ts";
 const version = z.string().regex(/^v\d+\.\d+\.\d+$/);
 /** A folder on the node that holds kubeadm, kubelet and kubectl of that version. */
 const binaries = z.string().regex(/^\/[\w./-]+$/);
-/** Checks of kubeadm's that may fail, by the names it gives them. */
+/** Names of the kubeadm preflight checks that are allowed to fail. */
 const ignorePreflight = z.array(z.string().regex(/^[A-Za-z0-9_-]+$/));
 
 export const upgradeOperations = [
-  /** `kubeadm upgrade plan VERSION` with the new kubeadm: what it would do, or why it would not. */
+  /** Runs `kubeadm upgrade plan VERSION` with the new kubeadm, to get its plan or its reason for refusing. */
   operation("upgrade.plan", {
     role: "change",
     data: { node, version, binaries, ignorePreflight },
@@ -23,7 +23,7 @@ export const upgradeOperations = [
     batch: () => "all",
     procedure: true,
   }),
-  /** Copies manifests, configuration and programs aside, so that a roll back has them. */
+  /** Copies manifests, configuration and programs aside for a rollback. */
   operation("upgrade.copyAside", {
     role: "change",
     data: { node, tag },
@@ -33,8 +33,8 @@ export const upgradeOperations = [
     procedure: true,
   }),
   /**
-   * `kubeadm upgrade apply VERSION` on the first control plane, `kubeadm upgrade node` elsewhere, then kubelet and kubectl. Refuses without a
-   * copy under this tag, which it marks as begun.
+   * Runs `kubeadm upgrade apply VERSION` on the first control plane or `kubeadm upgrade node` elsewhere, then upgrades kubelet and kubectl. Requires
+   * a copy under this tag, which it marks as started.
    */
   operation("upgrade.node", {
     role: "change",
@@ -52,8 +52,8 @@ export const upgradeOperations = [
     procedure: true,
   }),
   /**
-   * Until a node is ready in this version, and its API server and every etcd member with it; fails, naming what is missing. With a `command`, a program
-   * on the runner's machine that gets the node's name as its last argument, until that says so, too, by exit code 0.
+   * Waits until a node is ready at this version, along with its API server and every etcd member; on failure, names what is missing. An optional
+   * `command` runs on the runner's machine with the node's name as its last argument, and must also exit with 0.
    */
   operation("upgrade.gate", {
     role: "change",
@@ -62,7 +62,7 @@ export const upgradeOperations = [
       version,
       timeoutMs: z.number().positive(),
       command: z.array(z.string().min(1)).min(1).optional(),
-      /** Of the command. */
+      /** Execution context of `command`. */
       surroundings: surroundingsSchema.optional(),
     },
     permissions: (op) => [
@@ -74,8 +74,8 @@ export const upgradeOperations = [
     procedure: true,
   }),
   /**
-   * Everything as it was before an upgrade: programs, configuration and manifests of these nodes from their copies, etcd from the snapshot.
-   * Nothing when no node has a copy any more.
+   * Rolls back an upgrade by restoring these nodes' programs, configuration and manifests from their copies, and etcd from the snapshot. Does
+   * nothing if no node still has a copy.
    */
   operation("upgrade.rollBack", {
     role: "undo",
@@ -101,7 +101,7 @@ export const upgradeOperations = [
   }),
 ] as const;
 
-/** A roll back is over when its copies are gone, and the control plane that it took apart runs again. */
+/** A rollback is complete when its copies are gone and the control plane is running again. */
 function rollBackProblems(
   op: { readonly tag: string; readonly controlPlanes: readonly string[] },
   { view, residue }: Observed,

@@ -7,7 +7,7 @@ import type { Op } from "./index.ts";
 import { isLeft } from "./undone.ts";
 
 export const webhookOperations = [
-  /** A validating webhook of ours that nobody answers and that fails closed: no pod can be created in any namespace. It is found by its tag. */
+  /** Adds a validating webhook that has no backend and fails closed, so no pod can be created in any namespace. It is found by its tag. */
   operation("kube.addWebhook", {
     role: "fault",
     data: { tag },
@@ -38,8 +38,8 @@ export const webhookOperations = [
     },
   }),
   /**
-   * Lets requests pass where these webhooks of a configuration do not answer. What they were is noted on the configuration. Webhooks are never asked about
-   * webhook configurations, so this works when nothing else can be changed.
+   * Makes these webhooks fail open, and notes their original settings on the configuration. Webhooks never apply to webhook configurations, so this
+   * works when nothing else can be changed.
    */
   operation("kube.openWebhooks", {
     role: "change",
@@ -54,7 +54,7 @@ export const webhookOperations = [
     ],
     part: null,
   }),
-  /** Has them fail closed again, as soon as somebody is there to answer; nothing for a configuration without our note. */
+  /** Makes them fail closed again once they have a ready endpoint. Does nothing to a configuration without Firedrill's note. */
   operation("kube.closeWebhooks", {
     role: "undo",
     data: { resource: z.enum(WEBHOOK_CONFIGURATIONS), name: z.string().min(1) },
@@ -67,7 +67,7 @@ export const webhookOperations = [
       problems: (op, observed) => (isLeft(observed, "webhook", op) ? [say`webhooks of ${op.name} still let everything pass`] : []),
     },
   }),
-  /** Lets requests pass at every webhook that fails closed and has nobody in the cluster to answer it, as `kube.openWebhooks` does. */
+  /** Like `kube.openWebhooks`, for every webhook that fails closed and has no backend in the cluster. */
   operation("kube.openUnanswered", {
     role: "change",
     data: { tag },
@@ -104,8 +104,8 @@ export const webhookOperations = [
 ] as const;
 
 /**
- * The way out of the circle in which a policy engine's own pods are refused because it has none: its webhooks let everything pass, its pods come back, and
- * then they fail closed again.
+ * Breaks the deadlock in which a policy engine with no pods rejects its own new pods: opens its webhooks, brings the pods back, then closes the
+ * webhooks again.
  */
 export function throughWebhooks(closed: readonly FailClosed[], back: Op, tag: string): readonly Op[] {
   return [

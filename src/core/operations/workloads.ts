@@ -18,7 +18,7 @@ export const workloadOperations = [
     part: "pods",
     fault: ({ pods, namespace }) => say`${counted(pods.length, "pod")} in ${namespace} ${oneOrMany(pods.length, "was", "were")} deleted`,
   }),
-  /** Sets the replicas; with a `tag` the prior number is kept on the object for `recover`, with null those marks are taken off. */
+  /** Sets the replicas. A `tag` stores the previous count on the object for `recover`; null removes those marks. */
   operation("kube.scale", {
     role: "fault",
     anyTime: true,

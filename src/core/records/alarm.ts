@@ -1,41 +1,44 @@
-// The way of an alarm: from the rule that notices an outage to the person who answers it.
+// An alarm's path from the rule that detects an outage to the person who acknowledges it.
 import { parseSelector, type Selector } from "../../util/metrics/selector.ts";
 
-/** In the order in which an alarm passes them. */
+/** In the order that an alarm goes through them. */
 export const ALARM_STAGES = ["pending", "firing", "received", "acknowledged"] as const;
 export type AlarmStage = (typeof ALARM_STAGES)[number];
 
-/** "noRule": Prometheus has no such rule. "quiet": it has, and nothing is wrong. "unread": Prometheus could not be asked, or cannot show the alarm's labels. */
+/**
+ * "noRule": Prometheus has no such rule. "quiet": the rule is inactive. "unread": Prometheus could not be queried, or cannot show the alarm's
+ * labels.
+ */
 export type AlarmSight = AlarmStage | "noRule" | "quiet" | "unread";
 
-/** Where an alarm was, as a look or a message showed it. Written at the first look, at each change, and when looking ends. */
+/** An alarm's stage according to a poll or a webhook. Recorded at the first poll, at each change, and when polling ends. */
 export interface AlarmSeen {
-  /** As the objective names it. */
+  /** The selector as written in the objective. */
   readonly alert: string;
   readonly stage: AlarmSight;
   /** ms since the run's start. */
   readonly atMs: number;
-  /** It may have been so for this long before; 0 for a message, which comes by itself. */
+  /** The change may have happened up to this much earlier; 0 for a pushed message. */
   readonly resolutionMs: number;
-  /** Who acknowledged it, as they call themselves. */
+  /** Self-reported name of the person who acknowledged it. */
   readonly by?: string;
-  /** Why it could not be read. */
+  /** The reason that it could not be read. */
   readonly why?: string;
-  /** Looking ended here: nothing has changed. */
+  /** Marks the end of polling, not a change. */
   readonly isLast?: true;
 }
 
-/** Where alarms are followed. */
+/** Endpoints used to track alarms. */
 export interface Alerting {
   readonly prometheus: string;
   readonly alertmanager: string | null;
-  /** Where Alertmanager's webhooks are taken in. */
+  /** Listen address for Alertmanager's webhooks. */
   readonly receiver: { readonly host: string; readonly port: number } | null;
   readonly tokenFile: string | null;
   readonly caFile: string | null;
 }
 
-/** Which alerts an objective means. */
+/** Selects the alerts that an objective refers to. */
 export interface AlarmSelector {
   /** The rule's name. */
   readonly name: string;
@@ -43,9 +46,9 @@ export interface AlarmSelector {
   readonly matches: (labels: Readonly<Record<string, string>>) => boolean;
 }
 
-/** Reads a rule's name, with labels as in PromQL where not each of its alerts counts: EtcdDown{cluster="prod"}. A string says what is wrong. */
+/** Parses a rule name with optional PromQL-style labels, such as EtcdDown{cluster="prod"}. Returns a string on error. */
 export function parseAlarm(text: string): AlarmSelector | string {
-  // A rule may have any name; a metric may not.
+  // Rule names are unrestricted, unlike metric names.
   const brace = text.indexOf("{");
   const name = (brace === -1 ? text : text.slice(0, brace)).trim();
   if (name === "") return "it does not begin with a rule's name";

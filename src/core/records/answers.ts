@@ -1,10 +1,10 @@
-// Who answered a look. A member or API server that runs and is silent may be broken, or only slower than one look waits; a later look tells.
+// Finds the processes that didn't respond to a check. A running member or API server may be broken or just slow; a later check will show which.
 import { isComponentUp, type KubeComponentView, type KubeView, type LeaseView } from "../kube/client.ts";
 import type { ClusterView } from "../target/view.ts";
 
 const LEASED: readonly LeaseView["role"][] = ["controller-manager", "scheduler"];
 
-/** Names of those who run and did not answer. Nobody who is known to be down, frozen or without its etcd is among them. */
+/** Names of those that are running but didn't respond. Excludes any known to be down, frozen or without etcd. */
 export interface Silent {
   readonly members: readonly string[];
   readonly servers: readonly string[];
@@ -22,7 +22,7 @@ export function silentIn({ members, kube, machines = [] }: ClusterView): Silent 
   };
 }
 
-/** Whether everybody answered who could, and told who leads. */
+/** Whether everything that could respond did, and the leaders are known. */
 export function allAnswer(view: ClusterView): boolean {
   const { members, servers, machines } = silentIn(view);
   if (members.length + servers.length + machines.length > 0 || (view.members.length > 0 && view.leader === null)) return false;
@@ -30,7 +30,7 @@ export function allAnswer(view: ClusterView): boolean {
   return view.kube === null || !up.some(({ role }) => role === "apiserver") || leasesRead(view.kube, up);
 }
 
-/** Whether the leader lease of each of these components' roles was read: without one it is not known who holds it, or whether anybody does. */
+/** Whether the leader lease was read for each of these components' roles. Otherwise it is unknown whether it has a holder. */
 export function leasesRead({ leases }: KubeView, components: readonly Pick<KubeComponentView, "role">[]): boolean {
   return LEASED.every((role) => leases.some((lease) => lease.role === role) || components.every((component) => component.role !== role));
 }

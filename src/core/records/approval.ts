@@ -1,34 +1,34 @@
-// Two people for what is dangerous: one approves a plan with an SSH key, another one runs it with theirs.
+// Two-person rule for dangerous drills: one person approves a plan with an SSH key, and another runs it with theirs.
 import type { Text } from "../../text/say.ts";
 
-/** What is signed. Times are ISO 8601 in UTC. */
+/** The signed payload. Times are ISO 8601 in UTC. */
 export interface ApprovedPlan {
   /** Digest of the plan. */
   readonly plan: string;
   readonly playbook: string;
   /** The cluster's fingerprint. */
   readonly cluster: string;
-  /** The cluster as the approver was shown it, such as "cluster:prod (production)". Absent up to 0.2. */
+  /** The cluster as shown to the approver, such as "cluster:prod (production)". Absent up to 0.2. */
   readonly target?: string | undefined;
   readonly notBefore: string;
   readonly notAfter: string;
-  /** Random: an approval counts once. */
+  /** Random, so that an approval can be used only once. */
   readonly nonce: string;
 }
 
-/** What a plan's file says beside the plan. Its digest covers none of it, so an approval signs `target`, and the run checks that. */
+/** Metadata in a plan file. The digest doesn't cover it, so an approval signs `target` and the run checks that. */
 export interface PlanOrigin {
   readonly target: string;
   readonly plannedBy: string;
   readonly plannedAt: string;
 }
 
-/** Approvals sign these words: they never change. */
+/** Approvals sign this string, so its format must never change. */
 export function approvalTarget({ type, name, environment }: Readonly<Record<"type" | "name" | "environment", string>>): string {
   return `${type}:${name} (${environment})`;
 }
 
-/** Somebody whom the allowed signers file names. */
+/** A person listed in the allowed signers file. */
 export interface KnownSigner {
   readonly name: string;
   /** Fingerprint of the SSH key: "SHA256:…". */
@@ -37,44 +37,44 @@ export interface KnownSigner {
   readonly signature: string;
 }
 
-/** Why a signature does not count, and what to do, in one sentence. */
+/** The reason that a signature is rejected, and the fix, in one sentence. */
 export interface SignatureProblem {
   readonly problem: Text;
 }
 
-/** An approval as it was given, and whose signatures it has. */
+/** A submitted approval and its signers. */
 export interface Approval {
   readonly approved: ApprovedPlan;
   readonly approver: KnownSigner | SignatureProblem;
   readonly operator: KnownSigner | SignatureProblem;
 }
 
-/** One that counted. */
+/** An approval that was accepted. */
 export interface UsedApproval {
   readonly approved: ApprovedPlan;
   readonly approver: KnownSigner;
   readonly operator: KnownSigner;
 }
 
-/** One person under two names, or with two keys, is not two people. */
+/** Whether the signers share a name or a key, and so don't count as two people. */
 export function isOnePerson(approver: Pick<KnownSigner, "name" | "key">, operator: Pick<KnownSigner, "name" | "key">): boolean {
   return approver.name === operator.name || approver.key === operator.key;
 }
 
-/** Who may approve, as a cluster's profile says. */
+/** The approvers configured in a cluster's profile. */
 export interface Approvers {
   /** An allowed signers file, as ssh-keygen reads it. */
   readonly allowedSigners: string;
-  /** Keys that no longer count: public keys, or a revocation list. */
+  /** Revoked keys, as public keys or a revocation list. */
   readonly revokedKeys: string | null;
 }
 
-/** A time in which nothing may be broken. */
+/** A period in which no fault may be injected. */
 export interface FreezeWindow {
   readonly from: Date;
   readonly until: Date;
   readonly reason: string;
 }
 
-/** The freeze windows that touch a span of time. Throws USAGE for a calendar that cannot be read. */
+/** Returns the freeze windows that overlap a time span. Throws USAGE for an unreadable calendar. */
 export type FreezeWindows = (from: Date, until: Date) => readonly FreezeWindow[];

@@ -1,4 +1,4 @@
-// What a bucket holds beside the runs, so that a fleet can be judged without reading them. Fields of newer versions are kept.
+// Summary records stored in a bucket, so that a fleet can be judged without reading its runs. Fields from newer versions are preserved.
 import { z } from "zod";
 import { figuresShape } from "../backup/figures.ts";
 import { ENVIRONMENTS } from "../target/environment.ts";
@@ -7,7 +7,7 @@ import { isRehearsal, lastingTarget, runSubject, runTarget } from "./subject.ts"
 
 export const RECORDS_FORMAT = 1;
 
-/** Becomes a folder's name. */
+/** Used as a folder name. */
 const safeName = z.string().regex(/^[A-Za-z0-9][\w-]*$/);
 
 export const attemptShape = z.looseObject({
@@ -15,14 +15,14 @@ export const attemptShape = z.looseObject({
   /** Names the ledger that lists it. */
   writer: safeName,
   playbook: z.string(),
-  /** The backup, database or service that it drilled; empty where the playbook says it all. Absent where unknown, as in records of 0.3. */
+  /** The backup, database or service that it drilled; empty if the playbook alone identifies it. Absent if unknown, as in 0.3 records. */
   subject: z.string().optional(),
   /** "TYPE:NAME" of a target that outlasts the run. */
   target: z.string().optional(),
   cadence: z.string().nullable(),
-  /** Its start, by the bucket's clock. */
+  /** Start time, by the bucket's clock. */
   at: z.iso.datetime(),
-  /** Lines about it in its ledger, or in an exercise's journal. Of two copies, the one with more is the newer. */
+  /** Number of lines about it in its ledger or exercise journal. Of two copies, the one with more lines is newer. */
   lines: z.int(),
   /** Null while it is open. */
   outcome: z.string().nullable(),
@@ -32,15 +32,15 @@ export const attemptShape = z.looseObject({
   hasFolder: z.boolean(),
   text: z.string(),
   restoredBackup: z.boolean().optional(),
-  /** It was meant to restore a backup that it had not taken itself. */
+  /** It was meant to restore a backup that it did not take itself. */
   isRehearsal: z.boolean().optional(),
   backup: figuresShape.optional(),
-  /** Until it is closed and undone: where `recover` has to go. */
+  /** The target that `recover` needs; present until the run is closed and undone. */
   openOn: z.object({ type: z.string(), name: z.string(), fingerprint: z.string() }).optional(),
   approval: z.object({ nonce: safeName, usedBy: z.string() }).optional(),
   /** The fleet's round that it belongs to. */
   round: z.string().optional(),
-  /** Of an exercise: the digest of its plan. */
+  /** For an exercise, the digest of its plan. */
   exercise: z.string().optional(),
 });
 export type Attempt = Readonly<z.infer<typeof attemptShape>>;
@@ -55,7 +55,7 @@ export function subjectFields(record: Pick<RunRecord, "run" | "plan">): SubjectF
 /** clusters/NAME.json. Oldest first. */
 export const clusterRecordShape = z.looseObject({ attempts: z.array(attemptShape) });
 
-/** fleets/NAME.json: what should happen, since silence leaves no record of its own. */
+/** fleets/NAME.json lists the expected runs, since a run that never happens leaves no record. */
 export const fleetRecordShape = z.looseObject({
   withinMs: z.number(),
   backupWithinMs: z.number(),
@@ -67,7 +67,7 @@ export const fleetRecordShape = z.looseObject({
       environment: z.enum(ENVIRONMENTS),
       playbooks: z.array(z.string()),
       hasBackup: z.boolean(),
-      /** When it was first listed. */
+      /** Time that it was first listed. */
       since: z.iso.datetime(),
       /** Its Secret is gone. */
       isMissing: z.boolean(),
@@ -76,10 +76,10 @@ export const fleetRecordShape = z.looseObject({
 });
 export type FleetRecord = Readonly<z.infer<typeof fleetRecordShape>>;
 
-/** Under which name a target's attempts are filed. Disposable clusters come and go, so each type has one name. */
+/** The name that a target's attempts are filed under. Disposable clusters share one name per type. */
 export function filedUnder(target: string): string {
   const [type = "", name = ""] = target.split(":");
-  // Rehearsals on this machine ran on a disposable local target up to 0.3, and their history goes on.
+  // Up to 0.3, rehearsals on this machine used a disposable local target, so continue that history.
   if (type === "standalone") return lastingTarget(target) === "" ? "local-targets" : name;
   return type === "cluster" && name !== "" ? name : `${type || "local"}-targets`;
 }
@@ -88,7 +88,7 @@ export function clusterPage(cluster: string): string {
   return `cluster-${cluster}.html`;
 }
 
-/** Both lists as one; an attempt keeps its first time and round. */
+/** Merges two lists. An attempt keeps its original time and round. */
 export function mergeAttempts(known: readonly Attempt[], added: readonly Attempt[]): readonly Attempt[] {
   const merged = new Map(known.map((attempt) => [attempt.run, attempt]));
   for (const attempt of added) {

@@ -5,7 +5,7 @@ import type { FromMessage } from "./recorded.ts";
 
 /** The probe that runs in a pod, on a schedule of its own. */
 export const SERVICE_PROBE = "service";
-/** The probe that counts ready pods, and asks none of them. */
+/** The probe that counts ready pods without sending them requests. */
 export const REPLICAS_PROBE = "workload-ready";
 
 const APPLICATION_TYPES: ReadonlySet<string> = new Set([SERVICE_PROBE, "http", "tcp", "command"]);
@@ -14,12 +14,12 @@ export function asksApplication(type: string): boolean {
   return APPLICATION_TYPES.has(type);
 }
 
-/** Another process keeps the schedule of these, so a stall of the runner loses none of their samples. */
+/** Whether another process schedules this probe type, so that a runner stall loses none of its samples. */
 export function samplesElsewhere(type: string): boolean {
   return type === SERVICE_PROBE || type === "command";
 }
 
-/** It starts after the plan, never gets ready, and may carry a workload's labels, so drills and checks neither pick nor count it. */
+/** A probing pod starts after planning, never becomes ready and may carry a workload's labels, so drills and checks ignore it. */
 export function isProbingPod({ metadata }: KubeObject): boolean {
   return metadata.name.startsWith("firedrill-client-") && metadata.labels?.[RUN_LABEL] !== undefined;
 }
@@ -29,7 +29,7 @@ export function declaredProbe(probe: string): string {
   return probe.split("@")[0] ?? probe;
 }
 
-/** One of the probes that a `service` probe became. Written before the first sample. */
+/** One of the probes that a `service` probe expanded to. Recorded before the first sample. */
 export interface ProbePlaced {
   readonly probe: string;
   /** "shop/web", or the host of a URL. */
@@ -37,17 +37,17 @@ export interface ProbePlaced {
   /** "GET http://web.shop.svc:80/healthz" or "TCP web.shop.svc:80"; without credentials or query. */
   readonly request: string;
   readonly connection: "new" | "kept";
-  /** Samples don't count from the first fault that hits this node. */
+  /** Samples are ignored from the first fault that hits this node. */
   readonly node: string;
 }
 
-/** The most by which the times of a probe's samples may be off against the runner's clock. The largest of a run counts. */
+/** Maximum offset of a probe's sample times from the runner's clock. The largest value in a run applies. */
 export interface ProbeClock {
   readonly probe: string;
   readonly errorMs: number;
 }
 
-/** A probe that looks for Services by itself found nothing that it could ask. `probe` is the id in the playbook. */
+/** A probe that discovers Services found none to query. `probe` is its id in the playbook. */
 export interface ProbeSkipped extends FromMessage {
   readonly probe: string;
   readonly why: string;

@@ -1,4 +1,4 @@
-// One journal line is one event. The journal is the truth: a fact that is not an event did not happen.
+// Journal events, one per line. The journal is the only source of truth for a run.
 
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
@@ -21,23 +21,23 @@ export interface ProbeRow {
   /** Index in samples; dense from 0. */
   readonly row: number;
   readonly probe: string;
-  /** Kind of probe; of a lifeline with "lifeline:" before it. */
+  /** Probe type, prefixed with "lifeline:" for a lifeline. */
   readonly type: string;
   /** Member name, or "-" for a probe without endpoints. */
   readonly endpoint: string;
   readonly everyMs: number;
   readonly deadlineMs: number;
-  /** Intended start of shot 0, ms since the run's start. Shot n was due at t0Ms + n × everyMs. */
+  /** Scheduled start of sample 0, in ms since the run's start. Sample n was due at t0Ms + n × everyMs. */
   readonly t0Ms: number;
-  /** While all is well only one shot in up to so many is fired, and the others are missing on purpose. Absent: every shot is fired. */
+  /** While the target is healthy, as few as one sample in this many is sent; the gaps are deliberate. Absent if every sample is sent. */
   readonly oneIn?: number;
-  /** Its requests pass an API server, so they show nothing while that is out. Absent up to 0.3. */
+  /** Its requests go through an API server, so they prove nothing while that is down. Absent up to 0.3. */
   readonly throughApi?: true;
 }
 
-/** [shot number, SampleCode, latency from intended start in ms with 1 decimal]; for a failure: until it was known. */
+/** [sample number, SampleCode, latency from the scheduled start in ms with 1 decimal]. For a failure, the latency is the time to detect it. */
 export type Sample = readonly [n: number, code: number, latencyMs: number, counts?: RequestCounts];
-/** Of a `command` probe, whose program may send many requests in one interval. The shot has the code of a failed one, and the longest latency. */
+/** Counts for a `command` probe, whose program may send many requests per interval. The sample gets a failed request's code and the longest latency. */
 export type RequestCounts = readonly [ok: number, failed: number, notSampled: number];
 /** [sequence number, WriteCode, revision or 0, ms since run start sent, ms since run start answered]. */
 export type SentinelWrite = readonly [seq: number, code: number, revision: number, sentMs: number, doneMs: number];
@@ -45,7 +45,7 @@ export type SentinelWrite = readonly [seq: number, code: number, revision: numbe
 export type ActPhase = "break" | "recover" | "undo" | "cleanup" | "dead-man";
 
 export interface SentinelCheck extends FromMessage {
-  /** Ran to the end; false: why is in `problem`. */
+  /** Whether the check finished; if not, `problem` has the reason. */
   readonly complete: boolean;
   readonly problem: string | null;
   readonly acked: number;
@@ -58,20 +58,20 @@ export interface SentinelCheck extends FromMessage {
   readonly lostExamples: readonly number[];
   /** From the oldest lost acknowledgement to the newest, plus one interval; 0 when nothing was lost. ms. */
   readonly lostMs: number;
-  /** When the first of them was acknowledged, ms since the run's start. Absent when none was lost, and up to 0.1.0. */
+  /** Acknowledgement time of the first lost write, in ms since the run's start. Absent if none was lost, and up to 0.1.0. */
   readonly lostFromMs?: number;
-  /** The first acknowledged write is among them, so `lost` and `lostMs` are only lower bounds. Absent up to 0.3. */
+  /** The first acknowledged write was lost, so `lost` and `lostMs` are only lower bounds. Absent up to 0.3. */
   readonly firstLost?: true;
   /** Present with another value or a revision lower than acknowledged. */
   readonly mismatched: number;
-  /** Not acknowledged but present; information, no fault. */
+  /** Not acknowledged but present. Informational only. */
   readonly landed: number;
   /** Highest revision acknowledged to the writer, and the cluster's revision at the check. */
   readonly highestAckedRevision: number;
   readonly revisionNow: number;
   /** The cluster's revision went below one it had acknowledged: watch caches cannot notice the change. */
   readonly wentBackwards: boolean;
-  /** HashKV of each member at one revision; equal or not. */
+  /** HashKV of each member at one revision, and whether they agree. */
   readonly hashes: Readonly<Record<string, string>>;
   readonly hashesAgree: boolean;
 }
@@ -80,7 +80,7 @@ export type EventBody =
   | { readonly type: "run.started"; readonly data: RunStarted }
   | { readonly type: "plan.resolved"; readonly data: { readonly plan: Plan; readonly digest: string } }
   | { readonly type: "target.facts"; readonly data: TargetFacts }
-  /** Somebody else than the operator approved this run. Written before the first fault, and once: the approval is used up. */
+  /** A second person approved this run. Recorded once, before the first fault, which uses up the approval. */
   | { readonly type: "approval.used"; readonly data: UsedApproval }
   | { readonly type: "guard.checked"; readonly data: GuardChecked }
   | { readonly type: "assertion.checked"; readonly data: AssertionChecked }
@@ -96,7 +96,7 @@ export type EventBody =
   | { readonly type: "probe.skipped"; readonly data: ProbeSkipped }
   | { readonly type: "samples"; readonly data: { readonly row: number; readonly shots: readonly Sample[] } }
   | { readonly type: "sentinel"; readonly data: { readonly writes: readonly SentinelWrite[] } }
-  /** Our own process stood still: nothing was sampled between these. ms since run start. */
+  /** Firedrill itself stalled and sampled nothing in this interval. Times are ms since run start. */
   | { readonly type: "stalled"; readonly data: { readonly fromMs: number; readonly toMs: number } }
   | { readonly type: "probes.stopped"; readonly data: { readonly atMs: number } }
   | {
@@ -105,7 +105,7 @@ export type EventBody =
     }
   | { readonly type: "step.intent"; readonly data: StepIntent }
   | { readonly type: "deadman.armed"; readonly data: { readonly step: string; readonly id: string; readonly afterMs: number } }
-  /** The timer fired, or may have, while the runner lived and took its fault to be in place. */
+  /** The timer fired, or may have, while the runner was alive and assumed that its fault was still active. */
   | { readonly type: "deadman.lapsed"; readonly data: { readonly step: string } }
   | { readonly type: "deadman.disarmed"; readonly data: { readonly step: string; readonly id: string; readonly hadFired: boolean } }
   | { readonly type: "act"; readonly data: Act }
@@ -121,9 +121,9 @@ export type EventBody =
         readonly step: string;
         readonly proved: boolean;
         readonly because: string;
-        /** Carried out, and did not get to its end. */
+        /** The procedure ran but did not complete. */
         readonly failed?: boolean;
-        /** Of a rehearsal; absent up to 0.3.0. */
+        /** Rehearsals only; absent up to 0.3.0. */
         readonly backup?: BackupVerdict;
         readonly before: Json;
         readonly after: Json;
@@ -140,16 +140,16 @@ export type EventBody =
         readonly startedAtMs: number;
       };
     }
-  /** The procedure completed: its undo is no longer wanted, only its cleanup. */
+  /** The procedure completed, so it needs its cleanup but no longer its undo. */
   | { readonly type: "step.settled"; readonly data: { readonly step: string } }
-  /** The playbook undoes a procedure that had completed: until `step.undone` its undo is wanted again, and its cleanup is not. */
+  /** The playbook undoes a completed procedure. Until `step.undone`, it needs its undo again instead of its cleanup. */
   | { readonly type: "step.reopened"; readonly data: { readonly step: string } }
   | { readonly type: "step.cleaned"; readonly data: { readonly step: string } }
   | {
       readonly type: "step.finished";
       readonly data: FromMessage & { readonly step: string; readonly ok: boolean; readonly problem: string | null };
     }
-  /** Something a recovery depends on was seen to be so, for the first time since the fault. */
+  /** A condition that recovery depends on was observed for the first time since the fault. */
   | {
       readonly type: "observed";
       readonly data: FromMessage & {
@@ -161,8 +161,8 @@ export type EventBody =
       };
     }
   /**
-   * Who leads etcd ("etcd"), or holds the lease of a role, as a look saw it: written at the first look, at each change, and when looking ends.
-   * `holder` null: nobody that all agree on, or nobody could look. `term`: raft term, or transitions of the lease.
+   * The observed etcd leader ("etcd") or holder of a role's lease, recorded at the first poll, at each change, and when polling ends. `holder` is
+   * null if there is no agreed leader or the read failed. `term` is the raft term, or the lease's transitions.
    */
   | {
       readonly type: "leader.seen";
@@ -211,7 +211,7 @@ export interface RunStarted {
   readonly parameters: Readonly<Record<string, Json>>;
   /** The backup, database or service that is drilled (`subject.ts`). Absent without one, and up to 0.3. */
   readonly subject?: string;
-  /** It only restores copies of backups, and injects no fault. Absent up to 0.3. */
+  /** The run only restores copies of backups, and injects no fault. Absent up to 0.3. */
   readonly copyOnly?: true;
   readonly objectives: readonly ObjectiveSpec[];
   readonly target: {
@@ -223,7 +223,7 @@ export interface RunStarted {
     readonly environment?: Environment;
     readonly throwAway: boolean;
   };
-  /** `pid` and `startTime` tell whether the runner still lives; `bootId` whether the machine was restarted since. */
+  /** `pid` and `startTime` show whether the runner is still alive, `bootId` whether the machine has rebooted. */
   readonly host: {
     readonly name: string;
     readonly os: string;
@@ -233,36 +233,39 @@ export interface RunStarted {
     readonly bootId: string;
   };
   readonly operator: string;
-  /** Digest of the plan that somebody has seen; absent where the run was started without one. */
+  /** Digest of the reviewed plan; absent if the run was started without one. */
   readonly approvedPlan?: string;
   /** In an exercise, `approvedPlan` is the digest of the exercise's plan. */
   readonly exercise?: PartOfExercise;
   readonly seed: number;
   readonly repeat: { readonly index: number; readonly of: number } | null;
-  /** Where the monotonic clock stood at `atMs` 0, so that another process of this boot can compare. */
+  /** Monotonic clock reading at `atMs` 0, so that another process in the same boot can compare times. */
   readonly monoAnchorMs: number;
   readonly ledgerHead: string;
-  /** Where the playbook wants canaries; absent where the run has a namespace of its own. */
+  /** The playbook's canary namespace; absent if the run creates its own. */
   readonly canaryNamespace?: string;
-  /** How recovery is judged. */
+  /** Rules for judging recovery. */
   readonly rules: {
     readonly recoveredForMs: number;
     readonly recoverWithinMs: number;
     readonly soakMs: number;
-    /** An availability is met only by enough requests. Absent up to 0.2, whose runs keep the verdicts that their ledgers and attestations hold. */
+    /**
+     * An availability objective needs enough requests to be met. Absent up to 0.2, so those runs keep the verdicts in their ledgers and
+     * attestations.
+     */
     readonly enoughRequests?: true;
-    /** The lower bound of a recovery allows for the first good request's own duration. Absent up to 0.2. */
+    /** The lower bound of a recovery accounts for the duration of the first successful request. Absent up to 0.2. */
     readonly requestTime?: true;
-    /** An objective that only pod status judges needs a node fault that hit those pods. Absent up to 0.3. */
+    /** An objective judged only by pod status needs a node fault that hit those pods. Absent up to 0.3. */
     readonly watchedPodsHit?: true;
     /** A loss that includes the first test write is only a lower bound. Absent up to 0.3. */
     readonly lossBounds?: true;
-    /** Successes that come by chance don't end a partial outage. Absent up to 0.3. */
+    /** Chance successes don't end a partial outage. Absent up to 0.3. */
     readonly partialOutages?: true;
   };
 }
 
-/** Whether redundancy, elections and a cluster's settings bear on a run. */
+/** Whether redundancy, elections and cluster settings are relevant to a run. */
 export function measuresCluster({ copyOnly, target }: Pick<RunStarted, "copyOnly" | "target">): boolean {
   return copyOnly !== true && target.type !== "standalone";
 }
@@ -276,7 +279,7 @@ export interface GuardChecked extends FromMessage {
   readonly guard: string;
   readonly ok: boolean;
   readonly detail: string;
-  /** The figures that `detail` rests on. */
+  /** The figures behind `detail`. */
   readonly evidence?: Json;
 }
 
@@ -285,14 +288,14 @@ export interface AssertionChecked extends FromMessage {
   readonly step: string | null;
   readonly assertion: string;
   readonly title: string;
-  /** What the title was made from, where it is no assertion's own. Absent up to 0.1.0. */
+  /** Structured form of the title, if it isn't the assertion's default. Absent up to 0.1.0. */
   readonly titleMessage?: Message;
   readonly params: Json;
   readonly ok: boolean;
   readonly observed: string;
-  /** Nobody could tell whether it holds. */
+  /** The result could not be determined. */
   readonly unclear?: true;
-  /** The figures that `observed` rests on. */
+  /** The figures behind `observed`. */
   readonly evidence?: Json;
   /** Time until the check passed, ms; null when it never did, or when that time is unknown. */
   readonly tookMs: number | null;
@@ -305,7 +308,7 @@ export interface StepIntent {
   readonly drill: string;
   readonly tag: string;
   readonly victims: readonly string[];
-  /** Absent where the step takes no pods, and up to 0.3. */
+  /** Absent if the step takes down no pods, and up to 0.3. */
   readonly reach?: Reach;
   readonly state: Json;
   readonly breaks: readonly Op[];
@@ -313,7 +316,7 @@ export interface StepIntent {
   readonly undo: readonly Op[];
   readonly cleanup: readonly Op[];
   readonly deadlineMs: number;
-  /** Longest the undo may take; absent where its drill says nothing. */
+  /** Undo timeout; absent if the drill sets none. */
   readonly undoWithinMs?: number;
   /** Something else has to end the fault within this time. */
   readonly healsWithinMs?: number;
@@ -329,7 +332,7 @@ export interface Act extends FromMessage {
   readonly startedAtMs: number;
   readonly tookMs: number;
   readonly ok: boolean;
-  /** What was observed; for a failure the error's line. */
+  /** The observed result, or the error line on failure. */
   readonly evidence: Json;
 }
 
@@ -339,6 +342,6 @@ export type RunEvent = {
   readonly ts: string;
   readonly atMs: number;
   readonly prev: string;
-  /** Random, 16 hex digits: without it nobody finds out by trying what stood in a line of which only the digest was handed on. */
+  /** 16 random hex digits, which prevent guessing a line's contents from its digest. */
   readonly salt?: string;
 } & EventBody;

@@ -1,4 +1,4 @@
-// exercise.json: what an exercise's journal and its runs fold to.
+// exercise.json, computed from an exercise's journal and its runs.
 import type { Text } from "../../text/say.ts";
 import type { Outcome } from "../outcome.ts";
 import type { DrillResult, ExercisePlan, ExerciseResult } from "./exercise.ts";
@@ -8,20 +8,20 @@ import type { ReviewFinding } from "./review.ts";
 export interface DrillRecord<Words = string> extends DrillResult {
   readonly drill: number;
   readonly title: Words;
-  /** The run that counts; null where none does. */
+  /** The run that counts, if any. */
   readonly run: string | null;
   /** Runs that were interrupted. */
   readonly attempts: readonly string[];
   readonly victims: readonly string[];
   readonly plannedVictims: readonly string[];
   readonly objectives: readonly ObjectiveResult[];
-  /** How many of its objectives still have a shipped example value as their limit; absent where none has. */
+  /** Number of its objectives that still use a shipped example limit; absent if none do. */
   readonly exampleLimits?: number;
   /** The same drill in the last exercise. */
   readonly before: DrillResult | null;
 }
 
-/** What the measurements suggest as a finding. A review makes it one, under the same id. */
+/** A finding suggested by the measurements. A review can adopt it under the same id. */
 export interface Proposal<Words = string> {
   readonly id: string;
   readonly severity: ReviewFinding["severity"];

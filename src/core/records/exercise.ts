@@ -13,7 +13,7 @@ const testedAssumption = z.strictObject({
   testedBy: z.array(words("A playbook's metadata.name.")).min(1).meta({ description: "The drills whose results answer it in the report." }),
 });
 
-/** `spec.exercise` of a suite: what people state about it. Firedrill records this and checks none of it. */
+/** `spec.exercise` of a suite, as written by its authors. Firedrill records it but verifies none of it. */
 export const briefShape = z.strictObject({
   scenario: words("What is assumed to have happened.").optional(),
   risk: words("The risk that the scenario comes from, as your risk register names it.").optional(),
@@ -33,20 +33,20 @@ export function assumptionText(stated: ExerciseBrief["assumptions"][number]): st
   return typeof stated === "string" ? stated : stated.assumption;
 }
 
-/** What a drill gives up on purpose. */
+/** A loss that a drill causes on purpose. */
 export type Danger = "data" | "quorum" | "api";
 
 export interface PlannedDrill {
   readonly title: string;
   readonly file: string;
-  /** Parameters that were set or found on the cluster. The run takes these, and looks nothing up again. */
+  /** Parameters that were set, or looked up in the cluster. The run uses these without repeating the lookups. */
   readonly set: Readonly<Record<string, string>>;
   readonly dangers: readonly Danger[];
-  /** With its undo. */
+  /** Maximum duration, including the undo. */
   readonly longestMs: number;
   /** Its objectives in words. Absent without any, and in plans up to 0.3.0. */
   readonly limits?: readonly string[];
-  /** Its victims are those of the day of planning. The run picks again, by the same rule. */
+  /** The victims are those picked at planning time. The run picks again by the same rule. */
   readonly plan: Plan;
 }
 
@@ -95,19 +95,19 @@ const planShape = z.object({
   leftOut: z.array(z.object({ playbook: z.string(), title: z.string(), reasons: z.array(z.unknown()) })),
 });
 
-/** Apart from each drill's own plan. */
+/** Validates everything except each drill's own plan. */
 export function isExercisePlan(value: unknown): value is ExercisePlan {
   return planShape.safeParse(value).success;
 }
 
-/** What an exercise's digest is made of. With these, one run shows that the approval covered it. */
+/** Components of an exercise's digest, which let a single run prove that the approval covered it. */
 export interface ExerciseDigests {
   readonly content: string;
   /** For each drill: its playbook, parameters, seed and cluster. */
   readonly rules: readonly string[];
 }
 
-/** What a run records of its exercise. Drills count from 1. */
+/** A run's reference to its exercise. Drills are numbered from 1. */
 export interface PartOfExercise extends ExerciseDigests {
   readonly id: string;
   readonly drill: number;
@@ -116,10 +116,10 @@ export interface PartOfExercise extends ExerciseDigests {
 export const ANSWERS = ["go", "skip", "stop"] as const;
 export type Answer = (typeof ANSWERS)[number];
 
-/** `broken`: by a drill. `incident`: by something else. `guard`: a window, a freeze, an unhealthy cluster, a runner that slept. */
+/** `broken`: damage by a drill. `incident`: damage by something else. `guard`: a window, a freeze, an unhealthy cluster or a suspended runner. */
 export type PauseCause = "stopped" | "guard" | "incident" | "broken" | "error";
 
-/** What the next exercise is compared with. */
+/** The baseline for the next exercise. */
 export interface ExerciseResult {
   readonly id: string;
   readonly startedAt: string;
@@ -152,7 +152,7 @@ interface EventData {
   readonly "drill.asked": { readonly drill: number };
   readonly "drill.answered": { readonly drill: number; readonly answer: Answer; readonly by: string; readonly reason?: string };
   readonly "drill.started": { readonly drill: number; readonly run: string };
-  /** `events` and `head` pin the run's journal as it stood. An interrupted drill runs again when the exercise continues. */
+  /** `events` and `head` pin the run's journal at this point. An interrupted drill runs again when the exercise continues. */
   readonly "drill.ended": {
     readonly drill: number;
     readonly run: string;
@@ -161,7 +161,7 @@ interface EventData {
     readonly head: string;
   };
   readonly note: { readonly kind: "note" | "decision"; readonly text: string; readonly by: string };
-  /** `voids`: a drill that an incident disturbed, as was found after it. */
+  /** `voids` is a drill later found to have been disturbed by an incident. */
   readonly "exercise.paused": { readonly cause: PauseCause; readonly why: Text; readonly voids?: number };
   readonly "exercise.finished": { readonly health: Text };
 }
@@ -179,7 +179,7 @@ export interface DrillProgress {
   readonly runs: readonly string[];
 }
 
-/** How far each drill has come. */
+/** Progress of each drill. */
 export function progressOf(events: ExerciseEvents): readonly DrillProgress[] {
   return events[0].data.plan.drills.map((planned, index) => {
     const drill = index + 1;
@@ -203,7 +203,7 @@ export function drillsLeft(events: ExerciseEvents): readonly DrillProgress[] {
   return progressOf(events).filter(({ state }) => state !== "done" && state !== "skipped");
 }
 
-/** The last thing that the runner did: notes and answers come from people, at any time. */
+/** The runner's last event. Skips notes and answers, which people can add at any time. */
 export function lastStep(events: ExerciseEvents): ExerciseEvent {
   return events.findLast(({ type }) => type !== "note" && type !== "drill.answered") ?? events[0];
 }

@@ -1,4 +1,4 @@
-// What others are told of a run while it goes on.
+// Notifications sent while a run is in progress.
 
 import { type Message, messageText } from "../../text/say.ts";
 import type { Outcome } from "../outcome.ts";
@@ -7,7 +7,7 @@ import type { Environment } from "../target/environment.ts";
 export const WEBHOOK_FORMATS = ["json", "slack", "teams"] as const;
 export type WebhookFormat = (typeof WEBHOOK_FORMATS)[number];
 
-/** Where notices go. The URL lets anybody post, so only the place where it is kept is written down. */
+/** Destination of notices. The URL is a credential, so only its location is recorded. */
 export interface WebhookSource {
   readonly url: { readonly variable: string } | { readonly file: string };
   readonly format: WebhookFormat;
@@ -20,7 +20,7 @@ interface NoticeOfRun {
   readonly target: string;
   readonly environment: Environment;
   readonly operator: string;
-  /** Name of the machine that runs it. */
+  /** Host name of the runner's machine. */
   readonly host: string;
   /** ISO 8601. */
   readonly at: string;
@@ -34,16 +34,16 @@ export type Notice = NoticeOfRun &
   );
 
 export interface Webhook {
-  /** For sentences, without its URL. */
+  /** Display name, without the URL. */
   readonly name: string;
-  /** Throws `Undelivered` when it was not. No error names the URL. */
+  /** Throws `DeliveryError` on failure. Errors never include the URL. */
   readonly send: (notice: Notice, signal: AbortSignal) => Promise<void>;
 }
 
-/** Why a notice did not get to a webhook. */
+/** A notice could not be delivered to a webhook. */
 export class Undelivered extends Error {
   readonly said: Message;
-  /** The least pause before another try; null when another try would end the same way. */
+  /** Minimum delay before a retry; null if retrying is pointless. */
   readonly retryAfterMs: number | null;
   constructor(said: Message, cause?: unknown, retryAfterMs: number | null = null) {
     super(messageText(said), { cause });

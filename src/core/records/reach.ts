@@ -1,4 +1,4 @@
-// What a fault takes from the cluster's workloads, read just before it.
+// A fault's impact on the cluster's workloads, read just before it is injected.
 import { counted, type Message, say } from "../../text/say.ts";
 import { RUN_LABEL } from "../kube/client.ts";
 import { isNodePod } from "../kube/node-pods.ts";
@@ -17,15 +17,15 @@ export type LostWorkload = {
 export type Reach = {
   /** Workloads that lose all of their ready pods, cluster DNS first. */
   readonly lost: readonly LostWorkload[];
-  /** How many more there are than a journal line holds. */
+  /** Number of further workloads that didn't fit in the journal line. */
   readonly moreLost?: number;
   /** No ready pod is spared, so spreading a workload would not have helped. */
   readonly isEverywhere?: true;
   /** Ids of the `workload-ready` probes whose workloads have no pod on the fault's nodes. */
   readonly missedProbes?: readonly string[];
-  /** A few nodes that do hold their pods. */
+  /** A few nodes that do run their pods. */
   readonly watchedNodes?: readonly string[];
-  /** The fault also takes etcd members or API servers, which may be what the playbook is about. */
+  /** The fault also hits etcd members or API servers, which may be the playbook's purpose. */
   readonly hitsControlPlane?: true;
   /** The pods could not be listed, so nothing above is known. */
   readonly isUnread?: true;

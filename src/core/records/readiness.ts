@@ -1,31 +1,31 @@
-// What `firedrill check` says of a cluster: plain data, for every format alike.
+// Results of `firedrill check` as plain data, shared by all output formats.
 import type { Environment } from "../target/environment.ts";
 
-/** high: the next ordinary failure takes service or data. medium: recovery would be slower or harder. low: worth knowing. */
+/** high: the next ordinary failure causes an outage or data loss. medium: recovery would be slower or harder. low: worth knowing. */
 export const SEVERITIES = ["high", "medium", "low"] as const;
 export type Severity = (typeof SEVERITIES)[number];
 
 export interface ReadinessFinding {
-  /** The same at every check: `rule`, or `rule/subject`. Baselines and SARIF know a finding by it. */
+  /** `rule` or `rule/subject`. Stable across checks, since baselines and SARIF identify a finding by it. */
   readonly id: string;
   readonly rule: string;
   readonly severity: Severity;
-  /** What it is about, such as "shop/deployment/cart"; empty for the cluster as a whole. */
+  /** The affected object, such as "shop/deployment/cart"; empty for the entire cluster. */
   readonly subject: string;
   readonly what: string;
-  /** What was seen that shows it. */
+  /** Observations that support it. */
   readonly evidence: readonly string[];
-  /** What to do about this one, where the rule's own advice does not fit. */
+  /** A specific fix, if the rule's general advice doesn't apply. */
   readonly fix?: string;
-  /** It was accepted until this day, which has passed. */
+  /** An acceptance of this finding that has expired. */
   readonly expired?: Acceptance;
 }
 
-/** Who accepts a finding, until when and why. */
+/** Acceptance of a finding, with its author, expiry and reason. */
 export interface Acceptance {
-  /** As the baseline names it; may end in "*". */
+  /** Finding id from the baseline; may end in "*". */
   readonly finding: string;
-  /** The last day that it counts, in UTC. */
+  /** Last valid day, in UTC. */
   readonly until: string;
   readonly by: string;
   readonly why: string;
@@ -36,7 +36,7 @@ export interface CheckedRule {
   readonly title: string;
   readonly why: string;
   readonly fix: string;
-  /** Where its limits come from. */
+  /** Source of the rule's limits. */
   readonly source: string;
 }
 
@@ -49,15 +49,15 @@ export interface ReadinessReport {
     readonly name: string;
     readonly environment: Environment;
     readonly fingerprint: string;
-    /** Of Kubernetes; null without. */
+    /** Kubernetes version; null without Kubernetes. */
     readonly kubernetes: string | null;
   };
-  /** Every rule there is. */
+  /** All rules. */
   readonly rules: readonly CheckedRule[];
   /** Worst first. */
   readonly findings: readonly ReadinessFinding[];
   readonly accepted: readonly (ReadinessFinding & { readonly acceptance: Acceptance })[];
-  /** Rules, or parts of them, that nothing can be said about. */
+  /** Rules, or parts of them, that could not be checked. */
   readonly notChecked: readonly { readonly rule: string; readonly why: string }[];
   /** Ids of rules that were checked in full and found nothing. */
   readonly passed: readonly string[];

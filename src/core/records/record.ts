@@ -1,4 +1,4 @@
-// run.json: what a journal folds to. Every report is derived from this and holds no fact of its own.
+// run.json, computed from a journal. Every report is derived from it and adds no facts.
 
 import type { Json } from "../../util/json.ts";
 import type { BackupVerdict } from "../backup/verdict.ts";
@@ -23,34 +23,34 @@ export interface Measured {
   readonly resolutionMs: number;
 }
 
-/** What was measured, where "service" would be the wrong word: pod status, the Kubernetes API, or some of several probes. */
+/** The measured subject, if "service" would be misleading: pod status, the Kubernetes API, or some of several probes. */
 export type MeasuredSubject = "replicas" | "api" | "probes";
 
 export interface Recovery<Words = string> {
   readonly kind: RecoveryKind;
   readonly subject?: MeasuredSubject;
-  /** From the fault to the last return. null: never seen within the time allowed, or not measured; `why` says which. */
+  /** Time from the fault to the final recovery. Null if it didn't recover in time or wasn't measured; `why` explains which. */
   readonly measured: Measured | null;
-  /** The longest interruption, which is what an objective limits; absent where the only one began with the fault. */
+  /** The longest interruption, which is what an objective limits. Absent if the only one began with the fault. */
   readonly longest?: Measured;
-  /** true: the thing was never lost, the value is an upper bound of what could have been missed. */
+  /** No outage was seen, so the value is an upper bound on one that could have been missed. */
   readonly neverLost: boolean;
   readonly why: Words;
-  /** The same moment counted from the start of undo or of the recovery procedure; null when it came before that. */
+  /** The same moment measured from the start of the undo or recovery procedure; null if it came earlier. */
   readonly sinceRepairMs: number | null;
 }
 
 export interface Gap {
-  /** ms since run start of the last success before and the first after; null: open end. */
+  /** Last success before the gap and first one after, in ms since run start; null if it never ended. */
   readonly fromMs: number;
   readonly toMs: number | null;
   readonly durationMs: number;
-  /** ms within it that we did not sample. */
+  /** Unsampled time within the gap. */
   readonly notSampledMs: number;
   readonly failedShots: number;
 }
 
-/** "late": held during an interruption, and answered at its end. */
+/** "late": the request stalled during an interruption and completed when it ended. */
 export type StripState = "ok" | "late" | "failed" | "notSampled";
 /** Run-length coded availability; ms since run start. */
 export interface StripSegment {
@@ -76,7 +76,7 @@ export interface ProbeSummary {
   readonly firstSuccessAfterMs: number | null;
   /** Longest time without a success: the primary number. null without two successes. */
   readonly longestGap: (Measured & { readonly fromMs: number; readonly toMs: number | null; readonly notSampledMs: number }) | null;
-  /** Gaps with at least one failed shot, at most 100, longest first. */
+  /** Gaps with at least one failed sample, at most 100, longest first. */
   readonly gaps: readonly Gap[];
   /** Sum over gaps with failures. */
   readonly failedMs: number;
@@ -95,7 +95,7 @@ export interface RequestBucket {
   readonly failuresBy: Readonly<Record<string, number>>;
 }
 
-/** The stretch after one fault in which most requests failed, from the first failure to the last; ms since run start. */
+/** The period after one fault in which most requests failed, from the first failure to the last, in ms since run start. */
 export interface CustomerOutage<Words = string> {
   /** Id of the step. */
   readonly step: string;
@@ -104,12 +104,12 @@ export interface CustomerOutage<Words = string> {
   readonly failed: number;
   readonly sampled: number;
   readonly failuresBy: Readonly<Record<string, number>>;
-  /** From the first failed request until pod status showed a missing replica. null: it showed none. Absent: unknown, or no later. */
+  /** Time from the first failed request until pod status showed a missing replica. Null if it never did; absent if unknown or if there was no delay. */
   readonly noticedAfterMs?: number | null;
   readonly summary: Words;
 }
 
-/** What one probe of the application saw. Only `service` probes have a subject, a request and a kind of connection. */
+/** Results of one application probe. Only `service` probes have a subject, a request and a connection type. */
 export interface CustomerView<Words = string> extends Partial<Pick<ProbePlaced, "subject" | "request" | "connection">> {
   readonly probe: string;
   readonly bucketMs: number;
@@ -124,26 +124,26 @@ export interface StepResult<Words = string> {
   readonly kind: "drill" | "undo" | "hold" | "check";
   readonly drill: string | null;
   readonly victims: readonly string[];
-  /** What it took from workloads; absent where it takes no pods, and up to 0.3. */
+  /** Impact on workloads; absent if it takes down no pods, and up to 0.3. */
   readonly reach?: Reach;
   readonly startedAtMs: number;
   readonly endedAtMs: number | null;
-  /** When the breaking started. */
+  /** Start of the fault injection. */
   readonly faultAtMs: number | null;
   readonly repairStartedAtMs: number | null;
-  /** When it was undone or settled. */
+  /** Time that it was undone or settled. */
   readonly repairedAtMs: number | null;
-  /** When something else ended the fault; absent where it lasted. */
+  /** Time that something else ended the fault, if that happened. */
   readonly endedEarlyAtMs?: number;
-  /** That end is what the step waited for. */
+  /** The step expected that early end. */
   readonly healed?: true;
-  /** `atMs`: when it was checked, ms since run start. */
+  /** `atMs` is the time of the check, in ms since run start. */
   readonly effect: {
     readonly proved: boolean;
     readonly because: string;
-    /** Carried out, and did not get to its end: a finding, not a doubt. */
+    /** The procedure ran but did not complete, which is a finding rather than an inconclusive result. */
     readonly failed?: boolean;
-    /** Of a rehearsal; absent up to 0.3.0. */
+    /** Rehearsals only; absent up to 0.3.0. */
     readonly backup?: BackupVerdict;
     readonly before: Json;
     readonly after: Json;
@@ -155,16 +155,16 @@ export interface StepResult<Words = string> {
   readonly problem: Words | null;
 }
 
-/** From the first to the last of sightings of one holder in a row, without a fault between them; ms since run start. */
+/** A span of consecutive observations of one holder with no fault between them, in ms since run start. */
 export interface LeaderSpan {
   readonly holder: string;
-  /** Raft term, or transitions of the lease; null where it was not told. */
+  /** Raft term, or transitions of the lease; null if not reported. */
   readonly term: number | null;
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** Who led, or held a lease. Between two spans nobody did, or nobody could look. */
+/** History of a leader or lease holder. Between spans there was no holder, or it could not be read. */
 export interface LeaderLine {
   /** "etcd", or the role that a lease is for. */
   readonly of: string;
@@ -180,28 +180,28 @@ export interface ObjectiveResult<Words = string> {
   readonly measured: Words;
   readonly measuredValue: number | null;
   readonly subject?: MeasuredSubject;
-  /** Error bounds of `measuredValue`, where no step's recovery has them. */
+  /** Error bounds of `measuredValue`, if no step's recovery has them. */
   readonly bounds?: { readonly low: number; readonly high: number };
   /** No interruption was seen: `measuredValue` is the longest that may have gone unseen. */
   readonly unseen?: true;
-  /** Of a span of lost writes: how far from `measuredValue` the truth may lie either way, in its unit. Of an alarm: how much earlier it may have come. */
+  /** For a span of lost writes, the ± error of `measuredValue` in its unit. For an alarm, how much earlier it may have arrived. */
   readonly resolution?: number;
-  /** Of an inconclusive one: time that was not sampled, when that is why, ms. */
+  /** Unsampled time in ms, if that made the result inconclusive. */
   readonly lostMs?: number;
-  /** Of a run with several faults: the one that was measured. */
+  /** The fault that was measured, in a run with several. */
   readonly fault?: Words;
-  /** Why this verdict, in one sentence. */
+  /** The reason for the verdict, in one sentence. */
   readonly because: Words;
 }
 
-/** `Words` is `Text` as the fold gives it, and `string` once it is printed in a language. */
+/** `Words` is `Text` when computed from the journal, and `string` once rendered in a language. */
 export interface RunRecord<Words = string> {
   readonly schema: "firedrill.dev/run/v1";
   readonly run: RunStarted;
   readonly startedAt: string;
   readonly finishedAt: string | null;
   readonly durationMs: number;
-  /** The journal is sealed and its chain holds. */
+  /** The journal is sealed and its hash chain is intact. */
   readonly complete: boolean;
   readonly journal: { readonly events: number; readonly head: string; readonly problem: Words | null };
   readonly plan: Plan | null;
@@ -210,24 +210,24 @@ export interface RunRecord<Words = string> {
   readonly outcome: Outcome;
   readonly leftBroken: boolean;
   readonly exitCode: number;
-  /** Why this outcome: most important first. */
+  /** Reasons for the outcome, most important first. */
   readonly reasons: readonly Words[];
   /** The verdict in one sentence with the worst number. */
   readonly verdict: Words;
-  /** Who approved the run, and who ran it; absent where nobody had to. */
+  /** The approver and operator; absent if no approval was needed. */
   readonly approval?: UsedApproval;
   readonly guards: readonly GuardChecked[];
   readonly assertions: readonly AssertionChecked[];
   readonly objectives: readonly ObjectiveResult<Words>[];
   readonly steps: readonly StepResult<Words>[];
   readonly probes: readonly ProbeSummary[];
-  /** Absent where no probe asked the application. */
+  /** Absent if there was no application probe. */
   readonly customers?: readonly CustomerView<Words>[];
-  /** Leaders and lease holders, as far as the journal tells. */
+  /** Leaders and lease holders, as recorded in the journal. */
   readonly leaders: readonly LeaderLine[];
-  /** How far alarms got, in order of time; absent where no objective follows one. */
+  /** Alarm stages in time order; absent if no objective tracks an alarm. */
   readonly alarms?: readonly AlarmSeen[];
-  /** Under it lay the sentinel's keys, named by their sequence number; null when none was written. */
+  /** Prefix of the sentinel's keys, which are named by sequence number; null if none was written. */
   readonly sentinelPrefix: string | null;
   readonly data: SentinelCheck | null;
   /** Absent without ledger probes. */
@@ -238,6 +238,6 @@ export interface RunRecord<Words = string> {
   /** Recovery by another process after the runner died. */
   readonly recoveredLater: boolean;
   readonly notes: readonly { readonly kind: string; readonly text: string }[];
-  /** What this run does not show. */
+  /** Limitations of this run's evidence. */
   readonly notShown: readonly Words[];
 }

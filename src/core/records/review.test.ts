@@ -8,11 +8,11 @@ test("a finding's age is in whole days, and stops when it is closed", () => {
   expect(ageDays({ openedAt, closedAt: null }, at("2026-12-02T11:59:59Z"))).toBe(0);
   expect(ageDays({ openedAt, closedAt: null }, at("2026-12-11T12:00:00Z"))).toBe(10);
   expect(ageDays({ openedAt, closedAt: "2026-12-03T12:00:00.000Z" }, at("2027-12-11T12:00:00Z"))).toBe(2);
-  // A clock that was set back makes nobody younger than new.
+  // A clock that was set back must not give a negative age.
   expect(ageDays({ openedAt, closedAt: null }, at("2026-11-01T00:00:00Z"))).toBe(0);
 });
 
-test("overdue begins when the due day is over, and only for what is open", () => {
+test("only an open finding is overdue, starting the day after it is due", () => {
   const finding = { status: "open", due: "2026-12-31" } as const;
   expect(overdueDays(finding, at("2026-12-31T23:59:59.999Z"))).toBe(0);
   expect(overdueDays(finding, at("2027-01-01T00:00:00Z"))).toBe(1);

@@ -1,12 +1,12 @@
-// What people found in a run and decided about it, written beside it afterwards. The run's own files do not change for it. The file holds
-// the latest revision and, under `history`, every one before it with its signature.
+// Findings and decisions that reviewers add beside a run, without changing the run's files. The file holds the latest revision and, under `history`,
+// every earlier one with its signature.
 import { z } from "zod";
 import { sha256 } from "../../util/digest.ts";
 
 export const SEVERITIES = ["critical", "high", "medium", "low"] as const;
 export const DECISIONS = ["accepted", "accepted-with-findings", "rejected"] as const;
 const STATUSES = ["open", "fixed", "accepted"] as const;
-/** In place of a digest where nothing came before. */
+/** Placeholder digest for the first revision. */
 const NONE_BEFORE = "0".repeat(64);
 const DAY_MS = 86_400_000;
 /** More than any drill finds, and few enough that checking every revision stays quick. */
@@ -16,7 +16,7 @@ const digest = z.string().regex(/^[0-9a-f]{64}$/, { error: "a SHA-256 is 64 hex 
 const text = z.string().min(1).max(2000);
 const instant = z.iso.datetime();
 
-/** What may be said of a finding when it is written down; the same in review.json and in the file it is read from. */
+/** Finding fields shared by review.json and the file that findings are read from. */
 export const findingFields = {
   title: text.meta({ description: "What was found, in one line." }),
   severity: z.enum(SEVERITIES).meta({ description: "How bad it is." }),
@@ -26,13 +26,13 @@ export const findingFields = {
   note: text.meta({ description: "More, when there is more to say." }),
 } as const;
 
-/** How a finding is called: letters, digits, dot, dash, underscore. */
+/** A finding's id: letters, digits, dot, dash, underscore. */
 export const findingId = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, { error: "an id is letters, digits, dots, dashes and underscores, 64 at most" })
   .meta({ description: "How it is called; F1, F2 and so on without one." });
 
-/** Who reviewed, and to whom it went. */
+/** Name of a reviewer or recipient. */
 export const personName = text;
 
 const findingSchema = z.strictObject({
@@ -43,9 +43,9 @@ const findingSchema = z.strictObject({
   ticket: findingFields.ticket.nullable(),
   note: findingFields.note.nullable(),
   status: z.enum(STATUSES),
-  /** When the revision was made that first had it. */
+  /** Time of the first revision that included it. */
   openedAt: instant,
-  /** When it was fixed or accepted; null while open. */
+  /** Time that it was fixed or accepted; null while open. */
   closedAt: instant.nullable(),
   /** Reviewer of the revision that closed it. */
   closedBy: personName.nullable(),
@@ -63,11 +63,11 @@ const revisionFields = {
   /** By the reviewer's clock. */
   reviewedAt: instant,
   reportedTo: personName.nullable(),
-  /** Id of the run whose findings this run was made to look at again. */
+  /** Id of the run whose findings this run retests. */
   retestOf: text.nullable(),
-  /** Of the key that signs this revision; null: not signed. */
+  /** Id of the key that signs this revision; null if unsigned. */
   keyId: digest.nullable(),
-  /** The signer says that this key signed the run, too. */
+  /** The signer declares that this key also signed the run. */
   sameKey: z.boolean(),
   findings: z.array(findingSchema).max(MAX_COUNT),
 } as const;
@@ -89,17 +89,17 @@ export type ReviewFinding = Readonly<z.infer<typeof findingSchema>>;
 export type ReviewDecision = (typeof DECISIONS)[number];
 export type FindingStatus = (typeof STATUSES)[number];
 
-/** review.json's text. Only these bytes are a review: what is parsed and written again must not differ. */
+/** Canonical text of review.json. A valid file is byte-identical after being parsed and rendered again. */
 export function renderReview(review: Review): string {
   return `${JSON.stringify(review, null, 1)}\n`;
 }
 
-/** The `previous` of the revision that follows. */
+/** The digest that the next revision stores as `previous`. */
 export function digestOfReview(review: Review | null): string {
   return review === null ? NONE_BEFORE : sha256(renderReview(review));
 }
 
-/** The review as it was at a revision from 1 to the latest, and the signature that it had, when that was kept in `history`. */
+/** The review as of a revision (1 to latest), with its signature if `history` has one. */
 export function reviewAt(review: Review, revision: number): { readonly review: Review; readonly signature: string | null } {
   const earlier = review.history[revision - 1];
   if (earlier === undefined) return { review, signature: null };
@@ -108,7 +108,7 @@ export function reviewAt(review: Review, revision: number): { readonly review: R
   return { review: { schema, run, runDigest, sums, ...fields, history: review.history.slice(0, revision - 1) }, signature };
 }
 
-/** Findings that nobody has closed, in their order. */
+/** Open findings, in their original order. */
 export function openFindings(review: Pick<Review, "findings">): readonly ReviewFinding[] {
   return review.findings.filter(({ status }) => status === "open");
 }
@@ -119,7 +119,7 @@ export function ageDays(finding: Pick<ReviewFinding, "openedAt" | "closedAt">, n
   return Math.max(0, Math.floor((until - Date.parse(finding.openedAt)) / DAY_MS));
 }
 
-/** Days past the due day (UTC; the day itself counts in full), 0 when it is not past; null when closed or without a due day. */
+/** Days overdue (UTC), or 0 through the end of the due day. Null if closed or without a due day. */
 export function overdueDays(finding: Pick<ReviewFinding, "status" | "due">, now: Date): number | null {
   if (finding.status !== "open" || finding.due === null) return null;
   return Math.max(0, Math.floor((now.getTime() - Date.parse(`${finding.due}T00:00:00Z`)) / DAY_MS));

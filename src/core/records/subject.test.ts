@@ -27,7 +27,7 @@ describe("a backup's series", () => {
     ["s3://b/etcd-snapshot-a-1798250000.zip", "s3://b/etcd-snapshot-a-1798336400.zip"],
     ["velero://nightly-20261225020000", "velero://schedule/nightly"],
     ["dump://s3://b/shop/", "s3://b/shop"],
-  ])("%s goes on in %s", (one, other) => expect(backupSubject(one)).toBe(backupSubject(other)));
+  ])("%s has the same subject as %s", (one, other) => expect(backupSubject(one)).toBe(backupSubject(other)));
 
   test.each([
     ["/b/db1-20261225.sql", "/b/db2-20261225.sql"],
@@ -35,7 +35,7 @@ describe("a backup's series", () => {
     ["/b/tenant-1234567890.sql", "/b/tenant-1234567891.sql"],
     ["/b/mon.sql", "/b/sun.sql"],
     ["velero://hourly-20261225020000", "velero://nightly-20261225020000"],
-  ])("%s is not %s", (one, other) => expect(backupSubject(one)).not.toBe(backupSubject(other)));
+  ])("%s has a different subject from %s", (one, other) => expect(backupSubject(one)).not.toBe(backupSubject(other)));
 });
 
 test.each<[string, Values, Settings, string]>([
@@ -54,22 +54,22 @@ test.each<[string, Values, Settings, string]>([
   ["a victim", { server: "one", node: "worker-2" }, { server: "one", node: "worker-2" }, ""],
   ["a server that is a database", { server: "db1" }, { argv: ["failover", "db1"] }, "server=db1"],
   ["no credential", { dbPassword: "hunter2", url: "postgres://app:hunter2@db1" }, {}, "url=postgres://app:[redacted]@db1"],
-])("the subject of %s, also in a run of 0.3", (_what, parameters, settings, expected) => {
+])("derives the subject of %s, including from a 0.3 run", (_what, parameters, settings, expected) => {
   expect(subject(parameters, settings)).toBe(expected);
   const stored = { run: { parameters }, plan: { steps: [{ with: settings }] } } as unknown as RunRecord;
   if (!expected.includes("redacted")) expect(runSubject(stored)).toBe(expected);
 });
 
-test("a value that a probe connects to is a subject, also where a query names it", () => {
+test("a value that a probe connects to is a subject, even if a query also mentions it", () => {
   expect(subject({ db: "shop" }, { query: "SELECT 1 FROM shop" }, { database: "shop" })).toBe("db=shop");
 });
 
-test("long subjects stay apart", () => {
+test("long subjects stay distinct when shortened", () => {
   const [one, other] = ["a", "b"].map((end) => subject({ path: `${"x".repeat(500)}${end}` }));
   expect([one?.length, one === other]).toEqual([200, false]);
 });
 
-test("this machine has one history, whatever stood in for it", () => {
+test("disposable local and standalone targets share one history", () => {
   const standIns = ["local:run-623d5a", "local:", "standalone:run-0a1b2c"];
   expect(standIns.map((target) => [lastingTarget(target), filedUnder(target)])).toEqual(standIns.map(() => ["", "local-targets"]));
   expect([lastingTarget("standalone:db1"), filedUnder("standalone:db1")]).toEqual(["standalone:db1", "db1"]);

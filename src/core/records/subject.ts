@@ -9,7 +9,7 @@ import type { RunRecord } from "./record.ts";
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** Settings of how hard, how long and through which member or node a subject is drilled, and of how the result is checked. */
+/** Settings that control intensity, duration, the member or node used, or how the result is checked. */
 const TUNING: ReadonlySet<string> = new Set(
   [
     "hold within timeout deadline every delay jitter rate clients exempt force fence direction how afterwards controlplane workloads",
@@ -17,20 +17,20 @@ const TUNING: ReadonlySet<string> = new Set(
     "pods image user kit fetch encryptionconfig prometheus receiver alertmanager",
   ].flatMap((names) => names.split(" ")),
 );
-/** A drill's settings that pick its victim. A parameter of such a name may as well be a database's host, so its use decides. */
+/** Settings that pick a drill's victim. A parameter with such a name could also be a database host, so its usage decides. */
 const VICTIMS: ReadonlySet<string> = new Set(["node", "nodes", "member", "members", "server", "version"]);
-/** Settings whose value never tells a subject, unlike a user or a Secret that is named after its database. */
+/** Settings whose value never identifies a subject, unlike a user or a Secret named after its database. */
 const NEUTRAL: ReadonlySet<string> = new Set(["query", "prints", "how", "image", "clients", "pods", "zones", "scheme", ...VICTIMS]);
 const TUNING_NAME = /^(max|min)([A-Z_-]|$)|(Query|Timeout|Limit|Image)$|[-_](query|timeout|limit|image)$/;
 const CREDENTIAL_NAME = /passw|secret|token|credential/i;
 /** A duration, a share, a size or a number of writes. */
 const QUANTITY = /^(?:(?:\d+(?:\.\d+)?(?:ms|s|m|h|d|w) ?)+|\d+(?:\.\d+)? ?(?:%|writes?|[KMGT]i?B))$/;
 const BACKUP_ADDRESS = /^(?:\/|[a-z][a-z0-9+.-]*:\/\/)/;
-/** A subject is a label of metrics. */
+/** Limited because a subject is used as a metric label. */
 export const MAX_SUBJECT_LENGTH = 200;
 const DIGEST_LENGTH = 12;
 
-/** The field for a journal or a ledger: absent where the playbook and its target say it all. */
+/** The subject field for a journal or ledger; absent if the playbook and target are enough. */
 export function subjectField({ parameters = {}, method = [], probes = [] }: Partial<Playbook>): { readonly subject?: string } {
   const values = Object.fromEntries(Object.entries(parameters).map(([name, { value }]) => [name, value]));
   const steps = method.flatMap((step) => (step.kind === "drill" ? [step.with] : []));
@@ -44,12 +44,12 @@ export function runSubject(record: Pick<RunRecord, "run" | "plan">): string {
   return record.run.subject ?? describeSubject(record.run.parameters, plannedSettings(record), []);
 }
 
-/** Whether a run was meant to restore a backup that it had not taken itself, however far it got. */
+/** Whether a run was meant to restore a backup that it did not take itself, regardless of how far it got. */
 export function isRehearsal(record: Pick<RunRecord, "run" | "plan">): boolean {
   return backupsIn(record.run.parameters, plannedSettings(record)).length > 0;
 }
 
-/** "TYPE:NAME" of a target that lasts; empty for one without a name, or made for a single run. */
+/** "TYPE:NAME" of a persistent target; empty for an unnamed or disposable one. */
 export function lastingTarget(target: string): string {
   return /^(?:[^:]*:?|(?:local|kind|standalone):run-[0-9a-f]{6})$/.test(target) ? "" : target;
 }
@@ -58,7 +58,7 @@ export function runTarget({ type, name, throwAway }: RunRecord["run"]["target"])
   return throwAway ? "" : lastingTarget(`${type}:${name}`);
 }
 
-/** As --target names it. Targets made for one run have random names, so their type stands for them; both kinds on this machine count as one. */
+/** The target in --target form. Disposable targets have random names, so only their type is used, and standalone counts as local. */
 export function placeOf({ type, name, throwAway }: RunRecord["run"]["target"]): string {
   return throwAway ? (type === "standalone" ? "local" : type) : `${type}:${name}`;
 }
@@ -76,13 +76,13 @@ function backupsIn(parameters: Values, steps: readonly Values[]): readonly strin
 
 function describeSubject(parameters: Values, steps: readonly Values[], probes: readonly Values[]): string {
   const backups = backupsIn(parameters, steps);
-  // One claim's name means another claim in each cluster.
+  // The same claim name means a different claim in each cluster.
   const contexts = steps.flatMap(({ volume }) => (isObject(volume) && typeof volume["context"] === "string" ? [volume["context"]] : []));
   const named = Object.entries(parameters).flatMap(([name, value]) => {
     const text = typeof value === "string" ? value.trim() : typeof value === "number" ? String(value) : "";
     const isInAddress =
       backups.some((backup) => mentions(backup, text)) && (name === "backup" || backupSubject(text) !== text || backups.includes(text));
-    // A copy's storage class says where it is restored, not what.
+    // A copy's storage class identifies the destination, not the subject.
     const isSilent = text === "" || text === name || isInAddress || (name === "storageClass" && backups.length > 0);
     return isSilent || isTuning(name) || QUANTITY.test(text) || onlyTunes(name, text, [...steps, ...probes])
       ? []
@@ -96,7 +96,7 @@ function isTuning(name: string): boolean {
   return TUNING.has(name.toLowerCase().replace(/[-_]/g, "")) || TUNING_NAME.test(name) || CREDENTIAL_NAME.test(name);
 }
 
-/** A parameter of any name is tuning when its value shows in tuning settings alone, such as a row count in `prints`. */
+/** Whether a parameter's value appears only in tuning settings, such as a row count in `prints`. */
 function onlyTunes(name: string, text: string, settings: readonly Values[]): boolean {
   const uses = settings.flatMap(Object.entries).filter(([, value]) => [value].flat().some((each) => mentions(String(each), text)));
   return (uses.length > 0 || VICTIMS.has(name)) && uses.every(([setting]) => NEUTRAL.has(setting) || TUNING_NAME.test(setting));

@@ -1,11 +1,11 @@
 import type { Message, Text } from "../../text/say.ts";
 
-/** Something that a cluster has only, or mostly, on the nodes that a step takes away. */
+/** Something that exists only, or mostly, on the nodes that a step takes down. */
 export type AtRisk = {
   readonly what: Message;
   readonly name: string;
-  /** How much of it is on these nodes. */
+  /** The amount that is on these nodes. */
   readonly there: Message;
-  /** What becomes of it. */
+  /** The consequence of losing those nodes. */
   readonly fate: Text;
 };

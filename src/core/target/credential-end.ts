@@ -1,6 +1,6 @@
 import type { Text } from "../../text/say.ts";
 
-/** When a target stops accepting Firedrill's credentials. Holds no secret. */
+/** Expiry of Firedrill's credentials for a target. Contains no secret. */
 export interface CredentialEnd {
   /** Such as `the token of user "sre"`. */
   readonly what: Text;

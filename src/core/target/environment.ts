@@ -1,12 +1,12 @@
 import type { FromMessage } from "../records/recorded.ts";
 
-/** What a cluster is for. Anything but a disposable one is broken only after the guards of `runner/guards/target-guards.ts`. */
+/** A cluster's purpose. Faults on a non-disposable cluster must first pass the guards in `runner/guards/target-guards.ts`. */
 export const ENVIRONMENTS = ["disposable", "staging", "production"] as const;
 export type Environment = (typeof ENVIRONMENTS)[number];
 
-/** Whether a target is the cluster that it was when it was added, and what was compared. */
+/** Whether a target is still the same cluster as when it was added. */
 export interface ClusterIdentity extends FromMessage {
   readonly ok: boolean;
-  /** One sentence: what was compared, or what differs and what to do about it. */
+  /** One sentence on what was compared, or on what differs and how to fix it. */
   readonly detail: string;
 }

@@ -1,4 +1,4 @@
-// How an auto-undo timer learns before its deadline that the runner is gone.
+// Heartbeats, which let an undo timer detect a dead runner before its deadline.
 import type { PlannedStep } from "../plan.ts";
 
 /** A node fires its timer after this long without a heartbeat. Busy machines stall for seconds. */
@@ -11,8 +11,8 @@ export interface RunnerWatch {
   /** Whether every holder of such a timer can watch the runner. */
   readonly covers: (holders: NonNullable<PlannedStep["autoUndo"]>, signal: AbortSignal) => Promise<boolean>;
   /**
-   * Has an armed timer fire once this process is gone, until it is armed again. Holders on this machine watch the pid. A node counts silence
-   * from its first beat on, so the caller has to keep sending the beats that this returns.
+   * Makes an armed timer fire when this process dies, until it is re-armed. Local holders watch the pid. A node expects heartbeats once it gets the
+   * first, so the caller must keep sending the returned beats.
    */
   readonly start: (id: string, signal: AbortSignal) => Promise<readonly Beat[]>;
 }

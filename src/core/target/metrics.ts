@@ -1,4 +1,4 @@
-// Processes of a cluster that serve metrics, and their pages.
+// Cluster processes that serve metrics, and their metrics pages.
 
 import { say } from "../../text/say.ts";
 import { KUBE_ROLES } from "../kube/client.ts";
@@ -12,7 +12,7 @@ const throughPods: readonly Permission[] = [
   { verbs: ["get"], on: "pods/proxy", namespace: "kube-system", purpose: say`read their metrics through the API` },
 ];
 
-/** What reading the pages of a component asks of the Kubernetes API, where nobody gets to the nodes. */
+/** Kubernetes API permissions needed to read a component's metrics without node access. */
 export const METRIC_PERMISSIONS: Readonly<Record<MetricComponent, readonly Permission[]>> = {
   etcd: [],
   apiserver: [{ verbs: ["get"], on: "/metrics", purpose: say`read the API servers' metrics` }],
@@ -24,12 +24,10 @@ export const METRIC_PERMISSIONS: Readonly<Record<MetricComponent, readonly Permi
   scheduler: throughPods,
 };
 
-/** One process: its page in the Prometheus text format, or why it cannot be read. */
+/** One process's metrics in the Prometheus text format, or the reason that they can't be read. */
 export type MetricsPage =
   | { readonly process: string; readonly text: string; readonly why: null }
   | { readonly process: string; readonly text: null; readonly why: string };
 
-/**
- * Reads the pages of all processes of a component, or of one by its name. Never throws because a process is down. Empty: the cluster has none.
- */
+/** Reads the metrics of all processes of a component, or of a named one. A process being down never throws. Empty if the cluster has none. */
 export type ReadMetrics = (component: MetricComponent, process: string | null, signal: AbortSignal) => Promise<readonly MetricsPage[]>;

@@ -1,6 +1,6 @@
 import { messageText, type Text } from "../../text/say.ts";
 
-/** Something that operations take besides the target itself: a program, a version, a file, free space. What a look for it gave. */
+/** A prerequisite of operations besides the target (a program, a version, a file, free space), with the result of checking for it. */
 export interface Need {
   /** A node, or THIS_MACHINE. */
   readonly on: string;
@@ -9,11 +9,11 @@ export interface Need {
   /** As in "… to …": "restore etcd". */
   readonly purpose: string;
   readonly ok: boolean;
-  /** What there is, or why it does not do. */
+  /** The thing that was found, or the reason that it is unsuitable. */
   readonly found: string;
-  /** When it is not ok: what to do, in the imperative. */
+  /** The fix, in the imperative, if it is not ok. */
   readonly cure?: string;
-  /** The same as messages, where one has names or sizes in it. Absent up to 0.1.0. */
+  /** Structured forms of the texts, if any contains names or sizes. Absent up to 0.1.0. */
   readonly texts?: NeedTexts;
 }
 
@@ -24,7 +24,7 @@ export interface NeedTexts {
   readonly cure?: Text;
 }
 
-/** A need as plans keep it. */
+/** Builds a need in the form that plans store. */
 export function needOf({ on, ok, ...texts }: Pick<Need, "on" | "ok"> & NeedTexts): Need {
   const { what, purpose, found, cure } = texts;
   return {
@@ -38,5 +38,5 @@ export function needOf({ on, ok, ...texts }: Pick<Need, "on" | "ok"> & NeedTexts
   };
 }
 
-/** Where the runner is, as a need names it. */
+/** Value of `on` for the runner's machine. */
 export const THIS_MACHINE = "this machine";

@@ -1,4 +1,4 @@
-// Why a probe or a check can't work on a cluster, found by reading alone.
+// Read-only checks for reasons that a probe or an assertion can't work on a cluster.
 
 import { some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -7,14 +7,14 @@ import type { KubeClient } from "../kube/client.ts";
 import type { Node, Taint, Toleration } from "../kube/objects.ts";
 import { listWorkloads, type WorkloadQuery } from "../kube/workload-status.ts";
 
-/** Gives the reason with its cure; null when nothing stands in the way. */
+/** Returns the reason and its fix, or null if there is no obstacle. */
 export type FindObstacle<P = Readonly<Record<string, unknown>>> = (
   kube: KubeClient,
   params: P,
   signal: AbortSignal,
 ) => Promise<Message | null>;
 
-/** Where a check looked: "in namespace "shop" with app=web". */
+/** Describes a check's scope: "in namespace "shop" with app=web". */
 export function placeText(picked: {
   readonly namespace?: string | undefined;
   readonly selector?: string | undefined;
@@ -45,7 +45,7 @@ export const noNodeForCanaries: FindObstacle = async (kube, _params, signal) => 
   return say`every schedulable node has a taint that canary pods don't tolerate (${some([...new Set(taintsByNode.flat())])}); add to spec.canaries: ${cure}`;
 };
 
-/** Keys of the lasting taints that keep a pod with these tolerations off the node. */
+/** Keys of the persistent taints that keep a pod with these tolerations off the node. */
 export function repellingTaints({ spec }: Node, tolerations: readonly Toleration[]): readonly string[] {
   const repels = (taint: Taint): boolean =>
     taint.effect !== "PreferNoSchedule" && !taint.key.startsWith(CONDITION_TAINT) && !tolerations.some((each) => tolerates(each, taint));

@@ -9,7 +9,7 @@ export interface PartNeeds {
   readonly needs: readonly Capability[];
 }
 
-/** What each part of a playbook needs a target to be able to do: drills in the method, then assertions, then probes. */
+/** The target capabilities that each part of a playbook needs: drills, then assertions, then probes. */
 export function needsOf(playbook: Playbook, registry: Registry): readonly PartNeeds[] {
   const { method, steadyState, after, probes } = playbook;
   const expectations = [...steadyState, ...after.expect, ...method.flatMap((step) => (step.kind === "check" ? step.expect : []))];
@@ -47,7 +47,7 @@ export function onlyRestoresCopies({ method, probes, objectives }: Playbook, reg
   return drills.length > 0 && drills.every((drill) => drill?.rehearsesBackup === true) && probes.length + objectives.length === 0;
 }
 
-/** Leaves out limits that can't bear on a playbook. A copy uses neither etcd nor nodes, but the local programs may restore it. */
+/** Drops limits that are irrelevant to a playbook. A copy uses neither etcd nor nodes, but local programs may restore it. */
 export function relevantFacts(facts: TargetFacts, playbook: Playbook, registry: Registry): TargetFacts {
   const needs = needsOf(playbook, registry).flatMap((part) => part.needs);
   if (onlyRestoresCopies(playbook, registry) && !needs.includes("backup")) return { ...facts, limits: [], limitTexts: [] };

@@ -1,22 +1,22 @@
-// What is asked of a cluster that others use and work on, before its first fault.
+// Precautions taken on a shared cluster before the first fault.
 import type { Text } from "../../text/say.ts";
 import type { FromMessage } from "../records/recorded.ts";
 
-/** A controller that acts on what a drill does. */
+/** A controller that reacts to a drill's faults. */
 export interface Healer {
-  /** Kind and name as its owner knows it. */
+  /** Kind and name, in the owner's terms. */
   readonly name: Text;
-  /** What makes it act. `anything`: it does not ask whether a drill is on. */
+  /** Its trigger. `anything` means that it acts regardless of a drill. */
   readonly actsOn: "silent-node" | "drained-node" | "changed-workload" | "anything";
-  /** How long that has to last before it acts; null when that cannot be read, and may be at any time. */
+  /** Time that the trigger must last before it acts; null if unknown, so it may act at any time. */
   readonly actsAfterMs: number | null;
-  /** The machine is deleted, replaced or written anew: nothing on it can be undone afterwards. */
+  /** It deletes, replaces or reimages the machine, after which nothing on it can be undone. */
   readonly deletes: boolean;
-  /** How a person pauses it, in the imperative. */
+  /** Instructions for pausing it, in the imperative. */
   readonly pause: Text;
 }
 
-/** How far a machine's clock is ahead of the runner's, give or take `withinMs`. */
+/** Offset of a machine's clock ahead of the runner's, ± `withinMs`. */
 export interface ClockOffset {
   readonly node: string;
   readonly offsetMs: number;
@@ -25,12 +25,12 @@ export interface ClockOffset {
 
 export interface Circumstances {
   readonly clocks: readonly ClockOffset[];
-  /** What is being rolled out or upgraded just now, one phrase each. */
+  /** Rollouts and upgrades in progress, one phrase each. */
   readonly underWay: readonly Text[];
   readonly healers: readonly Healer[];
-  /** What could not be asked, and why, one phrase each. */
+  /** Checks that could not be made, with the reason, one phrase each. */
   readonly notAsked: readonly Text[];
-  /** Set for a list above that is incomplete, and so doesn't show that there is nothing. */
+  /** Marks a list above as incomplete, so that being empty proves nothing. */
   readonly unread?: { readonly underWay?: Unread; readonly healers?: Unread };
 }
 
@@ -44,25 +44,25 @@ export interface Unread {
 export interface Claimant {
   readonly run: string;
   readonly operator: string;
-  /** What the drill is called, for people who wonder what is going on. */
+  /** The drill's title, shown to other users of the cluster. */
   readonly drill?: string;
-  /** Takes it from a runner that is gone, as `recover` does. Otherwise that refuses as well: a fault may still be in. */
+  /** Take over from a dead runner, as `recover` does. Without it such a claim is refused, since a fault may still be active. */
   readonly takeOver: boolean;
-  /** Called when somebody stops the run from the cluster, by deleting or annotating its lease. */
+  /** Called when a user stops the run by deleting or annotating its lease. */
   readonly onStop?: (why: Text) => void;
-  /** The run may bring back data from before its lease, so a missing lease is no request to stop. */
+  /** The run may restore data that predates its lease, so a missing lease is not a stop request. */
   readonly mayLoseLease?: boolean;
 }
 
-/** A cluster is taken for one run, for all runners to see, until this is disposed of. */
+/** One run's exclusive lock on a cluster, visible to all runners until it is disposed. */
 export interface Claim extends AsyncDisposable, FromMessage {
-  /** Where it is written down. */
+  /** Location of the lock. */
   readonly detail: string;
 }
 
 export interface Precautions {
-  /** Throws LOCKED, naming the run that has the cluster. */
+  /** Throws LOCKED, naming the run that holds the cluster. */
   readonly claim: (claimant: Claimant, signal: AbortSignal) => Promise<Claim>;
-  /** Looks, and changes nothing. */
+  /** Read-only. */
   readonly findings: (signal: AbortSignal) => Promise<Circumstances>;
 }

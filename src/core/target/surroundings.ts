@@ -1,17 +1,17 @@
 import { z } from "zod";
 
-/** What a command of the user's finds around it, as data: the same for whoever carries it out, in a run, by a timer, or later in `recover`. */
+/** Execution context of a user's command, stored as data so that it is the same in a run, in a timer, and later in `recover`. */
 export const surroundingsSchema = z.strictObject({
-  /** The folder it runs in, absolute. */
+  /** Absolute working directory. */
   folder: z.string().min(1),
   /**
-   * Null: the kubeconfig of the target, found again by whoever carries the command out. Else that of the shell which started the run: absolute files,
-   * as KUBECONFIG lists them; empty when there was none.
+   * Null means the target's kubeconfig, resolved by the process that runs the command. Otherwise the absolute paths from the shell that started the
+   * run, in KUBECONFIG format; empty if it had none.
    */
   kubeconfig: z.string().nullable(),
-  /** PATH of the run. Whoever carries the command out looks here first, then on a PATH of their own. */
+  /** The run's PATH, searched before that of the process that runs the command. */
   path: z.string(),
-  /** FIREDRILL_… variables that tell a script what it is part of. */
+  /** FIREDRILL_… variables that give a script its context. */
   variables: z.record(z.string(), z.string()),
 });
 export type Surroundings = z.output<typeof surroundingsSchema>;
@@ -22,12 +22,12 @@ export const inheritKubeconfig: z.ZodDefault<z.ZodBoolean> = z
   .default(false)
   .describe("Use the kubeconfig of the shell that starts Firedrill. By default `kubectl`, `helm` and the like talk to the run's target.");
 
-/** The same as an operation records it. */
+/** That parameter in the form that an operation records. */
 export function inherited(inherit: boolean): { readonly inheritKubeconfig?: true } {
   return inherit ? { inheritKubeconfig: true } : {};
 }
 
-/** The surroundings of all commands of one run, and what they are with the kubeconfig of the shell. */
+/** The execution context shared by a run's commands, and the shell's kubeconfig for those that inherit it. */
 export interface RunSurroundings {
   readonly own: Surroundings;
   readonly shellKubeconfig: string;

@@ -1,4 +1,4 @@
-// What the command line knows of a type of target: how targets of it are made, opened, listed and taken away, and what shows that one is gone.
+// The command line's interface to a target type: create, open, list and destroy targets, and detect that one is gone.
 
 import type { Text } from "../../text/say.ts";
 import type { Permission } from "../kube/permission.ts";
@@ -10,36 +10,36 @@ export interface TargetName {
   readonly name: string;
 }
 
-/** The process that asks. */
+/** The calling process. */
 export interface TargetHost {
-  /** Where Firedrill keeps its own state. */
+  /** Firedrill's state directory. */
   readonly home: string;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Whether programs that are missing may be installed with the machine's package manager. */
+  /** Whether missing programs may be installed with the machine's package manager. */
   readonly mayInstall: boolean;
   readonly onProgress: (what: Text) => void;
 }
 
 export interface OpenRequest {
   readonly name: string;
-  /** Asks a person; without it the target cannot do manual steps. */
+  /** Prompts a person. Without it the target cannot run manual steps. */
   readonly onPrompt?: (text: string, signal: AbortSignal) => Promise<string>;
-  /** With it, what keeps the target from being steered is mended where it can be, and it is told what was mended. */
+  /** If set, problems that prevent controlling the target are repaired where possible, and each repair is reported here. */
   readonly repair?: (repaired: string) => void;
-  /** The cluster that a run was on: where a name stands for several, this one. */
+  /** The cluster that a run used, in case the name matches several. */
   readonly fingerprint?: string;
-  /** For looking and putting back: also one that only this home remembers, and with most of its machines out of reach. */
+  /** For inspection and recovery: also open a target that only this home directory remembers, or whose machines are mostly unreachable. */
   readonly inAnyState?: boolean;
   /** Throws MACHINES_UNREACHABLE when no machine can be reached or switched on. */
   readonly needsMachines?: boolean;
-  /** The file that describes it; absent: found upwards from the working folder. */
+  /** Its configuration file; by default, searched for upwards from the working folder. */
   readonly configFile?: string;
-  /** The context of a kubeconfig, where no file describes it. */
+  /** The kubeconfig context, if no file describes the target. */
   readonly context?: string;
 }
 
-/** What the command line says about the target of a run that names none. */
+/** Command-line overrides for the target of a run that names none. */
 export interface TargetOverrides {
   readonly members: number | undefined;
   readonly withKubernetes: boolean;
@@ -47,53 +47,53 @@ export interface TargetOverrides {
   readonly image?: string | undefined;
 }
 
-/** What `firedrill up` asks for. Undefined: nobody said. */
+/** Options of `firedrill up`. Undefined means not specified. */
 export interface StartRequest {
   readonly name: string;
   readonly members: number | undefined;
   readonly quotaBytes: number | null;
   readonly etcdArgs: readonly string[];
-  /** Null: no Kubernetes was asked for. */
+  /** Null if Kubernetes was not requested. */
   readonly kubernetes: Partial<LocalKubernetesSpec> | null;
   readonly basePort: number | undefined;
   readonly config: string | undefined;
   readonly image: string | undefined;
 }
 
-/** A target that `firedrill up` started, and what there is to say about it. */
+/** A target that `firedrill up` started, with its output. */
 export interface Started {
-  /** Null where there is no Kubernetes. */
+  /** Null without Kubernetes. */
   readonly kubeconfig: string | null;
   readonly json: object;
-  /** For people; `kubeconfig` is the file that they are to use. */
+  /** Human-readable output; `kubeconfig` is the file to recommend. */
   readonly lines: (kubeconfig: string | null) => readonly string[];
 }
 
-/** How targets of a type are made. A spec of another type says nothing about this one. */
+/** Creates targets of one type. A spec of another type is ignored. */
 export interface TargetMaker {
-  /** Options of `firedrill up` that are for it, besides those of every type. */
+  /** Options of `firedrill up` that are specific to this type. */
   readonly flags: readonly string[];
-  /** What to do instead of using an option of another type's; absent: choose that type. */
+  /** Advice for when another type's option is used; by default, to choose that type. */
   readonly instead?: string;
-  /** What a run gets that names no target. */
+  /** The spec for a run that names no target. */
   readonly specFor: (asked: TargetSpec | null, overrides: TargetOverrides, needsKubernetes: boolean) => TargetSpec;
-  /** One target that serves all of `specs`; null where every run gets one of its own. */
+  /** Merges `specs` into one shared target; null if every run gets its own. */
   readonly shared: ((spec: TargetSpec, specs: readonly TargetSpec[]) => TargetSpec) | null;
-  /** Makes one for a run; or uses one that `spec` names, which then stays. */
+  /** Creates a target for a run, or uses the persistent one that `spec` names. */
   readonly forRun: (host: TargetHost, spec: TargetSpec, signal: AbortSignal) => Promise<{ readonly name: string; readonly stays: boolean }>;
-  /** Makes one that stays. */
+  /** Creates a persistent target. */
   readonly start: (host: TargetHost, request: StartRequest, signal: AbortSignal) => Promise<Started>;
 }
 
 /** A target as `firedrill status` lists it. */
 export interface ListedTarget {
   readonly name: string;
-  /** What it is, for its first line. */
+  /** Short description for its first line. */
   readonly about: string;
   readonly throwAway: boolean;
-  /** False: nothing of it is left to look at. */
+  /** False if nothing is left to inspect. */
   readonly there: boolean;
-  /** More about it, for --json. */
+  /** Details for --json. */
   readonly info: Readonly<Record<string, unknown>>;
 }
 
@@ -101,43 +101,43 @@ export interface ListedTarget {
 export interface TargetOfRun {
   readonly name: string;
   readonly fingerprint: string;
-  /** Of the runner's machine, when the run began. */
+  /** Boot id of the runner's machine when the run began. */
   readonly bootId: string;
-  /** Name of the runner's machine; null where the journal does not tell. */
+  /** Name of the runner's machine; null if the journal lacks it. */
   readonly hostname: string | null;
 }
 
-/** Whether the machines of a target were deleted. Not to find them is no sign of it. */
+/** Whether a target's machines were deleted. Failing to find them is not proof. */
 export interface TargetExistence {
   readonly gone: boolean;
-  /** What shows it; or why it cannot be told, and what to do. */
+  /** The evidence, or the reason that it is unknown and what to do. */
   readonly why: Text;
 }
 
 export interface TargetType {
-  /** What stands before the colon. */
+  /** The part of a target name before the colon. */
   readonly type: string;
-  /** How it is written, and what each form means. */
+  /** Accepted forms of the name, and the meaning of each. */
   readonly forms: readonly { readonly id: string; readonly title: string }[];
-  /** Null where Firedrill makes none. */
+  /** Null if Firedrill can't create this type. */
   readonly maker: TargetMaker | null;
-  /** What a target is called that only a context of a kubeconfig describes; null where there are none. */
+  /** Names a target that is described only by a kubeconfig context; null if this type has no such targets. */
   readonly nameByContext: ((context: string) => string) | null;
-  /** What its targets ask of the Kubernetes API, whatever is drilled, or to be looked at alone; null where Firedrill is the administrator. */
+  /** Kubernetes API permissions that its targets need for any run, or just for inspection; null if Firedrill is the administrator. */
   readonly permissions: ((purpose: "run" | "look") => Promise<readonly Permission[]>) | null;
-  /** Throws TARGET_UNKNOWN where there is none of that name. */
+  /** Throws TARGET_UNKNOWN if no target has that name. */
   readonly open: (host: TargetHost, request: OpenRequest, signal: AbortSignal) => Promise<Target>;
-  /** Takes one away, and gives what was running. `force`: also one that Firedrill did not make. */
+  /** Destroys a target and returns what was running. `force` also allows one that Firedrill did not create. */
   readonly destroy: (
     host: TargetHost,
     request: { readonly name: string; readonly force: boolean },
     signal: AbortSignal,
   ) => Promise<{ readonly stopped: readonly string[] }>;
-  /** Names of those made from this home, also where their description is damaged. */
+  /** Names of the targets created from this home directory, including those with a damaged description. */
   readonly names: (home: string) => Promise<readonly string[]>;
-  /** Those made from this home. */
+  /** Targets created from this home directory. */
   readonly list: (host: TargetHost, signal: AbortSignal) => Promise<readonly ListedTarget[]>;
-  /** One by name that was not made from this home. Throws TARGET_UNKNOWN where there is none; null: this type has no others. */
+  /** Finds a target that was not created from this home directory, or throws TARGET_UNKNOWN. Null if this type has no such targets. */
   readonly find: ((host: TargetHost, name: string, signal: AbortSignal) => Promise<ListedTarget>) | null;
   readonly fate: (host: TargetHost, run: TargetOfRun, signal: AbortSignal) => Promise<TargetExistence>;
   /** Name of the context in the kubeconfigs that `firedrill up` writes. */
