@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-/** What is said of the steady state after a run. */
+/** The steady-state observations recorded after a run. */
 async function normalAfter(expected: string, leftBroken: boolean) {
   const text = `apiVersion: firedrill.dev/v1
 kind: Playbook
@@ -35,16 +35,16 @@ spec:
   return events.flatMap((event) => (event.type === "observed" ? [[event.data.what, event.data.ok, event.data.detail]] : []));
 }
 
-test("a cluster that is left broken is not back to normal because nothing was expected of it", async () => {
+test("a cluster left broken is not reported as normal when the playbook expects nothing", async () => {
   expect(await normalAfter("", true)).toEqual([["normalRestored", false, "what was broken could not all be put back"]]);
   expect(await normalAfter("", false)).toMatchObject([["normalRestored", true, expect.stringContaining("holds")]]);
 });
 
-test("where something was expected, that decides", async () => {
+test("the playbook's expectations decide whether the cluster is back to normal", async () => {
   expect(await normalAfter("etcd-healthy", true)).toMatchObject([["normalRestored", true, expect.stringContaining("holds")]]);
 });
 
-test("keys are cleaned up where there is an etcd to ask", () => {
+test("etcd keys are cleaned up only if the target has etcd access", () => {
   const opsOn = (target: ReturnType<typeof memoryTarget>) => ownLeftovers(target, "r", null).map(({ op }) => op);
   expect(opsOn(memoryTarget({ kubernetes: "own" }))).toEqual(["etcd.deletePrefix", "kube.deleteNamespace"]);
   expect(opsOn(memoryTarget({ kubernetes: "own", lacks: ["etcd"] }))).toEqual(["kube.deleteNamespace"]);

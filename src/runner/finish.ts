@@ -1,4 +1,4 @@
-// What comes after the method: the steady state once more, the data check that counts, cleaning up, and a look for leftovers.
+// Steps after the method: the steady-state check, the final data check, cleanup and the residue scan.
 
 import { errorText } from "../core/errors.ts";
 import { RUN_LABEL, runLabel, runNamespace } from "../core/kube/client.ts";
@@ -23,13 +23,13 @@ import { findResidue, lookAtCluster } from "./recheck.ts";
 import type { StepContext } from "./step.ts";
 import { checkData } from "./watch/watch.ts";
 
-/** Time for looking at what a run left behind, ms. */
+/** Time allowed for the residue scan. */
 const RESIDUE_BUDGET_MS = 30_000;
 const CLEANUP_BUDGET_MS = 120_000;
 const DATA_CHECKS = 3;
 const DATA_CHECK_PAUSE_MS = 500;
 
-/** Holds the playbook's `after.expect` against the cluster; a failure is a finding. `leftBroken`: what was broken could not all be put back. */
+/** Checks the playbook's `after.expect`; a failure is a finding. `leftBroken` means that an undo failed. */
 export async function checkAfter(
   options: Pick<RunOptions, "playbook" | "registry">,
   context: Pick<StepContext, "checkContext">,
@@ -61,10 +61,10 @@ export async function checkAfter(
       }),
     );
     appendIfPossible(journal, { type: "assertion.checked", data: checked });
-    // What nobody could judge is no sign that something is not as before; it makes the run inconclusive by itself.
+    // An unclear check is not a failure; it makes the run inconclusive on its own.
     if (!checked.ok && checked.unclear !== true) failed.push(checked.assertion);
   }
-  // Where nothing is expected nothing fails: that says nothing of a cluster that is left broken.
+  // With no expectations nothing can fail, which must not make a broken cluster look normal.
   const unasked = leftBroken && options.playbook.after.expect.length === 0;
   const ok = failed.length === 0 && !unasked;
   const seen: Message = ok
@@ -76,7 +76,7 @@ export async function checkAfter(
   appendIfPossible(journal, { type: "observed", data });
 }
 
-/** The check that counts for RPO: after the last write, and long enough after it that nothing can land any more. Null: it could not be made. */
+/** The data check that decides the RPO, made once no pending write can still commit. Null if it could not be made. */
 export async function lastDataCheck(
   context: Pick<StepContext, "target" | "journal">,
   measure: Pick<Measuring, "sentinel" | "writes" | "earlier" | "waitUntilNothingCanLand">,
@@ -87,7 +87,7 @@ export async function lastDataCheck(
   const options = { target: context.target, sentinel: measure.sentinel, writes: measure.writes, earlier: measure.earlier };
   let last: SentinelCheck | null = null;
   let problem: Text = "";
-  // On a busy machine one look may run out of its time, and the next one not.
+  // On a busy machine one attempt may time out and the next succeed.
   for (let attempt = 1; attempt <= DATA_CHECKS && last?.complete !== true && !budget.signal.aborted; attempt++) {
     try {
       if (attempt > 1) await sleep(DATA_CHECK_PAUSE_MS, budget.signal);
@@ -104,7 +104,7 @@ export async function lastDataCheck(
   return last;
 }
 
-/** What measuring writes: keys in etcd, and canaries in Kubernetes, in a namespace of their own or in the one that the playbook names. */
+/** Operations that delete what measuring wrote: etcd keys, and canaries in the run's namespace or the one that the playbook names. */
 export function ownLeftovers(target: Target, runId: string, namespace: string | null): readonly Op[] {
   return [
     ...(target.capabilities.has("etcd") ? [deleteRunKeys(runId)] : []),
@@ -112,14 +112,14 @@ export function ownLeftovers(target: Target, runId: string, namespace: string | 
   ];
 }
 
-/** Probing pods in their own namespace. An account that may not list them has made none. */
+/** Operations that delete probing pods from their namespace. Without list permission we cannot have created any. */
 export async function probingPodLeftovers({ kube }: Target, runId: string, signal: AbortSignal): Promise<readonly Op[]> {
   const query = { namespace: PROBES_NAMESPACE, labelSelector: `${RUN_LABEL}=${runLabel(runId)}` };
   const pods = await kube?.list("pods", query, signal).catch(() => undefined);
   return pods === undefined || pods.items.length === 0 ? [] : [deleteRunCanaries(runId, PROBES_NAMESPACE)];
 }
 
-/** A run that ended before its method may have checked the steady state with canaries: what was refused leaves nothing behind. */
+/** A run that ended before its method may have created canaries for the steady state, and a refused run must leave nothing behind. */
 async function removeEarlyCanaries(
   target: Target,
   runId: string,
@@ -132,7 +132,7 @@ async function removeEarlyCanaries(
   await performOpsStubbornly({ target, journal }, "-", "cleanup", [deleteRunCanaries(runId, namespace)], signal);
 }
 
-/** Takes away what procedures left on purpose and what measuring wrote, then looks for anything else of ours. */
+/** Removes what procedures kept on purpose and what measuring wrote, then scans for other residue. */
 export async function cleanUp(
   options: RunOptions,
   runId: string,

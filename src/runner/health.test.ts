@@ -5,7 +5,7 @@ import { provedHealthy } from "./health.ts";
 
 const never = new AbortController().signal;
 
-test("a whole target is healthy, and it says what was looked at", async () => {
+test("a healthy target is reported with what was checked", async () => {
   const health = await provedHealthy(memoryTarget({ kubernetes: "own" }), never);
   expect(health.healthy).toBe(true);
   expect(messageText(health.because)).toMatch(/^3 members, \d+ components, \d+ nodes well, nothing left behind$/);
@@ -27,7 +27,7 @@ test("an interruption ends the wait", async () => {
   await expect(provedHealthy(target, AbortSignal.timeout(20), 60_000)).rejects.toThrow();
 });
 
-test("keys of a run that is over, landed late, are removed and no reason to wait; what else is left is", async () => {
+test("late keys from a finished run are removed, and other residue makes the target unhealthy", async () => {
   const memory = memoryTarget();
   const late = { kind: "filler-keys", what: "2 keys", fix: [{ op: "etcd.deletePrefix", prefix: "/firedrill/old/" } as const] };
   const aside = { kind: "data-aside", what: "data of m1 set aside", fix: [] };

@@ -1,4 +1,4 @@
-// Whether a target is whole, by looking: what the next drill on it starts from, and what a reader of its report relies on.
+// Verifies that a target is healthy, which the next drill and the readers of its report rely on.
 
 import { errorText } from "../core/errors.ts";
 import { isComponentUp } from "../core/kube/client.ts";
@@ -11,21 +11,21 @@ import { deadline, monoMs } from "../util/clock.ts";
 import { poll } from "../util/poll.ts";
 import { removeLateKeys } from "./undo/late-keys.ts";
 
-/** A node that was off is ready within seconds, its pods within 40 s; a lease takes 15 s to change hands; images are there. */
+/** A restarted node is ready within seconds and its pods within 40 s; a lease takeover takes 15 s; images are already pulled. */
 const HEALTHY_WITHIN_MS = 240_000;
 const POLL_EVERY_MS = 1_000;
 const LIST_WITHIN_MS = 10_000;
 
 export interface Health {
   readonly healthy: boolean;
-  /** What was found to be well, or what is not. */
+  /** Summary of what is healthy, or the problems found. */
   readonly because: Text;
   /** Members, machines and nodes that are down. */
   readonly down: readonly string[];
   readonly tookMs: number;
 }
 
-/** Waits until every member votes and answers, every component is up, every machine runs, every node is ready, and nothing of ours is left. */
+/** Waits until all members vote and respond, all components, machines and nodes are up, and no residue is left. */
 export async function provedHealthy(target: Target, signal: AbortSignal, withinMs: number = HEALTHY_WITHIN_MS): Promise<Health> {
   const startMs = monoMs();
   let wrong: readonly Text[] = [];
@@ -52,7 +52,7 @@ async function look(
   signal: AbortSignal,
 ): Promise<{ readonly wrong: readonly Text[]; readonly down: readonly string[]; readonly well: Text }> {
   const [view, found, nodes] = await Promise.all([target.readState(signal), target.residue([], signal), nodesOf(target, signal)]);
-  // Through quorum, so there has to be one.
+  // Deleting keys needs a quorum.
   const residue = view.leader === null ? found : await removeLateKeys(target, found, () => undefined, signal);
   const components = view.kube?.components ?? [];
   // Without access to the control plane nodes no holder can be matched to a process.
@@ -86,7 +86,7 @@ async function look(
   return { wrong, down: [...down], well: say`${joinTexts(counts.filter((count) => count.with?.[0] !== 0))} well, nothing left behind` };
 }
 
-/** Null when the API does not answer; empty where there is none. */
+/** Null if the API does not respond; empty if the target has none. */
 async function nodesOf(target: Target, signal: AbortSignal): Promise<readonly Node[] | null> {
   if (target.kube === null) return [];
   try {

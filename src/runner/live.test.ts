@@ -7,7 +7,7 @@ const row: ProbeRow = { row: 0, probe: "p", type: "api-read", endpoint: "front",
 const samples = (from: number, to: number, code: Sample[1]): readonly Sample[] =>
   Array.from({ length: to - from }, (_, n): Sample => [from + n, code, 1]);
 
-test("good since the first answer after an outage", () => {
+test("a probe is good from the first response after an outage", () => {
   const live = liveProbes();
   live.start([row], 0);
   live.samples(0, samples(0, 10, SAMPLE.ok));
@@ -17,7 +17,7 @@ test("good since the first answer after an outage", () => {
   expect(live.goodSinceMs("p", 8000)).toBe(6001);
 });
 
-test("a stall of ours near the end of an outage does not hide the outage", () => {
+test("a runner stall near the end of an outage does not hide the outage", () => {
   const live = liveProbes();
   live.start([row], 0);
   live.samples(0, samples(0, 10, SAMPLE.ok));
@@ -27,7 +27,7 @@ test("a stall of ours near the end of an outage does not hide the outage", () =>
   expect(live.goodSinceMs("p", 8000)).toBe(6001);
 });
 
-test("a stall while all is well is no outage", () => {
+test("a stall while healthy is not an outage", () => {
   const live = liveProbes();
   live.start([row], 0);
   live.samples(0, samples(0, 10, SAMPLE.ok));
@@ -36,7 +36,7 @@ test("a stall while all is well is no outage", () => {
   expect(live.goodSinceMs("p", 5000)).toBe(0);
 });
 
-test("a long stall may hide an interruption: what is proved good lies before or after it", () => {
+test("proven uptime never spans a long stall, which may hide an interruption", () => {
   const live = liveProbes();
   live.start([row], 0);
   live.samples(0, samples(0, 20, SAMPLE.ok));
@@ -50,7 +50,7 @@ test("a long stall may hide an interruption: what is proved good lies before or 
   expect(live.provedGoodMs("p")).toBe(900);
 });
 
-test("at a gentle pace one shot that fails on every endpoint is an interruption", () => {
+test("at a gentle pace one sample that fails on every endpoint is an interruption", () => {
   const live = liveProbes();
   live.start(
     [0, 1].map((row) => ({ row, probe: "p", type: "api-read", endpoint: `e${row}`, everyMs: 1000, deadlineMs: 1000, t0Ms: 0 })),

@@ -1,5 +1,5 @@
-// What the probes say right now: for stop conditions, for knowing when to stop waiting, and for the live strip. The record's numbers
-// are not made from this but from every sample, afterwards.
+// Current probe state, for stop conditions, recovery waits and the live strip. The record's numbers are computed afterwards from all samples, not
+// from this.
 
 import { SAMPLE } from "../core/probe.ts";
 import { declaredProbe, samplesElsewhere } from "../core/records/customers.ts";
@@ -10,9 +10,9 @@ import { outageThresholdMs } from "../measure/threshold.ts";
 export interface LiveProbe {
   readonly probe: string;
   readonly everyMs: number;
-  /** When any endpoint last succeeded, ms since run start; null never. */
+  /** Time of the last success on any endpoint, ms since run start; null if none. */
   readonly lastOkMs: number | null;
-  /** End of the last interruption seen; null none yet. */
+  /** End of the last interruption seen; null if none. */
   readonly lastOutageEndMs: number | null;
 }
 
@@ -20,17 +20,17 @@ export interface Live {
   readonly start: (rows: readonly ProbeRow[], nowMs: number) => void;
   readonly samples: (row: number, samples: readonly Sample[]) => void;
   readonly probes: () => readonly LiveProbe[];
-  /** Our own stall: time that counts neither as up nor as down. */
+  /** Records a runner stall, which counts as neither up nor down. */
   readonly stalled: (fromMs: number, toMs: number) => void;
-  /** The probe delivers no more samples, so nothing waits for it and it stops no run. */
+  /** Drops a probe that delivers no more samples, so that it neither delays nor stops the run. */
   readonly drop: (probe: string) => void;
-  /** All of our own stalls so far. */
+  /** Total duration of runner stalls so far. */
   readonly stalledMs: () => number;
   /** ms since a probe last succeeded; 0 before it started. */
   readonly downForMs: (probe: string, nowMs: number) => number;
-  /** Since when a probe has been free of interruptions, ms since run start; null while it is down. */
+  /** Start of a probe's current uninterrupted period, ms since run start; null while it is down. */
   readonly goodSinceMs: (probe: string, nowMs: number) => number | null;
-  /** The longest time since its last interruption in which none can have gone unseen either. */
+  /** Longest period since the last interruption that can't hide an unseen one. */
   readonly provedGoodMs: (probe: string) => number;
 }
 
@@ -39,16 +39,16 @@ interface State {
   readonly startedMs: number;
   lastOkMs: number | null;
   lastOutageEndMs: number | null;
-  /** As it was answered, whatever our own process did meanwhile. */
+  /** Actual time of the last response, not adjusted for runner stalls. */
   lastAnswerMs: number;
   /** End of the last pause that is long enough for an interruption. */
   answeredSinceMs: number;
   provedGoodMs: number;
-  /** When the last shot was due that failed on every endpoint. */
+  /** Due time of the last sample that failed on every endpoint. */
   failedDueMs: number | null;
-  /** Of a probe that samples elsewhere: when its last known failure was due. Its silence is no outage. */
+  /** Due time of the last known failure of a remote probe, whose silence is not an outage. */
   lastFailureMs: number | null;
-  /** Endpoints that failed, by the number of a shot that others have yet to fail. */
+  /** Count of failed endpoints by sample number, until all have failed. */
   readonly failing: Map<number, number>;
 }
 
@@ -58,7 +58,7 @@ export function liveProbes(): Live {
   let stalledMs = 0;
   const up = (state: State, nowMs: number): boolean =>
     nowMs - (state.lastOkMs ?? state.startedMs) <= outageThresholdMs(state.everyMs) + REPORTING_DELAY_MS;
-  // At a gentle pace whole outages are shorter than the pause that counts as one.
+  // At a gentle pace, an entire outage can be shorter than the pause threshold.
   const noteFailure = (state: State, { probe, type, t0Ms, everyMs }: ProbeRow, n: number): void => {
     if (state.lastFailureMs !== null) state.lastFailureMs = Math.max(state.lastFailureMs, t0Ms + n * everyMs);
     if (!standsForClients(type)) return;
@@ -114,7 +114,7 @@ export function liveProbes(): Live {
     stalled: (fromMs, toMs) => {
       stalledMs += toMs - fromMs;
       for (const state of states.values()) {
-        // One that was down before stays down: a stall must not make an outage look shorter than it was.
+        // A probe that was down stays down, so that a stall can't shorten an outage.
         if (state.lastOkMs !== null && up(state, fromMs)) state.lastOkMs = Math.max(state.lastOkMs, toMs);
       }
     },
@@ -138,5 +138,5 @@ export function liveProbes(): Live {
   };
 }
 
-/** Samples arrive in batches: this much later than they were taken, at most, ms. */
+/** Maximum delay between taking a sample and receiving its batch. */
 const REPORTING_DELAY_MS = 500;

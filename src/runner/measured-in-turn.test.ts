@@ -1,4 +1,4 @@
-// The promise of taking turns: a run that was sampled so says the same as one in which every shot was fired.
+// Sampling members in turn must give the same results as sending every sample.
 import { assert, constantFrom, integer, property } from "fast-check";
 import { describe, expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
@@ -14,10 +14,10 @@ import { takeTurns } from "../probes/turns.ts";
 const EVERY_MS = 20;
 const UNTIL_MS = 40_000;
 const FAULT_MS = 10_000;
-/** The dead-man is armed between the word to the probes and the fault. */
+/** The undo timer is armed between notifying the probes and injecting the fault. */
 const TOLD_BEFORE_MS = 60;
 
-/** Samples three members that behave as told, each shot or in turn, and folds what came of it. */
+/** Samples three scripted members, at full rate or in turn, and folds the result. */
 function measured(members: readonly Behaviour[], inTurn: boolean, pace = 1): RunRecord {
   const rows = members.map((_, index) =>
     row({
@@ -65,8 +65,8 @@ function rowOf(record: RunRecord, endpoint: string): ProbeSummary {
 const restored = ({ steps }: RunRecord) => steps[0]?.recoveries.find(({ kind }) => kind === "serviceRestored")?.measured;
 
 describe("sampled in turn", () => {
-  test.each([1, 2, 4])("a leader's crash has the same recovery, with the same bounds, at a fraction of the shots (pace %i)", (pace) => {
-    // The dead leader refuses until it is brought back; the others hold what they are asked until one of them leads.
+  test.each([1, 2, 4])("a leader crash has the same recovery and bounds with a fraction of the samples (pace %i)", (pace) => {
+    // The dead leader refuses until it is restarted; the others hold requests until one of them leads.
     const members = [down(FAULT_MS, 25_000), held(FAULT_MS, 11_240, 1000), held(FAULT_MS, 11_240, 1000)];
     const [every, inTurn] = [measured(members, false), measured(members, true, pace)];
     expect(restored(inTurn)).toEqual(restored(every));
@@ -78,7 +78,7 @@ describe("sampled in turn", () => {
     expect(rowOf(inTurn, "m2").shots).toBeLessThan(rowOf(every, "m2").shots * 0.6);
   });
 
-  test("an outage that nobody announced is seen, of one member and of all, and its bounds hold the true length", () => {
+  test("an unannounced outage of one or all members is detected, and its bounds contain the true length", () => {
     assert(
       property(
         integer({ min: 3000, max: 8000 }),
@@ -91,7 +91,7 @@ describe("sampled in turn", () => {
             true,
             pace,
           );
-          // Shorter than a member's rest it may pass between two shots.
+          // An outage shorter than a member's turn may fall between two samples.
           if (lengthMs >= 3 * pace * EVERY_MS) expect(rowOf(one, `m${which + 1}`).gaps).toHaveLength(1);
           expect(rowOf(one, "any").gaps).toEqual([]);
           const whole = rowOf(
@@ -113,7 +113,7 @@ describe("sampled in turn", () => {
   });
 });
 
-test("no rest is as long as a pause that counts as an interruption", () => {
+test("the gap between a member's turns stays below the outage threshold", () => {
   const members = ["m1", "m2", "m3", "m4", "m5"].map((name) => ({ name, clientUrl: "https://127.0.0.1:1" }));
   for (const type of ["etcd-write", "etcd-redundancy"]) {
     for (let everyMs = 5; everyMs <= 3000; everyMs += 5) {

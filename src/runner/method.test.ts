@@ -3,7 +3,7 @@ import type { StepIntent } from "../core/records/event.ts";
 import { runMethod } from "./method.ts";
 import type { StepContext } from "./step.ts";
 
-/** Whether recoveries are waited for before a fault goes in, while another is open whose undo has this many operations. */
+/** Whether the next fault waits for recovery while an open step's undo has this many operations. */
 async function waits(operations: number): Promise<boolean> {
   const intent = { undo: Array.from({ length: operations }, () => ({})) } as unknown as StepIntent;
   let waited = false;
@@ -11,7 +11,7 @@ async function waits(operations: number): Promise<boolean> {
     seed: 1,
     open: [] as StepIntent[],
     playbook: { method: [{ kind: "drill", name: "Stop" }] },
-    // Whatever a step does first.
+    // Throws on the first thing that a step does.
     plan: {
       get steps(): never {
         throw new Error("begun");
@@ -26,6 +26,6 @@ async function waits(operations: number): Promise<boolean> {
   return waited;
 }
 
-test("a fault that is still in is joined by the next; one that needs no undo is over, and its recovery measured first", async () => {
+test("the next fault overlaps an open one, but waits for recovery from one that needs no undo", async () => {
   expect([await waits(0), await waits(1)]).toEqual([true, false]);
 });

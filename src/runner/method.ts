@@ -10,17 +10,17 @@ import { stepIds } from "./plan/plan.ts";
 import { runDrillStep, type StepContext } from "./step.ts";
 import { type Undone, undoStep } from "./undo/undo.ts";
 
-/** The first fault goes in at a random phase of the probes' and the cluster's own ticks, up to this much later, ms. */
+/** Maximum random delay of the first fault, which varies its phase against probe and cluster ticks. */
 const PHASE_JITTER_MS = 500;
 
-/** Runs a playbook's steps in order. Throws at the first that cannot be carried out; undoing what is still in is the caller's business. */
+/** Runs a playbook's steps in order. Throws at the first that fails; the caller must undo open faults. */
 export async function runMethod(context: StepContext, signal: AbortSignal): Promise<void> {
   await sleep(seeded(context.seed)() * PHASE_JITTER_MS, signal);
   for (const [index, step] of context.playbook.method.entries()) {
     signal.throwIfAborted();
     if (step.kind === "drill") {
       const earlier = context.playbook.method.slice(0, index).filter(({ kind }) => kind === "drill");
-      // Faults that are still in are meant to be in together. One without an undo, such as a killed pod, is over.
+      // Open faults are meant to overlap. One without an undo, such as a killed pod, is already over.
       if (context.open.every(({ undo }) => undo.length === 0))
         await context.holdEarlier?.(
           earlier.map(({ name }) => name),
@@ -32,8 +32,8 @@ export async function runMethod(context: StepContext, signal: AbortSignal): Prom
 }
 
 /**
- * Why a completed procedure is not undone; null when it can be. Everything above etcd follows revisions: with older data below them, API servers, kubelets
- * and controllers wait for revisions that are long past, and see no change for hours.
+ * The reason a completed procedure can't be undone, or null. Everything above etcd tracks revisions: on older data, API servers, kubelets and
+ * controllers wait for revisions long past and miss changes for hours.
  */
 function whyKept({ settled, target }: StepContext, name: string): Message | null {
   const movesData = settled.some((intent) => intent.name === name && rewindsEtcd(intent.undo));
@@ -41,14 +41,14 @@ function whyKept({ settled, target }: StepContext, name: string): Message | null
   return say`"${name}" has completed and stays: with older data below them, API servers, kubelets and controllers would miss changes`;
 }
 
-/** Undoes an earlier step, also one whose procedure has completed: what it set aside is kept until the end of the run. Null: it changed nothing. */
+/** Undoes an earlier step, even a completed procedure, whose set-aside data is kept until the run ends. Null if the step changed nothing. */
 async function undoByName(context: StepContext, name: string, signal: AbortSignal): Promise<Undone | null> {
   const { open, settled, journal, runId } = context;
   const completed = settled.find((intent) => intent.name === name && intent.undo.length > 0);
   let concluded = (): void => undefined;
   if (completed !== undefined) {
     concluded = await context.concludeRecovery(signal);
-    // On the disk first: whoever recovers this run must not take the way back for a leftover.
+    // Journal this first, so that `recover` doesn't mistake the data needed for the undo for residue.
     journal.append({ type: "step.reopened", data: { step: completed.step } });
     settled.splice(settled.indexOf(completed), 1);
     open.push(completed);

@@ -1,4 +1,4 @@
-// A run whose way back cannot be gone is refused while everything is still whole.
+// A run whose undo would lack tools or space is refused before anything is broken.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -55,7 +55,7 @@ test("a run is refused with everything that is missing, and touches nothing", as
   }
 });
 
-test("what is missing is told in Chinese, too", () => {
+test("missing needs are translated into Chinese", () => {
   const missing = checkNeeds({ needs } as unknown as Plan);
   expect(missing.detail).toBe(
     "cp-1 needs etcd's restore tool to restore a snapshot: none; install it. cp-2 needs etcd's restore tool to restore a snapshot: none; install it",

@@ -1,4 +1,4 @@
-// A copy of the journal on another machine, from which somebody else can finish the undo.
+// A copy of the journal on another machine, from which another operator can finish the undo.
 import type { RunEvent } from "../core/records/event.ts";
 import { recorded } from "../core/records/recorded.ts";
 import type { Journal } from "../journal/journal.ts";
@@ -6,14 +6,14 @@ import { say, type Text } from "../text/say.ts";
 
 export interface OffsiteCopy {
   readonly saw: (event: RunEvent) => void;
-  /** Waits until the copy has what is on this disk now. Gives why it doesn't. */
+  /** Waits until the copy has caught up with the local disk. Returns the reason if it hasn't. */
   readonly secure: (withinMs: number, signal: AbortSignal) => Promise<Text | null>;
   /** The run.json of each earlier run there that restored a backup, newest first. */
   readonly earlierRehearsals?: (signal: AbortSignal) => AsyncIterable<string>;
 }
 
 const WAIT_MS = 15_000;
-/** An earlier fault lasts longer by this wait, and its timer keeps running. */
+/** Shorter, because the wait prolongs an open fault while its timer keeps running. */
 const WAIT_IN_FAULT_MS = 2_000;
 
 export async function secureUndo(

@@ -40,7 +40,7 @@ import { removeLateKeys } from "./undo/late-keys.ts";
 import type { StopConditions } from "./watch/stop-conditions.ts";
 import { checkStops } from "./watch/stop-when-true.ts";
 
-/** Nodes there are; not asked for when no playbook cares. */
+/** Counts nodes, but only if the playbook has a requirement on them. */
 export async function countNodes(playbook: Playbook, target: Target, signal: AbortSignal): Promise<number> {
   if (playbook.requires.nodes === null || target.kube === null) return 0;
   return (await target.kube.list("nodes", { cached: true }, signal)).items.length;
@@ -53,8 +53,8 @@ export interface Prepared {
 }
 
 /**
- * Everything that can refuse the run, before anything is touched: capabilities, plan, guards, approval, leftovers, steady state. The cluster is taken for
- * this run until `held` is let go of.
+ * Runs all checks that can refuse the run, before anything is touched: capabilities, plan, guards, approval, residue, steady state. Claims the
+ * cluster until `held` is disposed.
  */
 export async function prepareRun(
   options: RunOptions,
@@ -113,7 +113,7 @@ export async function prepareRun(
       ),
     },
   ]);
-  // After the look for leftovers: an API server that somebody's drill left down is named there, and cannot be asked for nodes.
+  // After the residue scan, which reports an API server that an earlier drill left down and that couldn't list nodes.
   guard(checkRequires(playbook, view, facts.versions["etcd"], await countNodes(playbook, target, signal)));
   const plan = withCommands(await makeRunPlan(options, target, signal), options);
   const digest = planDigest(plan);
@@ -168,11 +168,11 @@ function mayRestoreOlderData({ method }: Playbook, registry: Registry): boolean 
   });
 }
 
-/** The last thing before the first fault: a run that anything refuses leaves its approval good. */
+/** Called right before the first fault, so that a refused run leaves its approval valid. */
 export function spendApproval({ home, exercise, approval = null }: RunOptions, runId: string, journal: Journal): void {
   const used = usedApproval(approval);
   if (used !== null) {
-    // In the home first: a runner that dies between the two has used it up all the same.
+    // Record it in the home folder first, so that it counts as used even if the runner dies before journaling it.
     useApproval(home, used.approved.nonce, exercise?.part.id ?? runId);
     journal.append({ type: "approval.used", data: used });
   }

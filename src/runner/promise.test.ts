@@ -1,5 +1,5 @@
-// The product's central promise: the undo is on the disk and a timer with it is armed, only then something breaks, and it is shown to have broken. Whatever
-// happens then, everything is put back, the last first, and what could not be stays known.
+// The central guarantee: a fault is injected only after its undo is on disk and its timer is armed, and its effect is then verified. Whatever
+// happens next, everything is undone in reverse order, and failed undos stay on record.
 import { expect, test, vi } from "vitest";
 import { watchedRun } from "../../test/support/watched-run.ts";
 import type { RunEvent } from "../core/records/event.ts";
@@ -13,7 +13,7 @@ vi.mock("node:fs", async (original) => {
   };
   return { ...fs, fsyncSync };
 });
-// Twenty times as fast: what is waited for here are tries and looks.
+// Run the clock twenty times faster, since the only waits here are retries and polls.
 vi.mock("../util/clock.ts", async (original) => {
   const clock = await original<typeof import("../util/clock.ts")>();
   return {
@@ -32,7 +32,7 @@ const undone = (member: string): readonly string[] => [`start ${member}`, "undon
 const starts = (member: string, op: { readonly op: string; readonly member?: string }): boolean =>
   op.op === "member.start" && op.member === member;
 
-test("nothing breaks before its way back is on the disk and in a timer; what broke is shown, and undone last first", async () => {
+test("faults follow a durable undo and an armed timer, are verified, and are undone in reverse order", async () => {
   using run = await watchedRun(["m2", "m3"], disk.synced);
   expect(run.log).toEqual([...killed("m2"), ...killed("m3"), ...undone("m3"), ...undone("m2")]);
   expect([run.result.exitCode, run.timers(), run.open()]).toEqual([0, [], []]);
@@ -54,20 +54,20 @@ test.each(["fails", "does nothing", "hangs"] as const)(
   },
 );
 
-test("an undo that works at the third try only", async () => {
+test("an undo that succeeds on the third try passes", async () => {
   let tries = 0;
   using run = await watchedRun(["m2"], disk.synced, { instead: (op) => (starts("m2", op) && ++tries < 3 ? "fails" : undefined) });
   expect(run.log).toEqual([...killed("m2"), "start m2", "start m2", ...undone("m2")]);
   expect(run.result.exitCode).toBe(0);
 });
 
-test("interrupted while a fault is in: it is undone all the same, and the next one never comes", async () => {
+test("an interrupt undoes the open fault and skips the next one", async () => {
   using run = await watchedRun(["m2", "m3"], disk.synced, { onEvent: (event, interrupt) => event.type === "hold" && interrupt() });
   expect(run.log).toEqual([...killed("m2"), ...undone("m2")]);
   expect(run.result).toMatchObject({ outcome: "aborted", exitCode: 130, leftBroken: false });
 });
 
-test("an act that fails may have broken something: it is undone", async () => {
+test("a failed act is undone, since it may have broken something", async () => {
   using run = await watchedRun(["m2", "m3"], disk.synced, { instead: (op) => (op.op === "member.stop" ? "fails" : undefined) });
   expect(run.log).toEqual([killed("m2")[0], ...undone("m2")]);
   expect(run.result).toMatchObject({ outcome: "error", leftBroken: false });
@@ -84,11 +84,8 @@ const atUndone = (event: RunEvent): boolean => event.type === "step.undone";
 test.each([
   ["between intent and act", atIntent, ["m1"], ["m2", "m1"]],
   ["after the first undo", atUndone, ["m1", "m2"], ["m2", "m1"]],
-] as const)(
-  "a runner that was killed %s: recover undoes what its journal has open, last first, and only that",
-  async (_when, last, down, back) => {
-    using run = await watchedRun(["m1", "m2", "m3"], disk.synced);
-    expect(await run.recoverFrom(down, last)).toEqual(["taken over", ...back.flatMap(undone), "given back"]);
-    expect([run.timers(), run.open()]).toEqual([[], []]);
-  },
-);
+] as const)("after a runner is killed %s, recover undoes only the open faults, in reverse order", async (_when, last, down, back) => {
+  using run = await watchedRun(["m1", "m2", "m3"], disk.synced);
+  expect(await run.recoverFrom(down, last)).toEqual(["taken over", ...back.flatMap(undone), "given back"]);
+  expect([run.timers(), run.open()]).toEqual([[], []]);
+});

@@ -4,7 +4,7 @@ import type { Json } from "../util/json.ts";
 import { proveEffect } from "./prove-effect.ts";
 
 const never = new AbortController().signal;
-/** A look that lasts until it is told to end, and throws then what ended it. */
+/** A read that hangs until aborted, then throws the abort reason. */
 const hang = async (signal: AbortSignal): Promise<Json> => {
   await sleep(60_000, signal);
   return null;
@@ -16,25 +16,25 @@ const looks = (...each: readonly ((signal: AbortSignal) => Promise<Json>)[]) => 
 const unproved = (after: Json) => ({ proved: false, because: `it is still ${JSON.stringify(after)}` });
 
 describe("an effect that does not show in time", () => {
-  test("is unproved for the reason that was last seen, not because the last look was cut short", async () => {
+  test("is unproved for the last observed reason, not because the last poll was cut short", async () => {
     const { proof, after } = await proveEffect({ ...looks(async () => 7), prove: unproved }, never);
     expect(proof).toEqual({ proved: false, because: "it is still 7" });
     expect(after).toBe(7);
   });
 
-  test("and so it is when the looks before it could not look at all", async () => {
+  test("reports the last error if all earlier polls failed", async () => {
     const { proof, after } = await proveEffect({ ...looks(() => Promise.reject(new Error("nobody answers"))), prove: unproved }, never);
     expect(proof.because).toBe("nobody answers");
     expect(after).toBeNull();
   });
 
-  test("without any look before, its time is all there is to tell", async () => {
+  test("reports the timeout if no poll completed", async () => {
     const { proof } = await proveEffect({ ...looks(), prove: unproved }, never);
     expect(proof.because).toMatch(/^no change was seen within /);
   });
 });
 
-test("what could not be looked at for a while is judged by the next look", async () => {
+test("is proved by a later poll after read errors", async () => {
   const broken = looks(
     () => Promise.reject(new Error("nobody answers")),
     async () => 8,
@@ -43,7 +43,7 @@ test("what could not be looked at for a while is judged by the next look", async
   expect(proof).toEqual({ proved: true, because: "it shows" });
 });
 
-test("an end of the run is no verdict", async () => {
+test("throws instead of giving a verdict if the run is aborted", async () => {
   const stop = new AbortController();
   const proving = proveEffect({ ...looks(), withinMs: 5_000, prove: unproved }, stop.signal);
   stop.abort(new Error("stopped"));

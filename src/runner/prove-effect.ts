@@ -1,4 +1,4 @@
-// Whether what a drill broke shows: looked at again and again until it does, or its time is up.
+// Polls until a fault's effect shows or its time is up.
 import type { Proof } from "../core/drill.ts";
 import { errorWhat } from "../core/errors.ts";
 import { recorded } from "../core/records/recorded.ts";
@@ -16,7 +16,7 @@ export interface Effect {
   readonly withinMs: number;
 }
 
-/** The last word on it, with the fingerprint that it was said of; null when none could be taken. */
+/** Returns the final proof and the fingerprint it is based on, which is null if none could be taken. */
 export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<{ readonly proof: Proof; readonly after: Json }> {
   using budget = deadline(say`proving the effect`, effect.withinMs, signal);
   let after: Json = null;
@@ -27,7 +27,7 @@ export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<
       proof = effect.prove(after);
     } catch (error) {
       signal.throwIfAborted();
-      // A look that the end of the time cut short has seen nothing: what the one before it said is the reason.
+      // A poll cut short by the deadline saw nothing, so keep the previous poll's reason.
       if (proof === null || !budget.signal.aborted)
         proof = {
           proved: false,

@@ -7,7 +7,7 @@ import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 
 const POLL_EVERY_MS = 250;
-/** An exercise that its people have left must not hold the cluster for good. */
+/** An abandoned exercise must not hold the cluster forever. */
 const ANSWER_WITHIN_MS = 3_600_000;
 
 export interface Answered {
@@ -17,7 +17,7 @@ export interface Answered {
   readonly reason?: string;
 }
 
-/** Throws GUARD_REFUSED unless the exercise is asking about that very drill, or the answer skips one whose turn has not come. */
+/** Throws GUARD_REFUSED unless the exercise is asking about this drill, or the answer skips a later one. */
 export function recordAnswer(dir: string, given: Answered): void {
   appendExercise(dir, { type: "drill.answered", data: given }, (events) => {
     if (openQuestion(events) === given.drill) return;
@@ -33,7 +33,7 @@ export function recordAnswer(dir: string, given: Answered): void {
   });
 }
 
-/** The drill that the runner waits for an answer about. */
+/** The drill for which the runner awaits an answer. */
 function openQuestion(events: ExerciseEvents): number | null {
   const last = lastStep(events);
   return last.type === "drill.asked" && answerSince(events, last.data.drill) === undefined ? last.data.drill : null;
@@ -45,7 +45,7 @@ function answerSince(events: ExerciseEvents, drill: number): Answered | undefine
   return events.slice(asked + 1).flatMap(({ type, data }) => (type === "drill.answered" && data.drill === drill ? [data] : []))[0];
 }
 
-/** The first drill that is left is running or being prepared, so a skip might come too late for it. */
+/** Whether a drill is still ahead. The first remaining one isn't: it is running or being prepared, so a skip might be too late. */
 function isAhead(events: ExerciseEvents, drill: number): boolean {
   const { type } = lastStep(events);
   if (type === "exercise.paused" || type === "exercise.finished") return false;
@@ -54,7 +54,7 @@ function isAhead(events: ExerciseEvents, drill: number): boolean {
     .some((each) => each.drill === drill);
 }
 
-/** `prompt` asks at this terminal, and gives null where it can't. */
+/** `prompt` asks at this terminal, and returns null if it can't. */
 export async function awaitAnswer(
   dir: string,
   { drill, by }: Omit<Answered, "answer">,
@@ -73,7 +73,7 @@ export async function awaitAnswer(
       recordAnswer(dir, { drill, answer, by });
     } catch (error) {
       if (!(error instanceof FiredrillError) || error.code !== "GUARD_REFUSED") throw error;
-      // A stop counts also when it comes second.
+      // A stop counts even if another answer came first.
       if (answer !== "stop") return await journaled;
     }
     return { drill, answer, by };

@@ -1,4 +1,4 @@
-// An exercise approves a rule for each drill, such as "the leader", because every drill may change who that is for the next.
+// An exercise approves a victim rule for each drill, such as "the leader", because each drill may change the next one's victims.
 
 import type { Plan } from "../../core/plan.ts";
 import type { ExerciseDigests, ExercisePlan } from "../../core/records/exercise.ts";
@@ -9,7 +9,7 @@ import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
 import type { GuardFinding } from "../guards/guards.ts";
 
-/** Everything that decides how victims are picked. */
+/** Digest of everything that determines how victims are picked. */
 export function ruleDigest({ playbook, parameters, seed, target }: Plan): string {
   return sha256(stableStringify({ playbook, parameters, seed, cluster: target.fingerprint }));
 }
@@ -22,7 +22,7 @@ export function exerciseDigest({ content, rules }: ExerciseDigests): string {
   return sha256(stableStringify({ content, rules }));
 }
 
-/** The rule is the planned one, and it picks no more victims than the plan showed. */
+/** Checks that the rule is the planned one and picks no more victims than the plan showed. */
 export function checkRule(planned: Plan, now: Plan): GuardFinding {
   const finding = (ok: boolean, detail: Message): GuardFinding => ({ guard: "approved plan", ok, ...recorded("detail", detail) });
   if (ruleDigest(planned) !== ruleDigest(now))

@@ -1,4 +1,4 @@
-// What takes a clock or a machine to go wrong.
+// Exercise failures that need a fake clock or machine.
 import { afterEach, expect, test, vi } from "vitest";
 import type { Plan } from "../../core/plan.ts";
 import type { EventBody, RunEvent } from "../../core/records/event.ts";
@@ -17,7 +17,7 @@ vi.mock("../../util/clock.ts", async (original) => ({
 afterEach(() => vi.useRealTimers());
 const signal = new AbortController().signal;
 
-test("a suspend voids the run, and time that merely passes does not", () => {
+test("a suspend voids the run, but elapsed time alone does not", () => {
   vi.useFakeTimers();
   const events: EventBody[] = [];
   const journal = { append: (event: EventBody) => events.push(event), diskFull: () => false, nowMs: () => 0 } as unknown as Journal;
@@ -34,7 +34,7 @@ test.each([
   ["a bystander is an incident, and no leftover", ["w-2"], ["w-2"]],
   ["a victim is the drill's, and so is the machine of a member", ["w-1", "store"], []],
   ["all machines at once is our way in", ["w-1", "w-2", "store"], []],
-])("silent: %s", async (_title, silent, incidents) => {
+])("unresponsive machines: %s", async (_title, silent, incidents) => {
   const machines = ["w-1", "w-2", "store"].map((name) => ({ name, power: silent.includes(name) ? "silent" : "running" }));
   const cluster = {
     readState: async () => ({ members: [{ name: "etcd1", machine: "store" }], machines }),

@@ -1,4 +1,4 @@
-// The words of every approval that does not count: English as journals have always had it, and Chinese from the same record.
+// Wording of each approval refusal: the English that journals have always had, and Chinese from the same record.
 import { expect, test } from "vitest";
 import type { Approval, KnownSigner } from "../../core/records/approval.ts";
 import { recordedText } from "../../core/records/recorded.ts";

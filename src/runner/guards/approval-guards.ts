@@ -1,4 +1,4 @@
-// Two people for a production cluster: somebody else than the operator approved this plan, for this cluster, for now, and for one run.
+// Two-person rule for production: a person other than the operator approved this plan, for this cluster, time window and one run.
 import {
   type Approval,
   approvalTarget,
@@ -16,14 +16,14 @@ import { explainRules } from "./target-guards.ts";
 
 export interface ApprovalFacts {
   readonly approval: Approval | null;
-  /** Digest of the plan as it is made now. */
+  /** Digest of the current plan. */
   readonly digest: string;
   /** For the hint. */
   readonly planFile?: string;
   readonly now: Date;
-  /** The run with its undo, at most. */
+  /** Maximum duration of the run including its undo. */
   readonly longestMs: number;
-  /** The run that used the approval up; null: none did. */
+  /** The run that used the approval, or null. */
   readonly usedBy: string | null;
 }
 
@@ -34,7 +34,7 @@ export function wantsApproval({ environment, approvers }: Pick<Target, "environm
   return environment === "production" && approvers !== undefined;
 }
 
-/** Nothing to say where no approval is required and none was given. */
+/** Returns no findings if no approval is required and none was given. */
 export function checkApproval(target: Cluster, facts: ApprovalFacts): readonly GuardFinding[] {
   const { approval } = facts;
   if (approval === null && !wantsApproval(target)) return [];
@@ -51,7 +51,7 @@ export function checkApproval(target: Cluster, facts: ApprovalFacts): readonly G
   ];
 }
 
-/** The approval, when both signatures count. */
+/** The approval, if both signatures are valid. */
 export function usedApproval(approval: Approval | null): UsedApproval | null {
   if (approval === null || !isKnown(approval.approver) || !isKnown(approval.operator)) return null;
   return { approved: approval.approved, approver: approval.approver, operator: approval.operator };

@@ -52,22 +52,22 @@ test.each<[string, () => object, readonly boolean[]]>([
   ["a token in a file that nothing has renewed", () => ({ tokenFile: file("token", jwt(1430, 10)) }), [false]],
   ["an ID token alone", () => ({ "auth-provider": { name: "oidc", config: { "id-token": jwt(0, 10) } } }), [false]],
   ["a refresh token", () => ({ "auth-provider": { name: "oidc", config: { "id-token": jwt(0, 10), "refresh-token": "r" } } }), []],
-])("a run of 20 minutes with %s", async (_what, user, expected) => {
+])("credential check for a 20-minute run with %s", async (_what, user, expected) => {
   expect(await verdicts(user(), 20 * MINUTE_MS)).toEqual(expected);
 });
 
-test("EKS tokens last 15 minutes, whatever their address says", async () => {
+test("EKS tokens last 15 minutes, whatever their URL claims", async () => {
   expect(await verdicts({ token: eksToken() }, 10 * MINUTE_MS)).toEqual([]);
 });
 
-test("client certificates count, for the API and for etcd", async () => {
+test("client certificate expiry is checked for the API and for etcd", async () => {
   const { clientCertFile } = await createPki(join(dir, "pki"), []);
   const user = { "client-certificate-data": readFileSync(clientCertFile, "base64") };
   expect(await verdicts(user, YEAR_MS, clientCertFile)).toEqual([false, false]);
   expect(await verdicts({ ...user, token: jwt(0, 10) }, 20 * MINUTE_MS, clientCertFile)).toEqual([]);
 });
 
-test("plan and run refuse credentials that end one second before the undo may", async () => {
+test("plan and run refuse credentials that expire one second before the undo may end", async () => {
   const text = `{ apiVersion: firedrill.dev/v1, kind: Playbook, metadata: { name: a, title: A }, spec: { method: [{ name: Crash, drill: crash }] } }`;
   const parsed = parsePlaybook(text, "a.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));

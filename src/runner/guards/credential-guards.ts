@@ -1,11 +1,11 @@
-// Credentials must outlast a run and its undo: once they end, no fault can be undone through them.
+// Credentials must outlast a run and its undo, since expired ones can't undo a fault.
 import { recorded } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { GuardFinding } from "./guards.ts";
 
-/** Says nothing of credentials that last, or whose end can't be read. */
+/** Returns no findings for credentials that last long enough, or whose expiry can't be read. */
 export async function checkCredentials(
   { credentialEnds }: Pick<Target, "credentialEnds">,
   now: Date,

@@ -9,7 +9,7 @@ function thirtyRequests(atLeast: number, behave: Behaviour = () => 2) {
   });
 }
 
-test("sampling goes on for the missing requests, unless they come too late or would dilute a failure", () => {
+test("sampling continues for missing requests, unless they would come too late or dilute a failure", () => {
   expect(samplingLeftMs(thirtyRequests(0.99), 120_000)).toBe(70_000);
   expect(samplingLeftMs(thirtyRequests(0.95), 120_000)).toBe(0);
   expect(samplingLeftMs(thirtyRequests(0.999), 120_000)).toBe(0);

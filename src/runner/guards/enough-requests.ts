@@ -1,4 +1,4 @@
-// A short drill that is measured gently ends before an availability has enough requests, so the probes go on until it has.
+// A short drill at the gentle pace ends before an availability objective has enough requests, so probing continues until it has.
 
 import { countsRequests, type ObjectiveSpec } from "../../core/objective.ts";
 import type { RunEvent } from "../../core/records/event.ts";
@@ -15,7 +15,7 @@ import { appendIfPossible } from "../acts.ts";
 /** Samples reach the journal in batches. */
 const SHORTEST_WAIT_MS = 500;
 
-/** Does not wait for requests that cannot come by `untilMs`, ms since the run's start. An interruption only ends the wait. */
+/** Doesn't wait for requests that can't arrive by `untilMs` (ms since the run's start). An abort only ends the wait. */
 export async function awaitEnoughRequests(
   objectives: readonly ObjectiveSpec[],
   journal: Journal,
@@ -31,7 +31,7 @@ export async function awaitEnoughRequests(
   for (; waitMs > 0; waitMs = nextWaitMs()) await sleep(Math.max(waitMs, SHORTEST_WAIT_MS), signal).catch(() => undefined);
 }
 
-/** Requests are counted by the code that judges them. */
+/** Sampling time still needed, counted by the same code that judges the requests. */
 export function samplingLeftMs(events: readonly RunEvent[], withinMs: number): number {
   const collected = collect(events);
   // "Back to normal" is checked when sampling has ended, so waiting would count against its limit.

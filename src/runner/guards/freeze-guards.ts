@@ -1,4 +1,4 @@
-// Times in which nothing may be broken. A run has to fit in before the next one, with the time that its undo may take.
+// Change freezes. A run, including its undo, must fit before the next one.
 
 import { errorAndCure, FiredrillError } from "../../core/errors.ts";
 import type { FreezeWindow } from "../../core/records/approval.ts";
@@ -8,7 +8,7 @@ import { type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { GuardFinding } from "./guards.ts";
 
-/** Nothing to say where no freeze windows are kept. */
+/** Returns no findings if the target has no freeze calendar. */
 export function checkFreeze({ freeze }: Pick<Target, "freeze">, now: Date, longestMs: number): readonly GuardFinding[] {
   if (freeze === undefined) return [];
   const took = formatDuration(longestMs);

@@ -75,36 +75,36 @@ function judge(steps: readonly PlannedStep[], guards: Partial<Playbook["guards"]
 }
 
 describe("blast radius of the whole drill", () => {
-  test("one of three may go", () => expect(judge([step("a", ["m1"])])).toEqual([]));
+  test("one of three members may go down", () => expect(judge([step("a", ["m1"])])).toEqual([]));
   test("two of three lose quorum", () => expect(judge([step("a", ["m1", "m2"])])).toEqual(["quorum"]));
-  test("one and then another, without undo between, lose it too", () =>
+  test("two faults without an undo between them lose quorum", () =>
     expect(judge([step("a", ["m1"]), step("b", ["m2"])])).toEqual(["quorum"]));
-  test("with the first undone before the second they do not", () =>
+  test("undoing the first fault before the second keeps quorum", () =>
     expect(judge([step("a", ["m1"]), undo("a"), step("b", ["m2"])])).toEqual([]));
   test("a rehearsed procedure brings its victims back by itself", () =>
     expect(judge([step("a", ["m1"], { recovers: ["r"] }), step("b", ["m2"])])).toEqual([]));
-  test("a member that is down already counts", () =>
+  test("a member that is already down counts against quorum", () =>
     expect(judge([step("a", ["m1"])], {}, view([member("m1"), member("m2"), member("m3", { running: false, answers: false })]))).toEqual([
       "quorum",
     ]));
-  test("allowed is allowed, within the limit of members", () => {
+  test("allowQuorumLoss permits losing quorum, within maxUnavailableMembers", () => {
     expect(judge([step("a", ["m1", "m2"])], { allowQuorumLoss: true })).toEqual([]);
     expect(judge([step("a", ["m1", "m2"])], { allowQuorumLoss: true, maxUnavailableMembers: 1 })).toEqual(["maxUnavailableMembers"]);
   });
-  test("members that do not reach each other cost nothing until the one that reaches both is gone", () => {
+  test("a partition between two members is harmless until the member that reaches both goes down", () => {
     const parted = step("a", [], { membersApart: [["m2", "m3"]] });
     expect(judge([parted], { maxUnavailableMembers: 0 })).toEqual([]);
     expect(judge([parted, step("b", ["m1"])])).toEqual(["quorum"]);
     expect(judge([parted, undo("a"), step("b", ["m1"])])).toEqual([]);
     expect(judge([parted, step("b", ["m2"])])).toEqual([]);
   });
-  test("who is cut off from the leader is without service until another one leads", () => {
+  test("a member cut off from the leader is unavailable until another member leads", () => {
     const cutOff = step("a", ["m3"], { membersApart: [["m1", "m3"]] });
     expect(judge([cutOff], { maxUnavailableMembers: 0 })).toEqual(["maxUnavailableMembers"]);
     expect(judge([cutOff, step("b", ["m1"])], { maxUnavailableMembers: 1 })).toEqual([]);
     expect(judge([cutOff, step("b", ["m2"])])).toEqual(["quorum"]);
   });
-  test("a drill that gives up writes needs allowDataLoss", () => {
+  test("a drill that discards writes needs allowDataLoss", () => {
     const restore = step("a", ["m1", "m2", "m3"], { drill: "etcd-snapshot-restore", recovers: ["r"] });
     expect(judge([restore], { allowQuorumLoss: true })).toEqual(["dataLoss"]);
     expect(judge([restore], { allowQuorumLoss: true, allowDataLoss: true })).toEqual([]);
@@ -130,7 +130,7 @@ describe("API servers", () => {
   const all = kube(server(1), server(2), server(3));
   const kill = (name: string, victims: readonly string[]): PlannedStep => step(name, victims, { drill: "apiserver-kill" });
 
-  test("two of three may go, all of them only when the playbook says so", () => {
+  test("two of three API servers may go down, and all of them only with allowApiOutage", () => {
     expect(judge([kill("a", ["apiserver-1", "apiserver-2"])], {}, all)).toEqual([]);
     expect(judge([kill("a", ["apiserver-1", "apiserver-2", "apiserver-3"])], {}, all)).toEqual(["apiServers"]);
     expect(judge([kill("a", ["apiserver-1", "apiserver-2", "apiserver-3"])], { allowApiOutage: true }, all)).toEqual([]);
@@ -140,14 +140,14 @@ describe("API servers", () => {
     const [finding] = checkBlastRadius({ method: [], guards: {} } as unknown as Playbook, registry, { steps: [] } as unknown as Plan, down);
     expect(finding).toMatchObject({ ok: false, detail: expect.stringContaining("even before the drill") });
   });
-  test("steps that overlap add up, and one that is not ready counts already", () => {
+  test("overlapping steps add up, and an unready server counts as down", () => {
     expect(judge([kill("a", ["apiserver-1"]), kill("b", ["apiserver-2", "apiserver-3"])], {}, all)).toEqual(["apiServers"]);
     expect(judge([kill("a", ["apiserver-1"]), undo("a"), kill("b", ["apiserver-2", "apiserver-3"])], {}, all)).toEqual([]);
     expect(judge([kill("a", ["apiserver-1", "apiserver-2"])], {}, kube(server(1), server(2), server(3, { ready: false })))).toEqual([
       "apiServers",
     ]);
   });
-  test("the blast radius says how many of each are down, and of nodes", () => {
+  test("the blast radius counts the members, components and nodes that go down", () => {
     const planned = { membersDown: ["m1"], componentsDown: ["apiserver-1"], nodesDown: ["node-1"] };
     expect(describeBlastRadius(all, planned)).toBe(
       "1 of 3 voting members down, 2 left, quorum (2) kept; 1 of 3 API servers down; 1 node without new pods",
@@ -159,7 +159,7 @@ describe("API servers", () => {
   });
 });
 
-test("what a target cannot do is named by who needs it, and with the reason where the target knows one", () => {
+test("a missing capability is reported with the drill that needs it and the target's reason", () => {
   const method = ["etcd-delay", "etcd-member-stop"].map((drill) => ({ kind: "drill", drill }));
   const playbook = { method, steadyState: [], after: { expect: [] }, probes: [] } as unknown as Playbook;
   const capabilities = new Set(["etcd", "etcdProcess"] as const);
@@ -185,7 +185,7 @@ test.each([
   ["3.5.10", ">=3.5.10", true],
   ["3.4.23", ">=3.5", false],
   ["4.0.0", ">=3.6", true],
-])("%s fits %s: %s", (version, wanted, fits) => expect(versionFits(version, wanted)).toBe(fits));
+])("version %s fits requirement %s: %s", (version, wanted, fits) => expect(versionFits(version, wanted)).toBe(fits));
 
 test("quorum is counted over etcd's member list", () => {
   const stray = { name: "f4", id: "f4", peerUrl: "", clientUrl: null, learner: false, answers: false };

@@ -1,4 +1,4 @@
-// Conditions that refuse a run before anything is touched. Each says what it compared.
+// Conditions that refuse a run before anything is touched. Each reports what it compared.
 
 import { errorOf } from "../../core/errors.ts";
 import { largestFollowing } from "../../core/etcd/partition.ts";
@@ -63,7 +63,7 @@ export function checkCapabilities(
   };
 }
 
-/** A manual step that nobody can answer would fail with the faults before it already in. Problems only. */
+/** Refuses manual steps in an unattended run, where they would fail with earlier faults in place. Returns only problems. */
 export function checkAttended(playbook: Playbook, registry: Registry, isUnattended = false): readonly GuardFinding[] {
   if (!isUnattended || !needsOf(playbook, registry).some(({ needs }) => needs.includes("operator"))) return [];
   const why = inOne(
@@ -73,7 +73,7 @@ export function checkAttended(playbook: Playbook, registry: Registry, isUnattend
   return [{ guard: "capabilities", ok: false, ...recorded("detail", why) }];
 }
 
-/** `requires` of the playbook against the live target. */
+/** Checks the playbook's `requires` against the live target. */
 export function checkRequires(
   playbook: Playbook,
   view: ClusterView,
@@ -198,7 +198,7 @@ function destroysData(registry: Registry, { steps }: Plan): boolean {
   return steps.some((step) => step.drill !== null && drillOf(registry, step.drill).blastRadius === "cluster");
 }
 
-/** What a plan does to a whole cluster, the gravest first. */
+/** Cluster-wide risks of a plan, most severe first. */
 export function dangersOf(registry: Registry, plan: Plan, view: ClusterView): readonly Danger[] {
   const voters = electorateOf(view).all;
   const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver").map(({ name }) => name);
@@ -208,7 +208,7 @@ export function dangersOf(registry: Registry, plan: Plan, view: ClusterView): re
   return (["data", "quorum", "api"] as const).filter((danger) => does[danger]);
 }
 
-/** Whether an API server is left at every moment. Nothing to say where the plan takes none down. */
+/** Checks that an API server remains at all times. Returns no findings if the plan takes none down. */
 function checkApiServers(playbook: Playbook, plan: Plan, view: ClusterView): readonly GuardFinding[] {
   const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver");
   const names = servers.map(({ name }) => name);
@@ -242,7 +242,7 @@ function checkApiServers(playbook: Playbook, plan: Plan, view: ClusterView): rea
   ];
 }
 
-/** Whether a step keeps a member from the leader, and not from a quorum. */
+/** Whether a step cuts a member off from the leader, but not from a quorum. */
 function isCutOff({ victims, membersApart = [] }: PlannedStep, name: string): boolean {
   return victims.includes(name) && membersApart.some((pair) => pair.includes(name));
 }
@@ -259,7 +259,7 @@ function worstDown(plan: Plan, names: readonly string[], alreadyDown: readonly s
     const apart = steps.flatMap(({ membersApart = [] }) => membersApart);
     const lost = new Set([...alreadyDown, ...steps.flatMap((each) => each.victims.filter((name) => !isCutOff(each, name)))]);
     const left = names.filter((name) => !lost.has(name));
-    // While the leader has a quorum, whoever is cut off from it is without service. After that somebody may lead whom they reach.
+    // While the leader has a quorum, members cut off from it are unavailable. Otherwise a member that they can reach may take over.
     const led = largestFollowing(
       left.filter((name) => !steps.some((each) => isCutOff(each, name))),
       apart,
@@ -273,7 +273,7 @@ function worstDown(plan: Plan, names: readonly string[], alreadyDown: readonly s
   return worst;
 }
 
-/** Whether everything that the operations take is there. Names all that is missing, so that nobody has to come back for each. */
+/** Checks that the operations have all they need, and reports everything missing at once. */
 export function checkNeeds({ needs = [] }: Plan): GuardFinding {
   const missing = needs.filter(({ ok }) => !ok);
   return {
@@ -293,7 +293,7 @@ function lackText({ on, texts, ...words }: Need): Message {
   return cure === undefined ? lack : inOne(lack, say`${cure}{@cure}`);
 }
 
-/** Turns the first failed guard into the refusal it stands for. */
+/** Throws a refusal for the first failed guard. */
 export function refuse(findings: readonly GuardFinding[]): void {
   const failed = findings.find((finding) => !finding.ok);
   if (failed === undefined) return;

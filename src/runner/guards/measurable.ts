@@ -1,4 +1,4 @@
-// Whether a playbook can measure what it promises on this target, as far as reading tells.
+// Read-only checks that a playbook's objectives can be measured on this target.
 
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -13,7 +13,7 @@ import { stableStringify } from "../../util/json.ts";
 import { drillOf } from "../plan/plan.ts";
 import type { GuardFinding } from "./guards.ts";
 
-/** Problems only. The playbook has the intervals that it will be measured with. */
+/** Returns only problems. The playbook must already have its final probe intervals. */
 export async function checkMeasurable(
   playbook: Playbook,
   registry: Registry,
@@ -45,7 +45,7 @@ async function findObstacles(playbook: Playbook, registry: Registry, kube: KubeC
     [...distinct.values()].map(async ({ name, params, kind }) => {
       const why = await kind?.obstacle?.(kube, params, signal).catch((error: unknown) => {
         signal.throwIfAborted();
-        // A read that failed proves nothing; the baseline and the steady state will tell.
+        // A failed read proves nothing; the baseline and the steady state will catch real problems.
         if (error instanceof FiredrillError) return null;
         throw error;
       });
@@ -79,7 +79,7 @@ function checkResolution(playbook: Playbook, { environment }: Pick<Target, "envi
   });
 }
 
-/** By parameter with `find: rto.measurable`, its limit plus the two intervals of doubt that the gentle pace brings. */
+/** New values for parameters with `find: rto.measurable`: the limit plus two intervals of uncertainty from the gentle pace. */
 export function measurableLimits(written: Playbook, paced: Playbook): Readonly<Record<string, string>> {
   const slowed = sampledLimits(paced).filter(({ slowest }) =>
     written.probes.some(({ id, everyMs }) => id === slowest.id && everyMs < slowest.everyMs),
@@ -95,7 +95,7 @@ export function measurableLimits(written: Playbook, paced: Playbook): Readonly<R
   );
 }
 
-/** The limits that probes time, each with its slowest probe. */
+/** The RTO limits that probes measure, each with its slowest probe. */
 function sampledLimits({
   objectives,
   probes,

@@ -1,4 +1,4 @@
-// A run that the API would stop half-way is refused while everything is still whole.
+// A run that would hit a permission error midway is refused before anything is broken.
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
@@ -24,7 +24,7 @@ const DRAIN = "  method: [{ name: d, drill: node-drain, with: { node: w-1 }, hol
 const said = (spec: string, etcd = false): readonly string[] =>
   mergeAccesses(permissionsOf(playbook(spec), registry, etcd)).map(({ access }) => sayAccess(access));
 
-test("everything that is missing is named at once, undo included", async () => {
+test("all missing permissions are listed at once, including the undo's", async () => {
   const kube = fakeKube();
   const permissions = {
     own: [{ verbs: ["list"], on: "nodepools.karpenter.sh", purpose: say`see who would step in` }] as const,
@@ -42,11 +42,11 @@ test("everything that is missing is named at once, undo included", async () => {
   expect(finding?.detail).toContain("list nodepools.karpenter.sh");
 });
 
-test("a target whose administrator we are is not asked", async () => {
+test("permissions are not checked on a target that Firedrill administers", async () => {
   expect(await checkPermissions(playbook(DRAIN), registry, memoryTarget(), signal)).toEqual([]);
 });
 
-test("canaries take a namespace to make, or stay within the one that is named", () => {
+test("canaries need permission to create a namespace, unless the playbook names one", () => {
   const probe = "  probes: { writes: { type: api-write } }\n";
   const own = said(`${probe}${DRAIN}`);
   expect(own).toEqual(expect.arrayContaining(["create namespaces", "delete namespaces", "create configmaps in every namespace"]));

@@ -1,4 +1,4 @@
-// What a run asks of the Kubernetes API besides opening and looking at its target, and whether it may: asked for in one pass, before anything is touched.
+// Kubernetes API permissions that a run needs beyond opening and reading its target, checked in one pass before anything is touched.
 
 import { SCRATCH_PREFIX } from "../../core/backup/velero.ts";
 import { DELIVER_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
@@ -20,15 +20,18 @@ import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { GuardFinding } from "./guards.ts";
 
-/** A permission, and which part of a run it is for: `drill "node-drain"`. */
+/** A permission and the part of a run that needs it, such as `drill "node-drain"`. */
 export interface AskedPermission extends Permission {
   readonly by: string;
 }
 
-/** In place of a part that somebody wrote into a playbook. */
+/** Value of `by` for permissions that are not tied to a part of the playbook. */
 export const EVERY_RUN = "every run";
 
-/** Everything that a run of the playbook asks for. `etcd`: its members are reached as well, so that their data can be held against the API's. */
+/**
+ * All permissions that a run of the playbook needs. `etcd` means that its members are reachable too, so that their data can be compared with the
+ * API's.
+ */
 export function permissionsOf(playbook: Playbook, registry: Registry, etcd: boolean): readonly AskedPermission[] {
   const { method, steadyState, after, probes, canaries } = playbook;
   const drills = drillPermissions(playbook, registry);
@@ -49,7 +52,7 @@ export function permissionsOf(playbook: Playbook, registry: Registry, etcd: bool
   return [...all, ...by(EVERY_RUN, cleaning(all, canaries.namespace))].map((each) => placed(each, canaries.namespace));
 }
 
-/** What its drills ask for. */
+/** Permissions that the playbook's drills need. */
 export function drillPermissions({ method }: Playbook, registry: Registry): readonly AskedPermission[] {
   return method.flatMap((step) => {
     const drill = step.kind === "drill" ? registry.drills.find(({ id }) => id === step.drill) : undefined;
@@ -71,7 +74,7 @@ const CACHES: readonly Permission[] = [
   ...DELIVER_CONFIGMAPS,
 ];
 
-/** For canaries there is a namespace to look for, and where the playbook names none, one to make and remove. */
+/** Permissions to check the canaries' namespace and, if the playbook names none, to create and delete one. */
 function cleaning(asked: readonly Permission[], namespace: string | null): readonly Permission[] {
   const look: Permission = {
     verbs: ["get"],
@@ -80,13 +83,13 @@ function cleaning(asked: readonly Permission[], namespace: string | null): reado
     purpose: say`see whether the run's canaries left anything`,
   };
   const cleanup = opPermissions(canaryCleanup(namespace));
-  // Whoever makes canaries of a kind may delete them; all kinds are looked for.
+  // Permission to create a kind of canary includes deleting it, but cleanup lists all kinds.
   if (namespace !== null) return [look, ...cleanup.map((each): Permission => ({ ...each, verbs: ["list"] }))];
   if (!asked.some((each) => each.namespace === CANARY_NAMESPACE)) return [look];
   return [look, { verbs: ["create"], on: "namespaces", purpose: say`make the run's own namespace` }, ...cleanup];
 }
 
-/** A run's own namespace has a new name each time, so that roles can only allow what is done there everywhere. */
+/** Resolves a permission's namespace. A run's own namespace has a new name each time, so its permissions must be cluster-wide. */
 function placed(asked: AskedPermission, namespace: string | null): AskedPermission {
   // A scratch namespace lives only during the run, so no Role can be put into it.
   if (asked.namespace?.startsWith(SCRATCH_PREFIX) === true) return { ...asked, namespace: undefined };
@@ -94,7 +97,7 @@ function placed(asked: AskedPermission, namespace: string | null): AskedPermissi
   return asked.namespace === CANARY_NAMESPACE ? { ...asked, namespace: namespace ?? undefined } : asked;
 }
 
-/** Whether the API lets us do all that the run, its proof and its undo take. Names everything that is missing. */
+/** Checks that the API allows everything that the run, its effect check and its undo need, and lists all that is missing. */
 export async function checkPermissions(
   playbook: Playbook,
   registry: Registry,
@@ -113,7 +116,7 @@ export async function checkPermissions(
   return [{ guard: "permissions", ok: told.length === 0, ...recorded("detail", detail) }];
 }
 
-/** With those of optional probes. */
+/** Missing permissions, including those of optional probes. */
 export async function missingPermissions(
   playbook: Playbook,
   registry: Registry,

@@ -20,7 +20,7 @@ function refusals(
   return checkCircumstances(planned, on, { ...quiet, ...found }).flatMap(({ ok, detail }) => (ok ? [] : [detail]));
 }
 
-test("a quiet cluster passes, and what was found is said all the same", () => {
+test("a quiet cluster passes, and the findings are still reported", () => {
   const clocks = [{ node: "cp-1", offsetMs: -12, withinMs: 3 }];
   const findings = checkCircumstances(plan(), view(member("m1")), { ...quiet, clocks });
   expect(findings.map(({ ok }) => ok)).not.toContain(false);
@@ -32,11 +32,11 @@ test.each([
   [{ learner: true }, "m2 is a learner"],
   [{ alarms: ["NOSPACE"] }, "m2 has the alarm NOSPACE"],
   [{ raftIndex: 80_000 }, "m2 is 10000 entries behind"],
-])("etcd that is not whole is not drilled: %j", (over, told) => {
+])("unhealthy etcd is refused: %j", (over, told) => {
   expect(refusals({}, view(member("m1"), member("m2", over as Partial<MemberView>)))).toEqual([`${told}; repair etcd before you drill it`]);
 });
 
-test("clocks ten minutes apart are refused with the machine that is wrong, and the cure", () => {
+test("clocks ten minutes apart are refused, naming the wrong machine and the fix", () => {
   const clocks = [
     { node: "cp-1", offsetMs: 5, withinMs: 3 },
     { node: "cp-2", offsetMs: 600_000, withinMs: 3 },
@@ -47,7 +47,7 @@ test("clocks ten minutes apart are refused with the machine that is wrong, and t
   expect(runner[0]).toContain("the clock of this machine is 10 min behind");
 });
 
-test("everything that speaks against it is told in one pass", () => {
+test("all reasons to refuse are reported in one pass", () => {
   const clocks = [
     { node: "cp-1", offsetMs: 0, withinMs: 3 },
     { node: "cp-2", offsetMs: 600_000, withinMs: 3 },
@@ -58,7 +58,7 @@ test("everything that speaks against it is told in one pass", () => {
 const healer: Healer = { name: "MachineHealthCheck x", actsOn: "silent-node", actsAfterMs: 300_000, deletes: true, pause: "pause it" };
 const off = step("off", 240_000, { nodesDown: ["w-1"] });
 
-test("a healer that deletes a silent machine within the longest hold refuses the plan; with more time than that it is named", () => {
+test("a healer that deletes a silent machine within the longest hold refuses the plan, and a slower one is only named", () => {
   const long = plan(off, step("wait", 60_000), step("on", 0, { undoes: "off" }));
   expect(refusals({ healers: [healer] }, view(), long)).toEqual([
     "the plan keeps w-1 down for 5 min, and nothing can be undone on a machine that is deleted. MachineHealthCheck x deletes such a machine after 5 min: pause it; or hold for a shorter time",

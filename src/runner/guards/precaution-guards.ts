@@ -1,4 +1,4 @@
-// What was found out about a cluster that others use, held against the plan: every reason not to begin, in one pass.
+// Checks a plan against conditions on a shared cluster, and reports every reason not to start in one pass.
 
 import { strayText } from "../../core/etcd/voters.ts";
 import type { Plan } from "../../core/plan.ts";
@@ -10,12 +10,12 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { GuardFinding } from "./guards.ts";
 
-/** Certificates and tokens that are made on one machine must count on the others, and times in logs must fit together. */
+/** Certificates and tokens issued on one machine must be valid on the others, and log times must line up. */
 const CLOCKS_APART_MS = 60_000;
-/** A member further behind gets a whole snapshot instead of what it lacks (SnapshotCatchUpEntries in etcd's server/etcdserver). */
+/** A member further behind gets a full snapshot instead of the missing entries (SnapshotCatchUpEntries in etcd's server/etcdserver). */
 const BEHIND_ENTRIES = 5000;
 const THIS_MACHINE = "this machine";
-/** How many of a list are named. */
+/** Maximum number of list items named in a message. */
 const NAMED = 5;
 
 export function checkCircumstances(plan: Plan, view: ClusterView, found: Circumstances): readonly GuardFinding[] {
@@ -36,7 +36,7 @@ function checkChanges({ underWay, unread }: Circumstances): GuardFinding {
   return { guard, ok: true, ...recorded("detail", say`nothing is being rolled out or upgraded`) };
 }
 
-/** A missing permission refuses nothing, because an account that may not list Deployments may still drill etcd. An API that fails does. */
+/** A missing permission doesn't refuse the run, because an account that can't list Deployments may still drill etcd. A failing API does. */
 function judgeUnread(guard: string, { why, isForbidden }: Unread, seen?: Message): GuardFinding {
   const detail = isForbidden
     ? say`not checked, because a permission is missing: ${why}`
@@ -44,7 +44,7 @@ function judgeUnread(guard: string, { why, isForbidden }: Unread, seen?: Message
   return { guard, ok: isForbidden, ...recorded("detail", seen === undefined ? detail : inOne(seen, detail)) };
 }
 
-/** Every member answers, votes, raises no alarm, and is level with the others. */
+/** Checks that every member responds, votes, has no alarm and has caught up. */
 function checkMembers({ members, strays = [] }: ClusterView): readonly GuardFinding[] {
   if (members.length === 0) return [];
   const newest = Math.max(...members.map(({ raftIndex }) => raftIndex ?? 0));
@@ -64,7 +64,7 @@ function checkMembers({ members, strays = [] }: ClusterView): readonly GuardFind
   return [{ guard: "etcd members", ok, ...recorded("detail", seen) }];
 }
 
-/** The runner's own clock is one of them: its times are in the report. */
+/** Includes the runner's clock, since its times appear in the report. */
 function checkClocks(clocks: readonly ClockOffset[]): readonly GuardFinding[] {
   if (clocks.length === 0) return [];
   const all = [{ node: THIS_MACHINE, offsetMs: 0, withinMs: 0 }, ...clocks].toSorted((a, b) => a.offsetMs - b.offsetMs);
@@ -93,7 +93,10 @@ function signed(ms: number): string {
   return ms < 0 ? `−${formatDuration(-ms)}` : `+${formatDuration(ms)}`;
 }
 
-/** One that deletes a silent machine within the longest outage of a node takes the undo with it. The others are named. */
+/**
+ * Refuses if a healer would delete a silent machine within the longest node outage, which would make the undo impossible. Other healers are only
+ * named.
+ */
 function checkHealers(plan: Plan, healers: readonly Healer[], unread: Unread | undefined): GuardFinding {
   const outage = longestNodeOutage(plan);
   const deadly = healers.filter(
@@ -112,7 +115,7 @@ function checkHealers(plan: Plan, healers: readonly Healer[], unread: Unread | u
     (healer): Message => (healer.deletes ? say`${healer.name} (deletes ${when(healer)})` : say`${healer.name} (acts ${when(healer)})`),
   );
   const seen: Message = named.length === 0 ? say`no auto-repair was found` : say`may step in: ${joinTexts(named, ";")}`;
-  // Checks have no planned length, so they refuse nothing, but they and a dead runner can keep a node down until its timer fires.
+  // Checks have no planned duration, so they can't refuse a plan, but they or a dead runner can keep a node down until its timer fires.
   const timerMs = Math.max(0, ...plan.steps.filter(({ nodesDown = [] }) => nodesDown.length > 0).map(({ deadlineMs }) => deadlineMs));
   const isLate = healers.some(
     ({ deletes, actsOn, actsAfterMs }) => deletes && actsOn === "silent-node" && actsAfterMs !== null && actsAfterMs <= timerMs,

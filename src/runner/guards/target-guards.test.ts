@@ -1,4 +1,4 @@
-// A cluster that matters is broken only by a playbook that is meant for it, as the cluster that was added, and by a plan that somebody has seen.
+// A non-disposable cluster is drilled only with a playbook meant for it, a matching identity and a saved plan.
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -33,7 +33,7 @@ ${run.environments === undefined ? "" : `  environments: [${run.environments}]\n
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const target = memoryTarget({
     ...options,
-    // Whatever gets past these guards ends here, before a probe starts.
+    // A run that passes these guards is refused here, before any probe starts.
     needs: [{ on: "m1", what: "a tool", purpose: "go on", ok: false, found: "none" }],
   });
   const result = await runPlaybook(
@@ -69,11 +69,11 @@ test("a playbook that does not name the target's environment is refused with the
   expect(narrow.result.reasons[0]).toContain("is a disposable cluster, and the playbook is for staging clusters");
 });
 
-test("playbooks that name no environment go on running on disposable clusters", async () => {
+test("playbooks without environments still run on disposable clusters", async () => {
   expect((await attempt({})).result.reasons[0]).toContain(PAST);
 });
 
-test("a cluster that is not disposable is broken only by a plan that somebody has seen", async () => {
+test("a non-disposable cluster requires a saved plan", async () => {
   const { result } = await attempt({ environment: "staging" });
   expect(result).toMatchObject({ outcome: "refused", exitCode: 5 });
   expect(result.reasons[0]).toContain("which only a saved plan may break; write one with: firedrill plan --target memory:memory");
@@ -81,7 +81,7 @@ test("a cluster that is not disposable is broken only by a plan that somebody ha
   expect(other.result.reasons[0]).toContain("no longer match the saved plan");
 });
 
-test("a cluster that is not the one that was added is refused, a disposable one as well", async () => {
+test("a cluster whose identity changed is refused, even if disposable", async () => {
   const identity = { ok: false, detail: "cp-1 is another machine than when it was added; add the target again" };
   const { result, ledger } = await attempt({ identity });
   expect(result).toMatchObject({ outcome: "refused", exitCode: 5 });
@@ -91,7 +91,7 @@ test("a cluster that is not the one that was added is refused, a disposable one 
 
 const quiet: Circumstances = { clocks: [], underWay: [], healers: [], notAsked: [] };
 
-test("a cluster that another run has is refused with that run's name", async () => {
+test("a cluster claimed by another run is refused with that run's name", async () => {
   const claim = async (): Promise<never> => {
     throw errorOf("LOCKED", say`run "r0" is using this cluster`, say`wait for it`);
   };
@@ -101,7 +101,7 @@ test("a cluster that another run has is refused with that run's name", async () 
   expect(ledger).toContain("r0");
 });
 
-test("a cluster is taken until the run has ended, and what speaks against the plan is told with everything else", async () => {
+test("the claim is held until the run ends, and precautions are reported with the other guards", async () => {
   const seen: string[] = [];
   const precautions: Precautions = {
     claim: async ({ takeOver }) => {
@@ -120,7 +120,7 @@ test("a cluster is taken until the run has ended, and what speaks against the pl
   expect(seen).toEqual(["taken false", "asked", "given back"]);
 });
 
-test("a refusal by another name's rules says whose they are", () => {
+test("a refusal under inherited rules names their origin", () => {
   const inheritedRules = say`it is gone`;
   const target = { type: "cluster", name: "b", environment: "production", identity: null, inheritedRules } as const;
   const findings = [...checkTarget({ name: "p", environments: ["staging"] }, target), checkConsent(target, null)];

@@ -1,5 +1,4 @@
-// Whether a playbook may break this cluster at all: what the cluster is for, whether it is still the one that was added, and whether somebody has
-// seen the plan. Asked before anything else.
+// Checks whether a playbook may break this cluster at all: its environment, its identity and a saved plan. These guards run first.
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { inOne, recorded } from "../../core/records/recorded.ts";
@@ -11,7 +10,7 @@ import type { GuardFinding } from "./guards.ts";
 
 const MAX_CHANGES = 4;
 
-/** The cluster's environment is one that the playbook names, and the cluster is the one that was added. */
+/** Checks that the playbook names the cluster's environment, and that the cluster is the one that was added. */
 export function checkTarget(
   playbook: Pick<Playbook, "name" | "environments">,
   target: Pick<Target, "type" | "name" | "environment" | "identity" | "hostsRunner" | "inheritedRules">,
@@ -34,7 +33,7 @@ export function checkTarget(
         ),
       ),
     },
-    // Also on a disposable cluster: what the profile says of one cluster says nothing of another.
+    // Also checked on disposable clusters, since a profile describes only the cluster it was made for.
     ...(identity === null ? [] : [{ guard: "identity", ...identity }]),
     ...(target.hostsRunner === true
       ? [
@@ -53,7 +52,7 @@ export function explainRules({ inheritedRules }: Pick<Target, "inheritedRules">,
   return inheritedRules === undefined ? verdict : inOne(inheritedRules, verdict);
 }
 
-/** A cluster that may not be thrown away is broken only by a plan that somebody has seen. */
+/** A non-disposable cluster requires a saved plan. */
 export function checkConsent(
   target: Pick<Target, "type" | "name" | "environment"> & Partial<Pick<Target, "throwAway" | "inheritedRules">>,
   approvedPlan: string | null,
@@ -94,7 +93,7 @@ export function checkConsent(
   );
 }
 
-/** The plan that somebody has seen is the one that is carried out. */
+/** Checks that the current plan matches the saved one. */
 export function checkApproved(
   approvedPlan: string | null,
   digest: string,

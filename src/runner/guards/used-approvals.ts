@@ -1,4 +1,5 @@
-// Approvals that were used, in Firedrill's home: one file each, named by its nonce. Made before the first fault, so that it holds after any end of the runner.
+// Used approvals are recorded in Firedrill's home, one file per nonce. The file is written before the first fault, so it survives any crash of the
+// runner.
 
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
@@ -8,15 +9,15 @@ import { fsyncFolder } from "../../util/files/atomic-file.ts";
 import { makeFolder } from "../../util/files/make-folder.ts";
 import { systemCode } from "../../util/files/write-error.ts";
 
-/** The run that used an approval up; null when it is still good. It stays good for all drills of the exercise `user`. */
+/** The run that used an approval; null if it is still valid. It stays valid for all drills of the exercise `user`. */
 export function approvalUsedBy(home: string, nonce: string, user?: string): string | null {
   const file = fileOf(home, nonce);
-  // Empty where the machine went down while it was written: used all the same.
+  // The file is empty if the machine crashed during the write, which still counts as used.
   const usedBy = existsSync(file) ? readFileSync(file, "utf8").trim() || "unknown" : null;
   return usedBy === user ? null : usedBy;
 }
 
-/** Uses it up, durably. Of two runs at once, one is refused. Throws GUARD_REFUSED, and JOURNAL_UNWRITABLE where it cannot be recorded. */
+/** Durably marks an approval as used; of two concurrent runs, one is refused. Throws GUARD_REFUSED, or JOURNAL_UNWRITABLE if it can't be recorded. */
 export function useApproval(home: string, nonce: string, run: string): void {
   const folder = join(home, "approvals");
   try {

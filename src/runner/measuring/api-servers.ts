@@ -1,4 +1,4 @@
-// API servers that do not answer although they could: nothing that is put back through the API can be, and nothing in it is seen.
+// Finds API servers that are down although their etcd is up. Without them, nothing can be undone or observed through the API.
 
 import { errorText } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
@@ -7,7 +7,7 @@ import type { Residue, Target } from "../../core/target/target.ts";
 import { type ClusterView, memberOf } from "../../core/target/view.ts";
 import type { Text } from "../../text/say.ts";
 
-/** Those that are down or frozen while the etcd under them answers, each with the operations that mend it. One without its etcd is never ready. */
+/** API servers that are down or frozen while their etcd responds, each with its repair operations. One without etcd is never ready. */
 export async function silentApiServers(target: Target, signal: AbortSignal): Promise<readonly Residue[]> {
   if (target.kube === null) return [];
   const [view, residue] = await Promise.all([target.readState(signal), target.residue([], signal)]);
@@ -15,7 +15,7 @@ export async function silentApiServers(target: Target, signal: AbortSignal): Pro
   return residue.filter(({ kind, fix }) => kind.startsWith("component-") && fix.some((op) => "component" in op && able.has(op.component)));
 }
 
-/** Waits until every API server that runs over an etcd that answers is ready. Why some are not; null when all are. */
+/** Waits until all running API servers with a responsive etcd are ready. Returns the error, or null on success. */
 export async function untilApiReady(target: Target, signal: AbortSignal): Promise<Text | null> {
   if (target.kube === null) return null;
   const waiting = withEtcd(await target.readState(signal)).filter(({ running, paused, ready }) => running && !paused && ready !== true);

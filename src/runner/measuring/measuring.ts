@@ -21,10 +21,10 @@ import { lookAtCluster } from "../recheck.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
 
 const BATCH_EVERY_MS = 250;
-/** etcd answers a write within 5 s + 2 × election timeout (server/config ReqTimeout, 7 s by default); after 8 s nothing can land any more. */
+/** etcd answers a write within 5 s + 2 × election timeout (server/config ReqTimeout, 7 s by default), so none can commit after 8 s. */
 const LANDING_MS = 8000;
 const REDUNDANCY_EVERY_MS = 200;
-/** For the way to the probes' thread, and for an answer of a healthy endpoint. */
+/** Allows for the hop to the probe thread and a healthy endpoint's response. */
 const ANSWER_MS = 25;
 
 export interface MeasuringOptions {
@@ -34,9 +34,9 @@ export interface MeasuringOptions {
   readonly journal: Journal;
   readonly runId: string;
   readonly shell?: ProbeSetup["shell"];
-  /** Told once what the live view is, so that stop conditions can look at it. */
+  /** Called once with the live view, for stop conditions to read. */
   readonly onLive: (live: Live) => void;
-  /** Told when shots find that something in the cluster has changed. */
+  /** Called when samples show a change in the cluster. */
   readonly onChange: () => void;
 }
 
@@ -46,22 +46,22 @@ export interface Measuring extends AsyncDisposable {
   readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
   /** Processes of the Kubernetes layer that were up when the run began. */
   readonly expectedComponents: readonly string[];
-  /** What an assertion gets to look with: what was seen before the first fault, and what was followed since. */
+  /** Context for an assertion: the state before the first fault, and what was tracked since. */
   readonly checkContext: (expectation: Expectation, outputs: ReadonlyMap<string, Json>) => Omit<CheckContext, "signal">;
-  /** A fault goes in or comes out: for some seconds every shot is fired. */
+  /** Samples at full rate for a few seconds, when a fault is injected or undone. */
   readonly attend: () => void;
-  /** Within this time after `attend`, every endpoint that was resting has been asked and has had time to answer, ms. */
+  /** Time after `attend` within which every idle endpoint has been probed and could respond. */
   readonly roundMs: number;
   /** Sentinel writes whose outcome is known, since the last `turnBack`. */
   readonly writes: () => readonly SentinelWrite[];
-  /** What came of the writes before it; null: there was none. */
+  /** Result for the writes before the last `turnBack`; null if there was none. */
   readonly earlier: () => SentinelCheck | null;
-  /** Older data has come back on purpose: writes are counted anew, beside what was found out about the others. */
+  /** Restarts the write count after older data was restored on purpose, keeping the result for earlier writes. */
   readonly turnBack: (found: SentinelCheck) => void;
   /** Waits until probes have run for the playbook's baseline; refuses the run when one of them doesn't work. */
   readonly baseline: (signal: AbortSignal) => Promise<void>;
   readonly waitUntilNothingCanLand: (signal: AbortSignal) => Promise<void>;
-  /** Stops the probes and the sentinel, once; in-flight shots are waited for. What assertions follow goes on until the end. */
+  /** Stops the probes and the sentinel, once, and waits for in-flight samples. Assertions keep tracking until the end. */
   readonly stop: () => Promise<void>;
 }
 
@@ -69,7 +69,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
   const { playbook, registry, target, journal, runId } = options;
   const view = await lookAtCluster(target, signal);
   const expectedVoters = view.members.filter((member) => !member.learner && member.id !== null).length;
-  // Before our own writers start, so that what is compared later is what was there.
+  // Record the state before Firedrill's writers start, so that later comparisons use the original data.
   const expectations = [
     ...playbook.steadyState,
     ...playbook.method.flatMap((step) => (step.kind === "check" ? step.expect : [])),
@@ -180,7 +180,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
       const context = { target, runId, baseline: seenAtStart, output: (step: string) => outputs.get(step) };
       const following = followingOf(registry, followings, expectation);
       if (following === undefined) return context;
-      // Read anew at every look: an expectation that is polled must see what came since.
+      // A getter, so that a polled expectation sees new events.
       return {
         ...context,
         get followed() {

@@ -16,7 +16,7 @@ const never = new AbortController().signal;
 let dir = "";
 let journal: Journal;
 let server: Server;
-/** What Prometheus says of the rule; null: it has none. */
+/** The rule's state in Prometheus; null if the rule is missing. */
 let state: "inactive" | "firing" | null = "inactive";
 
 beforeEach(async () => {
@@ -53,7 +53,7 @@ function playbookFor(of: AlarmStage, limitMs = 60_000): Pick<Playbook, "after" |
 const eventsOf = (type: string): readonly object[] =>
   readJournal(journal.file).events.flatMap((event) => (event.type === type ? [event.data] : []));
 
-test("refuses a drill whose alarm has been raised already, and none whose rule is missing: that is what the drill finds", async () => {
+test("an alarm that is already firing refuses the drill, but a missing rule does not", async () => {
   state = "firing";
   await expect(followRunAlarms({ playbook: playbookFor("firing"), journal }, never)).rejects.toThrow(/has been raised already/);
   state = null;
@@ -74,20 +74,20 @@ test("waits for the alarm of an earlier drill to be resolved", async () => {
   expect(eventsOf("guard.checked")).toMatchObject([{ ok: true }]);
 });
 
-test("asks nobody where no objective follows an alarm", async () => {
+test("no server is queried if no objective tracks an alarm", async () => {
   await using alarms = await followRunAlarms({ playbook: { ...playbookFor("firing"), objectives: [] }, journal }, never);
   await alarms.answered(never);
   expect(readJournal(journal.file).events).toEqual([]);
 });
 
-test("waits for the answer to an alarm that was delivered, and for nothing else", async () => {
+test("only a delivered alarm's acknowledgement is waited for", async () => {
   journal.append({ type: "run.started", data: runStarted() });
   const playbook = playbookFor("acknowledged");
   await using alarms = await followRunAlarms({ playbook, journal }, never);
   journal.append({ type: "step.started", data: { step: "s1", name: "Kill", kind: "drill", drill: "etcd-member-crash" } });
   journal.append({ type: "step.intent", data: intent("s1", "Kill") });
   journal.append({ type: "step.injected", data: { step: "s1", faultAtMs: journal.nowMs() } });
-  // Quiet: nobody will be told any more.
+  // The alarm is quiet, so no notification will follow.
   await alarms.answered(never);
   expect(eventsOf("note")).toEqual([]);
 

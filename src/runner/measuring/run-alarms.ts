@@ -1,4 +1,4 @@
-// Alarms through a run: looked at before anything breaks, journaled at each change, and waited for until somebody has answered.
+// Tracks alarms through a run: checks them before any fault, journals each change and waits for acknowledgement.
 import { type Alarms, followAlarms } from "../../alarms/follow.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { Playbook } from "../../core/playbook.ts";
@@ -14,22 +14,22 @@ import { formatDuration } from "../../util/duration.ts";
 import { appendIfPossible } from "../acts.ts";
 import { type GuardFinding, refuse } from "../guards/guards.ts";
 
-/** Prometheus evaluates its rules four times a minute at most, as most have it. */
+/** Most Prometheus setups evaluate rules at most four times a minute. */
 const POLL_EVERY_MS = 2000;
 const WAIT_MS = 200;
 
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
 
 export interface RunAlarms extends AsyncDisposable {
-  /** Where webhooks are taken in, and people acknowledge; null: nowhere. */
+  /** URL that receives webhooks and acknowledgements, or null. */
   readonly url: string | null;
-  /** Waits for alarms that are still on their way when everything else is over, for as long as they were given. */
+  /** At the end of the run, waits for alarms still in transit, up to their limits. */
   readonly answered: (signal: AbortSignal) => Promise<void>;
 }
 
 const NONE: RunAlarms = { url: null, answered: async () => undefined, [Symbol.asyncDispose]: async () => undefined };
 
-/** Refuses the run where its alarms cannot be seen, or have been raised already: its outage would show nothing about them. */
+/** Refuses the run if its alarms can't be read or are already raised, since the outage would prove nothing about them. */
 export async function followRunAlarms(
   { playbook, journal }: { readonly playbook: Pick<Playbook, "after" | "alerting" | "objectives">; readonly journal: Journal },
   signal: AbortSignal,
@@ -70,7 +70,7 @@ export async function followRunAlarms(
   };
 }
 
-/** For a plan: one look, with no receiver. An alarm that is raised now may be quiet by the time of the run, so only one that can't be read refuses. */
+/** Checks alarms once for a plan, without a receiver. A raised alarm may be resolved by the time of the run, so only an unreadable one refuses. */
 export async function previewAlarms(
   { alerting, objectives }: Pick<Playbook, "alerting" | "objectives">,
   signal: AbortSignal,
@@ -84,7 +84,7 @@ export async function previewAlarms(
   return alerts.map((alert) => ({ ...findingOf(alarms, alert), ok: alarms.now(alert) !== "unread" }));
 }
 
-/** The alarm of a drill before this one is resolved some time after its cluster is whole. */
+/** An earlier drill's alarm resolves some time after the cluster is healthy again. */
 async function untilQuiet(
   alarms: Alarms,
   alerts: readonly string[],
@@ -107,7 +107,7 @@ async function arrival(
   signal: AbortSignal,
 ): Promise<void> {
   const hasArrived = (): boolean => alarms.seen().some((one) => one.alert === alert && one.atMs > faultAtMs && isFrom(one.stage, of));
-  // One that has gone quiet before it reached anybody is not sent any more.
+  // An alarm that resolved before it was delivered is never sent.
   const isOnItsWay = (): boolean => isFrom(alarms.now(alert), "firing") && !hasArrived();
   const leftMs = (): number => faultAtMs + limitMs - journal.nowMs();
   if (leftMs() <= 0 || !isOnItsWay()) return;

@@ -1,4 +1,5 @@
-// `service` probes before a run: what they will ask, and from where. One that finds its own Services is left out where it can't work; any other refuses the run.
+// Prepares `service` probes: their destinations and placement. A probe that discovers its own Services is skipped if it can't work; any other
+// refuses the run.
 
 import { errorAndCure, errorOf, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -23,7 +24,7 @@ import { formatDuration } from "../../util/duration.ts";
 import { type GuardFinding, refuse } from "../guards/guards.ts";
 import { missingPermissions } from "../guards/permissions.ts";
 
-/** Beyond the longest fault, for which the API may be down. */
+/** Added to the longest fault, during which the API may be down. */
 const SILENCE_MS = 120_000;
 
 export interface ServiceContext {
@@ -55,7 +56,7 @@ export async function previewServiceProbes(context: ServiceContext, signal: Abor
   return findings;
 }
 
-/** The playbook as it is measured: each `service` probe replaced by those that work, and objectives that name them. */
+/** Returns the playbook with each `service` probe replaced by its working instances, and the objectives updated to match. */
 export async function placeServiceProbes(
   context: ServiceContext & { readonly runId: string; readonly journal: Journal; readonly shell: ProbeSetup["shell"] },
   signal: AbortSignal,
@@ -124,7 +125,7 @@ async function planProbe({ playbook, registry, target, plan }: ServiceContext, p
   return { ...destinations, places: await findPlaces(kube, { ...params, zones }, hit, signal), kube };
 }
 
-/** A cluster runs pods also where Firedrill can't reach its nodes. The local target only pretends to. */
+/** Real clusters run pods even if Firedrill can't reach their nodes. The local target only simulates pods. */
 export function runsRealPods({ type, capabilities }: Target): boolean {
   return type === "cluster" || capabilities.has("container");
 }

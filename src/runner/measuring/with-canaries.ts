@@ -1,7 +1,7 @@
 import { type CanarySpec, PAUSE_IMAGE } from "../../core/kube/canaries.ts";
 import type { Target, TargetFacts } from "../../core/target/target.ts";
 
-/** The target as one run sees it: whatever creates a canary there, in this process or in the probes' worker, knows how the playbook wants it. */
+/** Wraps the target so that canaries, whether created in this process or in the probe worker, follow the playbook's settings. */
 export function withCanaries(target: Target, spec: CanarySpec, { pauseImage }: Pick<TargetFacts, "pauseImage">): Target {
   if (target.kube === null) return target;
   const canaries = { ...spec, image: spec.image ?? pauseImage ?? PAUSE_IMAGE };

@@ -1,4 +1,4 @@
-// An outage that can't be measured is an outage for nothing, so every probe has to work before the first fault.
+// An outage that can't be measured is wasted, so every probe must work before the first fault.
 
 import type { Playbook } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";

@@ -1,4 +1,4 @@
-// The last rehearsal that a backup is compared with. Only one that passed counts: running a failed rehearsal again must not make it pass.
+// Finds the last rehearsal to compare a backup with. Only passed ones count, so that repeating a failed rehearsal can't make it pass.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
@@ -37,14 +37,14 @@ export async function backupHistory(
   return { subject, earlier: null };
 }
 
-/** A later backup's rows are not missing from this one. Compared with itself, a backup would lose its warning. */
+/** A later backup is no baseline for this one. Nor is the same backup if it had a warning, which comparing with itself would drop. */
 function isBaseline({ dataAt, answers }: BackupVerdict, dataAtMs: number): boolean {
   const earlierMs = Date.parse(dataAt ?? "");
   if (earlierMs !== dataAtMs) return !(earlierMs > dataAtMs);
   return !answers.some(({ question, findings }) => question === "enough" && findings.some(({ answer }) => answer === "warning"));
 }
 
-/** Of the same playbook, newest first. An id is TIME-PLAYBOOK-RANDOM, so other playbooks' runs need not be opened. */
+/** Records of the same playbook, newest first. Ids are TIME-PLAYBOOK-RANDOM, so other playbooks' runs need not be opened. */
 async function* localRecords({ reportsDir, runId }: Context): AsyncIterable<string> {
   const playbookName = (id: string): string => id.slice(id.indexOf("-"), id.lastIndexOf("-"));
   const runs = (await readdir(reportsDir)).filter((id) => id !== runId && playbookName(id) === playbookName(runId));

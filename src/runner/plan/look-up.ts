@@ -10,7 +10,7 @@ type Values = Readonly<Partial<Record<Findable, string | undefined>>>;
 
 const ZONE_LABEL = "topology.kubernetes.io/zone";
 
-/** By parameter, the values that differ from the playbook's. Where nothing fits, the default stays and the guards name it. */
+/** Values that differ from the playbook's, by parameter. If nothing fits, the default stays and the guards report it. */
 export async function lookUp(lookups: readonly Lookup[], kube: KubeClient, signal: AbortSignal): Promise<Readonly<Record<string, string>>> {
   if (lookups.every(({ isSet, find }) => isSet || find === "rto.measurable")) return {};
   const listed = await listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal);
@@ -71,7 +71,7 @@ function findApp(workloads: readonly FoundWorkload[], current: Values, given: Va
   };
 }
 
-/** For watching only, so the cluster's own workloads will do where it has no others. */
+/** The namespace is only watched, so system workloads are acceptable if there are no others. */
 function findNamespace(workloads: readonly FoundWorkload[], current: string | undefined): string | undefined {
   if (workloads.some(({ object }) => object.metadata.namespace === current)) return current;
   const movable = workloads.filter(({ kind }) => kind !== "daemonsets");

@@ -26,13 +26,13 @@ ${measured}
   return parsed.playbook;
 }
 
-/** Of every member and the sentinel, when all fire. */
+/** Total over all members and the sentinel, at full rate. */
 function writesASecond({ probes: specs, sentinel }: Playbook): number {
   const each = specs.filter(({ type }) => type === "etcd-write").map(({ everyMs }) => (members.length * 1000) / everyMs);
   return each.reduce((sum, rate) => sum + rate, 0) + (sentinel === null ? 0 : 1000 / sentinel.everyMs);
 }
 
-test("a cluster that others use gets fewer than five writes a second, and one look a second", () => {
+test("a shared cluster gets fewer than five writes and one poll per second", () => {
   const book = playbook("  probes: { writes: { type: etcd-write }, more: { type: etcd-write }, reads: { type: etcd-read } }");
   const gentle = gentlePace(book, registry, target("production"));
   expect(writesASecond(book)).toBeGreaterThan(5);
@@ -42,7 +42,7 @@ test("a cluster that others use gets fewer than five writes a second, and one lo
   expect(messageText(gentle.told ?? "")).toContain("measured gently on a production cluster: at most 4 writes a second");
 });
 
-test("a playbook that says so is measured as it is written, and the record tells", () => {
+test("gentle: false keeps the playbook's intervals, and the record notes it", () => {
   const probes = "  probes: { writes: { type: etcd-write, every: 20ms }, reads: { type: etcd-read } }\n  sentinel: { every: 100ms }";
   const intervals = ({ probes: specs, sentinel }: Playbook) => [sentinel?.everyMs, ...specs.map(({ everyMs }) => everyMs)];
   expect(intervals(gentlePace(playbook(probes), registry, target("staging")).playbook)).toEqual([1000, 1000, 1000]);
@@ -51,7 +51,7 @@ test("a playbook that says so is measured as it is written, and the record tells
   expect(messageText(told ?? "")).toBe("measured as the playbook says (gentle: false), on a staging cluster");
 });
 
-test("all who look at such a cluster together look once a second, and nobody gets a look that began before he asked", async () => {
+test("concurrent readers share one poll per second, and none gets a poll that began before its request", async () => {
   const { signal } = new AbortController();
   const began: number[] = [];
   const look = async () => {
@@ -68,7 +68,7 @@ test("all who look at such a cluster together look once a second, and nobody get
   expect(gentleLooks(disposable)).toBe(disposable);
 });
 
-test("a program keeps its interval on production, since a longer one would spare no request", () => {
+test("a command probe keeps its interval on production, since a longer one would save no requests", () => {
   const book = playbook("  probes: { load: { type: command, argv: [k6], every: 50ms } }");
   expect(gentlePace(book, registry, target("production")).playbook.probes[0]?.everyMs).toBe(50);
 });

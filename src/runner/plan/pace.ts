@@ -1,4 +1,4 @@
-// How often a cluster is asked that others use: gently, unless the playbook says otherwise.
+// Limits request rates on shared clusters, unless the playbook opts out.
 
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
@@ -9,29 +9,29 @@ import { type Message, say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import { unlessAborted } from "../../util/deferred.ts";
 
-/** Writes of all together, a second: below five with room for the claim's own. */
+/** Total writes per second: below five, with room for the claim's own. */
 const WRITES_A_SECOND = 4;
-/** Between two looks at one node. */
+/** Interval between polls of one node. */
 export const GENTLE_LOOK_MS = 1000;
 
 /**
- * A probing pod's requests cost the API nothing, and a share of failures takes many of them. A program sends at its own rate, so a longer
- * interval would only blur its times.
+ * A probing pod's requests don't load the API, and a failure rate needs many of them. A program sends at its own rate, so a longer interval would
+ * only blur its times.
  */
 const GENTLE_EVERY_MS: Readonly<Record<string, number>> = { [SERVICE_PROBE]: 200, command: 0 };
 
-/** Between two looks at a metric that may stop the run. The page of a large cluster's API server has 10 MB. */
+/** Poll interval for metrics in stop conditions. A large cluster's API server metrics page is 10 MB. */
 export function stopLookMs({ environment }: Pick<Target, "environment">): number {
   return environment === "disposable" ? 3000 : 15_000;
 }
 
 export interface Pace {
   readonly playbook: Playbook;
-  /** What is measured less often than by default, and how to ask for more; null where nothing is. */
+  /** Explains the reduced pace and how to opt out; null if nothing is slowed. */
   readonly told: Message | null;
 }
 
-/** The playbook with the intervals that it is measured with. */
+/** The playbook with its effective intervals. */
 export function gentlePace(playbook: Playbook, registry: Registry, target: Pick<Target, "environment" | "connection">): Pace {
   if (target.environment === "disposable") return { playbook, told: null };
   if (!playbook.gentle) return { playbook, told: say`measured as the playbook says (gentle: false), on a ${target.environment} cluster` };
@@ -43,7 +43,7 @@ export function gentlePace(playbook: Playbook, registry: Registry, target: Pick<
   };
   const { probes, sentinel } = playbook;
   const writes = probes.reduce((sum, probe) => sum + writesOf(probe), sentinel === null ? 0 : 1);
-  // All writers at one interval, so that the sentinel's writes ride on a probe's where there is one.
+  // All writers share one interval, so that the sentinel can reuse a probe's writes.
   const writeMs = Math.ceil((writes * 1000) / WRITES_A_SECOND);
   const slower = (probe: ProbeSpec): ProbeSpec => ({
     ...probe,
@@ -59,7 +59,7 @@ export function gentlePace(playbook: Playbook, registry: Registry, target: Pick<
   };
 }
 
-/** The target, looked at once a second at most where others use it, whoever asks: all who wait get the next look, which begins after they asked. */
+/** Limits state reads of a shared target to one per second. All waiting callers share the next read, which starts after their request. */
 export function gentleLooks(target: Target): Target {
   if (target.environment === "disposable") return target;
   const never = new AbortController().signal;

@@ -1,9 +1,12 @@
-// How the plan made now differs from a saved one, in the parts that their digests cover.
+// Differences between the current plan and a saved one, in the parts that their digests cover.
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { stableStringify } from "../../util/json.ts";
 
-/** Another playbook, parameter or cluster is reported alone: the steps follow from it, and the saved ones may quote a secret that this run can't redact. */
+/**
+ * A changed playbook, parameter or cluster is reported alone, because the steps follow from it and the saved ones may quote a secret that this run
+ * can't redact.
+ */
 export function findPlanChanges(saved: Plan, now: Plan): readonly Message[] {
   const parameters = Object.keys({ ...saved.parameters, ...now.parameters });
   const causes = [
@@ -22,7 +25,7 @@ export function findPlanChanges(saved: Plan, now: Plan): readonly Message[] {
   ];
 }
 
-/** Other victims change every command, so they are reported alone. */
+/** Different victims change every command, so they are reported alone. */
 function compareSteps(saved: PlannedStep, now: PlannedStep): readonly Message[] {
   const compare = (field: "victims" | "breaks" | "recovers" | "undo" | "blastRadius" | "deadlineMs"): readonly Message[] =>
     compareLists(say`${field} of step "${now.name}"`, [saved[field]].flat().map(String), [now[field]].flat().map(String));

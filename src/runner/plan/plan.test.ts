@@ -14,7 +14,7 @@ spec:
   method: [{ name: Drain, drill: node-drain, with: { node: node-1 } }]
 `;
 
-test("a plan names the budget that stands in a drain's way, and its digest is of what will be done, not of numbers that change", async () => {
+test("a plan names the budget that blocks a drain, and its digest ignores the changing counts", async () => {
   const signal = new AbortController().signal;
   const registry = await loadRegistry();
   const parsed = parsePlaybook(DRAIN, "drain.yaml", registry, { set: {} });
@@ -49,7 +49,7 @@ test("a step gets time for a large database, and one that grows a little keeps t
   };
   const [small, large, grown] = [await planned(20e6), await planned(1e9), await planned(1.01e9)];
   for (const [index, step] of large.steps.entries()) {
-    // 1 GB at 10 MB/s takes 100 s, and every drill goes through it several times.
+    // 1 GB at 10 MB/s takes 100 s, and every drill reads it several times.
     expect(step.deadlineMs).toBeGreaterThan((small.steps[index]?.deadlineMs ?? 0) + 500_000);
   }
   expect(planDigest(grown)).toBe(planDigest(large));

@@ -22,10 +22,10 @@ import { UNDO_BUDGET_MS } from "../undo/undo.ts";
 import { requireHealable } from "../watch/faults.ts";
 import { describeReach, readReach } from "./reach.ts";
 
-/** Added to the holds that come after a fault when a step has no deadline of its own: time for everything that is not waiting, ms. */
+/** Time per step for everything but waiting, added to the holds after a fault if the step has no deadline of its own. */
 const STEP_ALLOWANCE_MS = 60_000;
 
-/** Stands for the id of a run in a plan, so that two plans of the same cluster have the same digest. */
+/** Placeholder run id in plans, so that two plans of the same cluster have the same digest. */
 const PLANNING = "plan";
 
 export interface StepIds {
@@ -34,13 +34,13 @@ export interface StepIds {
   readonly tag: string;
 }
 
-/** The names a step goes by in one run: `s1`, `s2`, … and its tag. */
+/** A step's identifiers in one run: `s1`, `s2`, … and its tag. */
 export function stepIds(runId: string, index: number): StepIds {
   const short = runId.split("-").at(-1) ?? runId;
   return { id: `s${index + 1}`, tag: `fd-${short.toLowerCase()}-${index + 1}` };
 }
 
-/** What a drill gets to look with. Every step has a random sequence of its own, so that adding a step does not change the others' picks. */
+/** Context for a drill's reads. Each step has its own random sequence, so that adding a step doesn't change the others' picks. */
 export function readContext(
   target: Target,
   runId: string,
@@ -71,8 +71,8 @@ export function bindStep(registry: Registry, step: Extract<MethodStep, { kind: "
 }
 
 /**
- * Longest a fault may stay in before the target undoes it by itself: what its own operations and the proof of its effect may take, the
- * holds and checks from here to the end, plus an allowance for each step.
+ * Longest a fault may last before the undo timer fires: time for its operations and effect check, the remaining holds and checks, and an allowance
+ * per step.
  */
 export function deadlineOf(
   playbook: Playbook,
@@ -89,7 +89,7 @@ export function deadlineOf(
   return timeForData(planned.dataBytes ?? 0) + Math.max(leastMs, operationsMs + (drill.effectWithinMs ?? EFFECT_WITHIN_MS) + later);
 }
 
-/** What the allowance has time for. */
+/** Data size that the step allowance already covers. */
 const SMALL_BYTES = 256 * 1024 ** 2;
 
 /** Rounded up to a power of two, so that a database that grows a little between plan and run leaves the plan's digest as it was. */
@@ -97,13 +97,13 @@ function timeForData(bytes: number): number {
   return bytes <= SMALL_BYTES ? 0 : timeForSize(2 ** Math.ceil(Math.log2(bytes)));
 }
 
-/** How long a step may wait on purpose. */
+/** Time that a step may wait on purpose. */
 function waitingMs(step: MethodStep): number {
   if (step.kind === "check") return step.expect.reduce((sum, { withinMs }) => sum + withinMs, 0);
   return "holdMs" in step ? step.holdMs : 0;
 }
 
-/** How long an effect may take to show when its drill says nothing: an election, a probe of a paused process, a relay's counters. ms. */
+/** Default time for an effect to show, enough for an election, a probe of a paused process or a relay's counters. */
 export const EFFECT_WITHIN_MS = 20_000;
 
 /**
@@ -153,7 +153,7 @@ export async function makePlan(
   };
 }
 
-/** The plan of a run. One that an earlier version planned picks its nodes as that version did, so that its approval holds. */
+/** The plan of a run. A plan approved under an earlier version picks nodes as that version did, so that its approval stays valid. */
 export async function makeRunPlan(
   { playbook, registry, seed, approvedPlan, exercise }: Pick<RunOptions, "playbook" | "registry" | "seed" | "approvedPlan" | "exercise">,
   target: Target,
@@ -167,7 +167,7 @@ export async function makeRunPlan(
   return planDigest(earlier) === approvedPlan ? earlier : plan;
 }
 
-/** Longest the method may take: each step's own deadline, which has time for what comes after it, and what is waited before the first fault. */
+/** Maximum duration of the method: the baseline plus each step's deadline, which includes time for the steps after it. */
 function longestOf({ baselineMs }: Playbook, steps: readonly PlannedStep[]): number {
   return steps.reduce((sum, { deadlineMs, holdMs }) => sum + deadlineMs + (deadlineMs === 0 ? holdMs : 0), baselineMs);
 }
@@ -241,7 +241,7 @@ async function autoUndoOf(undo: readonly Op[], target: Target, signal: AbortSign
   return { autoUndo: (await target.autoUndo?.(undo, signal)) ?? "supervisor" };
 }
 
-/** Quorum arithmetic from live membership, and what of the control plane and of the nodes is left, in words. */
+/** Describes the quorum arithmetic from live membership, and the impact on the control plane and nodes. */
 export function describeBlastRadius(
   view: ClusterView,
   planned: Pick<StepPlan, "membersDown" | "membersApart" | "componentsDown" | "nodesDown" | "nodesState">,
@@ -279,7 +279,10 @@ const ROLE_WORDS: Readonly<Record<KubeRole, string>> = {
   kubelet: "kubelets",
 };
 
-/** SHA-256 of the plan without its notes, the nodes that go down and what stands there, its longest time, its needs and the surroundings of its commands. Runs of an approved plan are refused when the plan made now has another. */
+/**
+ * SHA-256 of the plan, excluding its notes, affected nodes and workloads, maximum duration, needs and command environment. A run is refused if its
+ * digest differs from the approved plan's.
+ */
 export function planDigest(plan: Plan): string {
   const { commands: _commands, needs: _needs, longestMs: _longestMs, prefersWatched: _prefersWatched, ...planned } = plan;
   const steps = plan.steps.map(

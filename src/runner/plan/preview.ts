@@ -1,4 +1,4 @@
-// What a run would do, and what the guards would say of it. Only looks.
+// Read-only preview of what a run would do and what the guards would find.
 import type { Plan } from "../../core/plan.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";

@@ -1,4 +1,4 @@
-// Reads which workloads a step takes all ready pods from, and whether it hits any that the playbook watches.
+// Finds the workloads that lose all ready pods to a step, and whether it hits any that the playbook watches.
 import type { StepPlan } from "../../core/drill.ts";
 import { FiredrillError } from "../../core/errors.ts";
 import { isPodHealthy, objectName, type Pod } from "../../core/kube/objects.ts";
@@ -82,7 +82,7 @@ function findLost(pods: readonly Pod[], isTaken: (pod: Pod) => boolean): readonl
     .toSorted((a, b) => Number(b.isDns ?? false) - Number(a.isDns ?? false) || (a.name < b.name ? -1 : 1));
 }
 
-/** The same as notes of a plan. */
+/** Describes the reach as notes for a plan. */
 export function describeReach(reach: Reach | undefined): readonly string[] {
   if (reach === undefined) return [];
   if (reach.isUnread === true) return ["could not list pods, so the workloads that this hits are unknown"];
