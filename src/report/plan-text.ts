@@ -12,7 +12,7 @@ import { formatInstant } from "./format.ts";
 import { oneLine, plainText } from "./html/escape.ts";
 import { textTable } from "./text-table.ts";
 
-/** A plan for people: every step with its operations, their inverse and what it takes down. Commands are short unless `verbose`. */
+/** Renders a plan as text: every step with its operations, undo and blast radius. Commands are shortened unless `verbose`. */
 export function renderPlan(
   plan: Plan,
   digest: string,
@@ -45,7 +45,7 @@ function membersOf({ target: { members } }: Plan): string {
   return members.length === 0 ? "" : ` with members ${members.map(({ name }) => name).join(", ")}`;
 }
 
-/** What an approval covers. The rest of a plan's file could have been changed, so its warnings stand apart, marked as not verified. */
+/** Renders what an approval covers. The rest of a plan file could have been changed, so its warnings are listed separately as not verified. */
 export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin | null): string {
   const { playbook, target, parameters } = plan;
   return plainText(
@@ -84,7 +84,7 @@ export function renderPrograms({ commands }: Plan): readonly string[] {
   });
 }
 
-/** One line for each thing, however many nodes have it. What is missing is told with its cure by the guard below. */
+/** One line per requirement, however many nodes share it. The guard below explains how to fix a missing one. */
 function renderNeeds(needs: readonly Need[]): readonly string[] {
   if (needs.length === 0) return [];
   const places = new Map<string, { readonly mark: string; readonly on: string[] }>();
@@ -157,7 +157,7 @@ function whoUndoes(autoUndo: NonNullable<PlannedStep["autoUndo"]>): readonly str
   ];
 }
 
-/** What goes with the nodes, as one table. */
+/** A table of everything that goes down with the nodes. */
 function renderAtRisk(stands: readonly AtRisk[]): readonly string[] {
   if (stands.length === 0) return [];
   const rows = stands.map(({ what, name, there, fate }) => [`     ${messageText(what)}`, name, messageText(there), messageText(fate)]);

@@ -1,4 +1,4 @@
-// Words that stand alone and are the same in every report.
+// Standalone terms shared by all reports.
 import type { RecoveryKind } from "../core/fields.ts";
 import type { MeasuredSubject } from "../core/records/record.ts";
 import { say, type Text } from "../text/say.ts";

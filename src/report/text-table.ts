@@ -1,4 +1,4 @@
-// Columns for a terminal: every cell is text, whatever is in it.
+// Aligned text columns for a terminal. Every cell is sanitized.
 
 import { atPrint, messageText, type Text } from "../text/say.ts";
 import { cutColumns, displayWidth, padColumns } from "./columns.ts";

@@ -1,7 +1,7 @@
-// The style sheet of the report and of the index. One string, because the page's policy names its digest.
+// The style sheet of the report and the index. It is one string because the page's CSP allows it by digest.
 import type { Language } from "../../text/say.ts";
 
-/** Name, light, dark. Told apart by lightness as well as by hue; the report never relies on either alone. */
+/** Name, light, dark. The colours differ in lightness as well as hue, and the report never relies on either alone. */
 const COLOURS: readonly (readonly [string, string, string])[] = [
   ["paper", "#fdfcfa", "#15181b"],
   ["panel", "#f4f2ed", "#1d2125"],
@@ -193,7 +193,7 @@ circle.m-leader{stroke-dasharray:2 1.6}.marks b.m-leader{border-style:dashed}
 @media screen and (max-width:44rem){svg .wide{display:none}}
 `;
 
-// The answer, the objectives and the picture fit on the first sheet; what is folded on a screen is all there on paper.
+// The verdict, objectives and chart fit on the first sheet, and collapsed sections print in full.
 const PRINT = `
 @page{size:A4;margin:11mm 13mm}
 @media print{
@@ -224,14 +224,14 @@ tbody tr:first-child{break-before:avoid}
 `;
 
 /**
- * Chinese in the fonts that systems come with: macOS and iOS, Windows, then Android and Linux. The first line is for numbers and names, so that
- * they look as they do in English. Chinese is never set in capitals or slanted, and breaks between any two characters.
+ * System fonts for Chinese: macOS and iOS, Windows, then Android and Linux. Latin fonts come first, so numbers and names look as they do in English.
+ * Chinese is never capitalized or italic, and wraps between any two characters.
  */
 const CHINESE = `
 body,svg text{font-family:system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica Neue",Arial,"PingFang SC","Microsoft YaHei","Noto Sans CJK SC","Noto Sans SC","Source Han Sans SC","WenQuanYi Micro Hei",sans-serif}
 `;
 
-/** The whole style sheet; a language with other characters adds its fonts. */
+/** The full style sheet, plus fonts for languages with other scripts. */
 export function styleSheet(lang: Language["lang"]): string {
   const plainLight = `:root{${variables(1)}}`;
   const plainDark = `@media (prefers-color-scheme:dark){:root{${variables(2)}}}`;

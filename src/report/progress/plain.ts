@@ -2,7 +2,7 @@ import { ENGLISH, type Language, messageText } from "../../text/say.ts";
 import { cutColumns } from "../columns.ts";
 import { type Progress, type ProgressLine, progressLine } from "./progress.ts";
 
-/** Where lines go. */
+/** Destination of the output lines. */
 interface Sink {
   readonly write: (text: string) => void;
 }
@@ -14,10 +14,10 @@ interface PlainOptions {
 
 const MARK = { phase: "==", detail: "  ", good: "ok", bad: "!!", warn: "??" } as const;
 
-/** Of a line in a log, unless somebody wants all of it. */
+/** Log lines are cut to this width unless `verbose`. */
 const LONGEST_LINE = 200;
 
-/** One line an event with the time since the run's start: for logs, pipes and CI. `quiet` keeps phases and what is not good; `verbose` cuts nothing. */
+/** One line per event with the elapsed time, for logs, pipes and CI. `quiet` keeps only phases and problems; `verbose` disables truncation. */
 export function plainProgress(sink: Sink, { quiet = false, verbose = false }: PlainOptions, language: Language = ENGLISH): Progress {
   const write = (at: string, { kind, text: told }: ProgressLine, isWhole = verbose): void => {
     if (quiet && (kind === "detail" || kind === "good")) return;
@@ -29,13 +29,13 @@ export function plainProgress(sink: Sink, { quiet = false, verbose = false }: Pl
       const line = progressLine(event, language, verbose);
       if (line !== null) write(`${(event.atMs / 1000).toFixed(2)}s`, line);
     },
-    // No report repeats these problems, and their remedy comes last.
+    // Never truncate these problems: no report repeats them, and the fix is at the end of the line.
     line: (line) => write("", { ...line, text: messageText(line.text, language) }, verbose || line.kind === "bad"),
     end: async () => undefined,
   };
 }
 
-/** Nothing but one JSON object a line: the journal's own events. Samples are left out: they are in events.jsonl. */
+/** Writes only journal events, one JSON object per line. Samples are omitted; they are in events.jsonl. */
 export function jsonProgress(sink: Sink): Progress {
   return {
     event: (event) => {

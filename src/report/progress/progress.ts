@@ -1,4 +1,4 @@
-// What a person watching a run is told, event by event. One sentence each, the same in a terminal and in a log.
+// Progress messages for a run, one sentence per event, shared by terminal and log output.
 
 import { readInspection } from "../../core/backup/inspection.ts";
 import { recordedLimits } from "../../core/limits.ts";
@@ -40,14 +40,14 @@ export interface ProgressLine<Words = string> {
 /** Shows a run's events as they happen. */
 export interface Progress {
   readonly event: (event: RunEvent) => void;
-  /** A line that belongs to no event: starting a cluster, where the report is. */
+  /** Shows a line that belongs to no event, such as cluster startup or the report's location. */
   readonly line: (line: ProgressLine<Text>) => void;
   readonly end: () => Promise<void>;
 }
 
 const TOLD_STALL_MS = 250;
 
-/** The line for one event; null for events that nobody needs to see while they wait. Commands are short unless `verbose`. */
+/** The progress line for one event; null for events that are not shown live. Commands are shortened unless `verbose`. */
 export function progressLine(event: RunEvent, language: Language, verbose = false): ProgressLine | null {
   const made = lineOf(event, verbose ? (command) => command : shortCommand);
   return made === null ? null : { ...made, text: plainText(messageText(made.text, language)) };

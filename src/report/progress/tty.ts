@@ -1,4 +1,4 @@
-// The live view on a terminal. Sole importer of listr2, which only draws: it controls nothing, catches no signal and rolls nothing back.
+// The live terminal view. This is the only importer of listr2, which is used only for drawing, not for control flow, signals or rollback.
 
 import { Listr } from "listr2";
 import { type Language, messageText } from "../../text/say.ts";
@@ -9,7 +9,7 @@ import { type Progress, type ProgressLine, progressLine } from "./progress.ts";
 
 const REDRAW_EVERY_MS = 250;
 
-/** What a phase's task shows; listr2's wrapper has these two. */
+/** The two fields of listr2's task wrapper that we draw into. */
 interface Drawn {
   title: string;
   output: string;
@@ -23,7 +23,7 @@ interface Phase {
   ok: boolean;
 }
 
-/** One listr2 task for each phase of the run, what happens now below it, and the state of each probe. */
+/** Shows one listr2 task per phase, with the current activity and each probe's state below it. */
 export function ttyProgress(columns: number, language: Language, verbose = false): Progress {
   const strips = liveStrips(language);
   let phase: Phase | null = null;
@@ -76,7 +76,7 @@ async function drawPhase(phase: Phase, done: Promise<boolean>, draw: () => void)
           phase.drawn = wrapper;
           draw();
           const ok = await done;
-          // What went on below it goes away with its phase; a failure keeps its sentence.
+          // A task's output disappears when its phase ends, so keep a failure's message in the title.
           if (!ok) wrapper.title = `${phase.title} - ${phase.last}`;
           if (!ok) throw new Error(phase.last);
         },

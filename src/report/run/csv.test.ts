@@ -21,7 +21,7 @@ function parseCsv(text: string): readonly (readonly string[])[] {
   return rows;
 }
 
-test("one line a shot with what was due and what became of it", () => {
+test("each sample is a line with its due time and result", () => {
   const events = crashRun({
     untilMs: 60,
     rows: [{ row: row({ t0Ms: -10.5 }), behave: (due) => (due < 5 ? 2.4 : due < 20 ? FAILED : NOT_SAMPLED) }],
@@ -35,11 +35,14 @@ test("one line a shot with what was due and what became of it", () => {
   ]);
 });
 
-test.each(["=1+1", "+1", "-1+cmd", "@x", "\t=1", " =1", '=HYPERLINK("x")'])("a spreadsheet takes %j for text", (name) => {
-  const [, first] = parseCsv(csv(crashRun({ untilMs: 20, rows: [{ row: row({ probe: name, endpoint: name }), behave: () => 2 }] })));
-  expect(first?.[0]).toMatch(/^'/);
-  expect(first?.[2]).toMatch(/^'/);
-});
+test.each(["=1+1", "+1", "-1+cmd", "@x", "\t=1", " =1", '=HYPERLINK("x")'])(
+  "%j is escaped so that a spreadsheet treats it as text",
+  (name) => {
+    const [, first] = parseCsv(csv(crashRun({ untilMs: 20, rows: [{ row: row({ probe: name, endpoint: name }), behave: () => 2 }] })));
+    expect(first?.[0]).toMatch(/^'/);
+    expect(first?.[2]).toMatch(/^'/);
+  },
+);
 
 test("commas, quotes, line breaks, terminal sequences and long names stay in their cell", () => {
   const name = `a,"b"\r\nc\u001b[31m\u202e${"W".repeat(10_000)}`;
@@ -49,7 +52,7 @@ test("commas, quotes, line breaks, terminal sequences and long names stay in the
   expect(rows[1]?.[0]?.length).toBeLessThan(2100);
 });
 
-test("shots of a row that nobody declared are left out, and a run without samples is a header", () => {
+test("samples of undeclared rows are omitted, and a run without samples has only a header", () => {
   const events = crashRun({ untilMs: 40 });
   expect(parseCsv(csv(events.filter((event) => event.type !== "probes.started")))).toHaveLength(1);
   expect(parseCsv(csv([]))).toHaveLength(1);

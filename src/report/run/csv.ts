@@ -1,4 +1,4 @@
-// Every shot as a line of CSV (RFC 4180), for those who want to calculate themselves. Made line by line: a run may have millions.
+// Every sample as a line of CSV (RFC 4180), for external analysis. Generated line by line, because a run may have millions.
 
 import { SAMPLE } from "../../core/probe.ts";
 import type { ProbeRow, RunEvent } from "../../core/records/event.ts";
@@ -8,15 +8,15 @@ const COLUMNS = ["probe", "type", "endpoint", "shot", "due_ms", "due_utc", "code
 const CODE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(SAMPLE).map(([name, code]) => [code, name]));
 
 /**
- * Header and one line a shot, in the journal's order; each ends with CR LF. `due_ms`: ms since the run's start at which the shot was due;
- * `latency_ms`: from then until the answer or until the failure was known. A shot of a row that no event declared is left out.
+ * A header and one line per sample in journal order, each ending in CR LF. `due_ms` is the sample's due time since the run's start; `latency_ms`
+ * runs from then until the answer or known failure. Samples of undeclared rows are omitted.
  */
 export function* csvLines(events: Iterable<RunEvent>): Generator<string> {
   yield line(COLUMNS);
   const rows = new Map<number, ProbeRow>();
   let startMs = Number.NaN;
   for (const event of events) {
-    // The first event's own moment is where milliseconds are counted from.
+    // Elapsed times count from the start of the run.
     if (event.type === "run.started") startMs = Date.parse(event.ts) - event.atMs;
     if (event.type === "probes.started") for (const row of event.data.rows) rows.set(row.row, row);
     if (event.type !== "samples") continue;
@@ -35,10 +35,10 @@ function line(cells: readonly string[]): string {
   return `${cells.map(cell).join(",")}\r\n`;
 }
 
-/** Our own numbers, which may be negative, and a probe's lone "-" for "no endpoint" are no formulas. */
+/** Our own numbers, which may be negative, and the lone "-" for "no endpoint" are not formulas. */
 const HARMLESS = /^-?[0-9.]*$/;
 
-/** Quoted where RFC 4180 asks for it. A cell that a spreadsheet would take for a formula gets an apostrophe, which it takes for text. */
+/** Quotes a cell as RFC 4180 requires. An apostrophe prefix stops spreadsheets from treating it as a formula. */
 function cell(value: string): string {
   const plain = clip(plainText(value));
   const inert = /^[\s]*[=+\-@\t\r]/.test(plain) && !HARMLESS.test(plain) ? `'${plain}` : plain;

@@ -22,7 +22,7 @@ function parse(text: string): Ctrf {
 }
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
-  test("keeps to the published schema, counts what it holds, and is the same twice", () => {
+  test("matches the published schema, has correct counts and is reproducible", () => {
     const text = renderCtrf(make());
     validate(JSON.parse(text));
     expect(validate.errors ?? []).toEqual([]);
@@ -40,26 +40,26 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
   });
 });
 
-test("inconclusive is other: neither passed nor skipped", () => {
+test("inconclusive maps to other, not to passed or skipped", () => {
   const { summary } = parse(renderCtrf(inconclusiveRecord())).results;
   expect([summary.other, summary.failed, summary.skipped]).toEqual([3, 0, 0]);
 });
 
-test("times are whole milliseconds since 1970, and a missed objective says what was measured", () => {
+test("times are integer Unix milliseconds, and a missed objective reports its measurement", () => {
   const { summary, tests } = parse(renderCtrf(failedRecord())).results;
   expect([summary.start, summary.stop]).toEqual([Date.UTC(2026, 10, 21, 9), Date.UTC(2026, 10, 21, 9) + 41_310]);
   expect(tests[0]).toMatchObject({ name: "RTO ≤ 5 s (writes-back)", status: "failed", duration: 20_900 });
   expect(tests[0]?.message).toContain("measured 20.9 s");
 });
 
-test("a duration with a fraction is rounded, and one that is no number is none", () => {
+test("fractional and NaN durations still match the schema", () => {
   for (const durationMs of [41_310.6, Number.NaN]) {
     validate(JSON.parse(renderCtrf({ ...passedRecord(), durationMs })));
     expect(validate.errors ?? []).toEqual([]);
   }
 });
 
-test("hostile names are only text", () => {
+test("hostile names are sanitized", () => {
   const text = renderCtrf(hostileRecord("<script>\u001b[31m\u202e]]>\n\u0000::error::x"));
   expect(unsafeCharacters(text)).toEqual([]);
   expect(text).not.toContain("\\u001b");

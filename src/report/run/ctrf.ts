@@ -1,11 +1,11 @@
-// CTRF (Common Test Report Format, ctrf.io), specification 0.0.0: the same cases as JUnit, as JSON. Keys of our own stand under `extra` only.
+// CTRF (Common Test Report Format, ctrf.io), specification 0.0.0: the same cases as JUnit, as JSON. Custom keys go only under `extra`.
 import type { RunRecord } from "../../core/records/record.ts";
 import { uuidOf } from "../../util/uuid.ts";
 import { NO_VALUE } from "../format.ts";
 import { clip, plainText } from "../html/escape.ts";
 import { type TestCase, testCases } from "./test-cases.ts";
 
-/** The run as CTRF. Inconclusive is `other`: neither passed nor skipped. Times are whole milliseconds, moments ms since 1970. */
+/** The run as CTRF. Inconclusive maps to `other`, not to passed or skipped. Durations and Unix timestamps are integer milliseconds. */
 export function renderCtrf(record: RunRecord): string {
   const { run } = record;
   const cases = testCases(record);
@@ -66,7 +66,7 @@ function testOf(playbook: string, one: TestCase): object {
   return { ...base, rawStatus: text(one.problem.type), message: text(one.problem.message), trace: text(one.problem.detail) };
 }
 
-/** JSON keeps any character; whoever prints it may not. */
+/** JSON can hold any character, but a consumer may print it unescaped. */
 function text(value: string): string {
   return clip(plainText(value));
 }

@@ -1,4 +1,4 @@
-// What the check of the data found, in one sentence; the same in every report.
+// The result of the data check in one sentence, shared by all reports.
 import type { SentinelCheck } from "../../core/records/event.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { ledgerFinding } from "../../measure/ledgers.ts";
@@ -6,7 +6,6 @@ import { formatCount } from "../../text/count.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 
-/** The finding in one sentence. */
 export function dataFinding(data: SentinelCheck): Text {
   if (!data.complete) return say`The data check stopped early: ${data.problem ?? say`no reason was recorded`}.`;
   if (data.firstLost === true)
@@ -18,7 +17,7 @@ export function dataFinding(data: SentinelCheck): Text {
     : say`All ${counted(data.acked, "acknowledged write")} are present and unchanged.`;
 }
 
-/** Of etcd, and of each ledger probe. */
+/** Findings for etcd and for each ledger probe. */
 export function dataFindings({ data, ledgers = [] }: RunRecord): readonly Text[] {
   return [...(data === null ? [] : [dataFinding(data)]), ...ledgers.map(ledgerFinding)];
 }

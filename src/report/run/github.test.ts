@@ -3,7 +3,7 @@ import { failedRecord, hostileRecord, inconclusiveRecord, leftBrokenRecord, pass
 import { unsafeCharacters } from "../../../test/support/markup-check.ts";
 import { annotations, renderStepSummary, SUMMARY_BYTES } from "./github.ts";
 
-/** What the runner reads of a workflow command. */
+/** Parses a workflow command as the Actions runner does. */
 function parseCommand(line: string): { readonly level: string; readonly title: string; readonly message: string } {
   const match = /^::(error|warning) title=([^:,\r\n]*)::([^\r\n]*)$/.exec(line);
   if (match === null) throw new Error(`no workflow command: ${line}`);
@@ -13,7 +13,7 @@ function parseCommand(line: string): { readonly level: string; readonly title: s
 }
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
-  test("begins with the verdict, folds details, and is silent exactly when the run passed", () => {
+  test("begins with the verdict, collapses details, and has annotations only if the run did not pass", () => {
     const text = renderStepSummary([make()]);
     expect(text.split("\n")[0]).toContain(make().outcome);
     expect(text).toContain("<details>");
@@ -21,7 +21,7 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
   });
 });
 
-test("one annotation for each missed objective, a warning for each that could not be measured", () => {
+test("each missed objective gets an error annotation, and each unmeasured one a warning", () => {
   expect(annotations([failedRecord()]).map(parseCommand)).toEqual([
     {
       level: "error",
@@ -41,13 +41,13 @@ test("one annotation for each missed objective, a warning for each that could no
   });
 });
 
-test("never more than GitHub shows: the tenth counts the rest", () => {
+test("annotations stop at GitHub's limit of ten, and the tenth counts the rest", () => {
   const lines = annotations(Array.from({ length: 8 }, failedRecord));
   expect(lines).toHaveLength(10);
   expect(lines[9]).toBe("::error title=Firedrill::7 more are in the reports");
 });
 
-test("nothing in a name ends the line, the property or begins another command", () => {
+test("a name cannot end the line or property, or start another command", () => {
   const lines = annotations([hostileRecord("a%0A::error::b\n::set-env name=X::y\r,title=z:\u001b[31m\u202e")]);
   expect(lines.length).toBeGreaterThan(0);
   for (const line of lines) {
@@ -58,7 +58,7 @@ test("nothing in a name ends the line, the property or begins another command", 
   }
 });
 
-test("several runs have a table, those that did not pass come first, and all of it stays small", () => {
+test("several runs get a table, with failures first and within the size limit", () => {
   const many = Array.from({ length: 150 }, (_, index) => (index % 3 === 2 ? failedRecord() : passedRecord()));
   const text = renderStepSummary(many);
   expect(text.split("\n")[0]).toBe("### 100 of 150 drills passed");
@@ -74,6 +74,6 @@ test("hostile names stay small and inert", () => {
   expect(text).not.toMatch(/<script|@everyone/);
 });
 
-test("no run, no summary", () => {
+test("the summary is empty without runs", () => {
   expect(renderStepSummary([])).toBe("");
 });

@@ -1,4 +1,4 @@
-// What GitHub Actions shows of runs: the step's summary, and one annotation for each thing that is not good.
+// GitHub Actions output for runs: the step summary, and one annotation per problem.
 import type { RunRecord } from "../../core/records/record.ts";
 import { concat, joinWith, printLines } from "../../text/layout.ts";
 import { counted, ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
@@ -9,13 +9,13 @@ import { renderMarkdown } from "./markdown.ts";
 import { badness } from "./objective-value.ts";
 import { type TestCase, testCases } from "./test-cases.ts";
 
-/** GitHub drops a summary over 1 MiB a step whole; this much a command leaves room for others. Bytes. */
+/** GitHub drops a step's entire summary above 1 MiB. This limit per command leaves room for others. */
 export const SUMMARY_BYTES = 100_000;
-/** What one run needs at least to say anything; see `renderMarkdown`. Bytes. */
+/** Minimum bytes for a useful report of one run; see `renderMarkdown`. */
 const MIN_FOR_ONE = 20_000;
 /** Runs in the table; more would push the verdicts of the first ones out of sight. */
 const MAX_ROWS = 100;
-/** GitHub shows ten annotations of a level a step and drops the rest without a word. */
+/** GitHub shows ten annotations per level and step, and silently drops the rest. */
 const MAX_ANNOTATIONS = 10;
 
 const WORST_FIRST: readonly RunRecord["outcome"][] = ["failed", "error", "aborted", "refused", "inconclusive", "passed"];
@@ -72,8 +72,8 @@ function overview(records: readonly RunRecord[], language: Language): Text {
 }
 
 /**
- * Workflow commands, each a line of its own: an error for each promise that was not kept, a warning for each that could not be measured, at most ten of
- * each level; the tenth counts the rest.
+ * Workflow commands, one per line: an error for each missed promise and a warning for each unmeasured one. At most ten per level; the tenth counts
+ * the rest.
  */
 export function annotations(records: readonly RunRecord[]): readonly string[] {
   const found = records.flatMap((record) =>
@@ -93,7 +93,7 @@ function titleOf(record: RunRecord, one: TestCase): string {
   return `${record.run.playbook.name}: ${one.name}`;
 }
 
-/** Escaped as the runner reads it: properties end at a comma or a colon, the message at the line's end. */
+/** Escapes for the Actions runner, where a comma or colon ends a property and a newline ends the message. */
 function command(level: "error" | "warning", title: string, message: string): string {
   const value = escapeData(oneLine(title, 200)).replaceAll(":", "%3A").replaceAll(",", "%2C");
   return `::${level} title=${value}::${escapeData(oneLine(message, 500))}`;

@@ -35,7 +35,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
-  test("is well formed and keeps to the schema's elements and attributes", () => {
+  test("is well formed and uses only the schema's elements and attributes", () => {
     const check = (element: Element): void => {
       for (const child of element.children) {
         if (typeof child === "string") continue;
@@ -47,7 +47,7 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     check(parse(make()));
   });
 
-  test("counts what it holds, with names that are told apart", () => {
+  test("has correct counts and unique test names", () => {
     const root = parse(make());
     const cases = all(root, "testcase");
     for (const holder of [...all(root, "testsuites"), ...all(root, "testsuite")]) {
@@ -62,12 +62,12 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     expect(problems(make()).length === 0).toBe(make().outcome === "passed");
   });
 
-  test("is the same twice", () => {
+  test("is reproducible", () => {
     expect(renderJunit(make())).toBe(renderJunit(make()));
   });
 });
 
-test("each outcome has its element", () => {
+test("each outcome maps to a failure or an error element", () => {
   expect(problems(failedRecord())).toEqual(["failure objective.rto", "failure objective.rpo-writes"]);
   expect(problems(inconclusiveRecord())).toEqual(["error inconclusive", "error inconclusive", "error inconclusive"]);
   expect(problems(refusedRecord()).at(-1)).toBe("error refused");
@@ -80,7 +80,7 @@ test("a failed run whose reason no other case carries still fails", () => {
   expect(problems({ ...passedRecord(), outcome: "inconclusive" })).toEqual(["error inconclusive"]);
 });
 
-test("hostile names are only text", () => {
+test("hostile names are escaped", () => {
   const text = `<x a="1">]]>&\u001b[31m\u0000\u202e\ud800`;
   const xml = renderJunit(hostileRecord(text));
   expect(() => parseMarkup(xml, false)).not.toThrow();
@@ -88,7 +88,7 @@ test("hostile names are only text", () => {
   expect(all(parseMarkup(xml, false), "x")).toEqual([]);
 });
 
-test("a name that looks like a numbered one does not take it", () => {
+test("numbering duplicates never collides with an existing name", () => {
   const [first] = passedRecord().assertions;
   if (first === undefined) throw new Error("no check");
   const assertions = [first, first, { ...first, title: `${first.title} (${first.assertion}, before) #2`, assertion: "x" }, first];

@@ -5,7 +5,7 @@ import type { RunRecord, StepResult } from "../../core/records/record.ts";
 import { renderMarkdown } from "./markdown.ts";
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
-  test("begins with outcome and verdict, is the same twice, and folds what it opens", () => {
+  test("begins with outcome and verdict, is reproducible, and closes every details tag", () => {
     const record = make();
     const text = renderMarkdown(record);
     expect(text.split("\n")[0]).toContain(record.outcome);
@@ -30,7 +30,7 @@ test("missed objectives stand out", () => {
   expect(renderMarkdown(failedRecord())).toContain("| RTO ≤ 5 s | 20.9 s ± 20 ms | **✗ missed** |");
 });
 
-test("a broken run says how to put it back", () => {
+test("a run left broken shows the recover command", () => {
   expect(renderMarkdown(leftBrokenRecord())).toContain("firedrill recover 20261121T090000Z-etcd-leader-crash-7f3a9c");
 });
 
@@ -51,7 +51,7 @@ test("a huge record still fits a comment, verdict and limits included", () => {
   expect(text).toContain("What this report doesn't show");
 });
 
-test("hostile names are only text, and nobody is mentioned", () => {
+test("hostile names are escaped and trigger no mentions", () => {
   const text = renderMarkdown(hostileRecord("<script>x</script> @everyone `a` | b\n\n# head [x](javascript:1) ]]> \u001b[31m \u202e"));
   expect(text).not.toMatch(/<script|@everyone/);
   expect(unsafeCharacters(text)).toEqual([]);
@@ -59,16 +59,16 @@ test("hostile names are only text, and nobody is mentioned", () => {
   expect(text.replace(/\\\]/g, "")).not.toContain("](");
 });
 
-test("10 000 characters do not break it", () => {
+test("names of 10 000 characters stay within the size limit", () => {
   expect(Buffer.byteLength(renderMarkdown(hostileRecord("W".repeat(10_000))))).toBeLessThan(60_000);
 });
 
-test("a list that is cut says how much of it is missing", () => {
+test("a truncated list counts the omitted items", () => {
   const reasons = Array.from({ length: 14 }, (_, index) => `reason ${index}`);
   expect(renderMarkdown({ ...failedRecord(), reasons })).toContain("- … and 4 more in report.html");
 });
 
-test("what escaping makes ten times longer still fits GitHub's comment", () => {
+test("text that grows tenfold when escaped still fits a GitHub comment", () => {
   const text = "@".repeat(10_000);
   const aborted = { by: "signal", reason: text };
   const base = { ...hostileRecord(text), complete: false, leftBroken: true, aborted };

@@ -1,4 +1,4 @@
-// A run as a comment on a pull request or a CI job's summary: verdict first, details folded.
+// A run as a pull request comment or CI job summary, with the verdict first and details collapsed.
 
 import type { ObjectiveResult, RunRecord, StepResult } from "../../core/records/record.ts";
 import { probeReasons } from "../../measure/failure-reasons.ts";
@@ -30,13 +30,13 @@ import { dataFindings } from "./data-finding.ts";
 import { nextStep } from "./next-step.ts";
 import { momentsOf } from "./phases.ts";
 
-/** GitHub takes 65 536 characters in a comment, and counts some twice; below that in bytes fits in any case. */
+/** GitHub allows 65 536 characters in a comment and counts some twice. This many bytes always fit. */
 const LARGEST_BYTES = 60_000;
 
-/** What the sentence about parts that do not fit needs at most, bytes. */
+/** Bytes reserved for the note about omitted parts. */
 const FOR_THE_REST = 300;
 
-/** The run as Markdown in at most `largestBytes` (at least 20 000): parts that do not fit are left out whole, least important first, and named. */
+/** The run as Markdown in at most `largestBytes` (at least 20 000). Parts that don't fit are omitted entirely, least important first, and named. */
 export function renderMarkdown(record: RunRecord, largestBytes: number = LARGEST_BYTES, language: Language = ENGLISH): string {
   const parts: readonly (readonly [name: Text, text: Text])[] = [
     [say`Would this backup have saved you?`, answers(record)],
@@ -100,7 +100,7 @@ function data(record: RunRecord): Text {
   return dataFindings(record).reduce((all: Text, finding) => concat`${all}${say`Data: ${text(finding)}`}\n`, "");
 }
 
-/** What went otherwise than planned, such as a dead-man timer that fired because nobody came. */
+/** Deviations from the plan, such as an undo timer that fired. */
 function deviations(record: RunRecord): Text {
   const found = record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text);
   return found.length === 0 ? "" : joinWith([concat`**${say`Deviations from the plan`}**`, "", ...bullets(found, 10, 8000)], "\n");
@@ -233,7 +233,7 @@ function footer(record: RunRecord): Text {
   return concat`${limits}\n<sub>${joinWith(parts, " · ")}</sub>\n`;
 }
 
-/** A list of at most `most` lines and `largestBytes`; what is missing is counted. Escaping can make ten characters of one. */
+/** A list of at most `most` lines and `largestBytes`, with a count of the rest. Escaping can turn one character into ten. */
 function bullets(lines: readonly string[], most: number, largestBytes: number): readonly Text[] {
   const shown: string[] = [];
   let bytes = 0;
@@ -256,7 +256,7 @@ function folded(title: Text, body: Text): Text {
   return body === "" ? "" : concat`<details><summary>${title}</summary>\n\n${reword(body, (words) => words.trimEnd())}\n\n</details>\n`;
 }
 
-/** Long texts are whole in the HTML report. */
+/** Truncates and escapes; the HTML report has the full text. */
 function text<T extends Text>(value: T): Reworded<T> {
   return reword(value, (words) => escapeMarkdown(cut(words)));
 }

@@ -1,4 +1,4 @@
-// Values of run.json, which holds English words only, as messages for the index.
+// Turns the English-only values in run.json into translatable messages for the index.
 
 import { RECOVERY_KINDS } from "../../core/fields.ts";
 import { ALARM_STAGES } from "../../core/records/alarm.ts";
@@ -8,7 +8,7 @@ import { known } from "../../text/layout.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import type { ObjectiveSummary } from "../history/summary.ts";
 
-/** The measured value; what is not recognised stays as it was recorded. */
+/** The measured value. Unrecognized wording stays as recorded. */
 export function measuredIn({ kind, value, measured }: ObjectiveSummary): Text {
   if (kind === "rpo-writes" && value !== null) return recordedText(measured, say`${counted(value, "write")}`);
   if (kind === "failed-requests" && value !== null) return say`${counted(value, "request")}`;
@@ -19,7 +19,7 @@ export function measuredIn({ kind, value, measured }: ObjectiveSummary): Text {
   return known(measured);
 }
 
-/** The promise: a limit of its kind. */
+/** The objective's limit, worded for its kind. */
 export function promiseIn({ kind, of, limit, percentile = 99 }: ObjectiveSummary): Text {
   switch (kind) {
     case "rto":
@@ -41,7 +41,7 @@ export function promiseIn({ kind, of, limit, percentile = 99 }: ObjectiveSummary
   }
 }
 
-/** How run.json of the released versions words a measurement. */
+/** Measurement wordings in the run.json of released versions. */
 const MEASURED: readonly (readonly [RegExp, (...times: readonly string[]) => Message])[] = [
   [/^more than (.+)$/, (time) => say`more than ${time}`],
   [/^at least (.+)$/, (time) => say`at least ${time}`],

@@ -4,7 +4,7 @@ import { clip } from "../html/escape.ts";
 
 const LONGEST_OWNER = 80;
 
-/** What to do after a run that did not pass, and who. Null where the cluster is still broken: its repair comes first. */
+/** The next step after a run that did not pass, and its owner. Null if the cluster is still broken, because repair comes first. */
 export function nextStep({ outcome, leftBroken, run }: RunRecord, verbatim: (text: string) => Text = (text) => text): Text | null {
   if (leftBroken || outcome === "passed" || outcome === "aborted") return null;
   const drill = {

@@ -16,6 +16,6 @@ test.each([
   ["of a record without it, the mean distance of what was lost", OBJECTIVE, 2, { low: 5025, high: 15_075 }],
   ["never below nothing", { ...OBJECTIVE, measuredValue: 20, resolution: 50 }, 1, { low: 0, high: 70 }],
   ["nothing lost is known as it is", { ...OBJECTIVE, measuredValue: 0, resolution: 0 }, 0, { low: 0, high: 0 }],
-])("lost time is known to %s", (_what, objective, lost, bounds) => {
+])("the bounds of lost time are accurate to %s", (_what, objective, lost, bounds) => {
   expect(boundsOf(objective, { steps: [] }, lost)).toEqual(bounds);
 });

@@ -1,4 +1,4 @@
-// Between which values the truth of a measured objective lies. Two runs differ only when these do not overlap.
+// Error bounds of a measured objective. Two runs differ only if their bounds don't overlap.
 import { declaredProbe } from "../../core/records/customers.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { lossSpan } from "../../measure/loss.ts";
@@ -11,9 +11,9 @@ export interface Bounds {
 type Source = Pick<RunRecord, "steps"> & Partial<Pick<RunRecord, "probes">>;
 
 /**
- * Bounds in the unit of `measuredValue` (ms; writes; a share); null when there is no value, or its resolution is not in the record.
- * Recovery times have theirs from the step they were measured in. Writes are counted. A span of lost writes is known to one writer's
- * interval at each end, which is in the record, or, in those of older versions, guessed from lost time over lost writes. A share is known to what was not sampled, and to one shot.
+ * Bounds in the unit of `measuredValue` (ms, writes or a share); null without a value or a recorded resolution. Recovery times take theirs from
+ * their step. Write counts are exact. A span of lost writes is accurate to one writer interval at each end; for older records the interval is
+ * estimated as lost time over lost writes. A share is accurate to the unsampled part plus one sample.
  */
 export function boundsOf(objective: ObjectiveResult, { steps, probes }: Source, lostWrites: number | null): Bounds | null {
   const { measuredValue: value, spec } = objective;
@@ -33,7 +33,7 @@ export function boundsOf(objective: ObjectiveResult, { steps, probes }: Source, 
         .map(({ longest, measured: sinceFault }) => longest ?? sinceFault)
         .find((each) => each !== null && (each.valueMs === value || each.highMs === value));
       if (measured === null || measured === undefined) return null;
-      // Nothing was seen to be interrupted: the value is the most that could have gone unseen.
+      // No interruption was observed, so the value is the longest that could have gone unnoticed.
       return measured.valueMs === value ? { low: measured.lowMs, high: measured.highMs } : { low: 0, high: measured.highMs };
     }
     case "rpo-writes":

@@ -1,4 +1,4 @@
-// A measured value of an objective in words, whatever its unit is.
+// Formats an objective's measured value in its unit.
 
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -24,7 +24,7 @@ export function valueText(kind: ObjectiveSummary["kind"], value: number | null):
   }
 }
 
-/** Height above "as good as it gets", so that for every kind of objective lower is better: for a share, what is missing of it. */
+/** Distance from the ideal value, so that lower is better for every kind of objective. For availability it is the missing share. */
 export function badness(kind: ObjectiveSummary["kind"], value: number): number {
   return kind === "availability" ? 1 - value : value;
 }

@@ -9,11 +9,11 @@ function words(record: RunRecord): readonly string[] {
   return inEnglish(phasesOf(record)).map((phase) => `${messageText(phase.label)} ${phase.fromMs}-${phase.toMs}`);
 }
 
-test("a fault that is undone", () => {
+test("an undone fault has baseline, fault, undo and settle phases", () => {
   expect(words(passedRecord())).toEqual(["baseline 40-3210", "fault held 3210-23300", "undo 23300-24110", "settle and soak 24110-41310"]);
 });
 
-test("a fault that nobody took back lasts to the end", () => {
+test("a fault that is never undone lasts to the end", () => {
   expect(words(killedRecord())).toEqual(["baseline 40-3210", "fault, not undone 3210-41310"]);
 });
 
@@ -21,7 +21,7 @@ test("without a fault there is one phase", () => {
   expect(inEnglish(phasesOf(refusedRecord()))).toHaveLength(1);
 });
 
-test("two faults that overlap leave no hole and no overlap", () => {
+test("overlapping faults give phases without gaps or overlaps", () => {
   const base = passedRecord();
   const first = base.steps[0] as StepResult;
   const second: StepResult = { ...first, id: "s3", faultAtMs: 10_000, repairStartedAtMs: 30_000, repairedAtMs: 31_000 };
@@ -36,14 +36,14 @@ test("two faults that overlap leave no hole and no overlap", () => {
   ]);
 });
 
-test("time between two faults is named so", () => {
+test("time between two faults is its own phase", () => {
   const base = passedRecord();
   const first = base.steps[0] as StepResult;
   const second: StepResult = { ...first, id: "s3", faultAtMs: 30_000, repairStartedAtMs: 32_000, repairedAtMs: 33_000 };
   expect(words({ ...base, steps: [first, second] })[3]).toBe("between 24110-30000");
 });
 
-test("moments come in order of time", () => {
+test("moments are in chronological order", () => {
   expect(inEnglish(momentsOf(passedRecord())).map((moment) => [moment.atMs, moment.kind])).toEqual([
     [3210, "fault"],
     [3290, "effect"],
@@ -61,7 +61,7 @@ test("what was never lost is not marked as restored", () => {
   expect(inEnglish(momentsOf({ ...base, steps })).map((moment) => moment.kind)).not.toContain("restored");
 });
 
-test("a change of leader tells whom, since when nobody looked, and whose lease", () => {
+test("a leader change names the new leader, the previous one and the lease", () => {
   const span = { term: null, fromMs: 1000, toMs: 2000 };
   const later = { fromMs: 9000, toMs: 9500 };
   const record = {
@@ -90,7 +90,7 @@ test("a change of leader tells whom, since when nobody looked, and whose lease",
   ]);
 });
 
-test("one that was out of sight and is what it was before is no change", () => {
+test("a leader that reappears unchanged after a sampling gap is not a change", () => {
   const record = {
     ...passedRecord(),
     leaders: [

@@ -1,4 +1,4 @@
-// What went on when: the phases of a run and its moments, read off the steps. Used by the picture, the tables and Markdown alike.
+// Derives a run's phases and moments from its steps, for the chart, the tables and Markdown.
 
 import { ALARM_STAGES, type AlarmSeen } from "../../core/records/alarm.ts";
 import type { LeaderLine, LeaderSpan, Recovery, RunRecord, StepResult } from "../../core/records/record.ts";
@@ -29,11 +29,11 @@ export interface Moment {
 export interface FaultBand extends Span {
   readonly step: StepResult;
   readonly repairFromMs: number | null;
-  /** Nothing says it was put back. */
+  /** No repair was recorded. */
   readonly open: boolean;
 }
 
-/** From the first sample to the run's end, also where sampling ended before. */
+/** From the first sample to the run's end, even if sampling stopped earlier. */
 export function runSpan(record: RunRecord): Span {
   const firsts = record.probes.flatMap(({ strip }) => strip[0]?.fromMs ?? []);
   const lasts = record.probes.flatMap(({ strip }) => strip.at(-1)?.toMs ?? []);
@@ -42,7 +42,7 @@ export function runSpan(record: RunRecord): Span {
   return { fromMs, toMs: Math.max(record.durationMs, ...lasts, ...steps, fromMs + 1) };
 }
 
-/** Firedrill looked for the fault and did not find it. */
+/** Whether Firedrill checked for the fault and could not confirm it. */
 export function isUnconfirmed({ effect }: StepResult): boolean {
   return effect !== null && !effect.proved && effect.failed !== true;
 }
@@ -59,7 +59,7 @@ export function faultBands(record: RunRecord): readonly FaultBand[] {
   });
 }
 
-/** The run cut into phases without holes or overlaps; repairing beats broken when two faults overlap. */
+/** Splits the run into contiguous phases. If two faults overlap, a repair takes precedence over a held fault. */
 export function phasesOf(record: RunRecord): readonly Phase[] {
   const span = runSpan(record);
   const bands = faultBands(record);
@@ -106,7 +106,7 @@ function repairOf(step: StepResult): "recovery" | "undo" {
   return step.acts.some((act) => act.phase === "recover") ? "recovery" : "undo";
 }
 
-/** Everything worth a mark on the time axis, in order of time. */
+/** All marks for the time axis, in chronological order. */
 export function momentsOf(record: RunRecord): readonly Moment[] {
   const moments = [
     ...record.steps.flatMap((step) => stepMoments(step)),
@@ -116,7 +116,7 @@ export function momentsOf(record: RunRecord): readonly Moment[] {
   return moments.sort((a, b) => a.atMs - b.atMs);
 }
 
-/** How far each alarm got: the first sight of every stage. */
+/** The first time each alarm was seen in each stage. */
 function alarmMoments(alarms: readonly AlarmSeen[]): readonly Moment[] {
   return [...new Set(alarms.map(({ alert }) => alert))].flatMap((alert) =>
     ALARM_STAGES.flatMap((stage): readonly Moment[] => {
@@ -129,7 +129,7 @@ function alarmMoments(alarms: readonly AlarmSeen[]): readonly Moment[] {
   );
 }
 
-/** When another leader, or the same one in another term, was first seen. One that was out of sight for a while, and is what it was, is no change. */
+/** The first sighting of each new leader or term. A leader that reappears unchanged after a sampling gap is not a change. */
 function leaderMoments({ of, spans }: LeaderLine): readonly Moment[] {
   return spans.flatMap((span, index): readonly Moment[] => {
     const before = spans[index - 1];

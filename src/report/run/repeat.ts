@@ -54,7 +54,7 @@ function median(sorted: readonly number[]): number | null {
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? 0) + upper) / 2;
 }
 
-/** The same as text for a terminal or a log. */
+/** Renders the summary as text for a terminal or log. */
 export function renderRepeats(summary: RepeatSummary, language: Language = ENGLISH): string {
   const head = (title: Text): Text => reword(title, (words) => " ".repeat(Math.max(0, 9 - displayWidth(words))) + words);
   const outcomes = listNames(summary.runs.map(({ outcome }) => OUTCOME_TEXT[outcome]));

@@ -1,4 +1,4 @@
-// A review for the terminal: what was decided, by whom, and how old what is open is.
+// Terminal output of a review: the decision, the reviewer, and the age of open findings.
 import { ageDays, openFindings, overdueDays, type Review, type ReviewFinding } from "../../core/records/review.ts";
 import { concat, printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -18,10 +18,10 @@ const DECISION_TEXT = {
   rejected: say`rejected`,
 };
 
-/** A title or a name fills at most this many characters of a line. */
+/** Maximum characters of a title or name. */
 const LONGEST = 160;
 
-/** One line a finding under three of the review. `operator` ran the drill. */
+/** Three lines about the review, then one per finding. `operator` ran the drill. */
 export function reviewText(review: Review, operator: string, now: Date, language: Language = ENGLISH): string {
   const { reviewer, reportedTo, keyId, sameKey, retestOf } = review;
   const by = reviewer === operator ? say`${plain(reviewer)}, who also ran the drill` : plain(reviewer);

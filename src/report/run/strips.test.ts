@@ -19,7 +19,7 @@ function shown(codes: readonly Sample[1][], atMs: number, changes = {}): readonl
   return strips.lines(100);
 }
 
-test("says in words how long a probe has been down, beside half-second cells and their legend", () => {
+test("a probe's downtime is shown in words, beside half-second cells and their legend", () => {
   const { ok, deadline, refused, notSampled } = SAMPLE;
   const down = shown([ok, ok, ok, deadline, refused, refused, notSampled, notSampled], 3500);
   expect(down[0]).toMatch(/^writes {2}down for 3 s {2}·+█▒░·$/);
@@ -29,19 +29,19 @@ test("says in words how long a probe has been down, beside half-second cells and
   expect(shown([ok, ok], 500)[0]).toMatch(/^writes {2}up {2}/);
 });
 
-test("a slow probe fills its cells, and its first failure ends the word up", () => {
+test("a slow probe fills its cells and shows as down from its first failure", () => {
   expect(shown([SAMPLE.ok, SAMPLE.ok, SAMPLE.refused], 2200, { everyMs: 1000 })[0]).toMatch(/down for 1\.2 s {2}·+████░$/);
 });
 
-test("pod status is called replicas", () => {
+test("pod status is labelled as replicas", () => {
   expect(shown([SAMPLE.ok, SAMPLE.refused], 500, { type: "workload-ready" })[0]).toContain("too few replicas for");
 });
 
-test.each([SAMPLE.ok, SAMPLE.refused])("samples that another process has not delivered are not sampled, never down", (last) => {
+test.each([SAMPLE.ok, SAMPLE.refused])("samples that another process has not delivered show as not sampled, never as down", (last) => {
   expect(shown([SAMPLE.ok, last], 20_250, { type: "service" })[0]).toContain("not sampled for 20 s");
 });
 
-test("a gap in delivered samples was no outage", () => {
+test("a gap in delivered samples is not an outage", () => {
   const gap = Array.from({ length: 20 }, () => SAMPLE.notSampled);
   expect(shown([SAMPLE.ok, ...gap, SAMPLE.ok], 5500, { type: "command" })[0]).toMatch(/^writes {2}up {2}/);
 });

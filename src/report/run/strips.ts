@@ -8,19 +8,19 @@ import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { displayWidth, padColumns } from "../columns.ts";
 
-/** One character stands for this much time, ms. */
+/** Time covered by one character. */
 const CELL_MS = 500;
 const MAX_ROWS = 8;
 const MAX_CELLS = 40;
-/** Samples arrive in batches, this much later than they were taken at most, ms. */
+/** Samples arrive in batches, at most this long after they were taken. */
 const REPORTING_DELAY_MS = 500;
-/** The same for samples that another process took. */
+/** The corresponding delay for samples from another process. */
 const DELIVERY_DELAY_MS = 2000;
 
 interface Cell {
   ok: number;
   bad: number;
-  /** A slow probe's sample stands for the cells up to its next one, which would otherwise look like flapping. */
+  /** A slow probe's sample covers the cells up to its next one, which would otherwise look like flapping. */
   untilMs: number;
 }
 
@@ -30,16 +30,16 @@ interface Live {
   /** The newest sample of each endpoint, by its row. */
   readonly latest: Map<number, { readonly dueMs: number; readonly ok: boolean }>;
   lastOkMs: number | null;
-  /** When the last sample was due that was not taken. */
+  /** Due time of the last skipped sample. */
   skippedMs: number;
-  /** Since when every endpoint has failed, without a gap in the samples. */
+  /** Start of the current stretch in which every endpoint failed, with no gap in the samples. */
   failingSinceMs: number | null;
   longestMs: number;
 }
 
 export interface Strips {
   readonly event: (event: RunEvent) => void;
-  /** One line a probe, newest at the right, and a legend; none before there are probes. A probe is up when any of its endpoints answers. */
+  /** One line per probe, newest at the right, and a legend; empty until probes start. A probe is up if any of its endpoints answers. */
   readonly lines: (columns: number) => readonly string[];
 }
 
@@ -101,7 +101,7 @@ function addSample(live: Live, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow
   const beforeMs = live.latest.get(row)?.dueMs ?? -Infinity;
   if (dueMs < beforeMs) return;
   live.latest.set(row, { dueMs, ok });
-  // Endpoints of a slow probe land in different cells, so each cell takes in how the others did last.
+  // Endpoints of a slow probe land in different cells, so each cell includes the others' latest results.
   if (everyMs > CELL_MS) for (const other of live.latest.values()) cell[other.ok ? "ok" : "bad"] += 1;
   const isElsewhere = samplesElsewhere(type);
   if (isElsewhere && dueMs - beforeMs > outageThresholdMs(everyMs)) live.failingSinceMs = null;
@@ -126,7 +126,7 @@ function describeState({ row, latest, lastOkMs, skippedMs, failingSinceMs, longe
   const sampledMs = Math.max(...[...latest.values()].map(({ dueMs }) => dueMs));
   const unsampled = say`not sampled for ${rounded(nowMs - sampledMs)}`;
   if (samplesElsewhere(type)) {
-    // Silence only says that samples have not been delivered yet.
+    // Silence only means that samples have not been delivered yet.
     if (nowMs - sampledMs > everyMs + deadlineMs + DELIVERY_DELAY_MS) return unsampled;
     if (failingSinceMs !== null) return down(sampledMs + everyMs - failingSinceMs);
   } else if (lastOkMs === null) return isReplicas ? say`too few replicas` : say`no answer yet`;

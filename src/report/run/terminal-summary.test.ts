@@ -3,7 +3,7 @@ import { hostileRecord, leftBrokenRecord, passedRecord, RECORDS } from "../../..
 import { unsafeCharacters } from "../../../test/support/markup-check.ts";
 import { renderSummary } from "./terminal-summary.ts";
 
-test("a passed run, whole", () => {
+test("a passed run's summary matches in full", () => {
   expect(renderSummary(passedRecord(), { color: false, width: 80 })).toBe(`✓ PASSED
   Writes were back 1.24 s ± 20 ms after the leader was killed (objective 5 s);
   none of 743 acknowledged writes was lost.
@@ -21,25 +21,25 @@ Limits of this run
 });
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
-  test.each([40, 80, 200])("fits into %d columns, or only a single word does not", (width) => {
+  test.each([40, 80, 200])("fits into %d columns, except for single long words", (width) => {
     for (const line of renderSummary(make(), { color: false, width }).split("\n")) {
       expect(line.length <= width || !line.trim().includes(" ") || /✓|✗|\?|restored|verified/.test(line)).toBe(true);
     }
   });
 });
 
-test("without colour there is no escape sequence, with it there is", () => {
+test("escape sequences appear only with colour", () => {
   expect(renderSummary(passedRecord(), { color: false, width: 80 })).not.toContain("\u001b");
   expect(renderSummary(passedRecord(), { color: true, width: 80 })).toContain("\u001b[32m");
 });
 
-test("a broken run says how to put it back", () => {
+test("a run left broken shows the recover command", () => {
   const [word = "", , command] = renderSummary(leftBrokenRecord(), { color: true, width: 200 }).split("\n");
   expect(word).toContain("[31m✗ STILL BROKEN (");
   expect(command).toContain("[31m  Repair it now: firedrill recover 2026");
 });
 
-test("hostile names move no cursor", () => {
+test("hostile names cannot move the cursor", () => {
   const text = renderSummary(hostileRecord("\u001b[2J\u001b]0;x\u0007a\rb\u202e"), { color: false, width: 80 });
   expect(unsafeCharacters(text)).toEqual([]);
 });

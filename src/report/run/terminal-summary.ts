@@ -17,7 +17,7 @@ export interface SummaryOptions {
   readonly color: boolean;
   /** Columns of the terminal. */
   readonly width: number;
-  /** The record has to be printed in the same language. English without it. */
+  /** Must match the language the record was printed in. Defaults to English. */
   readonly language?: Language;
 }
 
@@ -83,18 +83,18 @@ function backups(record: RunRecord, wrap: Wrap): readonly string[] {
   return facts.flatMap(([name, value]) => wrap(concat`${name}: ${oneLine(value)}`, INDENT));
 }
 
-/** What this target and its programs cannot do: it may explain the verdict. */
+/** Limitations of the target and its programs, which may explain the verdict. */
 function limits(record: RunRecord, wrap: Wrap, language: Language): readonly string[] {
   const found = record.facts?.limits ?? [];
   return found.length === 0 ? [] : [messageText(say`Limits of this run`, language), ...found.flatMap((limit) => wrap(limit, INDENT, "- "))];
 }
 
-/** What helps to get an answer: said last, where whoever waited looks. */
+/** Advice for getting a conclusive result. Printed last, where the waiting user looks. */
 function advice(record: RunRecord, language: Language): readonly string[] {
   return record.reasons.filter((reason) => reason.endsWith(messageText(say`Close other programs and run it again.`, language)));
 }
 
-/** Each result once: what an objective says stands in its line, and what is said there is not said again. */
+/** Prints each result once: a reason shown in an objective's line is not repeated. */
 function verdict(record: RunRecord, wrap: Wrap, paint: Paint, language: Language): readonly string[] {
   const outcome = messageText(OUTCOME_TEXT[record.outcome], language);
   const word = record.leftBroken
@@ -132,7 +132,7 @@ function result({ verdict: given, because, fault, spec }: ObjectiveResult, wrap:
   return [`${INDENT}${sign}${first.slice(INDENT.length + VERDICT_SIGN[given].length)}`, ...rest];
 }
 
-/** What was measured beside the objectives, a line for each fault. */
+/** Measurements beyond the objectives, one line per fault. */
 function recoveries(record: RunRecord, wrap: Wrap, paint: Paint, language: Language): readonly string[] {
   const judged = new Set(
     record.objectives.flatMap(({ spec: { promise }, subject }) => (promise.kind === "rto" ? [subject ?? promise.of] : [])),

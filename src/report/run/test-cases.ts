@@ -1,5 +1,5 @@
-// A run as test cases, for every format that CI reads: one for each objective and each check, and one for the run itself, so that a refused or
-// broken run is never an empty, green file. Not one for each step: that would bury the objective.
+// A run as test cases for every CI format: one per objective, one per check, and one for the run itself, so that a refused or broken run is never an
+// empty, green file. Steps get none, because they would bury the objectives.
 
 import { countsRequests } from "../../core/objective.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
@@ -8,14 +8,14 @@ import { oneLine } from "../html/escape.ts";
 
 export interface TestCase {
   readonly group: "objective" | "check" | "run";
-  /** One line of plain text, at most LONGEST_NAME characters and a little; no two cases of a run have the same. */
+  /** One line of plain text, unique within the run. At most MAX_TEST_NAME_LENGTH characters, plus a short suffix. */
   readonly name: string;
   readonly timeMs: number;
   readonly problem: Problem | null;
 }
 
 interface Problem {
-  /** failure: a promise was not kept. error: nothing can be concluded, which is not a pass and not a skip either. */
+  /** "failure" is a missed promise. "error" means no conclusion is possible, which is neither a pass nor a skip. */
   readonly element: "failure" | "error";
   readonly type: string;
   readonly message: string;
@@ -69,7 +69,7 @@ function checkCase(assertion: AssertionChecked): TestCase {
   };
 }
 
-/** The run as such: silent when another case says already why it did not pass. */
+/** The case for the run itself. It passes if another case already explains why the run did not. */
 function runCase(record: RunRecord, others: readonly TestCase[]): TestCase {
   const detail = [record.verdict, ...record.reasons].join("\n");
   const problem = (element: Problem["element"], type: string): Problem => ({ element, type, message: record.verdict, detail });
@@ -89,7 +89,7 @@ function runCase(record: RunRecord, others: readonly TestCase[]): TestCase {
   }
 }
 
-/** GitLab keeps only the first of several cases of one name. */
+/** Numbers duplicate names, because GitLab keeps only the first case of each name. */
 function unique(cases: readonly TestCase[]): readonly TestCase[] {
   const taken = new Set(cases.map((one) => oneLine(one.name, LONGEST_NAME)));
   const used = new Set<string>();

@@ -3,7 +3,7 @@ import type { Notice } from "../../core/records/notice.ts";
 import { ENGLISH } from "../../text/say.ts";
 import { webhookBody } from "./webhook-body.ts";
 
-test("a title mentions nobody in Mattermost, and addresses stay whole", () => {
+test("a title triggers no Mattermost mention, and e-mail addresses stay intact", () => {
   const notice = { event: "run.started", title: "@channel", target: "prod", operator: "ada@example.com", host: "h", run: "r" } as Notice;
   const body = webhookBody(notice, "slack", ENGLISH);
   expect(body).not.toContain("@channel");

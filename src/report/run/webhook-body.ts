@@ -1,4 +1,4 @@
-// A notice as each kind of webhook takes it. What people wrote stays text: nobody is mentioned, and nothing becomes a link.
+// Formats a notice for each kind of webhook. User text is escaped, so it triggers no mentions and creates no links.
 import type { Notice, WebhookFormat } from "../../core/records/notice.ts";
 import { concat } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -23,7 +23,7 @@ const BODIES: Readonly<Record<WebhookFormat, (said: string, notice: Notice) => o
       .replaceAll(">", "&gt;")
       .replace(/(?<![a-z0-9])@/gi, "@\u200b"),
   }),
-  // An adaptive card, as Teams' workflows take it. Its texts are Markdown.
+  // An adaptive card for Teams workflows. Its texts are Markdown.
   teams: (said) => ({
     type: "message",
     attachments: [

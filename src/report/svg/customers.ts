@@ -1,4 +1,4 @@
-// The share of requests that failed over time, stacked by reason, above the rows of the picture.
+// Charts the share of failed requests over time, stacked by reason, above the probe rows.
 import type { CustomerOutage, CustomerView, RunRecord } from "../../core/records/record.ts";
 import { harm, noticedText } from "../../measure/customers.ts";
 import { reasonText } from "../../measure/failure-reasons.ts";
@@ -20,11 +20,11 @@ const FILLS = ["#d55e00", "#0072b2", "#e69f00", "#cc79a7", "#56b4e9", "#888888"]
 
 export interface ShareChart {
   readonly view: CustomerView;
-  /** Of all charts of the page, the most frequent first. */
+  /** Failure reasons across all charts on the page, most frequent first. */
   readonly reasons: readonly string[];
 }
 
-/** Of the probes that suffered most; none where no request failed after a fault. */
+/** Charts for the worst-hit probes; empty if no request failed after a fault. */
 export function shareCharts({ customers = [] }: RunRecord): readonly ShareChart[] {
   const worst = (view: CustomerView): number => Math.max(...view.outages.map(harm));
   const views = customers
@@ -103,6 +103,6 @@ function notice(view: CustomerView, span: Span, y: number): Markup | false {
   if (noticedAfterMs == null) return false;
   const [from, to] = [percent(span, fromMs), percent(span, fromMs + noticedAfterMs)];
   const edge = (x: number): Markup => markup`<line x1="${x}%" x2="${x}%" y1="${y + 3}" y2="${y + 9}" ${paint("line")}/>`;
-  // The words are wider than a phone's picture has room for beside the bracket, so they start at its left edge.
+  // On a phone the label doesn't fit beside the bracket, so it starts at the left edge.
   return markup`<line x1="${from}%" x2="${to}%" y1="${y + 6}" y2="${y + 6}" ${paint("line")}/>${edge(from)}${edge(to)}<text class="row" x="0" y="${y + 21}">${noticedText(noticedAfterMs)}</text>`;
 }

@@ -14,18 +14,18 @@ export interface HistoryPoint {
   readonly startedAt: string;
   /** null: this attempt has no value. */
   readonly value: number | null;
-  /** The value in words, with its resolution. */
+  /** The formatted value, with its resolution. */
   readonly shown: Text | null;
   readonly low: number | null;
   readonly high: number | null;
   readonly limit: number | null;
   readonly verdict: Verdict | null;
-  /** What differs from the run before, so that the two cannot be compared. */
+  /** Changes since the previous run that prevent comparison. */
   readonly changed: readonly Basis[];
 }
 
 export interface HistoryOptions {
-  /** Of the picture, for labels: unique on the page. */
+  /** The chart's ID, used for labels. Unique on the page. */
   readonly id: string;
   readonly title: Text;
   readonly kind: ObjectiveSummary["kind"];
@@ -36,13 +36,13 @@ export interface HistoryOptions {
 const HEIGHT = 112;
 const TOP = 14;
 const BOTTOM = 78;
-/** Base lines below the axis: of the verdicts' signs, and of the first and the last day. */
+/** Baselines below the axis, for the verdict icons and for the first and last day. */
 const SIGNS = BOTTOM + 13;
 const DAYS = BOTTOM + 29;
-/** A phone is 360 px wide: more points than this run into each other. */
+/** More points would overlap on a 360 px phone. */
 const MAX_POINTS = 48;
 
-/** The picture; nothing where fewer than two runs have a value. */
+/** Draws the chart; false if fewer than two runs have a value. */
 export function historyPlot(options: HistoryOptions): Markup | false {
   const { kind } = options;
   const points = options.points.slice(-MAX_POINTS);
@@ -62,7 +62,7 @@ ${points.map((point, index) => shape(point, span(index, points.length), y))}<tex
 `;
 }
 
-/** Right above the limit; where the newest value lies there, above that. */
+/** Places the label just above the limit line, or above the newest value if that is in the way. */
 function limitLabel(limit: number, newest: number | null, y: (value: number) => number): number {
   const at = newest === null ? null : y(newest);
   return at === null || at > limit + 6 || at < limit - 18 ? limit - 4 : Math.min(limit, at) - 8;

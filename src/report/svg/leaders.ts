@@ -1,4 +1,4 @@
-// Who led, on the same time axis as the probes: a block with a name where it was seen, slanted lines where nobody looked.
+// Draws leaders on the probes' time axis: a named block where one was observed, and hatching where there is no sample.
 import type { LeaderLine, LeaderSpan } from "../../core/records/record.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
@@ -12,7 +12,7 @@ const TOP = 13;
 const HEIGHT = 15;
 const LONGEST_NAME = 28;
 
-/** Name of the line, what was seen, and the blocks; `y` is its top. */
+/** One row with its label, change count and blocks; `y` is its top. */
 export function leaderRow(line: LeaderLine, span: Span, y: number): Markup {
   const seen = line.spans.filter(({ fromMs, toMs }) => toMs >= span.fromMs && fromMs <= span.toMs);
   return markup`<g><text class="row" x="0" y="${y + 10}">${leaderLabel(line)}</text>
@@ -21,12 +21,12 @@ export function leaderRow(line: LeaderLine, span: Span, y: number): Markup {
 `;
 }
 
-/** "Leader of etcd", "Lease of the scheduler". */
+/** "etcd leader", "scheduler leader". */
 export function leaderLabel({ of }: Pick<LeaderLine, "of">): Text {
   return of === "etcd" ? say`etcd leader` : say`${of} leader`;
 }
 
-/** The line in a sentence, for people who do not see it. */
+/** Text description of the row, for screen readers. */
 export function leaderInWords(line: LeaderLine): Text {
   const spans = line.spans.map(({ holder, fromMs, toMs }) => say`${holder} seen from ${formatMoment(fromMs)} to ${formatMoment(toMs)}`);
   return say`${leaderLabel(line)}: ${listNames(spans)}; in between, no leader or no data.`;
@@ -40,7 +40,7 @@ function changesText({ spans }: LeaderLine): Text {
 function block({ holder, fromMs, toMs }: LeaderSpan, span: Span, top: number): Markup {
   const from = Math.max(fromMs, span.fromMs);
   const x = percent(span, from);
-  // One look is a moment: it gets a width that is seen, and no claim beyond it.
+  // A single sample has no duration, so give it just enough width to be visible.
   const share = Math.min(100 - x, Math.max(0.5, width(span, from, toMs)));
   const name = holder.length > LONGEST_NAME ? `${holder.slice(0, LONGEST_NAME - 1)}…` : holder;
   const fit = labelFit(name, share);

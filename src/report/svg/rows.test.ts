@@ -7,7 +7,7 @@ import { drawnRows, endpointRows } from "./rows.ts";
 const base = failedRecord().probes.find(({ endpoint }) => endpoint === "m1") as ProbeSummary;
 const quiet = passedRecord().probes.find(({ probe, endpoint }) => probe === "etcd-status" && endpoint === "m1") as ProbeSummary;
 
-/** A probe at `count` endpoints, of which the first `failing` failed, the later the longer. */
+/** A probe with `count` endpoints. The first `failing` of them failed, each for longer than the last. */
 function probeAt(name: string, count: number, failing: number): readonly ProbeSummary[] {
   const any = { ...base, probe: name, endpoint: "any" };
   const each = Array.from({ length: count }, (_, index): ProbeSummary => {
@@ -21,7 +21,7 @@ function record(...probes: readonly (readonly ProbeSummary[])[]): RunRecord {
   return { ...passedRecord(), probes: probes.flat() };
 }
 
-test("what clients saw comes first, then every other probe as a whole; members are in the second picture", () => {
+test("the clients' row comes first, then one row per probe, with members in the second chart", () => {
   expect(inEnglish(drawnRows(passedRecord())).map(({ label }) => label)).toEqual([
     "clients (etcd-write)",
     "etcd-status, the worst of 3 endpoints",
@@ -38,7 +38,7 @@ test("what clients saw comes first, then every other probe as a whole; members a
   expect(left).toBe(0);
 });
 
-test("several probes for clients share the first row, which hides no failure and has the longest gap", () => {
+test("several client probes share the first row, which shows every failure and the longest gap", () => {
   const short = { ...base, endpoint: "-", probe: "api-read", type: "api-read", longestGap: quiet.longestGap, gaps: [] };
   const rows = inEnglish(drawnRows(record([short], probeAt("etcd-write", 3, 2))));
   expect(rows.map(({ label }) => label)).toEqual(["clients", "api-read", "etcd-write"]);
@@ -46,13 +46,13 @@ test("several probes for clients share the first row, which hides no failure and
   expect(rows[0]?.words).toContain(`${2 * base.failed} failed in all`);
 });
 
-test("of forty endpoints those with the longest failures have a row, and it says how many have none", () => {
+test("of forty endpoints, those with the longest failures get a row and the rest are counted", () => {
   const { rows, left } = inEnglish(endpointRows(record(probeAt("etcd-write", 40, 20), probeAt("api-read", 40, 1))));
   expect(rows.map(({ label }) => label)).toEqual(Array.from({ length: 18 }, (_, index) => `etcd-write on node-${index + 3}`));
   expect(left).toBe(80 - 18);
 });
 
-test("a row with several gaps says how many, so that the longest is not taken for the whole outage", () => {
+test("a row with several gaps counts them, so the longest isn't mistaken for the whole outage", () => {
   const [gap] = base.gaps;
   if (gap === undefined) throw new Error("no gap");
   const twice = { ...base, gaps: [gap, { ...gap, fromMs: gap.fromMs + 60_000 }] };

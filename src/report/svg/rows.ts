@@ -1,4 +1,4 @@
-// Which rows the picture has: what clients saw first, then each probe as a whole. Members have rows of their own in a second picture.
+// Selects the chart's rows: the clients' view first, then one row per probe. Members get their own rows in a second chart.
 import { declaredProbe } from "../../core/records/customers.ts";
 import type { Gap, ProbeSummary, RunRecord, StripSegment } from "../../core/records/record.ts";
 import { measuredText } from "../../measure/fold/words.ts";
@@ -9,24 +9,24 @@ import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { formatShare, probeLabel } from "../format.ts";
 
-/** Rows of a closer look. */
+/** Limit on rows in a close-up. */
 const MAX_ROWS = 14;
 
-/** Rows of the second picture, which paper leaves out: one an endpoint. */
+/** Limit on rows in the per-endpoint chart, which is not printed. */
 const MAX_ENDPOINTS = 18;
 
-/** One row of the picture: one probe at one endpoint, or several laid over each other, the worst on top. */
+/** One chart row: a probe at one endpoint, or several overlaid with the worst on top. */
 export interface DrawnRow {
   readonly label: Text;
-  /** The number that stands at its right. */
+  /** The figure shown at its right. */
   readonly value: Text;
   readonly strips: readonly (readonly StripSegment[])[];
   readonly gaps: readonly Gap[];
-  /** The row in a sentence, for people who do not see it. */
+  /** Text description of the row, for screen readers. */
   readonly words: Text;
 }
 
-/** The rows of a run's picture. */
+/** The rows of a run's main chart. */
 export function drawnRows(record: RunRecord): readonly DrawnRow[] {
   const probes = wholes(record);
   if (probes.some((probe) => ["application", "replicas"].includes(layerOfProbe(probe)))) return byLayer(probes);
@@ -34,7 +34,7 @@ export function drawnRows(record: RunRecord): readonly DrawnRow[] {
   const [first] = clients;
   if (first === undefined) return probes.map(({ drawn }) => drawn);
   const others = probes.filter((probe) => probe !== first);
-  // A single probe for clients is the row of clients.
+  // A single client probe doubles as the clients' row.
   if (clients.length === 1) return [{ ...first.drawn, label: say`clients (${first.probe})` }, ...others.map(({ drawn }) => drawn)];
   const rows = clients.flatMap((probe) => probe.rows);
   return [together(rows, say`clients`), ...probes.map(({ drawn }) => drawn)];
@@ -51,21 +51,21 @@ function layerOfProbe({ rows: [row] }: Whole): Layer {
   return row === undefined || (neverWorked(row) && layerOf(row.type) === "application") ? "other" : layerOf(row.type);
 }
 
-/** Customers above what Kubernetes believed. A row that summed them up would hide the difference. */
+/** Puts customer requests above the status that Kubernetes reported. A combined row would hide the difference. */
 function byLayer(probes: readonly Whole[]): readonly DrawnRow[] {
   return LAYERS.flatMap((layer) =>
     probes.filter((each) => layerOfProbe(each) === layer).map(({ probe, drawn }) => ({ ...drawn, label: LAYER_LABEL[layer](probe) })),
   );
 }
 
-/** Such a row says nothing about what the fault did to clients. */
+/** A row that never succeeded reveals nothing about the fault's effect on clients. */
 function neverWorked({ ok, failed }: ProbeSummary): boolean {
   return ok === 0 && failed > 0;
 }
 
 interface Whole {
   readonly probe: string;
-  /** What stands for it: the row that is up when any endpoint is; where there is none, every endpoint. */
+  /** The probe's "any" row, which is up when any endpoint is; without one, all its endpoint rows. */
   readonly rows: readonly ProbeSummary[];
   readonly drawn: DrawnRow;
 }
@@ -79,7 +79,7 @@ function wholes({ probes }: RunRecord): readonly Whole[] {
   });
 }
 
-/** Every endpoint of probes that have several, those that failed longest before others; how many are not among them. */
+/** Endpoint rows of probes that have several, preferring those that failed longest, and the number left out. */
 export function endpointRows(record: RunRecord): { readonly rows: readonly DrawnRow[]; readonly left: number } {
   const members = [...groupBy(record.probes, ({ probe }) => probe).values()]
     .filter((rows) => rows.length > 1)
@@ -88,12 +88,12 @@ export function endpointRows(record: RunRecord): { readonly rows: readonly Drawn
   return { rows: members.filter((row) => worst.has(row)).map(single), left: members.length - worst.size };
 }
 
-/** Only single rows, those that `chosen` picks; for a second, closer look. */
+/** The individual rows that `chosen` picks, for a close-up. */
 export function rowsWhere(record: RunRecord, chosen: (row: ProbeSummary) => boolean): readonly DrawnRow[] {
   return record.probes.filter(chosen).slice(0, MAX_ROWS).map(single);
 }
 
-/** Several rows as one, which shows the worst of them at every moment: no failure is left out. */
+/** Merges rows into one that shows the worst state at every moment, so no failure is hidden. */
 function together(rows: readonly ProbeSummary[], label: Text): DrawnRow {
   const longest = rows.toSorted((a, b) => (b.longestGap?.valueMs ?? 0) - (a.longestGap?.valueMs ?? 0))[0];
   const value = longest === undefined ? "" : keyNumber(longest);
@@ -118,11 +118,11 @@ function single(row: ProbeSummary): DrawnRow {
 function keyNumber(row: ProbeSummary): Text {
   if (row.failed + row.ok === 0) return say`nothing sampled`;
   if (neverWorked(row)) return say`never succeeded`;
-  // In a partial outage the gaps are short and many, and say nothing.
+  // A partial outage has many short gaps, so count failed requests instead.
   if (layerOf(row.type) === "application" && row.failed > 0) return say`${row.failed} of ${counted(row.ok + row.failed, "request")} failed`;
   if (row.longestGap === null) return say`${formatShare(row.availability)} ok`;
   const time = formatDuration(row.longestGap.valueMs);
-  // Sampling ends some time after the last success, also where all is well.
+  // Sampling always ends some time after the last success, so an open gap alone is not an outage.
   if (row.longestGap.toMs === null && row.failed > 0) return say`longest gap ${time}, still open`;
   return row.gaps.length > 1 ? say`${row.gaps.length} gaps, longest ${time}` : say`longest gap ${time}`;
 }

@@ -1,5 +1,4 @@
-// The two functions a time axis needs. Positions are percentages, so that a picture fits a phone, a screen and a sheet of paper
-// without its text growing or shrinking.
+// Scale helpers for a time axis. Positions are percentages, so a chart fits a phone, a screen or paper without scaling its text.
 import { displayWidth } from "../columns.ts";
 
 export interface Span {
@@ -17,7 +16,7 @@ export function percent(span: Span, ms: number): number {
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
-/** Steps people read without counting, ms. Above a day: whole days. */
+/** Easy-to-read tick intervals. Above a day, ticks use whole days. */
 const STEPS_MS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 15_000, 30_000].concat(
   [1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE_MS),
   [1, 2, 3, 6, 12].map((hours) => hours * HOUR_MS),
@@ -40,7 +39,7 @@ export function width(span: Span, fromMs: number, toMs: number): number {
   return Math.round((percent(span, toMs) - percent(span, fromMs)) * 1000) / 1000;
 }
 
-/** Widths a label is tried against: a phone, and a sheet of paper. Average width of a character at 11 px. */
+/** Chart widths that labels must fit (a phone and a sheet of paper), and the average character width at 11 px. */
 const NARROW_PX = 300;
 const WIDE_PX = 640;
 const CHARACTER_PX = 6.2;

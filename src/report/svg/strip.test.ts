@@ -11,7 +11,7 @@ function draw(...strips: readonly (readonly StripSegment[])[]): Element {
   return parseMarkup(messageText(stripRow({ label: "etcd-write", value: "", strips, gaps: [], words: "" }, SPAN, 0).markup), true);
 }
 
-/** The blocks of one look: from and to, in columns of 900, and their height. */
+/** The blocks of one CSS class: start and end in columns out of 900, and height. */
 function blocks(root: Element, look: string): readonly (readonly [from: number, to: number, height: number])[] {
   const path = all(root, "path").find((each) => each.attributes["class"] === look)?.attributes["d"] ?? "";
   return [...path.matchAll(/M([\d.]+) [\d.]+h([\d.]+)v([\d.]+)h-[\d.]+z/g)].map(([, x, width, height]) => [
@@ -25,7 +25,7 @@ function hatched(root: Element): readonly Element[] {
   return all(root, "rect").filter((rect) => rect.attributes["class"] === "s-none");
 }
 
-test("a failure too short for a pixel is drawn as wide as can be seen", () => {
+test("a failure shorter than a pixel is widened to be visible", () => {
   const root = draw([
     { fromMs: 0, toMs: 50_000, state: "ok" },
     { fromMs: 50_000, toMs: 50_020, state: "failed" },
@@ -55,18 +55,18 @@ test("a strip that never stops changing takes a few kilobytes", () => {
   expect(blocks(parseMarkup(markup, true), "s-failed")).toHaveLength(199);
 });
 
-test("many short stretches without samples cost no more than one", () => {
+test("many short unsampled stretches share one background", () => {
   const strip = Array.from({ length: 100 }, (_, index): readonly StripSegment[] => [
     { fromMs: index * 1000, toMs: index * 1000 + 500, state: "ok" },
     { fromMs: index * 1000 + 500, toMs: index * 1000 + 1000, state: "notSampled" },
   ]).flat();
   const root = draw(strip);
   expect(hatched(root).map(({ attributes }) => [attributes["x"], attributes["width"]])).toEqual([["0.444%", "99.556%"]]);
-  // The good ones are drawn over it.
+  // The successes are drawn over it.
   expect(blocks(root, "s-ok")).toHaveLength(100);
 });
 
-test("time that was not sampled is no failure and no success: it has slanted lines, and a failure is taller than a success", () => {
+test("unsampled time is hatched, and a failure is taller than a success", () => {
   const root = draw([{ fromMs: 0, toMs: 100_000, state: "notSampled" }]);
   expect(hatched(root).map((rect) => rect.attributes["fill"])).toEqual(["url(#unsampled)"]);
   expect([...blocks(root, "s-ok"), ...blocks(root, "s-failed")]).toEqual([]);
@@ -77,13 +77,13 @@ test("time that was not sampled is no failure and no success: it has slanted lin
   expect(blocks(both, "s-failed")[0]?.[2]).toBeGreaterThan(blocks(both, "s-ok")[0]?.[2] ?? 0);
 });
 
-test("time without any sample, as after the runner died, is time that was not sampled", () => {
+test("time with no samples, as after the runner died, counts as not sampled", () => {
   const root = draw([{ fromMs: 200, toMs: 40_000, state: "ok" }]);
   expect(hatched(root).map(({ attributes }) => [attributes["x"], attributes["width"]])).toEqual([["40%", "60%"]]);
   expect(blocks(root, "s-ok")[0]?.[1]).toBe(360);
 });
 
-test("of strips laid over each other the worst is seen, whatever their order", () => {
+test("overlaid strips show the worst state, in any order", () => {
   const good: readonly StripSegment[] = [{ fromMs: 0, toMs: 100_000, state: "ok" }];
   const bad: readonly StripSegment[] = [{ fromMs: 25_000, toMs: 50_000, state: "failed" }];
   for (const strips of [
@@ -116,7 +116,7 @@ describe("scale", () => {
     expect(ticks({ fromMs: 3210, toMs: 5210 }, 3210, 4)).toEqual([3210, 3710, 4210, 4710, 5210]);
   });
 
-  test("a span without length has one tick, a week has days", () => {
+  test("an empty span has one tick, and a week has daily ticks", () => {
     expect(ticks({ fromMs: 5, toMs: 5 }, 0, 8)).toEqual([5]);
     expect(ticks({ fromMs: 0, toMs: 7 * 86_400_000 }, 0, 7)).toHaveLength(8);
   });

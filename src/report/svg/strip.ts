@@ -1,5 +1,5 @@
-// One row of the picture as a strip of four looks that differ in height and texture, so that no colour is needed to tell them apart:
-// succeeded is a thin band, late a taller one, failed a full block, and time without samples has slanted lines.
+// Draws one chart row as a strip whose four states differ in height and texture, so they need no colour: success is a thin band, late a taller one,
+// failure a full block, and unsampled time is hatched.
 import type { StripSegment, StripState } from "../../core/records/record.ts";
 import { SEVERITY } from "../../measure/strip.ts";
 import { concat, reword } from "../../text/layout.ts";
@@ -15,15 +15,15 @@ export const STRIP_TOP = 13;
 export const STRIP_HEIGHT = 10;
 const LONGEST_LABEL = 34;
 
-/** The strip's own scale, as fine as a pixel of a wide page; beyond it a page of strips grows for nothing. */
+/** Horizontal resolution, about one pixel on a wide page. More would only enlarge the file. */
 const COLUMNS = 900;
-/** A failure shorter than this many columns would not be seen: it is drawn this wide. */
+/** Shorter failures are widened to this many columns to be visible. */
 const THINNEST = 3;
-/** Rows begin a shot or two after each other: so many columns without one are no time that is missing. */
+/** Rows start a sample or two apart, so this many empty columns don't count as missing time. */
 const SLACK = 3;
 /** Gaps drawn per row, longest first; the table has the count. */
 const MAX_GAPS = 12;
-/** More stretches without samples than this share one background, which costs nothing. */
+/** Above this many unsampled stretches, they share one background to keep the file small. */
 const MAX_HATCHED = 20;
 
 interface Run {
@@ -50,7 +50,7 @@ function shorten(label: string): string {
   return characters.length <= LONGEST_LABEL ? characters.join("") : `${characters.slice(0, LONGEST_LABEL - 1).join("")}…`;
 }
 
-/** What each column shows: the worst that any of the strips has there, so that a failure is never drawn over. */
+/** The worst state of any strip in each column, so that a failure is never hidden. */
 function columnsOf(strips: readonly (readonly StripSegment[])[], span: Span): readonly (StripState | undefined)[] {
   const columns: (StripState | undefined)[] = Array.from({ length: COLUMNS }, () => undefined);
   for (const { fromMs, toMs, state } of strips.flat()) {
@@ -80,7 +80,7 @@ function runsOf(columns: readonly (StripState | undefined)[]): readonly Run[] {
   return runs;
 }
 
-/** Time without any sample, as after the runner died, is time that was not sampled. */
+/** Marks time with no samples, as after the runner died, as not sampled. */
 function withMissing(runs: readonly Run[]): readonly Run[] {
   const all: Run[] = [];
   let at = 0;
@@ -99,11 +99,11 @@ function blocks(runs: readonly Run[], state: StripState, top: number, height: nu
     const width = state === "failed" ? Math.max(THINNEST, run.to - run.from) : run.to - run.from;
     const from = Math.max(0, Math.min(COLUMNS - width, run.from - Math.floor((width - (run.to - run.from)) / 2)));
     const last = shapes.at(-1);
-    // What was made wider may touch the next.
+    // A widened block may touch the next one.
     if (last !== undefined && from <= last[1]) shapes[shapes.length - 1] = [last[0], Math.max(last[1], from + width)];
     else shapes.push([from, from + width]);
   }
-  // Numbers of our own: as text they would be cut where a long text is.
+  // These are our own numbers, and escaping would truncate a long path.
   return trusted(shapes.map(([from, to]) => `M${from} ${top}h${to - from}v${height}h-${to - from}z`).join(""));
 }
 
@@ -114,7 +114,7 @@ function bracket(from: number, to: number): Markup {
   return trusted(`M${from} ${top}h${width}v1h-${width}z${edge(from)}${edge(Math.round(Math.max(0, to - 1.6) * 100) / 100)}`);
 }
 
-/** Outside of the stretched strip, so that its slanted lines stay slanted. */
+/** Drawn outside the stretched strip, so the hatching keeps its angle. */
 function unsampled(runs: readonly Run[], top: number): readonly Markup[] {
   const none = runs.filter((run) => run.state === "notSampled");
   const shown = none.length <= MAX_HATCHED ? none : [{ from: none[0]?.from ?? 0, to: none.at(-1)?.to ?? COLUMNS }];

@@ -7,7 +7,7 @@ import { runSpan } from "../run/phases.ts";
 import { drawnRows } from "./rows.ts";
 import { timeline } from "./timeline.ts";
 
-test("marks at one moment lie below each other, however many there are, and their lines touch no words", () => {
+test("simultaneous marks are stacked, and their lines cross no text", () => {
   const record = passedRecord();
   const marks = Array.from({ length: 9 }, (_, index) => ({ atMs: 5000 + index, kind: "fault", text: "", number: index + 1 }) as const);
   const options = { record, span: runSpan(record), originMs: 0, id: "x", title: "", description: "", leaders: [] };
@@ -27,6 +27,6 @@ test("marks at one moment lie below each other, however many there are, and thei
     ),
   ];
   expect(pieces.length).toBeGreaterThan(18);
-  // The letters of a label reach from nine pixels above its line to two below.
+  // A label extends from nine pixels above its baseline to two below.
   for (const [from = 0, to = 0] of pieces) expect(words.filter((y) => y + 2 > from && y - 9 < to)).toEqual([]);
 });

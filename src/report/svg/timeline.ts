@@ -1,4 +1,4 @@
-// The picture: one time axis for the phases, the faults, every probe and the marks.
+// The run chart, with phases, faults, probes and marks on one time axis.
 
 import type { LeaderLine, RunRecord } from "../../core/records/record.ts";
 import type { Text } from "../../text/say.ts";
@@ -25,7 +25,7 @@ export interface TimelineOptions {
   /** Unique in the page. */
   readonly id: string;
   readonly title: Text;
-  /** The finding in words. */
+  /** Text description of the chart. */
   readonly description: Text;
   readonly marks: readonly NumberedMoment[];
   readonly leaders: readonly LeaderLine[];
@@ -37,7 +37,7 @@ export interface NumberedMoment extends Moment {
   readonly number: number;
 }
 
-/** Draws it. Widths are percentages and heights pixels, so there is no view box. */
+/** Draws the chart. Widths are percentages and heights pixels, so there is no view box. */
 export function timeline(options: TimelineOptions): Markup {
   const { span, record, charts = [] } = options;
   const marks = place(options.marks, span);
@@ -64,7 +64,7 @@ interface PlacedMark {
   readonly lane: number;
 }
 
-/** Marks close to each other go one below the other, in as many lanes as it takes. */
+/** Stacks marks that are close together, in as many lanes as needed. */
 function place(marks: readonly NumberedMoment[], span: Span): readonly PlacedMark[] {
   const lastX: number[] = [];
   return marks
@@ -83,12 +83,12 @@ function markSign({ mark, x, lane }: PlacedMark): Markup {
   return markup`<circle class="mark m-${mark.kind}" cx="${x}%" cy="${y}" r="8" ${paint("box")}/><text class="mark-n m-${mark.kind}" x="${x}%" y="${y + 3.5}" text-anchor="middle">${mark.number}</text>`;
 }
 
-/** From the sign to the phases. */
+/** The line from a mark down to the phases. */
 function markLine({ mark, x, lane }: PlacedMark, phasesTop: number): Markup {
   return markup`<line class="mark-line m-${mark.kind}" x1="${x}%" x2="${x}%" y1="${lane * MARK_LANE + 18}" y2="${phasesTop}" ${paint("line")}/>`;
 }
 
-/** Across each strip, and never through the words between them. */
+/** Ticks across each strip, skipping the labels between them. */
 function markTicks({ x }: PlacedMark, strips: readonly number[]): Markup {
   const across = strips.map((top) => `M0 ${top}v${STRIP_HEIGHT}`).join("");
   return markup`<svg aria-hidden="true" x="${x}%" overflow="visible"><path class="mark-tick" d="${trusted(across)}" ${paint("line")}/></svg>`;

@@ -1,4 +1,4 @@
-// The section that every kind of backup gets: five answers with their evidence, and what the backup holds.
+// The section for every kind of backup: five answers with their evidence, and the backup's contents.
 import { type Content, formatAmount, rowName } from "../../../core/backup/contents.ts";
 import type { BackupAnswer, BackupVerdict } from "../../../core/backup/verdict.ts";
 import type { RunRecord } from "../../../core/records/record.ts";

@@ -1,4 +1,4 @@
-// A rehearsed backup: what it is, what is in it, and how that compares.
+// Details of a rehearsed backup: its identity, contents and comparison.
 import { differences } from "../../../core/backup/evidence.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
@@ -55,7 +55,7 @@ function bodyOf(rehearsed: Rehearsed): readonly (Markup | false)[] {
   ];
 }
 
-/** Those that differ come first. */
+/** Object counts by kind, with differing kinds first. */
 function kinds({ found: { kubernetes }, comparedWith }: Rehearsed): Markup {
   if (kubernetes === null) return table({ caption: say`Objects by kind`, columns: [], rows: [] });
   const apart = comparedWith === null ? [] : differences(kubernetes, comparedWith);

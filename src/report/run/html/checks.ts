@@ -1,4 +1,4 @@
-// What had to be true before, during and after, and what the guards said.
+// Results of the checks before, during and after the run, and of the guards.
 import type { AssertionChecked } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { formatCount } from "../../../text/count.ts";

@@ -1,4 +1,4 @@
-// What the numbers stand on: settings and versions; who ran it with what; deviations from the plan, and what is left of it.
+// Context for the measurements: settings and versions, who ran the drill, deviations from the plan, and leftovers.
 import { measuresCluster } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { damageIn, type Residue } from "../../../core/target/target.ts";
@@ -43,7 +43,7 @@ export function contextPart(record: RunRecord): Part {
   };
 }
 
-/** Whose run it was, of which playbook, on what, and who allowed it. */
+/** The run's operator, playbook, target and approval. */
 export function runPart(record: RunRecord): Part {
   const { guards, plan, run } = record;
   const { playbook, repeat, target } = run;
@@ -79,7 +79,7 @@ export function runPart(record: RunRecord): Part {
   };
 }
 
-/** Where nobody had to approve, the plan's digest is all that the journal has. */
+/** If no approval was required, the journal has only the plan's digest. */
 function approval(record: RunRecord): Text {
   if (record.approval !== undefined) {
     const { approved, approver, operator } = record.approval;
@@ -94,7 +94,7 @@ function approval(record: RunRecord): Text {
   return record.run.target.disposable ? say`not needed: the cluster is disposable` : say`none recorded`;
 }
 
-/** What went otherwise than planned, and what is still on the target. Nothing for a run that touched nothing. */
+/** Deviations from the plan, and leftovers on the target. Null for a run that touched nothing. */
 export function residuePart(record: RunRecord): Part | null {
   const found = record.residue ?? [];
   const deviations = record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text);

@@ -1,4 +1,4 @@
-// Whether acknowledged writes are still there.
+// Report section on whether acknowledged writes survived.
 import type { SentinelCheck } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { ledgerFinding, someNumbers } from "../../../measure/ledgers.ts";
@@ -77,7 +77,7 @@ function hashes(data: SentinelCheck): Text {
   return each.length === 0 ? "" : say`(${listNames(each)})`;
 }
 
-/** Which writes are gone: the numbers that end their keys. */
+/** Lists lost writes by the sequence numbers that end their keys. */
 function lostKeys(data: SentinelCheck, prefix: string | null): Markup | false {
   if (data.lostExamples.length === 0) return false;
   const more = data.lost - data.lostExamples.length;

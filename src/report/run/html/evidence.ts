@@ -1,4 +1,4 @@
-// What binds the page to the journal, how anybody can check it, and what the report does not show.
+// Digests that tie the page to the journal, commands to verify it, and the report's limits.
 import type { RunRecord } from "../../../core/records/record.ts";
 import { counted, type Message, say, type Text } from "../../../text/say.ts";
 import { formatInstant } from "../../format.ts";
@@ -17,7 +17,10 @@ for number, line in enumerate(open(sys.argv[1], "rb"), 1):
 print(head)
 END`;
 
-/** In this order: the files against their list, the list against its signature, and everything again with Firedrill. PUBLIC.pem comes by another way than the report. */
+/**
+ * Checks the files against their list, the list against its signature, then everything with Firedrill. PUBLIC.pem must be obtained separately from
+ * the report.
+ */
 const COMMANDS: readonly (readonly [command: string, what: Message])[] = [
   ["sha256sum --strict -c SHA256SUMS", say`no file was changed`],
   [

@@ -1,4 +1,4 @@
-// The top of the page: what happened to the cluster, in one sentence, and what to do when it is still broken.
+// The page header: a one-sentence verdict, and what to do if the cluster is still broken.
 import type { RunRecord } from "../../../core/records/record.ts";
 import { reword, upperFirst } from "../../../text/layout.ts";
 import { type Language, say, type Text } from "../../../text/say.ts";
@@ -40,14 +40,14 @@ function verdictBox(record: RunRecord, language: Language): Markup {
     : sayMarkup`If this drill is no longer running, repair it now: ${command}`;
   const repair = leftBroken && markup` <span class="repair">${how}</span>`;
   const next = nextStep(record);
-  // Of these two the objectives right below say more.
+  // For passed and failed runs, the objectives below explain the outcome.
   const meaning = !leftBroken && outcome !== "passed" && outcome !== "failed" && OUTCOME_MEANING_TEXT[outcome];
   return markup`<div class="verdict ${leftBroken ? "broken" : outcome}"><span class="sign" aria-hidden="true">${leftBroken ? "✗" : OUTCOME_SIGN[outcome]}</span><div><strong class="word">${leftBroken ? say`Still broken · ${word}` : word}</strong>
 <span class="sentence">${unbroken(sentenceAlone(record, language))}</span>${repair}${meaning !== false && markup` <span class="meaning">${meaning}</span>`}${list(reasons(record, language))}${next !== null && markup` <span class="meaning">${next}</span>`}</div></div>
 `;
 }
 
-/** What neither the sentence nor an objective says. */
+/** Reasons that neither the headline nor an objective already gives. */
 function reasons(record: RunRecord, language: Language): readonly Text[] {
   const { aborted, objectives, outcome, verdict } = record;
   const said = new Set(objectives.map(({ because }) => because));

@@ -1,4 +1,4 @@
-// What was done to the target, to the letter, and what took it back.
+// The exact commands run on the target, and their undo.
 import type { Act } from "../../../core/records/event.ts";
 import type { RunRecord, StepResult } from "../../../core/records/record.ts";
 import { listNames } from "../../../text/lists.ts";
@@ -26,15 +26,15 @@ const STEP_TEXT = {
   check: say`check`,
 };
 
-/** Longest evidence printed; the journal has it whole. */
+/** Longer evidence is truncated; the journal has all of it. */
 const LONGEST_EVIDENCE = 240;
-/** Longest command shown without unfolding. */
+/** Longer commands are collapsed. */
 const LONGEST_COMMAND = 140;
-/** Commands of one step; run.json has all. */
+/** Limit on commands shown per step; run.json has all. */
 const MAX_SHOWN = 200;
 
 export function methodPart({ steps }: RunRecord): Part | null {
-  // An undo's commands stand with the fault that they take back.
+  // An undo's commands are listed with the fault they undo.
   const shown = steps.filter(({ kind, acts, problem }) => kind !== "undo" || acts.length > 0 || problem !== null);
   if (shown.length === 0) return null;
   const undone = steps.flatMap(({ undo }) => undo ?? []);
@@ -93,14 +93,14 @@ function actRow(act: Act, step: StepResult): readonly Cell[] {
   ];
 }
 
-/** A long command is cut to its beginning, to be unfolded. */
+/** A long command is collapsed to its beginning. */
 function command(exact: string): Markup {
   if (exact.length <= LONGEST_COMMAND) return markup`<code class="line">${exact}</code>`;
   const start = Array.from(exact).slice(0, LONGEST_COMMAND).join("");
   return markup`<details><summary><code class="line">${start}…</code></summary><code>${exact}</code></details>`;
 }
 
-/** What was seen, without what the command beside it says already. */
+/** An act's evidence, without the fields that its command already shows. */
 function evidence(value: Json): Cell {
   if (value === null || value === "") return "";
   if (typeof value !== "object" || isList(value)) return clip(formatJson(value), LONGEST_EVIDENCE);
@@ -132,7 +132,7 @@ function effectPart(step: StepResult, effect: NonNullable<StepResult["effect"]>)
 ${(before !== null || after !== null) && unfold(say`The target before and after`, seen)}`;
 }
 
-/** That an undo was verified needs no reason. */
+/** Shows the reason only if the undo was not verified. */
 function undoPart(undo: NonNullable<StepResult["undo"]>): Markup {
   const badge = holdsBadge(undo.verified, say`Undone and verified`, say`Undo not verified`);
   return markup`<p>${undo.verified ? badge : sayMarkup`${badge}: ${clip(undo.because, LONGEST_EVIDENCE)}`}</p>

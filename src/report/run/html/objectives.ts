@@ -1,4 +1,4 @@
-// Promise against measurement: one card each.
+// One card per objective, comparing its limit with the measurement.
 import type { ObjectiveResult, RunRecord } from "../../../core/records/record.ts";
 import { listNames } from "../../../text/lists.ts";
 import { type Language, say, type Text } from "../../../text/say.ts";
@@ -15,7 +15,7 @@ const ALARM_TEXT = {
   acknowledged: say`Alarm acknowledged`,
 };
 
-/** Nothing where none was set, or nothing was touched. */
+/** Null if no objective was set or the run was refused. */
 export function objectivesSection(record: RunRecord, language: Language): Markup | null {
   const { objectives, outcome } = record;
   if (objectives.length === 0 || outcome === "refused") return null;
@@ -29,7 +29,7 @@ export function objectivesSection(record: RunRecord, language: Language): Markup
 
 function card(objective: ObjectiveResult, unsaid: ReadonlySet<string>): Markup {
   const { because, fault, measured, promise, spec } = objective;
-  // The number says it all where it is good, and the headline where it is worst.
+  // A met objective needs no reason, and the headline already gives the worst one.
   const why = objective.verdict !== "met" && unsaid.has(because) && markup`<small class="why">${because}</small>`;
   return markup`<li><span class="goal">${goalName(objective)} <small>${listNames(spec.probes)}</small>${fault !== undefined && markup` <small class="fault">${fault}</small>`}</span>
 <span><span class="measured">${unbroken(measured)}</span> <span class="against">${verdictBadge(objective.verdict)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
@@ -56,7 +56,7 @@ function goalName({ spec: { promise }, subject }: ObjectiveResult): Text {
   }
 }
 
-/** A bar of what was used against what was allowed; an empty bar beside "100 %" would read as none. */
+/** A bar of the amount used against the limit. An empty bar is omitted, because beside "100 %" it would read as zero. */
 function bullet(objective: ObjectiveResult): Markup {
   const { measuredValue, verdict } = objective;
   const { promise } = objective.spec;
@@ -68,6 +68,6 @@ function bullet(objective: ObjectiveResult): Markup {
   const end = Math.max(limit, value) * 1.15;
   const share = (of: number): number => Math.round((Math.max(0, of) / end) * 1000) / 10;
   const look = verdict === "met" ? "b-met" : verdict === "missed" ? "b-missed" : "b-open";
-  // Decoration for the eye: the numbers stand beside it.
+  // Decorative only; the numbers are next to it.
   return markup`<svg class="bullet" aria-hidden="true" width="100%" height="10"><rect class="b-room" x="0" y="2" width="100%" height="6" ${paint("grey")}/><rect class="${look}" x="0" y="2" width="${Math.max(0.8, share(value))}%" height="6" ${paint(VERDICT_PAINT[verdict])}/><line class="b-limit" x1="${share(limit)}%" x2="${share(limit)}%" y1="0" y2="10" ${paint("line")}/></svg>`;
 }

@@ -26,13 +26,13 @@ function sectionText(root: Element, id: string): string {
 }
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
-  test("is well formed, and the same bytes twice", () => {
+  test("is well formed and reproducible", () => {
     const html = renderHtml(make(), {});
     expect(() => parseMarkup(html, true)).not.toThrow();
     expect(renderHtml(make(), {})).toBe(html);
   });
 
-  test("runs nothing and asks nobody", () => {
+  test("has no scripts or external requests", () => {
     const root = page(make());
     for (const name of ["script", "img", "iframe", "object", "form", "base"]) expect(all(root, name)).toEqual([]);
     const html = renderHtml(make(), {});
@@ -40,7 +40,7 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     expect(all(root, "link").map((link) => link.attributes["href"])).toEqual(["data:,"]);
   });
 
-  test("its policy names its own style sheet and nothing else", () => {
+  test("has a CSP that allows only its own style sheet", () => {
     const root = page(make());
     const style = textRaw(all(root, "style")[0]);
     const digest = createHash("sha256").update(style).digest("base64");
@@ -50,7 +50,7 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     );
   });
 
-  test("every picture says in words what it shows, and every reference has its target", () => {
+  test("has a text description for every chart and a target for every reference", () => {
     const root = page(make());
     const ids = elements(root).flatMap((element) => (element.attributes["id"] === undefined ? [] : [element.attributes["id"]]));
     expect(new Set(ids).size).toBe(ids.length);
@@ -66,7 +66,7 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     }
   });
 
-  test("the answer comes first and the rest is folded, in the order in which people ask", () => {
+  test("puts the verdict first and collapses the other sections, in a fixed order", () => {
     const root = page(make());
     const ids = all(root, "section").map((section) => section.attributes["id"] ?? "");
     const order = [
@@ -91,7 +91,7 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     expect(targets).toEqual(["#top", ...folded.map((section) => `#${section.attributes["id"] ?? ""}-all`)]);
   });
 
-  test("says its outcome as a word, its environment and its sentence", () => {
+  test("shows its outcome, environment and headline", () => {
     const record = make();
     const root = page(record);
     const header = textOf(all(root, "header")[0] ?? root).replaceAll("\u00a0", " ");
@@ -101,14 +101,14 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     expect(textOf(all(root, "title")[0] ?? root)).toContain(record.outcome);
   });
 
-  test("says nothing twice at its top", () => {
+  test("repeats no sentence in its header", () => {
     const root = page(make());
     const header = textOf(all(root, "header")[0] ?? root).replaceAll("\u00a0", " ");
     const sentences = header.split(/(?<=[.:]) /).filter((sentence) => sentence.length > 20);
     expect(new Set(sentences).size).toBe(sentences.length);
   });
 
-  test("has tables whose rows are as wide as their head", () => {
+  test("has tables whose rows match their header's width", () => {
     for (const table of all(page(make()), "table")) {
       const [head, ...rows] = all(table, "tr");
       for (const row of rows) expect(cells(row)).toBe(cells(head));
@@ -132,13 +132,13 @@ function textRaw(element: Element | undefined): string {
   return element?.children.filter((child) => typeof child === "string").join("") ?? "";
 }
 
-describe("what it tells", () => {
-  test("objectives with promise, source, measurement and verdict", () => {
+describe("page content", () => {
+  test("objectives show promise, source, measurement and verdict", () => {
     const text = sectionText(page(failedRecord()), "objectives").replaceAll("\u00a0", " ");
     for (const part of ["RTO ≤ 5 s", "BIA 2026, platform, row 4", "20.9 s", "missed", "no source given"]) expect(text).toContain(part);
   });
 
-  test("the picture's description carries verdict, phases and moments", () => {
+  test("the chart's description has the verdict, phases and moments", () => {
     const desc = textOf(all(page(passedRecord()), "desc")[0] ?? { name: "", attributes: {}, children: [] });
     for (const part of [
       "1.24 s ± 20 ms",
@@ -152,15 +152,15 @@ describe("what it tells", () => {
       expect(desc).toContain(part);
   });
 
-  test("a short outage is drawn a second time, a long one is not", () => {
+  test("only a short outage gets a close-up", () => {
     expect(textOf(page(passedRecord()))).toContain("around the fault");
     expect(textOf(page(failedRecord()))).not.toContain("around the fault");
   });
 
-  test("unsampled time has a look of its own, in the picture and in its key", () => {
+  test("unsampled time is hatched in the chart and its legend", () => {
     const hatched = (record: RunRecord): number =>
       elements(all(page(record), "figure")[0] ?? page(record)).filter((element) => element.attributes["fill"] === "url(#unsampled)").length;
-    // In the key, where nobody looked who leads, and after the last sample of both rows.
+    // In the legend, where the leader was not sampled, and after the last sample of both rows.
     expect(hatched(passedRecord())).toBe(4);
     expect(hatched(inconclusiveRecord())).toBe(6);
   });
@@ -175,32 +175,32 @@ describe("what it tells", () => {
     expect(textOf(figure)).toContain("etcd leader: m3, term 3; it was m2");
   });
 
-  test("four recoveries, from the fault and from the repair, and the settings they depend on", () => {
+  test("four recoveries are timed from the fault and the repair, with the settings they depend on", () => {
     const root = page(passedRecord());
     for (const part of ["Service restored", "Data checked", "Redundancy restored", "Back to normal", "before the repair", "5.32 s"])
       expect(sectionText(root, "recoveries")).toContain(part);
     expect(sectionText(root, "context")).toContain("etcd election timeout");
   });
 
-  test("exact commands, and the proof of effect and undo", () => {
+  test("exact commands are listed with proof of effect and undo", () => {
     const text = sectionText(page(passedRecord()), "method");
     for (const part of ["kill -KILL 5012", "Fault confirmed at +3.29 s", "Undone and verified"]) expect(text).toContain(part);
     expect(sectionText(page(inconclusiveRecord()), "method")).toContain("Fault not confirmed");
   });
 
-  test("lost though acknowledged, with examples", () => {
+  test("lost acknowledged writes are reported with examples", () => {
     const text = sectionText(page(failedRecord()), "data");
     expect(text).toContain("3 of 743 acknowledged writes were lost");
     expect(text).toContain("sequence numbers 61, 62, 63 under /firedrill/20261121T090000Z-etcd-leader-crash-7f3a9c/sentinel/");
   });
 
-  test("a run left broken says so first, and how to put it back", () => {
+  test("a run left broken leads with that and the recover command", () => {
     const text = textOf(all(page(leftBrokenRecord()), "header")[0] ?? page(leftBrokenRecord()));
     expect(text).toContain("Still broken");
     expect(text).toContain("firedrill recover 20261121T090000Z-etcd-leader-crash-7f3a9c");
   });
 
-  test("a killed run says that its record is incomplete, why, and that its fault was not put back", () => {
+  test("a killed run explains that its record is incomplete and its fault was not undone", () => {
     const root = page(killedRecord());
     const alarm = elements(root).find((element) => element.attributes["class"] === "alarm incomplete");
     expect(textOf(alarm ?? root)).toMatch(/^Incomplete recordThe journal ends without a seal\. /);
@@ -208,14 +208,14 @@ describe("what it tells", () => {
     for (const part of ["fault, not undone", "before Firedrill could look for leftovers"]) expect(textOf(root)).toContain(part);
   });
 
-  test("a refused run has no picture and says why it was refused", () => {
+  test("a refused run has no chart and gives the reason", () => {
     const root = page(refusedRecord());
     expect(all(root, "figure")).toEqual([]);
     expect(sectionText(root, "checks")).toContain("2 of 3 members would be down at once");
     expect(textOf(all(root, "header")[0] ?? root)).toContain("not disposable");
   });
 
-  test("deviations, leftovers and the steady state, with what does not hold", () => {
+  test("deviations, leftovers and failed steady-state checks are shown", () => {
     const base = passedRecord();
     const broken = {
       ...base,
@@ -228,7 +228,7 @@ describe("what it tells", () => {
     expect(opened.map((section) => section.attributes["id"])).toEqual(["checks"]);
   });
 
-  test("who ran it, whether it was approved, and the digests", () => {
+  test("the operator, approval and digests are shown", () => {
     const base = passedRecord();
     const root = page(base);
     expect(textOf(all(root, "header")[0] ?? root)).toContain("run by ana on runner-1");
@@ -241,13 +241,13 @@ describe("what it tells", () => {
     expect(sectionText(page({ ...live, guards }), "run")).toContain("Run from a saved plan. No second person approved it.");
   });
 
-  test("how to check it, with and without Firedrill", () => {
+  test("verification commands are given with and without Firedrill", () => {
     const text = sectionText(page(passedRecord()), "evidence");
     for (const part of ["sha256sum --strict -c SHA256SUMS", "openssl dgst -sha256 -verify", "firedrill report verify"])
       expect(text).toContain(part);
   });
 
-  test("a long command begins in sight and is whole when unfolded; a page of commands stays one", () => {
+  test("a long command is collapsed to its start, and a long command list is capped", () => {
     const base = passedRecord();
     const [first] = base.steps;
     if (first === undefined) throw new Error("no step");
@@ -260,7 +260,7 @@ describe("what it tells", () => {
   });
 });
 
-test("forty rows that never rest make a page of less than 300 kB, all strips included", () => {
+test("forty constantly changing rows fit in under 300 kB, including all strips", () => {
   const probes = ["etcd-write", "etcd-read", "api-write", "api-read"];
   const rows = Array.from({ length: 40 }, (_, index) => ({
     row: row({ row: index, probe: probes[index % 4] ?? "", type: "etcd-write", endpoint: `node-${index}` }),
@@ -276,7 +276,7 @@ test("forty rows that never rest make a page of less than 300 kB, all strips inc
   for (const part of ["A row sums up all members", "22 more with fewer failures are in run.json"]) expect(text).toContain(part);
 });
 
-describe("hostile names are only text", () => {
+describe("hostile names are escaped", () => {
   const esc = "\u001b";
   test.each([
     ["a script", `<script>alert(1)</script><img src=x onerror=alert(1)>`],

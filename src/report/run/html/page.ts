@@ -23,13 +23,13 @@ import { recoveriesPart } from "./recoveries.ts";
 import { restoredPart } from "./restored.ts";
 
 export interface HtmlOptions {
-  /** Instead of the playbook's title. */
+  /** Overrides the playbook's title. */
   readonly title?: string;
-  /** The record has to be printed in the same language. English without it. */
+  /** Must match the language the record was printed in. Defaults to English. */
   readonly language?: Language;
 }
 
-/** The report: one file, no script, no outside request. The answer comes first, and everything behind it is folded. */
+/** Renders the report as one file with no scripts or external requests. The verdict comes first and the details are collapsed. */
 export function renderHtml(record: RunRecord, options: HtmlOptions): string {
   const title = options.title ?? record.run.playbook.title;
   const language = options.language ?? ENGLISH;
@@ -56,7 +56,7 @@ ${backupVerdictSection(record)}${objectivesSection(record, language)}${onlyRehea
   return htmlPage(windowTitle, body, language);
 }
 
-/** Beside the report where there is room; elsewhere the folded headings are a list already. */
+/** Sidebar navigation for wide screens. On narrow ones the collapsed headings serve as the list. */
 function contents(parts: readonly Part[]): Markup {
   return markup`<nav class="contents" aria-label="${say`On this page`}"><ul><li><a href="#top">${say`Result`}</a></li>${parts.map(({ id, title }) => markup`<li><a href="#${id}-all">${title}</a></li>`)}</ul></nav>
 `;

@@ -1,4 +1,4 @@
-// "What happened": the picture, its key, and its data in words.
+// The "What happened" section: the chart, its legend and its text description.
 
 import type { ProbeSummary, RunRecord, StepResult } from "../../../core/records/record.ts";
 import { measuredText } from "../../../measure/fold/words.ts";
@@ -19,7 +19,7 @@ import { type NumberedMoment, timeline } from "../../svg/timeline.ts";
 import { recoveryName } from "../../terms.ts";
 import { faultBands, isUnconfirmed, momentsOf, phasesOf, runSpan } from "../phases.ts";
 
-/** An outage below this share of the run is drawn a second time, larger. */
+/** An outage shorter than this share of the run also gets a close-up. */
 const CLOSE_UP_BELOW = 0.15;
 /** More marks than this are thinned to faults, repairs and alarms; the table of steps has all. */
 const MAX_MARKS = 20;
@@ -66,7 +66,7 @@ function caption(record: RunRecord, rows: number): Text {
 function closeUpFigure(record: RunRecord, closeUp: CloseUp, marks: readonly NumberedMoment[]): Markup {
   const { span } = closeUp;
   const here = (gap: ProbeSummary["gaps"][number]): boolean => gap.toMs !== null && gap.toMs > span.fromMs && gap.toMs <= span.toMs;
-  // Rows whose gap ends here; the others would only repeat what the whole picture shows.
+  // Only rows whose gap ends here; the others would repeat the main chart.
   const ending = rowsWhere(record, (row) => row.gaps.some(here));
   const rows = ending.length > 0 ? ending : drawnRows(record);
   const title = say`The same, ${formatDuration(closeUp.span.toMs - closeUp.span.fromMs)} around the fault`;
@@ -83,7 +83,7 @@ interface CloseUp {
   readonly description: Text;
 }
 
-/** Around the fault with the longest outage, if that is too short to be seen in the whole. */
+/** The span around the fault with the longest outage, if that is too short to see in the main chart. */
 function closeUpSpan(record: RunRecord, span: Span): CloseUp | null {
   const whole = span.toMs - span.fromMs;
   const outages = record.steps.flatMap((step) => {

@@ -1,4 +1,4 @@
-// Every number behind the strips of the picture.
+// The numbers behind the chart's strips.
 
 import type { ProbeSummary, RunRecord } from "../../../core/records/record.ts";
 import { probeReasons } from "../../../measure/failure-reasons.ts";
@@ -11,7 +11,6 @@ import { formatMoment, formatShare, NO_VALUE, probeLabel } from "../../format.ts
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
 import { type Cell, code, type Part, paragraph, table, withNote } from "../../html/parts.ts";
 
-/** Rows of probes listed. */
 const MAX_ROWS = 48;
 
 export function probesPart(record: RunRecord): Part | null {
@@ -27,7 +26,7 @@ export function probesPart(record: RunRecord): Part | null {
 }
 
 function probeTable(record: RunRecord): Markup {
-  // Where not all rows fit, those that have something to tell go first.
+  // If not all rows fit, list those with failures or missing samples first.
   const rows =
     record.probes.length <= MAX_ROWS
       ? record.probes

@@ -1,4 +1,4 @@
-// Four honest answers to "how long did it take", for each fault.
+// The four recovery times of each fault.
 import type { Recovery, RunRecord, StepResult } from "../../../core/records/record.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";

@@ -1,4 +1,4 @@
-// What came back from a backup of the user's data, or from git, and what didn't.
+// Items that were and weren't restored from a backup of the user's data, or from git.
 
 import { type Restored, type Thing, thingsThatAre } from "../../../core/backup/restored.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
