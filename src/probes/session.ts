@@ -1,4 +1,4 @@
-// One run's probes inside the worker: rows, shots in flight, the sentinel writer, and the batches that go out.
+// Runs one run's probes inside the worker: rows, samples in flight, the sentinel writer and outgoing batches.
 
 import { classifyEtcdError } from "../clients/etcd/client.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
@@ -17,14 +17,14 @@ import { type Due, openLoop } from "./sampler.ts";
 import { openSentinel } from "./sentinel-open.ts";
 import { takeTurns } from "./turns.ts";
 
-/** Between the last warm-up shot and shot 0. */
+/** Delay between the last warm-up sample and sample 0. */
 const LEAD_MS = 50;
-/** A shot settles within its deadline; this much more is waited for when stopping. */
+/** Extra wait when stopping, on top of a sample's deadline. */
 const SETTLE_MS = 1000;
 
 /**
- * Starts sampling and resolves once it stops: in-flight shots are waited for and everything is sent. An "attend" event on `attention` says that a fault
- * goes in or comes out.
+ * Samples until stopped, then waits for samples in flight and sends all results. An "attend" event on `attention` signals that a fault is being
+ * injected or undone.
  */
 export async function runSession(
   setup: ProbeSetup,
@@ -52,7 +52,7 @@ export async function runSession(
       return classifyEtcdError(error).sample;
     });
 
-  // Connections are opened before the first shot counts: its latency would be a TLS handshake.
+  // Warm up the connections, or the first sample's latency would include a TLS handshake.
   await Promise.all(draft.filter(({ row }) => !opened.feeds.has(row)).map(({ row }) => takeSample(row, -1)));
   if (!stop.aborted) await sleep(LEAD_MS, stop).catch(() => undefined);
   const rows = planRows(setup.probes, kinds, setup.connection, tenths(nowMs() + LEAD_MS), setup.sentinel?.everyMs);
@@ -155,7 +155,7 @@ function codeOf(failed: { readonly error: unknown } | null | undefined): SampleC
   return failed == null ? SAMPLE.ok : classifyEtcdError(failed.error).sample;
 }
 
-/** Tells when a member's answer has a higher raft term than any before: somebody was elected. */
+/** Calls `onNew` when a reply has a higher raft term than any before, which means an election. */
 function newTerms(onNew: () => void): (term: number) => void {
   let highest = 0;
   return (term) => {
@@ -198,7 +198,7 @@ function sampleContext(row: PlannedRow, setup: ProbeSetup, listeners: Listeners)
     expectedVoters: setup.expectedVoters,
     runId: setup.runId,
     key: `/firedrill/${setup.runId}/probe/${row.row}`,
-    // A shot patches what has this name, also in a namespace of the user's.
+    // Samples patch the object with this name, even in a user's namespace.
     name: `firedrill-probe-${row.row}`,
     params: row.params,
     shell: setup.shell,
@@ -206,7 +206,7 @@ function sampleContext(row: PlannedRow, setup: ProbeSetup, listeners: Listeners)
   };
 }
 
-/** One line for the run's notes; for errors that are no shot's. */
+/** Formats an error that belongs to no sample as one line for the run's notes. */
 export function sessionError(error: unknown): FromWorker {
   return { type: "error", line: errorText(error), cure: error instanceof FiredrillError ? error.cure : undefined };
 }

@@ -20,7 +20,7 @@ function rowsOf(count: number, pace = 1, oneIn = Math.min(count, 3) * pace): rea
   }));
 }
 
-/** Answers at once, except where `isDown`; gives the rows that were fired at each shot number. */
+/** Answers immediately except where `isDown`. Returns the rows sampled at each sample number. */
 function drive(count: number, until: number, isDown: (row: number, n: number) => boolean, faultAt = -1, pace = 1) {
   const changes: number[] = [];
   let n = 0;
@@ -42,27 +42,27 @@ function drive(count: number, until: number, isDown: (row: number, n: number) =>
 }
 
 describe("takeTurns", () => {
-  test("while all is well one member is asked at a time, each in its turn", () => {
+  test("while healthy, members are sampled one at a time in rotation", () => {
     const { fired, changes } = drive(3, 9, () => false);
     expect(fired.slice(3)).toEqual([[0], [1], [2], [0], [1], [2]]);
     expect(changes).toEqual([]);
   });
 
-  test("of a fast probe every second number has a turn, until a fault", () => {
+  test("a fast probe sends only every second sample until a fault", () => {
     const { fired } = drive(3, 400, () => false, 100, 2);
     expect(fired.slice(6, 12)).toEqual([[0], [], [1], [], [2], []]);
     expect(fired.slice(100, 249).every((now) => now.length === 3)).toBe(true);
     expect(fired.slice(254).flat()).toHaveLength(73);
   });
 
-  test("from a fault on every member is asked every time, for three seconds", () => {
+  test("after a fault, every member is sampled every time for three seconds", () => {
     const { fired } = drive(3, 400, () => false, 100);
     expect(fired.slice(100, 249).every((now) => now.length === 3)).toBe(true);
     expect(fired[99]).toHaveLength(1);
     expect(fired.slice(253).every((now) => now.length === 1)).toBe(true);
   });
 
-  test("a member that is down is asked every time, and the others share its turns", () => {
+  test("a member that is down is sampled every time, and the others share its turns", () => {
     const { fired, changes } = drive(3, 400, (row, n) => row === 1 && n >= 50 && n < 200);
     expect(fired.slice(60, 200).every((now) => now.length === 2 && now.includes(1))).toBe(true);
     expect(changes).toHaveLength(2);
@@ -70,7 +70,7 @@ describe("takeTurns", () => {
     expect(fired.slice(360).every((now) => now.length === 1)).toBe(true);
   });
 
-  test("a shot that waits for long is trouble before it fails, for every probe of that member", () => {
+  test("a slow sample triggers full-rate sampling of its member in every probe, before it fails", () => {
     const plans = [...rowsOf(3), ...rowsOf(3).map((row) => ({ ...row, row: row.row + 3, probe: "r" }))];
     const turns = takeTurns(plans, () => undefined);
     turns.fired(1, 0, 0);
@@ -79,7 +79,7 @@ describe("takeTurns", () => {
     expect([14, 15, 16, 17].map((n) => turns.rests(4, n, n * EVERY_MS))).toEqual([false, false, false, false]);
   });
 
-  test("whatever goes down and comes back: shots are fired as often as they have turns, and nobody rests for three of them", () => {
+  test("under any outages, every turn is sampled and no row skips three turns", () => {
     const outage = record({ row: integer({ min: 0, max: 6 }), from: integer({ min: 0, max: 500 }), length: integer({ min: 1, max: 200 }) });
     assert(
       property(constantFrom(2, 3, 4, 5, 7), constantFrom(1, 2, 3), array(outage, { maxLength: 6 }), (count, pace, outages) => {

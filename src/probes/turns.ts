@@ -1,29 +1,29 @@
-// Which shots are fired. Around a fault all of them are; while all is well the endpoints of a probe take turns, so that being measured costs a cluster
-// as little as one client does. Pure: time comes in as a number.
+// Decides which samples are sent. Around a fault all are. While healthy, a probe's endpoints take turns, so that measuring loads the cluster like a
+// single client. Pure: time is passed in.
 import type { PlannedRow } from "./rows.ts";
 
-/** For so long after something happened every shot is fired, ms: an election takes one to two seconds. */
+/** Duration of full-rate sampling after an event, ms. An election takes one to two seconds. */
 const CLOSE_MS = 3000;
-/** Half of the shortest pause that counts as an interruption, ms: a shot that waits for longer may be the beginning of one. */
+/** Half the shortest pause that counts as an interruption, ms. A slower sample may be the start of one. */
 const SLOW_MS = 250;
 const KEPT_TURNS = 4;
 
 export interface Turns {
-  /** Whether shot `n` of a row is left out, as things stand. */
+  /** Whether sample `n` of a row is currently due to be skipped. */
   readonly rests: (row: number, n: number, nowMs: number) => boolean;
   readonly fired: (row: number, n: number, nowMs: number) => void;
-  /** Whether shot `n` is this row's turn: one of a probe's rows always has it, if possible one whose endpoint answers. */
+  /** Whether sample `n` is this row's turn. The turn goes to one of the probe's rows, preferably one whose endpoint answers. */
   readonly hasTurn: (row: number, n: number) => boolean;
-  /** A shot that was fired has ended. */
+  /** Records that a sample has completed. */
   readonly settled: (row: number, n: number, ok: boolean, nowMs: number) => void;
-  /** A fault goes in: from now on every shot counts. */
+  /** Switches to full-rate sampling because of a fault. */
   readonly attend: (nowMs: number) => void;
 }
 
 interface Row {
   readonly plan: PlannedRow;
   readonly group: Group;
-  /** Shots without an answer so far, oldest first: number to when it was fired. */
+  /** Send times of unanswered samples by number, oldest first. */
   readonly open: Map<number, number>;
   lastFired: number;
   lastTurn: number;
@@ -33,11 +33,11 @@ interface Row {
 /** The rows of one probe. */
 interface Group {
   readonly rows: Row[];
-  /** Whose turn the latest shots are, by number: a row may be asked for its next shot while another's is still due. */
+  /** The rows that own recent sample numbers. Several are kept, since one row may be queried for its next sample while another's is still due. */
   readonly turns: Map<number, readonly Row[]>;
 }
 
-/** `onChange` is told when an endpoint stops answering, and when it answers again. */
+/** `onChange` is called when an endpoint stops answering, and when it answers again. */
 export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): Turns {
   const groups = new Map<string, Group>();
   const rows = plans.map((plan): Row => {
@@ -47,7 +47,7 @@ export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): T
     group.rows.push(row);
     return row;
   });
-  /** Until when each endpoint is watched closely: what one probe finds there concerns the others as well. */
+  /** End of full-rate sampling per endpoint, shared because one probe's failure there concerns the others too. */
   const closeUntilMs = new Map<string, number>();
   let allUntilMs = 0;
 
@@ -65,7 +65,7 @@ export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): T
     if (isSilent(row, nowMs)) note(row, true, nowMs);
     return nowMs >= (closeUntilMs.get(row.plan.endpoint) ?? 0);
   };
-  /** Those that rested longest go first. With one that is down the others share its turns. */
+  /** The rows that waited longest go first. Healthy rows share the turns of one that is down. */
   const turnOf = ({ rows: all, turns }: Group, n: number, nowMs: number): readonly Row[] => {
     const known = turns.get(n);
     if (known !== undefined) return known;

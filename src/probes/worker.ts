@@ -1,17 +1,17 @@
-// Entry of the probe worker: a thread of its own, so that nothing the runner does can delay a shot.
+// Entry point of the probe worker. It has its own thread, so that the runner cannot delay a sample.
 import { setPriority } from "node:os";
 import { parentPort, workerData } from "node:worker_threads";
 import { listenToParent } from "../util/thread.ts";
 import type { FromWorker, ProbeSetup, ToWorker } from "./protocol.ts";
 import { runSession, sessionError } from "./session.ts";
 
-/** Between the default of 0 and the most urgent of -20. */
+/** Nice value, between the default of 0 and the highest priority of -20. */
 const PRIORITY = -10;
-// This thread alone: what measures must not wait for what it measures, where both share a machine.
+// Applies to this thread only. On a shared machine, the probes must not wait for the processes that they measure.
 try {
   setPriority(PRIORITY);
 } catch {
-  // Only root may. Without it a busy machine shows as time that was not sampled.
+  // Needs root. Without it, a busy machine shows up as time that was not sampled.
 }
 
 if (parentPort === null) throw new Error("this file is the entry of a worker thread");
@@ -24,7 +24,7 @@ listenToParent((message) => {
   if ((message as ToWorker).type === "stop") stopping.abort();
   else attention.dispatchEvent(new Event("attend"));
 });
-// An error that nobody caught must not end the measuring, nor the run.
+// An uncaught error must not stop the measuring or the run.
 process.on("uncaughtException", (error) => send(sessionError(error)));
 
 try {

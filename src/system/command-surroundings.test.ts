@@ -38,7 +38,7 @@ const around = (more: Partial<Surroundings> = {}): Surroundings => ({
   ...more,
 });
 
-/** What a command prints that has these surroundings. */
+/** Runs a command in these surroundings and returns its output. */
 async function printed(argv: readonly string[], surroundings?: Surroundings, connection = CONNECTION): Promise<string> {
   const op: CustomOp = { op: "command.run", argv: [...argv], timeoutMs: 10_000, ...(surroundings === undefined ? {} : { surroundings }) };
   const done = await performCustomOp(op, { prompt: null, connection: () => connection, dir }, signal);
@@ -57,7 +57,7 @@ test("a command recorded by an older version gets the environment it was written
   expect(await printed(["sh", "-c", SHOW])).toMatch(/^\/shell\/production,production,https:\/\/production:2379,,root:secret,\n/);
 });
 
-test("the kubeconfig of the shell is inherited by path, and its absence is an error in place of another cluster", async () => {
+test("the shell's kubeconfig is inherited by path, and a missing one fails instead of reaching another cluster", async () => {
   const kubeconfig = join(dir, "mine");
   writeFileSync(kubeconfig, "");
   expect(await printed(["sh", "-c", SHOW], around({ kubeconfig }))).toMatch(`${kubeconfig},production,https://127.0.0.1:1`);
@@ -65,7 +65,7 @@ test("the kubeconfig of the shell is inherited by path, and its absence is an er
   await expect(printed(["true"], around({ kubeconfig }))).rejects.toMatchObject({ code: "KUBECONFIG_INVALID" });
 });
 
-test("etcdctl refuses a flag beside its variable: flags of the command's own win, in a script as well", async () => {
+test("a command's own etcdctl flags suppress the matching variables, also in a script", async () => {
   const inline = `${SHOW}; true || etcdctl --endpoints=https://127.0.0.1:9 \\\n --key /mine get x`;
   expect(await printed(["sh", "-c", inline], around())).toMatch(/^\/t\/kubeconfig,,,,,run-1\n/);
   writeFileSync(join(dir, "break.sh"), `${SHOW}\ntrue || etcdctl --endpoints "$1" get x; true --key x\n`);
@@ -78,13 +78,13 @@ test("without Kubernetes or etcd on the target a command finds none", async () =
   expect(found).toContain("current-context: this-target-has-no-kubernetes");
 });
 
-test("an undo whose folder is gone runs in an empty one, which goes afterwards", async () => {
+test("an undo whose folder is gone runs in an empty temporary one", async () => {
   const folder = (await printed(["sh", "-c", "ls -A; pwd"], around({ folder: join(dir, "gone") }))).trim();
   expect(folder).toMatch(/firedrill-command-\w+$/);
   expect(existsSync(folder)).toBe(false);
 });
 
-test("in one command line they are the same", async () => {
+test("surroundedArgv applies the same surroundings in one command line", async () => {
   const access = { connection: () => CONNECTION, dir };
   const [file = "", ...args] = surroundedArgv(
     around({ path: "/usr/bin:/bin" }),

@@ -1,5 +1,5 @@
-// What a command of the user's gets around it: its folder, and variables that aim kubectl, helm and etcdctl at the target of the run. Files are those of
-// the target as it is open now, so that an undo that comes later, or from elsewhere, has some that exist.
+// The environment of a user's command: its folder, and variables that point kubectl, helm and etcdctl at the run's target. File paths come from the
+// currently open target, so they still exist for an undo that runs later or elsewhere.
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
@@ -12,25 +12,25 @@ import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import type { ToolOptions } from "./exec.ts";
 import { etcdToolEnv } from "./tool-env.ts";
 
-/** What the target has for commands. */
+/** The target details that commands need. */
 export interface CommandAccess {
   readonly connection: () => Connection;
   /** Private folder of the target on this machine. */
   readonly dir: string;
 }
 
-/** Where a command runs, and what it finds there. */
+/** A command's working directory and environment. */
 export interface CommandPlace extends Disposable {
   readonly options: Pick<ToolOptions, "cwd" | "env" | "pathFirst">;
-  /** What was set, for the journal: names of files, never what is in them. */
+  /** The settings to journal. Contains file names, never their content. */
   readonly shown: { readonly folder: string; readonly variables: Readonly<Record<string, string>> };
 }
 
 type Variables = Readonly<Record<string, string>>;
 
 /**
- * Variables that would win over KUBECONFIG, by who reads them: client-go, helm, terraform's providers, Ansible. Inside of a pod, client-go falls back to
- * the cluster around it.
+ * Variables that would override KUBECONFIG, grouped by consumer: client-go, helm, Terraform providers, Ansible. In a pod, client-go falls back to
+ * the surrounding cluster.
  */
 const OTHER_CLUSTERS: readonly string[] = [
   ...named("KUBERNETES", ["MASTER", "SERVICE_HOST", "SERVICE_PORT"]),
@@ -43,11 +43,11 @@ function named(prefix: string, names: readonly string[]): readonly string[] {
   return names.map((name) => `${prefix}_${name}`);
 }
 
-/** Said by kubectl and helm in place of talking to whatever else they would find. */
+/** Makes kubectl and helm fail with this context name instead of reaching some other cluster. */
 const NO_KUBERNETES = "apiVersion: v1\nkind: Config\ncurrent-context: this-target-has-no-kubernetes\n";
 const NO_ETCD = "unix:///this-target-has-no-etcd";
 
-/** The place for one command. Without surroundings, as recorded by older versions, it is that of whoever carries it out. */
+/** Builds a command's environment. Records from older versions have no surroundings, and inherit the calling process's. */
 export function commandPlace(surroundings: Surroundings | undefined, argv: readonly string[], access: CommandAccess): CommandPlace | null {
   if (surroundings === undefined) return null;
   const variables: Variables = {
@@ -57,7 +57,7 @@ export function commandPlace(surroundings: Surroundings | undefined, argv: reado
   };
   const own = surroundings.kubeconfig === null;
   const taken = Object.fromEntries((own ? OTHER_CLUSTERS : []).map((name) => [name, undefined]));
-  // An undo that names no file of the playbook's works without its folder, and one that does must not meet another file of that name.
+  // If the folder is gone, use an empty one. An undo that needs no playbook file still works, and one that does can't pick up an unrelated file.
   const there = existsSync(surroundings.folder);
   const folder = there ? surroundings.folder : mkdtempSync(join(tmpdir(), "firedrill-command-"));
   return {
@@ -69,7 +69,7 @@ export function commandPlace(surroundings: Surroundings | undefined, argv: reado
   };
 }
 
-/** The same in one command line, for whoever knows no surroundings. Never a shell string: what varies are arguments. */
+/** The same environment as a single argv, for callers that don't support surroundings. Values are passed as arguments, never in a shell string. */
 export function surroundedArgv(surroundings: Surroundings, argv: readonly string[], access: CommandAccess): readonly string[] {
   using place = commandPlace(surroundings, argv, access);
   const changes = Object.entries(place?.options.env ?? {});
@@ -101,7 +101,7 @@ function etcdVariables(argv: readonly string[], folder: string, { members, tls }
     ENDPOINTS: members.length === 0 ? NO_ETCD : members.map(({ clientUrl }) => clientUrl).join(","),
     ...etcdctlTls(tls),
   };
-  // etcdctl refuses to run when a flag and its variable are both there; a command that has flags of its own means them.
+  // etcdctl refuses to run if both a flag and its variable are set, so the command's own flags win.
   const text = [argv.join(" "), ...argv.map((word) => scriptText(resolve(folder, word)))].join("\n").replaceAll("\\\n", " ");
   const hasFlag = (name: string): boolean => new RegExp(`etcdctl\\b[^\\n;|&]*\\s--${name.toLowerCase()}[=\\s]`).test(text);
   return Object.fromEntries(Object.entries(variables).flatMap(([name, value]) => (hasFlag(name) ? [] : [[`ETCDCTL_${name}`, value]])));
@@ -109,7 +109,7 @@ function etcdVariables(argv: readonly string[], folder: string, { members, tls }
 
 const MAX_SCRIPT_BYTES = 256 * 1024;
 
-/** A script that the command line names; nothing for what is no small file. */
+/** The text of a script named on the command line. Empty for anything but a small file. */
 function scriptText(file: string): string {
   try {
     const { size } = statSync(file);

@@ -1,10 +1,10 @@
-// What recovery times depend on: the effective settings of etcd and of the control plane from the arguments their processes run with, else the
-// documented default of that version. One name for each, whatever the target.
+// The settings that recovery times depend on. Each comes from the arguments of etcd or the control plane, or else from that version's documented
+// default, and has the same name on every target.
 import { formatDuration, parseDuration } from "../util/duration.ts";
 import { formatSize } from "../util/size.ts";
 import { flagOf } from "./flag-of.ts";
 
-/** Name to value with its unit. */
+/** Values with their units, by setting name. */
 export type Constants = Readonly<Record<string, string>>;
 
 /** etcd's defaults (server/embed/config.go: TickMs, ElectionMs; server/storage/backend: DefaultQuotaBytes). */
@@ -17,7 +17,7 @@ const MONITOR_PERIOD = "5s";
 /** plugin/pkg/admission/defaulttolerationseconds/admission.go. */
 const TOLERATION_S = "300";
 
-/** Of a member of that version, started with these arguments. */
+/** The settings of a member with this version and these arguments. */
 export function etcdConstants(args: readonly string[], version: string): Constants {
   const heartbeatMs = Number(flagOf(args, "heartbeat-interval") ?? ETCD["heartbeat-interval"]);
   const electionMs = Number(flagOf(args, "election-timeout") ?? ETCD["election-timeout"]);
@@ -32,13 +32,13 @@ export function etcdConstants(args: readonly string[], version: string): Constan
   };
 }
 
-/** Of a control plane of that version, whose processes were started with these arguments. */
+/** The settings of a control plane with this version and these arguments. */
 export function controlPlaneConstants(plane: {
   readonly version: string;
   readonly apiServer: readonly string[];
   readonly controllerManager: readonly string[];
   readonly scheduler: readonly string[];
-  /** How many etcd members the API server with most of them is bound to. */
+  /** The largest number of etcd members that any one API server connects to. */
   readonly mostEtcd: number;
 }): Constants {
   const { version, apiServer, controllerManager } = plane;
@@ -53,7 +53,7 @@ export function controlPlaneConstants(plane: {
   };
 }
 
-/** A duration as Go writes it, or its default, in our words. Go writes 0 for a setting that is left to its default. */
+/** Formats a Go duration, or its default. Go writes 0 for a setting left at its default. */
 export function duration(value: string | undefined, fallback: string): string {
   const text = value === undefined || /^0s?$/.test(value) ? fallback : value;
   const ms = parseDuration(text);

@@ -5,7 +5,7 @@ import { printArgv, runTool } from "./exec.ts";
 const never = new AbortController().signal;
 const node = process.execPath;
 
-test("gives what a program printed, and nothing of it is interpreted", async () => {
+test("returns a program's output and passes arguments without a shell", async () => {
   const result = await runTool(node, ["-p", "process.argv[1]", "$HOME; echo"], { timeoutMs: 20_000 }, never);
   expect(result).toMatchObject({
     argv: [node, "-p", "process.argv[1]", "$HOME; echo"],
@@ -15,14 +15,14 @@ test("gives what a program printed, and nothing of it is interpreted", async () 
   });
 });
 
-test("a program that is not there is TOOL_MISSING", async () => {
+test("a missing program is TOOL_MISSING", async () => {
   await expect(runTool("firedrill-no-such-program", [], { timeoutMs: 20_000 }, never)).rejects.toMatchObject({
     code: "TOOL_MISSING",
     message: 'there is no program "firedrill-no-such-program" on this machine',
   });
 });
 
-test("a folder that is not there is not blamed on the program", async () => {
+test("a missing folder is not blamed on the program", async () => {
   await expect(runTool(node, ["-v"], { cwd: "/no/such/folder", timeoutMs: 20_000 }, never)).rejects.toMatchObject({
     code: "DATA_DIR_UNUSABLE",
   });
@@ -37,7 +37,7 @@ test("a failing program is TOOL_FAILED with its last lines and without secrets",
   expect((error as FiredrillError).message).not.toContain("hunter2");
 });
 
-test("a failure can be asked for as a result", async () => {
+test("allowFailure returns a failure as a result", async () => {
   const result = await runTool(node, ["-e", "process.exit(3)"], { timeoutMs: 20_000, allowFailure: true }, never);
   expect(result.exitCode).toBe(3);
 });

@@ -1,5 +1,5 @@
-// The distribution's packages, taken apart into the cache. Installing them would start a system service and change the user's machine;
-// unpacking does neither, and apt checks the signatures all the same.
+// Unpacks the distribution's packages into the cache. Installing them would start a service and change the user's machine. apt still checks the
+// signatures.
 import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
@@ -9,7 +9,7 @@ import { runTool } from "../exec.ts";
 
 export interface AptOptions {
   readonly aptGet: string;
-  /** Takes the unpacked packages; the programs are then in `usr/bin` below it. */
+  /** Destination of the unpacked packages. The programs end up in its `usr/bin`. */
   readonly folder: string;
   readonly onProgress: (what: Text) => void;
 }
@@ -18,10 +18,10 @@ const PACKAGES = ["etcd-server", "etcd-client"] as const;
 const DOWNLOAD_MS = 300_000;
 const UNPACK_MS = 60_000;
 const ENV = { DEBIAN_FRONTEND: "noninteractive", LC_ALL: "C" } as const;
-/** One try of few seconds a connection: this is the last resort of somebody who waits. */
+/** Few retries and short timeouts, since this is the last resort and the user is waiting. */
 const APT_OPTIONS = ["-q", "-o", "Acquire::Retries=1", "-o", "Acquire::http::Timeout=15", "-o", "Acquire::https::Timeout=15"];
 
-/** Downloads and unpacks the packages; throws TOOL_FAILED when they cannot be had. Leaves nothing behind unless it succeeds. */
+/** Downloads and unpacks the packages. On failure, throws TOOL_FAILED and leaves nothing behind. */
 export async function fetchFromApt(options: AptOptions, signal: AbortSignal): Promise<void> {
   const parent = dirname(options.folder);
   await mkdir(parent, { recursive: true });
@@ -47,7 +47,7 @@ async function downloadPackages(aptGet: string, work: string, signal: AbortSigna
     await runTool(aptGet, [...APT_OPTIONS, "download", ...PACKAGES], run, signal);
   } catch (error) {
     if (!(error instanceof FiredrillError) || error.code !== "TOOL_FAILED") throw error;
-    // A fresh machine or container has no package lists. They are fetched into our own folder: the system's stay as they are.
+    // A fresh machine or container has no package lists. Fetch them into our own folder, leaving the system's untouched.
     const lists = join(work, "lists");
     await mkdir(join(lists, "partial"), { recursive: true });
     const own = ["-o", `Dir::State::lists=${lists}`, "-o", `Dir::Cache::pkgcache=`, "-o", `Dir::Cache::srcpkgcache=`];

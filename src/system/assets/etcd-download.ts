@@ -1,11 +1,11 @@
-// Fetching etcd's own release. The digest is pinned here, so a mirror, a proxy or a broken cable cannot give us another program.
+// Downloads the upstream etcd release. Its digest is pinned here, so no mirror, proxy or transfer error can substitute another program.
 import { chmod } from "node:fs/promises";
 import { join } from "node:path";
 import type { Text } from "../../text/say.ts";
 import { runTool } from "../exec.ts";
 import { fetchPinned, goArch } from "./fetch.ts";
 
-/** One release archive: its name without ".tar.gz", which is also the folder inside it. */
+/** A release archive. `name` omits ".tar.gz" and is also the folder inside it. */
 export interface Release {
   readonly version: string;
   readonly name: string;
@@ -14,7 +14,7 @@ export interface Release {
 
 export interface FetchOptions {
   readonly release: Release;
-  /** What stands before `/v<version>/<name>.tar.gz`. */
+  /** The URL prefix before `/v<version>/<name>.tar.gz`. */
   readonly base: string;
   readonly cacheDir: string;
   readonly onProgress: (what: Text) => void;
@@ -32,7 +32,7 @@ const SHA256: Readonly<Record<string, string>> = {
 };
 const OVERALL_MS = 300_000;
 const UNPACK_MS = 60_000;
-/** The archives are about 25 MB; a server that sends ten times that is not sending one. */
+/** The archives are about 25 MB, so a response ten times that size is something else. */
 const MAX_BYTES = 256 * 1024 * 1024;
 const PROGRAMS = ["etcd", "etcdctl", "etcdutl"] as const;
 
@@ -44,14 +44,14 @@ export function releaseFor(platform: string, arch: string): Release | null {
   return { version: VERSION, name: `etcd-v${VERSION}-linux-${name}`, sha256: digest };
 }
 
-/** Where a release lives in the cache, whether it is there or not. */
+/** A release's folder in the cache, which may not exist yet. */
 export function releaseFolder(cacheDir: string, release: Release): string {
   return join(cacheDir, release.name);
 }
 
 /**
- * Fetches, checks and unpacks a release; gives its folder. Throws TOOL_FAILED when it cannot be had, DOWNLOAD_FAILED when the file is
- * another than the pinned one. Leaves nothing behind unless it succeeds.
+ * Downloads, verifies and unpacks a release, and returns its folder. Throws TOOL_FAILED if it is unavailable, or DOWNLOAD_FAILED on a digest
+ * mismatch. Leaves nothing behind on failure.
  */
 export async function fetchRelease(options: FetchOptions, signal: AbortSignal): Promise<string> {
   const { release, base, cacheDir, onProgress } = options;

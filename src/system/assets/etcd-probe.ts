@@ -1,4 +1,4 @@
-// A program that is there is not yet a program that works: each candidate is run and asked what it can do.
+// Runs each candidate etcd binary to check that it works and what it supports.
 
 import { constants } from "node:fs";
 import { access, stat } from "node:fs/promises";
@@ -10,17 +10,17 @@ import { runTool, type ToolResult } from "../exec.ts";
 import { etcdToolEnv } from "../tool-env.ts";
 import type { EtcdTools } from "./etcd.ts";
 
-/** Starting a Go program takes tens of milliseconds; a machine under load gets room. */
+/** A Go program starts in tens of milliseconds. This allows for a loaded machine. */
 const PROBE_TIMEOUT_MS = 20_000;
 
-/** Either a set of programs that work together, or why it is none, as the end of a sentence. */
+/** A working set of programs, or the reason there is none, phrased as the end of a sentence. */
 export type Probed = { readonly tools: EtcdTools } | { readonly why: string };
 
-/** Runs the programs of one place. `searchDirs` are looked through in order; etcdctl may come from a later one than etcd. */
+/** Probes the programs in one location. `searchDirs` are searched in order, and etcdctl may come from a later one than etcd. */
 export async function probeTools(searchDirs: readonly string[], sourceLabel: string, signal: AbortSignal): Promise<Probed> {
   const etcd = await findProgram(searchDirs, "etcd");
   if (etcd === null) return { why: "has no program etcd" };
-  // The companions of the etcd that was found come before others of the same name elsewhere.
+  // Prefer the tools next to this etcd over others of the same name.
   const nearFirst = [join(etcd, ".."), ...searchDirs];
   const etcdctl = await findProgram(nearFirst, "etcdctl");
   if (etcdctl === null) return { why: `has ${etcd} but no etcdctl` };
@@ -51,7 +51,7 @@ export async function probeTools(searchDirs: readonly string[], sourceLabel: str
   }
 }
 
-/** "3.6" of "3.6.16"; the whole text when it is no version number. */
+/** "3.6" for "3.6.16". Returns the text unchanged if it is not a version number. */
 export function minorOf(version: string): string {
   return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? version;
 }
@@ -83,7 +83,7 @@ async function findUtility(
   return { file: null, limit: say`${file} is ${utlVersion} and is not used with ${"etcd"} ${version}` };
 }
 
-/** Runs a program and reads its version out of what it prints, without a leading "v". Throws TOOL_FAILED when there is none. */
+/** Runs a program and parses the version from its output, without a leading "v". Throws TOOL_FAILED if there is none. */
 export async function versionOf(file: string, args: readonly string[], pattern: RegExp, signal: AbortSignal): Promise<string> {
   const result = await runTool(file, args, { timeoutMs: PROBE_TIMEOUT_MS, env: etcdToolEnv() }, signal);
   const version = pattern.exec(result.stdout)?.[1];
@@ -91,7 +91,7 @@ export async function versionOf(file: string, args: readonly string[], pattern: 
   return version.replace(/^v/, "");
 }
 
-/** Asks the tool itself: packagers backport and strip, so a version number is no answer. Flag since 3.5.10. */
+/** Checks the help output, because packagers backport and strip features. Upstream added the flag in 3.5.10. */
 async function canBump(restorer: string, signal: AbortSignal): Promise<boolean> {
   const options = { timeoutMs: PROBE_TIMEOUT_MS, env: etcdToolEnv(), allowFailure: true };
   const help: ToolResult = await runTool(restorer, ["snapshot", "restore", "--help"], options, signal);

@@ -27,7 +27,7 @@ afterEach(async () => {
   server = undefined;
 });
 
-/** Programs that answer as etcd's do; which flags they have is part of the answer. */
+/** Writes fake etcd programs that report a version and their supported flags. */
 function fakeTools(folder: string, version: string, options: { utl?: string; bump?: boolean; ctl?: string } = {}): void {
   mkdirSync(folder, { recursive: true });
   const help = options.bump === true ? "--bump-revision uint" : "--name string";
@@ -84,7 +84,7 @@ test("FIREDRILL_ASSETS may name the folder or the one above bin", async () => {
   expect(withoutRestoreAdvice(found).limits).toEqual([]);
 });
 
-test("whether a tool can bump is asked of the tool that restores, not read from its version", async () => {
+test("bump support is detected from the restore tool, not from its version", async () => {
   fakeTools(join(dir, "a"), "3.4.23", { bump: true });
   const found = await findEtcd(options({ PATH: `${dir}/a` }), never);
   expect(found).toMatchObject({ etcdutl: null, limits: [], can: { bumpRevision: true } });
@@ -103,7 +103,7 @@ test("programs of different releases are not mixed", async () => {
   expect(() => snapshotTool(found)).toThrow("needs etcdutl");
 });
 
-test("a place the user named and that has nothing is not passed over in silence", async () => {
+test("warns when a location that the user named has no etcd", async () => {
   mkdirSync(join(dir, "cache"));
   fakeTools(join(dir, "cache", releaseFor("linux", process.arch)?.name ?? "none"), "3.6.11", { utl: "3.6.11", bump: true });
   const found = await findEtcd(options({ FIREDRILL_ASSETS: join(dir, "empty") }), never);
@@ -111,7 +111,7 @@ test("a place the user named and that has nothing is not passed over in silence"
   expect(lines).toEqual([`FIREDRILL_ASSETS "${dir}/empty" has no program etcd; looking elsewhere`]);
 });
 
-test("an etcd that does not run is no etcd, and the reasons of every place are told", async () => {
+test("a broken etcd is skipped, and the error gives the reason for every location", async () => {
   fakeTools(join(dir, "a"), "3.6.1");
   writeFileSync(join(dir, "a", "etcd"), "#!/bin/sh\necho 'wrong processor' >&2\nexit 126\n");
   const error = await findEtcd(options({ PATH: `${dir}/a`, FIREDRILL_OFFLINE: "1" }), never).catch((error: FiredrillError) => error);
@@ -124,7 +124,7 @@ test("an etcd that does not run is no etcd, and the reasons of every place are t
   expect(hint).toContain("the distribution's packages were not asked for: FIREDRILL_OFFLINE is 1");
 });
 
-test("a mirror that does not answer is one reason among others", async () => {
+test("an unreachable mirror is listed among the reasons", async () => {
   const error = await findEtcd(options({ FIREDRILL_ETCD_MIRROR: "http://127.0.0.1:9" }), never).catch((error: FiredrillError) => error);
   expect(error).toMatchObject({ code: "TOOL_MISSING" });
   expect((error as FiredrillError).hint).toMatch(/the upstream release failed: "http:\/\/127\.0\.0\.1:9\/v3.*could not be fetched/);
@@ -132,7 +132,7 @@ test("a mirror that does not answer is one reason among others", async () => {
   expect(readdirSync(join(dir, "cache"))).toEqual([]);
 });
 
-test("a file other than the pinned one ends the search and leaves nothing", async () => {
+test("a digest mismatch ends the search and leaves nothing behind", async () => {
   const asked: string[] = [];
   const base = await serve((path) => {
     asked.push(path);
@@ -165,13 +165,13 @@ test("a release is fetched through redirects, unpacked into the cache, and found
   expect(readdirSync(join(dir, "cache"))).toEqual([name]);
   expect(existsSync(join(folder, "etcdutl"))).toBe(true);
   expect(lines[0]).toBe(`downloading etcd 9.9.9 from ${base}/`);
-  // A folder that is there already, whole or not, is replaced by the one whose digest was checked.
+  // An existing folder, intact or not, is replaced by the verified one.
   writeFileSync(join(folder, "etcd"), "broken");
   await fetchRelease(fetchOptions, never);
   expect(readFileSync(join(folder, "etcd"), "utf8")).toContain("etcd Version: 9.9.9");
 });
 
-test("a server that refuses, or redirects for ever, is told as such", async () => {
+test("HTTP errors and endless redirects are reported", async () => {
   const release = { version: "9.9.9", name: "etcd-v9.9.9-linux-amd64", sha256: "" };
   const base = await serve((path) => (path.startsWith("/loop") ? { status: 302, location: path } : { status: 404 }));
   const fetchOptions = { release, cacheDir: join(dir, "cache"), onProgress: () => undefined };
@@ -183,7 +183,7 @@ test("a server that refuses, or redirects for ever, is told as such", async () =
   expect(readdirSync(join(dir, "cache"))).toEqual([]);
 });
 
-test("only machines with a pinned digest fetch", () => {
+test("downloads exist only for platforms with a pinned digest", () => {
   expect(releaseFor("linux", "x64")?.name).toMatch(/^etcd-v3\.6\.\d+-linux-amd64$/);
   expect(releaseFor("linux", "arm64")?.sha256).toMatch(/^[0-9a-f]{64}$/);
   expect(releaseFor("linux", "riscv64")).toBeNull();

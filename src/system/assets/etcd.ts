@@ -1,5 +1,5 @@
-// Finding etcd: what is on the machine first, then a fetched release whose digest we know, then the distribution's own package. Never
-// silently another version: where the programs came from and what they cannot do is part of every report.
+// Finds etcd: local binaries first, then a release with a pinned digest, then the distribution's package. Every report records the source and its
+// limits, so the version never changes silently.
 
 import { arch, platform } from "node:os";
 import { delimiter, join, resolve } from "node:path";
@@ -12,7 +12,7 @@ import { fetchFromApt } from "./etcd-apt.ts";
 import { fetchRelease, releaseFolder, releaseFor, UPSTREAM } from "./etcd-download.ts";
 import { findProgram, type Probed, probeTools } from "./etcd-probe.ts";
 
-/** etcd and its companions, of one minor release, each of which has been run. */
+/** etcd and its tools, all of one minor release and verified to run. */
 export interface EtcdTools extends Limits {
   readonly version: string;
   readonly etcd: string;
@@ -26,17 +26,16 @@ export interface EtcdTools extends Limits {
 
 export interface FindOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Where fetched programs are kept for the next time. */
+  /** Cache for downloaded programs. */
   readonly cacheDir: string;
   readonly isRoot: boolean;
-  /** Gets a line before anything that takes time. */
+  /** Called with a message before each slow step. */
   readonly onProgress: (what: Text) => void;
 }
 
 /**
- * Finds etcd on PATH, in FIREDRILL_ASSETS, in the cache, at the upstream release, in the distribution's packages, in this order.
- * FIREDRILL_OFFLINE=1 leaves out the last two. Throws TOOL_MISSING with everything that was tried, or DOWNLOAD_FAILED when a fetched
- * file is not the one it should be.
+ * Looks for etcd in this order: PATH, FIREDRILL_ASSETS, the cache, the upstream release, the distribution's packages. FIREDRILL_OFFLINE=1 skips the
+ * last two. Throws TOOL_MISSING listing every attempt, or DOWNLOAD_FAILED on a digest mismatch.
  */
 export async function findEtcd(options: FindOptions, signal: AbortSignal): Promise<EtcdTools> {
   const tried: string[] = [];
@@ -45,7 +44,7 @@ export async function findEtcd(options: FindOptions, signal: AbortSignal): Promi
     const probed = await place.readState(signal);
     if ("tools" in probed) return probed.tools;
     tried.push(`${place.name} ${probed.why}`);
-    // Somebody meant this place: going on with another version must not be silent.
+    // The user chose this location, so don't fall back to another version silently.
     if (place.meant) options.onProgress(say`${`${place.name} ${probed.why}`}; looking elsewhere`);
   }
   throw errorOf(
@@ -105,7 +104,7 @@ function places(options: FindOptions): readonly Place[] {
   }
   const debian = join(options.cacheDir, `etcd-debian-${arch()}`);
   const debianBin = join(debian, "usr", "bin");
-  // Before the network: what the last run used is what this one uses, and no site without a way out waits for one every time.
+  // Check this before the network, so that runs reuse the same binaries and air-gapped sites don't wait for a timeout every time.
   local.push({
     name: `the cache "${debian}"`,
     meant: false,
@@ -145,7 +144,7 @@ function places(options: FindOptions): readonly Place[] {
   ];
 }
 
-/** A place that cannot be reached is one reason among others; a file that is not what it should be ends the search. */
+/** Turns an unreachable location into a reason. A digest mismatch ends the search. */
 async function orWhy(signal: AbortSignal, look: () => Promise<Probed>): Promise<Probed> {
   try {
     return await look();

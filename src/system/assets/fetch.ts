@@ -1,5 +1,5 @@
-// Fetching a file whose digest we know, and making a folder of programs of it. A mirror, a proxy or a broken cable cannot give us
-// another file: nothing is unpacked, let alone run, before the digest was compared.
+// Downloads a file with a pinned digest and turns it into a folder of programs. Nothing is unpacked or run before the digest is verified, so no
+// mirror, proxy or transfer error can substitute another file.
 import { createHash } from "node:crypto";
 import { createWriteStream } from "node:fs";
 import { mkdir, rename, rm } from "node:fs/promises";
@@ -14,30 +14,30 @@ import { randomHex } from "../../util/random.ts";
 import { formatSize } from "../../util/size.ts";
 import { webRequest } from "../web-request.ts";
 
-/** One file of a release, and where it goes. */
+/** A release file and its destination. */
 export interface PinnedFile {
-  /** What it is, for a progress line: "etcd". */
+  /** Display name for progress messages, such as "etcd". */
   readonly what: string;
   readonly version: string;
-  /** What stands before the path: the project's own server, or a mirror. */
+  /** The URL prefix: the project's own server, or a mirror. */
   readonly base: string;
   readonly path: string;
   readonly algorithm: "sha256" | "sha512";
   readonly digest: string;
-  /** A server that sends more than this is not sending the file. */
+  /** A larger response cannot be the expected file. */
   readonly maxBytes: number;
   readonly overallMs: number;
   /** Longest time without a byte of the body. */
   readonly stallMs: number;
-  /** The folder that is made; replaced when it is there. Work goes on beside it, so that putting it there is one rename. */
+  /** The destination, replaced if it exists. Work happens next to it, so that one rename puts it in place. */
   readonly folder: string;
   readonly onProgress: (what: Text) => void;
 }
 
-/** Makes a folder of programs out of the checked file, somewhere below `work`, and gives its path. */
+/** Unpacks the verified file into a folder below `work`, and returns its path. */
 export type Unpack = (file: string, work: string, signal: AbortSignal) => Promise<string>;
 
-/** Names of processors: Node's to Go's, which are those in the names of releases. Empty for one that has no release. */
+/** Maps Node's architecture name to Go's, which release names use. Empty if it has no release. */
 export function goArch(arch: string): string {
   return GO_ARCH[arch] ?? "";
 }
@@ -49,8 +49,8 @@ const STALL_LOOK_MS = 1000;
 const SHOWN = { sha256: "SHA-256", sha512: "SHA-512" } as const;
 
 /**
- * Fetches, checks and unpacks a file; gives the folder. Throws TOOL_FAILED when it cannot be had, DOWNLOAD_FAILED when it is another
- * than the pinned one, or a DeadlineError. Leaves nothing behind unless it succeeds.
+ * Downloads, verifies and unpacks a file, and returns the folder. Throws TOOL_FAILED if it is unavailable, DOWNLOAD_FAILED on a digest mismatch, or
+ * a DeadlineError. Leaves nothing behind on failure.
  */
 export async function fetchPinned(pinned: PinnedFile, unpack: Unpack, signal: AbortSignal): Promise<string> {
   const { what, version, folder, onProgress } = pinned;
@@ -74,7 +74,7 @@ export async function fetchPinned(pinned: PinnedFile, unpack: Unpack, signal: Ab
     }
     onProgress(say`unpacking ${`${what} ${version}`} (${formatSize(got.sizeBytes)})`);
     const made = await unpack(file, work, overall.signal);
-    // What is there by now was either put there by another run just now, or does not work: ours is known to be right.
+    // An existing folder is either broken or was just created by another run. Ours is verified, so replace it.
     await rm(folder, { recursive: true, force: true });
     await rename(made, folder);
     return folder;
@@ -116,7 +116,7 @@ async function download(
   }
 }
 
-/** Follows redirects by hand, so that each connection has its own short deadline and none leads from https to http. */
+/** Follows redirects manually, to give each connection its own short deadline and to refuse a downgrade from https to http. */
 async function open(first: string, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
   let url = new URL(first);
   for (let hop = 0; hop < MAX_HOPS; hop += 1) {

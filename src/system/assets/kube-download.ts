@@ -1,22 +1,22 @@
-// Fetching the programs of a Kubernetes control plane, and kwok. Both digests are pinned here.
+// Downloads the Kubernetes control plane programs and kwok, both with pinned digests.
 import { chmod, mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { Text } from "../../text/say.ts";
 import { runTool } from "../exec.ts";
 import { fetchPinned, goArch, type PinnedFile } from "./fetch.ts";
 
-/** One file of a release and the folder of the cache its programs go to. */
+/** A release file and its folder in the cache. */
 export interface KubeRelease {
   readonly what: "Kubernetes" | "kwok";
   readonly version: string;
-  /** Below the base address. */
+  /** Relative to the base URL. */
   readonly path: string;
   readonly algorithm: PinnedFile["algorithm"];
   readonly digest: string;
   readonly folderName: string;
 }
 
-/** Where each comes from unless a mirror is named. */
+/** Default download locations, used unless a mirror is set. */
 export const KUBE_UPSTREAM: Readonly<Record<KubeRelease["what"], string>> = {
   Kubernetes: "https://dl.k8s.io",
   kwok: "https://github.com/kubernetes-sigs/kwok/releases/download",
@@ -82,13 +82,13 @@ export function kwokReleaseFor(platform: string, arch: string): KubeRelease | nu
 
 export interface FetchKubeOptions {
   readonly release: KubeRelease;
-  /** What stands before the release's path. */
+  /** The URL prefix before the release's path. */
   readonly base: string;
   readonly cacheDir: string;
   readonly onProgress: (what: Text) => void;
 }
 
-/** Fetches a release, checks it and puts its programs into one folder of the cache, whose path it gives. Fails as `fetchPinned` does. */
+/** Downloads and verifies a release into a cache folder, and returns its path. Fails like `fetchPinned`. */
 export async function fetchKubeRelease(options: FetchKubeOptions, signal: AbortSignal): Promise<string> {
   const { release, base, cacheDir, onProgress } = options;
   const { what, version, path, algorithm, digest } = release;
@@ -98,7 +98,7 @@ export async function fetchKubeRelease(options: FetchKubeOptions, signal: AbortS
   return fetchPinned({ what, version, base, path, algorithm, digest, ...limits, folder, onProgress }, unpack, signal);
 }
 
-/** Four programs out of the archive: the rest of it (container images, kubelet, kubeadm) would be a gigabyte on the disk. */
+/** Extracts only four programs. The rest (container images, kubelet, kubeadm) would take a gigabyte of disk. */
 async function unpackServer(archive: string, work: string, signal: AbortSignal): Promise<string> {
   const wanted = PROGRAMS.map((program) => `${IN_ARCHIVE}/${program}`);
   await runTool("tar", ["-xzf", archive, "-C", work, "--no-same-owner", ...wanted], { timeoutMs: UNPACK_MS }, signal);

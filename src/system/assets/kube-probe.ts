@@ -1,4 +1,4 @@
-// Kubernetes programs that are there are not yet programs that work together: each is run and says its version.
+// Runs each Kubernetes binary to check that it works and that the versions match.
 
 import { dirname } from "node:path";
 import { errorLine, errorText, FiredrillError } from "../../core/errors.ts";
@@ -7,7 +7,7 @@ import { say, type Text } from "../../text/say.ts";
 import { runTool } from "../exec.ts";
 import { findProgram, minorOf, versionOf } from "./etcd-probe.ts";
 
-/** The three programs of one minor version, each of which has been run. */
+/** The three programs, all of one minor version and verified to run. */
 export interface ControlPlanePrograms extends Limits {
   readonly version: string;
   readonly apiServer: string;
@@ -15,26 +15,26 @@ export interface ControlPlanePrograms extends Limits {
   readonly scheduler: string;
 }
 
-/** A companion that has been run. */
+/** A companion program that is verified to run. */
 export interface Companion {
   readonly file: string;
   readonly version: string;
 }
 
-/** Why a place has not got what was looked for, as the end of a sentence. */
+/** The reason a location lacks the program, phrased as the end of a sentence. */
 export interface Why {
   readonly why: string;
 }
 
 const PROBE_TIMEOUT_MS = 20_000;
-/** policy/v1, with which drains read budgets and evict, is served from here on. */
+/** First version that serves policy/v1, which drains need for budgets and evictions. */
 const OLDEST_MINOR = 21;
-/** Older ones may do; no drill was written against them. */
+/** Older versions may work, but no drill was written for them. */
 const OLDEST_KNOWN_MINOR = 29;
 /** kubectl may be one minor release away from the API server (the project's version skew policy). */
 const KUBECTL_SKEW = 1;
 
-/** Runs the three programs of one place: those of the first folder with a kube-apiserver, or missing there, of the other folders. */
+/** Probes the three programs in one location. Prefers the first folder with a kube-apiserver, and takes missing ones from the others. */
 export async function probeControlPlane(searchDirs: readonly string[], signal: AbortSignal): Promise<ControlPlanePrograms | Why> {
   const apiServer = await findProgram(searchDirs, "kube-apiserver");
   if (apiServer === null) return { why: "has no program kube-apiserver" };
@@ -45,7 +45,7 @@ export async function probeControlPlane(searchDirs: readonly string[], signal: A
   if (scheduler === null) return { why: `has ${apiServer} but no kube-scheduler` };
   try {
     const companions = [controllerManager, scheduler];
-    // A tenth of a second or two each, and somebody waits.
+    // In parallel, since each takes 100 to 200 ms and the user is waiting.
     const [version = "", ...others] = await Promise.all([apiServer, ...companions].map(async (file) => kubeVersionOf(file, signal)));
     const limits: Text[] = [];
     for (const [index, file] of companions.entries()) {
@@ -65,7 +65,7 @@ export async function probeControlPlane(searchDirs: readonly string[], signal: A
   }
 }
 
-/** Runs the first kwok of a place, and asks it itself whether it can keep one node alone: a version number is no answer. */
+/** Probes the first kwok in a location. Checks its help for single-node support, since the version number is unreliable. */
 export async function probeKwok(searchDirs: readonly string[], signal: AbortSignal): Promise<Companion | Why> {
   const file = await findProgram(searchDirs, "kwok");
   if (file === null) return { why: "has no program kwok" };
@@ -81,7 +81,7 @@ export async function probeKwok(searchDirs: readonly string[], signal: AbortSign
   }
 }
 
-/** Runs the first kubectl of the folders; null when there is none, a sentence when there is one that is of no use. */
+/** Probes the first kubectl in the folders. The file is null if none is usable, with a limit if one was rejected. */
 export async function probeKubectl(
   searchDirs: readonly string[],
   version: string,
@@ -105,7 +105,7 @@ async function kubeVersionOf(file: string, signal: AbortSignal): Promise<string>
   return versionOf(file, ["--version"], /^Kubernetes (v\S+)/m, signal);
 }
 
-/** 34 of "1.34.4"; null of another major version or of no version. */
+/** 34 for "1.34.4". Null for another major version or an invalid one. */
 function minorNumber(version: string): number | null {
   const minor = /^1\.(\d+)/.exec(version)?.[1];
   return minor === undefined ? null : Number(minor);

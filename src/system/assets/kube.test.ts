@@ -35,7 +35,7 @@ function program(folder: string, name: string, says: string): void {
   chmodSync(join(folder, name), 0o755);
 }
 
-/** Programs that say their version as Kubernetes' do; null leaves one out. */
+/** Writes fake programs that report a Kubernetes version. Null omits one. */
 function fakeKube(
   folder: string,
   version: string,
@@ -83,7 +83,7 @@ async function serve(answer: (response: ServerResponse, path: string) => void): 
 
 const digestOf = (algorithm: string, bytes: Buffer | string) => createHash(algorithm).update(bytes).digest("hex");
 
-test("the first folder of PATH with a kube-apiserver gives the programs, and kwok may come from elsewhere", async () => {
+test("programs come from the first PATH folder with a kube-apiserver, and kwok may come from elsewhere", async () => {
   fakeKube(join(dir, "a"), "1.34.4", { kubectl: "1.33.1" });
   fakeKube(join(dir, "b"), "1.33.0");
   fakeKwok(join(dir, "b"), "0.7.0");
@@ -120,7 +120,7 @@ test("FIREDRILL_ASSETS may name the folder or the one above bin", async () => {
   expect((await find({ FIREDRILL_ASSETS: join(dir, "assets") })).source).toBe(`FIREDRILL_ASSETS: ${dir}/assets/bin/kube-apiserver`);
 });
 
-test("programs of different minor releases are not mixed; of different patch releases they are, with a sentence", async () => {
+test("mixed minor releases are rejected, and mixed patch releases are reported as a limit", async () => {
   fakeKube(join(dir, "a"), "1.34.4", { scheduler: "1.33.9" });
   fakeKube(join(dir, "b"), "1.33.2", { manager: "1.33.9", kubectl: "1.30.0" });
   const found = await find({ PATH: `${dir}/a`, FIREDRILL_ASSETS: `${dir}/b` });
@@ -131,7 +131,7 @@ test("programs of different minor releases are not mixed; of different patch rel
   ]);
 });
 
-test("an old release is used with a sentence, one without policy/v1 not at all", async () => {
+test("an old release is reported as a limit, and one without policy/v1 is rejected", async () => {
   fakeKube(join(dir, "a"), "1.20.15");
   fakeKube(join(dir, "b"), "1.28.3");
   const found = await find({ PATH: `${dir}/a`, FIREDRILL_ASSETS: `${dir}/b` });
@@ -140,7 +140,7 @@ test("an old release is used with a sentence, one without policy/v1 not at all",
   expect(error.hint).toContain("1.20.15, and 1.21 is the first that serves policy/v1");
 });
 
-test("the reasons of every place are told, and a place the user named is not passed over in silence", async () => {
+test("the error gives the reason for every location, with a warning for one that the user named", async () => {
   fakeKube(join(dir, "a"), "1.34.4", { manager: null });
   fakeKube(join(dir, "b"), "1.34.4");
   program(join(dir, "b"), "kube-apiserver", "echo 'wrong processor' >&2; exit 126");
@@ -154,7 +154,7 @@ test("the reasons of every place are told, and a place the user named is not pas
   ]);
 });
 
-test("a kwok that cannot keep one node alone is none, and the sentence says what to install", async () => {
+test("a kwok without single-node support is rejected, with advice on what to install", async () => {
   fakeKube(join(dir, "a"), "1.34.4");
   fakeKwok(join(dir, "a"), "0.2.0", "--manage-all-nodes");
   const error = await failure(find({ PATH: `${dir}/a`, FIREDRILL_OFFLINE: "1" }, true));
@@ -163,7 +163,7 @@ test("a kwok that cannot keep one node alone is none, and the sentence says what
   expect(error.hint).toContain("0.2.0, which has no --manage-single-node and no --node-lease-duration-seconds");
 });
 
-test("what was fetched before is found in the cache, also offline", async () => {
+test("earlier downloads are found in the cache, even offline", async () => {
   const [kube, kwok] = [kubernetesReleaseFor("linux", process.arch), kwokReleaseFor("linux", process.arch)];
   fakeKube(join(dir, "cache", kube?.folderName ?? "none"), "1.34.7");
   fakeKwok(join(dir, "cache", kwok?.folderName ?? "none"), "0.7.0");
@@ -171,7 +171,7 @@ test("what was fetched before is found in the cache, also offline", async () => 
   expect(found.source).toMatch(/^cache: .*\/kube-apiserver; kwok from cache: .*\/kwok$/);
 });
 
-test("a mirror's file other than the pinned one ends the search and leaves nothing", async () => {
+test("a digest mismatch from a mirror ends the search and leaves nothing behind", async () => {
   const asked: string[] = [];
   const base = await serve((response, path) => {
     asked.push(path);
@@ -188,7 +188,7 @@ test("a mirror's file other than the pinned one ends the search and leaves nothi
   expect(readdirSync(join(dir, "cache"))).toEqual([]);
 });
 
-test("a mirror that is not there, refuses, or breaks off is one reason among others", async () => {
+test("a mirror that is down, refuses or disconnects is listed among the reasons", async () => {
   const base = await serve((response, path) => {
     if (path.startsWith("/gone")) response.writeHead(404).end();
     else {
@@ -209,7 +209,7 @@ test("a mirror that is not there, refuses, or breaks off is one reason among oth
   }
 });
 
-test("a server that stops in the middle is not waited for", async () => {
+test("a stalled download is abandoned", async () => {
   const base = await serve((response) => {
     response.writeHead(200, { "content-length": "1000" });
     response.write("the first");
@@ -231,7 +231,7 @@ test("a server that stops in the middle is not waited for", async () => {
   expect(readdirSync(join(dir, "cache"))).toEqual([]);
 });
 
-test("the server archive gives its four programs and nothing else, and kwok is put where it is found", async () => {
+test("only four programs are extracted from the server archive, and kwok is placed where it is found", async () => {
   const bin = join(dir, "made", "kubernetes", "server", "bin");
   fakeKube(bin, "1.99.0", { kubectl: "1.99.0" });
   program(bin, "kubelet", "true");
@@ -258,7 +258,7 @@ test("the server archive gives its four programs and nothing else, and kwok is p
   expect((await find({ PATH: folder })).version).toBe("1.99.0");
 });
 
-test("only machines with a pinned digest fetch", () => {
+test("downloads exist only for platforms with a pinned digest", () => {
   expect(kubernetesReleaseFor("linux", "x64")?.path).toMatch(/^v1\.34\.\d+\/kubernetes-server-linux-amd64\.tar\.gz$/);
   expect(kubernetesReleaseFor("linux", "arm64")?.digest).toMatch(/^[0-9a-f]{128}$/);
   expect(kwokReleaseFor("linux", "x64")?.digest).toMatch(/^[0-9a-f]{64}$/);

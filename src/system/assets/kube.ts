@@ -1,5 +1,5 @@
-// Finding the programs of a Kubernetes control plane, as etcd is found: what is on the machine first, then a fetched release whose
-// digest we know. Where they came from and what they cannot do is part of every report.
+// Finds the Kubernetes control plane programs the same way as etcd: local binaries first, then a release with a pinned digest. Every report records
+// the source and its limits.
 import { arch, platform } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
@@ -11,13 +11,13 @@ import type { FindOptions } from "./etcd.ts";
 import { fetchKubeRelease, KUBE_UPSTREAM, type KubeRelease, kubernetesReleaseFor, kwokReleaseFor } from "./kube-download.ts";
 import { probeControlPlane, probeKubectl, probeKwok, type Why } from "./kube-probe.ts";
 
-/** A control plane's programs, of one minor release, each of which has been run. */
+/** A control plane's programs, all of one minor release and verified to run. */
 export interface KubeTools extends Limits {
   readonly version: string;
   readonly apiServer: string;
   readonly controllerManager: string;
   readonly scheduler: string;
-  /** Null when there is none near enough to that version; nothing needs it. */
+  /** Optional. Null if none is close enough to this version. */
   readonly kubectl: string | null;
   /** Null unless it was asked for. */
   readonly kwok: string | null;
@@ -27,9 +27,9 @@ export interface KubeTools extends Limits {
 }
 
 /**
- * Finds Kubernetes on PATH, in FIREDRILL_ASSETS, in the cache, at the upstream release, in this order; then kwok, if needed, beside it
- * and in the same places. FIREDRILL_OFFLINE=1 leaves upstream out, FIREDRILL_KUBERNETES_MIRROR and FIREDRILL_KWOK_MIRROR stand in for
- * it. Throws TOOL_MISSING with everything that was tried, or DOWNLOAD_FAILED when a fetched file is not the one it should be.
+ * Looks for Kubernetes in this order: PATH, FIREDRILL_ASSETS, the cache, the upstream release. If kwok is needed, looks next to Kubernetes and then
+ * in the same places. FIREDRILL_OFFLINE=1 skips upstream; FIREDRILL_KUBERNETES_MIRROR and FIREDRILL_KWOK_MIRROR replace it. Throws TOOL_MISSING
+ * listing every attempt, or DOWNLOAD_FAILED on a digest mismatch.
  */
 export async function findKubernetes(options: FindOptions, needs: { readonly kwok: boolean }, signal: AbortSignal): Promise<KubeTools> {
   const kubernetes = await search(
@@ -76,13 +76,13 @@ async function findKwok(home: string, options: FindOptions, signal: AbortSignal)
 }
 
 interface Wanted<T extends object> {
-  /** What is wrong when it is nowhere, as a sentence without its full stop. */
+  /** The error message if it is not found, without a full stop. */
   readonly missing: Message;
   readonly install: Message;
   readonly release: KubeRelease | null;
   readonly mirror: string;
   readonly probe: (searchDirs: readonly string[], signal: AbortSignal) => Promise<T | Why>;
-  /** A folder that comes before all places: that of the programs it goes with. */
+  /** A folder to search first, normally that of the related programs. */
   readonly first?: string;
 }
 
@@ -106,7 +106,7 @@ async function search<T extends object>(wanted: Wanted<T>, options: FindOptions,
     const found = await contextFor(place, signal);
     if (!("why" in found)) return { found, from: place.from };
     tried.push(`${place.name} ${found.why}`);
-    // Somebody meant this place: going on with another version must not be silent.
+    // The user chose this location, so don't fall back to another version silently.
     if (place.meant) options.onProgress(say`${`${place.name} ${found.why}`}; looking elsewhere`);
   }
   throw errorOf(
@@ -116,7 +116,7 @@ async function search<T extends object>(wanted: Wanted<T>, options: FindOptions,
   );
 }
 
-/** A place that cannot be reached is one reason among others; a file that is not what it should be ends the search. */
+/** Turns an unreachable location into a reason. A digest mismatch ends the search. */
 async function contextFor<T extends object>(place: Place<T>, signal: AbortSignal): Promise<T | Why> {
   try {
     signal.throwIfAborted();
