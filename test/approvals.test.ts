@@ -1,4 +1,5 @@
 // Two people for a production cluster: every approval that must not count refuses the run, with real SSH keys and ssh-keygen.
+
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,10 +11,10 @@ import { readApproval } from "../src/evidence/approval/approval-file.ts";
 import { countersign, readSigners, signPlan } from "../src/evidence/approval/two-people.ts";
 import { createJournal, readJournal } from "../src/journal/journal.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
-import type { RunOptions } from "../src/runner/execute.ts";
 import { useApproval } from "../src/runner/guards/used-approvals.ts";
 import { makePlan, planDigest } from "../src/runner/plan/plan.ts";
 import { prepareRun, spendApproval } from "../src/runner/prepare.ts";
+import type { RunOptions } from "../src/runner/run-options.ts";
 import { opened } from "../src/util/opened.ts";
 import { type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
 import { missingPrograms, skipBecause } from "./support/needs.ts";

@@ -1,9 +1,10 @@
 // A playbook after parsing: every default filled in, every duration in milliseconds, every parameter valid.
+
 import type { Json } from "../util/json.ts";
 import type { Assertion } from "./assertion.ts";
 import type { Drill } from "./drill.ts";
 import type { Lookup } from "./findable.ts";
-import type { CanarySpec } from "./kube/canaries.ts";
+import type { CanarySpec } from "./kube/canary-spec.ts";
 import type { ObjectiveSpec } from "./objective.ts";
 import type { ProbeKind, ProbeSpec } from "./probe.ts";
 import type { Alerting } from "./records/alarm.ts";

@@ -1,6 +1,6 @@
 // Time for which a node's pods were unreachable. The drill measures it itself, since no probe runs on the pod network.
 
-import { podOutages } from "../core/operations/routes.ts";
+import { podOutages } from "../core/operations/results.ts";
 import { sentence } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";

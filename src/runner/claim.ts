@@ -9,7 +9,7 @@ import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import type { Opened } from "../util/opened.ts";
-import type { GuardFinding } from "./guards/guards.ts";
+import type { GuardFinding } from "./guards/finding.ts";
 import { checkCircumstances } from "./guards/precaution-guards.ts";
 
 /** Allows for machines that are down to reach their own deadlines. */

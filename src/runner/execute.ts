@@ -1,17 +1,12 @@
 // One run of one playbook on one target, from the ledger line that opens it to the one that closes it.
+
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { errorText, FiredrillError } from "../core/errors.ts";
 import { exitCode, type Outcome } from "../core/outcome.ts";
-import type { Plan } from "../core/plan.ts";
-import type { Playbook, Registry } from "../core/playbook.ts";
-import type { Approval } from "../core/records/approval.ts";
-import type { RunEvent, StepIntent } from "../core/records/event.ts";
-import type { PartOfExercise } from "../core/records/exercise.ts";
-import type { Webhook } from "../core/records/notice.ts";
+import type { StepIntent } from "../core/records/event.ts";
 import { recorded } from "../core/records/recorded.ts";
 import { subjectField } from "../core/records/subject.ts";
-import type { Target } from "../core/target/target.ts";
 import { createJournal, type Journal, readJournal } from "../journal/journal.ts";
 import { appendLedger } from "../journal/ledger.ts";
 import { judge } from "../measure/fold/fold.ts";
@@ -30,50 +25,20 @@ import { type Measuring, startMeasuring } from "./measuring/measuring.ts";
 import { followRunAlarms } from "./measuring/run-alarms.ts";
 import { placeServiceProbes } from "./measuring/service-probes.ts";
 import { runMethod } from "./method.ts";
-import type { OffsiteCopy } from "./offsite.ts";
 import { gentleLooks, gentlePace, stopLookMs } from "./plan/pace.ts";
 import { prepareRun, spendApproval } from "./prepare.ts";
+import type { RunOptions } from "./run-options.ts";
 import { runStarted } from "./run-started.ts";
 import { holdBetween, settleDown } from "./settle.ts";
 import { closeActive, lockCluster, openActive, thisProcess } from "./state.ts";
 import type { StepContext } from "./step.ts";
-import { type Shell, surroundCommands, surroundingsOf } from "./surroundings.ts";
+import { surroundCommands, surroundingsOf } from "./surroundings.ts";
 import { type LostTarget, lostTarget } from "./undo/lost-target.ts";
 import { undoStep } from "./undo/undo.ts";
 import { watchFaults } from "./watch/faults.ts";
 import { stopConditions } from "./watch/stop-conditions.ts";
 import { watchStops } from "./watch/stop-when-true.ts";
 import { watchCluster } from "./watch/watch.ts";
-
-export interface RunOptions {
-  readonly playbook: Playbook;
-  readonly registry: Registry;
-  readonly target: Target;
-  readonly home: string;
-  readonly reportsDir: string;
-  readonly operator: string;
-  readonly version: string;
-  readonly seed: number;
-  /** Digest of the approved plan; the run is refused if its own differs. */
-  readonly approvedPlan: string | null;
-  /** That plan itself, so that a refusal can say what changed. */
-  readonly savedPlan?: Plan | undefined;
-  /** Started by `rehearse-backup`, which counts as consent on staging. */
-  readonly isRehearsalCommand?: boolean | undefined;
-  /** A second person's approval, for clusters that require one; absent if none was given. */
-  readonly approval?: Approval | null;
-  /** The exercise that this run belongs to. It pauses when the cluster stops the run. */
-  readonly exercise?: { readonly part: PartOfExercise; readonly planned: Plan; readonly onStop: (reason: RunAborted) => void };
-  readonly repeat: { readonly index: number; readonly of: number } | null;
-  /** The launching shell, which the playbook's commands may inherit from. If absent, they inherit nothing. */
-  readonly shell?: Shell;
-  readonly onEvent: (event: RunEvent) => void;
-  /** Notified as the run progresses. */
-  readonly webhooks?: readonly Webhook[];
-  readonly offsite?: OffsiteCopy | undefined;
-  /** The run that ended without a result, which this one repeats. */
-  readonly retryOf?: string | undefined;
-}
 
 export interface RunResult {
   readonly runId: string;

@@ -3,9 +3,8 @@
 import { errorText } from "../core/errors.ts";
 import { RUN_LABEL, runLabel, runNamespace } from "../core/kube/client.ts";
 import { PROBES_NAMESPACE } from "../core/kube/permission.ts";
-import { deleteRunKeys } from "../core/operations/etcd.ts";
+import { deleteRunCanaries, deleteRunKeys } from "../core/operations/builders.ts";
 import type { Op } from "../core/operations/index.ts";
-import { deleteRunCanaries } from "../core/operations/namespaces.ts";
 import { SERVICE_PROBE } from "../core/records/customers.ts";
 import type { AssertionChecked, SentinelCheck } from "../core/records/event.ts";
 import { recorded } from "../core/records/recorded.ts";
@@ -16,10 +15,10 @@ import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { appendIfPossible, performOpsStubbornly } from "./acts.ts";
 import { checkExpectation } from "./check.ts";
-import type { RunOptions } from "./execute.ts";
 import type { Measuring } from "./measuring/measuring.ts";
 import { runsRealPods } from "./measuring/service-probes.ts";
 import { findResidue, lookAtCluster } from "./recheck.ts";
+import type { RunOptions } from "./run-options.ts";
 import type { StepContext } from "./step.ts";
 import { checkData } from "./watch/watch.ts";
 

@@ -14,20 +14,12 @@ import type { Opened } from "../util/opened.ts";
 import { RunAborted } from "./abort.ts";
 import { checkExpectation } from "./check.ts";
 import { checkPrecautions, claimFor } from "./claim.ts";
-import type { RunOptions } from "./execute.ts";
 import { checkRule, exerciseDigest } from "./exercise/rule.ts";
 import { checkApproval, usedApproval } from "./guards/approval-guards.ts";
 import { checkCredentials } from "./guards/credential-guards.ts";
+import type { GuardFinding } from "./guards/finding.ts";
 import { checkFreeze } from "./guards/freeze-guards.ts";
-import {
-  checkAttended,
-  checkBlastRadius,
-  checkCapabilities,
-  checkNeeds,
-  checkRequires,
-  type GuardFinding,
-  refuse,
-} from "./guards/guards.ts";
+import { checkAttended, checkBlastRadius, checkCapabilities, checkNeeds, checkRequires, refuse } from "./guards/guards.ts";
 import { checkMeasurable } from "./guards/measurable.ts";
 import { checkPermissions } from "./guards/permissions.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
@@ -35,6 +27,7 @@ import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
 import { drillOf, makeRunPlan, planDigest } from "./plan/plan.ts";
 import { findResidue, lookAtCluster } from "./recheck.ts";
+import type { RunOptions } from "./run-options.ts";
 import { withCommands } from "./surroundings.ts";
 import { removeLateKeys } from "./undo/late-keys.ts";
 import type { StopConditions } from "./watch/stop-conditions.ts";

@@ -1,4 +1,5 @@
 // The first line of a run's journal: what is run on what, by whom and from where.
+
 import { cpus, hostname, platform, release } from "node:os";
 import type { RunStarted } from "../core/records/event.ts";
 import { subjectField } from "../core/records/subject.ts";
@@ -6,7 +7,7 @@ import { onlyRestoresCopies } from "../core/target/playbook-needs.ts";
 import type { Journal } from "../journal/journal.ts";
 import { monoMs } from "../util/clock.ts";
 import { bootId } from "../util/process-identity.ts";
-import type { RunOptions } from "./execute.ts";
+import type { RunOptions } from "./run-options.ts";
 
 export function runStarted(options: RunOptions, runId: string, journal: Journal, ledgerHead: string, startTime: string): RunStarted {
   const { playbook, target } = options;

@@ -1,4 +1,5 @@
 // A local target with a real control plane: what drills do to its processes, seen to happen and seen to be undone.
+
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { FiredrillError } from "../../src/core/errors.ts";
@@ -7,7 +8,8 @@ import { isNodeReady, type Node, type Workload } from "../../src/core/kube/objec
 import type { Target } from "../../src/core/target/target.ts";
 import { findEtcd } from "../../src/system/assets/etcd.ts";
 import { findKubernetes, type KubeTools } from "../../src/system/assets/kube.ts";
-import { type CreateOptions, createLocal } from "../../src/targets/local/create.ts";
+import { createLocal } from "../../src/targets/local/create.ts";
+import type { CreateOptions } from "../../src/targets/local/describe-target.ts";
 import { destroyLocal } from "../../src/targets/local/destroy.ts";
 import { listLocal } from "../../src/targets/local/list.ts";
 import { openLocal } from "../../src/targets/local/open.ts";

@@ -1,4 +1,5 @@
 // A local target with real etcd members: what drills do to it, seen to happen and seen to be undone.
+
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
@@ -7,7 +8,8 @@ import type { Target } from "../../src/core/target/target.ts";
 import type { ClusterView } from "../../src/core/target/view.ts";
 import { memberOf, processIdentity } from "../../src/core/target/view.ts";
 import { findEtcd } from "../../src/system/assets/etcd.ts";
-import { type CreateOptions, createLocal } from "../../src/targets/local/create.ts";
+import { createLocal } from "../../src/targets/local/create.ts";
+import type { CreateOptions } from "../../src/targets/local/describe-target.ts";
 import { destroyLocal } from "../../src/targets/local/destroy.ts";
 import { listLocal } from "../../src/targets/local/list.ts";
 import { pickFreePorts } from "../../src/targets/local/network/ports.ts";

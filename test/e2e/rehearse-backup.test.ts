@@ -1,4 +1,5 @@
 // A backup of a real Kubernetes API with encrypted Secrets, rehearsed as whoever has to restore it would.
+
 import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,7 +7,7 @@ import { expect, test } from "vitest";
 import { backupEvidence } from "../../src/core/backup/evidence.ts";
 import { readInspection } from "../../src/core/backup/inspection.ts";
 import { startScratchMember } from "../../src/operations/etcd/scratch/member.ts";
-import type { EtcdTools } from "../../src/system/assets/etcd.ts";
+import type { EtcdTools } from "../../src/system/assets/etcd-probe.ts";
 import type { KubeTools } from "../../src/system/assets/kube.ts";
 import { runTool } from "../../src/system/exec.ts";
 import { startScratchApi } from "../../src/targets/local/rehearsal/api.ts";

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { errorText } from "../../core/errors.ts";
-import { isStandaloneCommand } from "../../core/operations/custom.ts";
+import { isStandaloneCommand } from "../../core/operations/commands.ts";
 import { opsSchema } from "../../core/operations/index.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { readJournal } from "../../journal/journal.ts";

@@ -1,4 +1,5 @@
 // The only importer of etcd3, gRPC and cockatiel, loaded when first needed: gRPC costs about 200 ms of start-up.
+
 import { Channel, ChannelCredentials, type ClientOptions } from "@grpc/grpc-js";
 import { noop } from "cockatiel";
 import { Etcd3, type ICallable } from "etcd3";
@@ -6,8 +7,9 @@ import { errorOf, errorText } from "../../core/errors.ts";
 import type { Connection } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
+import type { EtcdChannel, EtcdStream } from "./channel.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
-import { type EtcdChannel, type EtcdStream, type MemberClient, memberClient } from "./member.ts";
+import { type MemberClient, memberClient } from "./member.ts";
 import { readTlsFiles, serverIdentity, type TlsFiles } from "./tls.ts";
 import type { Service } from "./wire.ts";
 

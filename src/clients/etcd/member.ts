@@ -1,5 +1,5 @@
 import type { Connection } from "../../core/target/target.ts";
-import type { EtcdCallError } from "./errors.ts";
+import type { EtcdChannel } from "./channel.ts";
 import { readPage } from "./metrics.ts";
 import { saveSnapshot } from "./snapshot-stream.ts";
 import { openWatch, type WatchOptions } from "./watch.ts";
@@ -19,26 +19,9 @@ import {
   type PutReply,
   prefixRange,
   type RangeReply,
-  type Service,
   type StatusReply,
   type TxnReply,
 } from "./wire.ts";
-
-/** A streaming call. `onEnd` receives the error, or null if the server ended the stream, and may fire more than once. */
-export interface EtcdStream<T> extends AsyncIterable<T> {
-  readonly onData: (listener: (message: T) => void) => void;
-  readonly onEnd: (listener: (error: EtcdCallError | null) => void) => void;
-  readonly write: (message: object) => void;
-  readonly cancel: () => void;
-}
-
-/** The transport to one member. */
-export interface EtcdChannel {
-  readonly unary: <T>(service: Service, method: string, request: object, deadlineMs: number) => Promise<T>;
-  readonly serverStream: <T>(service: Service, method: string, request: object) => Promise<EtcdStream<T>>;
-  readonly duplex: <T>(service: Service, method: string, headers: Readonly<Record<string, string>>) => Promise<EtcdStream<T>>;
-  readonly errorOf: (method: string, error: unknown) => EtcdCallError;
-}
 
 /** A member's self-reported status. Ids are in hex. */
 export interface MemberStatus {

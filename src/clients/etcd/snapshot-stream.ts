@@ -1,6 +1,6 @@
 import { open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { EtcdChannel } from "./member.ts";
+import type { EtcdChannel } from "./channel.ts";
 import type { SnapshotReply } from "./wire.ts";
 
 /**

@@ -1,5 +1,5 @@
+import type { EtcdChannel, EtcdStream } from "./channel.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
-import type { EtcdChannel, EtcdStream } from "./member.ts";
 import { prefixRange, type WatchReply } from "./wire.ts";
 
 interface WatchEvent {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { type Canaries, canaryMeta, canaryNamespace, canaryPodSpec, PLAIN_CANARIES } from "./canaries.ts";
+import { canaryMeta, canaryNamespace, canaryPodSpec, PLAIN_CANARIES } from "./canaries.ts";
+import type { Canaries } from "./canary-spec.ts";
 
 const canaries: Canaries = {
   ...PLAIN_CANARIES,

@@ -1,29 +1,8 @@
 // Placement and specs of canaries, the objects that Firedrill creates to test a cluster. By default they have limits and meet the "restricted" Pod
 // Security Standard; a playbook adds whatever else the cluster's policies require.
+import type { Canaries, CanarySpec, PodResources, Texts } from "./canary-spec.ts";
 import { type KubeClient, RUN_LABEL, runLabel, runNamespace } from "./client.ts";
-import type { KubeMeta, Toleration } from "./objects.ts";
-
-type Texts = Readonly<Record<string, string>>;
-
-export interface PodResources {
-  readonly requests: Texts;
-  readonly limits: Texts;
-}
-
-/** `spec.canaries` of a playbook. */
-export interface CanarySpec {
-  /** An existing namespace, which Firedrill neither creates nor deletes; null creates one per run. */
-  readonly namespace: string | null;
-  /** Null uses the pause image that the cluster's nodes already have. */
-  readonly image: string | null;
-  readonly labels: Texts;
-  readonly annotations: Texts;
-  readonly resources: PodResources;
-  readonly tolerations?: readonly Toleration[];
-}
-
-/** A canary spec with the image resolved. */
-export type Canaries = CanarySpec & { readonly image: string };
+import type { KubeMeta } from "./objects.ts";
 
 /** Fallback when no node reports its own, as in the local target, whose nodes pull nothing. */
 export const PAUSE_IMAGE = "registry.k8s.io/pause:3.10";

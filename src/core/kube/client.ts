@@ -1,5 +1,5 @@
 // The view of Kubernetes for drills and assertions: control plane processes and an API client.
-import type { Canaries } from "./canaries.ts";
+import type { Canaries } from "./canary-spec.ts";
 import type { KubeObject, KubeResource } from "./objects.ts";
 import type { KubeAccess } from "./permission.ts";
 

@@ -1,11 +1,9 @@
 // Operations that boot a backup in isolation on the runner's machine.
 import { z } from "zod";
-import { type BackupEvidence, backupEvidence, comparisonSchema } from "../backup/evidence.ts";
+import { comparisonSchema } from "../backup/evidence.ts";
 import { databaseCheck } from "../data/database-check.ts";
 import { volumeAccess, volumePermissions, volumePlace } from "../data/volume-access.ts";
-import type { Act } from "../records/event.ts";
 import { operation, tag } from "./define.ts";
-import type { Op } from "./index.ts";
 
 export const backupOperations = [
   operation("backup.rehearse", {
@@ -54,8 +52,3 @@ export const backupOperations = [
   /** Removes the leftovers of a killed rehearsal. */
   operation("backup.discard", { role: "offline", data: { tag }, permissions: null }),
 ] as const;
-
-/** The results of a backup rehearsal; null for any other operation. */
-export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvidence | null {
-  return op.op === "backup.rehearse" ? backupEvidence(evidence) : null;
-}

@@ -1,9 +1,7 @@
 // The data folders of etcd members. Every operation that an undo may hold is idempotent.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { type CorruptedMember, markerKey } from "../etcd/corrupted-member.ts";
 import { member, operation, tag } from "./define.ts";
-import type { Op } from "./index.ts";
 
 export const dataOperations = [
   operation("data.setAside", {
@@ -74,24 +72,3 @@ export const resetOperations = [
     procedure: true,
   }),
 ] as const;
-
-/**
- * Removes the corrupted key from every member's history. Restoring an older data folder would break raft, because the member would forget entries
- * that it has acknowledged since (it panics with "tocommit is out of range").
- */
-export function repairCorrupted(corrupted: CorruptedMember, others: readonly string[]): readonly Op[] {
-  const { prefix, member } = corrupted;
-  return [
-    { op: "etcd.disarm", alarm: "CORRUPT" },
-    { op: "etcd.deletePrefix", prefix },
-    { op: "etcd.compact", physical: true },
-    // Restart it explicitly, because a member that fails to start is retried with growing backoff.
-    { op: "member.stop", member, how: "kill" },
-    { op: "member.start", member },
-    { op: "wait.answers", members: [member, ...others], withLeader: true },
-    { op: "etcd.disarm", alarm: "CORRUPT" },
-    // HashKV at exactly the compacted revision still returns the old hash, so move past it.
-    { op: "etcd.put", key: markerKey(corrupted), value: "mended" },
-    { op: "etcd.deletePrefix", prefix },
-  ];
-}

@@ -2,10 +2,8 @@
 
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { quorumOf } from "../kube/selector.ts";
 import { memberOf } from "../target/view.ts";
 import { member, operation, tag } from "./define.ts";
-import type { Op } from "./index.ts";
 import { memberUpProblems } from "./processes.ts";
 
 export const etcdOperations = [
@@ -57,14 +55,3 @@ export const etcdOperations = [
   }),
   operation("wait.answers", { role: "wait", data: { members: z.array(member), withLeader: z.boolean() }, permissions: null }),
 ] as const;
-
-/** Removes the keys that a run wrote for its measurements. */
-export function deleteRunKeys(runId: string): Op {
-  return { op: "etcd.deletePrefix", prefix: `/firedrill/${runId}/` };
-}
-
-/** Whether the completed part of a recovery started a majority of the members or saw a leader. */
-export function reachesQuorum(done: readonly Op[], recovers: readonly Op[]): boolean {
-  const countStarts = (ops: readonly Op[]): number => ops.filter(({ op }) => op === "member.start").length;
-  return done.some((op) => op.op === "wait.answers" && op.withLeader) || countStarts(done) >= quorumOf(countStarts(recovers));
-}

@@ -1,9 +1,7 @@
 // Operations on entire namespaces. They are saved and restored through etcd, so that each object keeps the uid that its dependents reference.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { runLabel, runNamespace } from "../kube/client.ts";
 import { operation } from "./define.ts";
-import type { Op, PartialOp } from "./index.ts";
 import { isLeft } from "./undone.ts";
 
 const namespace = z.string().regex(/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/);
@@ -62,14 +60,3 @@ export const namespaceOperations = [
     part: null,
   }),
 ] as const;
-
-/** Deletes a run's canaries from the namespace that its playbook names, or else deletes the run's own namespace. */
-export function deleteRunCanaries(runId: string, named: string | null): Op {
-  if (named === null) return { op: "kube.deleteNamespace", name: runNamespace(runId) };
-  return { op: "kube.deleteCanaries", namespace: named, run: runLabel(runId) };
-}
-
-/** The part of `deleteRunCanaries` that is known before the run has an id. */
-export function canaryCleanup(named: string | null): PartialOp {
-  return named === null ? { op: "kube.deleteNamespace" } : { op: "kube.deleteCanaries", namespace: named };
-}

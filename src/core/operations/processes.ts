@@ -4,7 +4,6 @@ import { say } from "../../text/say.ts";
 import { componentOf } from "../kube/client.ts";
 import { type ClusterView, memberOf, replacedNodeOf } from "../target/view.ts";
 import { type ClusterPart, member, node, operation } from "./define.ts";
-import type { Op } from "./index.ts";
 import { restarted, resumed } from "./lasting.ts";
 import type { Observed, UndoProblem } from "./undone.ts";
 
@@ -139,10 +138,6 @@ export const processOperations = [
     permissions: () => [{ verbs: ["get"], on: "/readyz", purpose: say`wait for API servers` }],
   }),
 ] as const;
-
-export function waitForApiServers(components: string[]): Op {
-  return { op: "wait.apiReady", components };
-}
 
 export function memberUpProblems({ member: name }: { readonly member: string }, { view }: Observed): readonly UndoProblem[] {
   const found = memberOf(view, name);

@@ -1,8 +1,6 @@
 // A node's own network: its routes, and the service that manages them.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { isObject } from "../../util/json.ts";
-import type { Act } from "../records/event.ts";
 import { node, operation, tag } from "./define.ts";
 import { isLeft } from "./undone.ts";
 
@@ -54,21 +52,3 @@ export const routeOperations = [
     permissions: null,
   }),
 ] as const;
-
-export interface PodOutage {
-  readonly node: string;
-  readonly lastedMs: number;
-  readonly limitMs: number;
-}
-
-/** Duration for which a node's pods were unreachable in a step, if they recovered without an undo. */
-export function podOutages(acts: readonly Act[]): readonly PodOutage[] {
-  const broke = acts.find(({ op }) => op.op === "routes.drop" || op.op === "network.restart");
-  if (broke === undefined) return [];
-  return acts.flatMap(({ op, phase, ok, startedAtMs, evidence }) => {
-    if (op.op !== "wait.podsReached" || phase !== "recover" || !ok || !isObject(evidence)) return [];
-    const afterMs = evidence["reachedAfterMs"];
-    if (typeof afterMs !== "number") return [];
-    return [{ node: op.node, lastedMs: startedAtMs + afterMs - broke.startedAtMs, limitMs: op.timeoutMs }];
-  });
-}

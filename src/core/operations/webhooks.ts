@@ -1,9 +1,8 @@
 // Admission webhooks that fail closed.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { deadWebhookName, type FailClosed, WEBHOOK_CONFIGURATIONS } from "../kube/webhooks.ts";
+import { deadWebhookName, WEBHOOK_CONFIGURATIONS } from "../kube/webhooks.ts";
 import { operation, tag } from "./define.ts";
-import type { Op } from "./index.ts";
 import { isLeft } from "./undone.ts";
 
 export const webhookOperations = [
@@ -102,15 +101,3 @@ export const webhookOperations = [
     },
   }),
 ] as const;
-
-/**
- * Breaks the deadlock in which a policy engine with no pods rejects its own new pods: opens its webhooks, brings the pods back, then closes the
- * webhooks again.
- */
-export function throughWebhooks(closed: readonly FailClosed[], back: Op, tag: string): readonly Op[] {
-  return [
-    ...closed.map(({ resource, name, webhooks }): Op => ({ op: "kube.openWebhooks", resource, name, webhooks: [...webhooks], tag })),
-    back,
-    ...closed.map(({ resource, name }): Op => ({ op: "kube.closeWebhooks", resource, name })),
-  ];
-}

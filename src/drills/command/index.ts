@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { commandExit } from "../../core/operations/custom.ts";
+import { commandExit } from "../../core/operations/commands.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import { inherited, inheritKubeconfig } from "../../core/target/surroundings.ts";
 import { say } from "../../text/say.ts";

@@ -4,7 +4,7 @@ import { errorOf } from "../../core/errors.ts";
 import { corruptedMember, markerKey } from "../../core/etcd/corrupted-member.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { repairCorrupted } from "../../core/operations/data.ts";
+import { repairCorrupted } from "../../core/operations/builders.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import { memberOf, processIdentity } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";

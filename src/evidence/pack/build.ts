@@ -1,7 +1,7 @@
 // Builds an audit pack. A pack is itself a reports folder, with the index and ledger in their usual places.
+
 import { existsSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { RunRecord } from "../../core/records/record.ts";
 import { ledgerFile } from "../../journal/ledger.ts";
 import { clausesJson, clausesModel } from "../../report/controls/clauses/model.ts";
 import { renderClauses } from "../../report/controls/clauses/page.ts";
@@ -19,8 +19,8 @@ import { recordOf } from "../reports.ts";
 import { buildIndex, writeIndex } from "../reports-index.ts";
 import { digestFile, SUMS_FILE, sha256Sums } from "../sums.ts";
 import { verifyFolder } from "../verify/folder.ts";
-import type { VerifyResult } from "../verify/verify.ts";
 import { copyFiles } from "./files.ts";
+import type { Packed, PackedFolder, PackedRun } from "./packed.ts";
 import { packReadme } from "./readme.ts";
 import type { SelectedRun, Selection } from "./select.ts";
 import { verifyRecord } from "./verify-record.ts";
@@ -37,25 +37,6 @@ export interface PackRequest {
   readonly redaction: Omit<Redaction, "names"> | null;
   /** The day (YYYY-MM-DD, UTC) that ages and "overdue" in the index refer to. */
   readonly asOf: string;
-}
-
-interface PackedFolder {
-  readonly folder: string;
-  readonly verified: VerifyResult;
-}
-
-interface PackedRun extends SelectedRun, PackedFolder {
-  readonly record: RunRecord;
-}
-
-export interface Packed {
-  /** Oldest first. */
-  readonly runs: readonly PackedRun[];
-  readonly exercises: readonly PackedFolder[];
-  /** Number of exercises omitted from a redacted pack, because free text about people can't be redacted reliably. */
-  readonly withheld: number;
-  /** Folders that are not in the pack, and why. */
-  readonly leftOut: readonly { readonly folder: string; readonly why: Text }[];
 }
 
 /** Writes the pack. Throws on disk errors; an unreadable run is skipped and reported. */

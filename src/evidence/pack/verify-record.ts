@@ -1,9 +1,10 @@
 // Records the verification results at pack time, as JSON and as text.
+
 import { clip, oneLine } from "../../report/html/escape.ts";
 import { plural } from "../../text/count.ts";
 import { messageJson, messageText } from "../../text/say.ts";
 import { version } from "../../util/version.ts";
-import type { Packed } from "./build.ts";
+import type { Packed } from "./packed.ts";
 
 /** verify.json and verify.txt. */
 export function verifyRecord(

@@ -1,4 +1,5 @@
 // Builds a pack in a staging folder and renames it once it is complete. Partial output is deleted on error.
+
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { errorOf } from "../../core/errors.ts";
@@ -13,7 +14,8 @@ import type { KnownKey } from "../known-keys.ts";
 import type { RedactField } from "../redact/rules.ts";
 import { secretIn, writeSalts } from "../redact/salts.ts";
 import { makeTokens } from "../redact/tokens.ts";
-import { buildPack, type Packed } from "./build.ts";
+import { buildPack } from "./build.ts";
+import type { Packed } from "./packed.ts";
 import { selectRuns } from "./select.ts";
 import { writeTarball } from "./tarball.ts";
 

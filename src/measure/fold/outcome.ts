@@ -3,8 +3,8 @@
 import { backupHeadline } from "../../core/backup/headline.ts";
 import { restoredEvidence, restoredText } from "../../core/backup/restored.ts";
 import { blockingAnswers } from "../../core/backup/verdict.ts";
-import { rehearsalEvidence } from "../../core/operations/backups.ts";
 import { factsOf } from "../../core/operations/index.ts";
+import { rehearsalEvidence } from "../../core/operations/results.ts";
 import type { Outcome } from "../../core/outcome.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";

@@ -1,6 +1,6 @@
 // What a look tells of what drills have left behind, the same for every kind of target. Pure.
 
-import { repairCorrupted } from "../../core/operations/data.ts";
+import { repairCorrupted } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import type { Residue, UndoTimerState } from "../../core/target/target.ts";

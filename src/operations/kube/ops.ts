@@ -1,6 +1,6 @@
 // Operations that go through the Kubernetes API. Those an undo may hold are idempotent: cordon, scale, deleteNamespace.
 
-import { type KubeClient, type KubeConnection, RUN_LABEL, STEP_LABEL, UNLABELLED_LABEL } from "../../core/kube/client.ts";
+import { RUN_LABEL, STEP_LABEL, UNLABELLED_LABEL } from "../../core/kube/client.ts";
 import { floodName } from "../../core/kube/flood.ts";
 import { deadWebhookName } from "../../core/kube/webhooks.ts";
 import type { Op } from "../../core/operations/index.ts";
@@ -9,6 +9,7 @@ import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { type ApiCall, type ApiCalls, needsNothing, type OpTable, sameEntry } from "../op-table.ts";
 import { deleteCanaries } from "./canaries.ts";
+import type { KubeOpContext } from "./context.ts";
 import { cordon } from "./cordon.ts";
 import { deletePods } from "./delete.ts";
 import { drainNode } from "./drain/drain.ts";
@@ -24,12 +25,6 @@ import { wipeNamespace } from "./wipe.ts";
 
 /** Operations that go through the Kubernetes API. */
 export type KubeOp = Extract<Op, { op: `kube.${string}` | "wait.apiReady" }>;
-
-export interface KubeOpContext {
-  readonly kube: KubeClient;
-  /** For what asks from a process of its own; absent where nothing does. */
-  readonly connection?: KubeConnection | null;
-}
 
 const CALLS: ApiCalls<KubeOp["op"], KubeOpContext> = {
   ...RESTORE_CALLS,

@@ -3,7 +3,6 @@ import { canaryMeta, canaryNamespace } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
 import { kubeStatusOf } from "../../core/kube/status.ts";
-import type { SampleTime } from "./kube-sample.ts";
 
 export interface Canary<T extends KubeObject> {
   readonly resource: KubeResource;
@@ -52,4 +51,14 @@ export function counterCanary(kube: KubeClient, { runId, name }: CanaryOwner, n:
 export interface CanaryOwner {
   readonly runId: string;
   readonly name: string;
+}
+
+/** A sample's remaining time. */
+export interface SampleTime {
+  /** The deadline for its calls, at least 1. */
+  readonly leftMs: () => number;
+  /** The signal for its calls. It never aborts, so that the client hits its own deadline and drops its connections to an unresponsive server. */
+  readonly signal: AbortSignal;
+  /** Aborts at the deadline. */
+  readonly over: AbortSignal;
 }

@@ -1,4 +1,5 @@
 // Shared by all Kubernetes probes: one client per row, and a deadline enforced independently of the client.
+
 import { setMaxListeners } from "node:events";
 import { errorOf, errorText } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
@@ -6,6 +7,7 @@ import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { FRONT, NO_ENDPOINT } from "../rows.ts";
+import type { SampleTime } from "./canary.ts";
 import { classifyKubeError } from "./kube-code.ts";
 import type { SampleContext } from "./prober.ts";
 
@@ -27,16 +29,6 @@ export function kubeOf(context: Pick<SampleContext, "connection">): KubeConnecti
 /** Routes an endpoint's calls to that API server, or through the front. */
 export function serverOf(endpoint: string): { readonly server?: string } {
   return endpoint === FRONT || endpoint === NO_ENDPOINT ? {} : { server: endpoint };
-}
-
-/** A sample's remaining time. */
-export interface SampleTime {
-  /** The deadline for its calls, at least 1. */
-  readonly leftMs: () => number;
-  /** The signal for its calls. It never aborts, so that the client hits its own deadline and drops its connections to an unresponsive server. */
-  readonly signal: AbortSignal;
-  /** Aborts at the deadline. */
-  readonly over: AbortSignal;
 }
 
 const NEVER = new AbortController().signal;

@@ -1,4 +1,5 @@
 // Resolves each playbook of an exercise against the live cluster.
+
 import { errorAndCure, FiredrillError } from "../../core/errors.ts";
 import { isExampleSource } from "../../core/example-source.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
@@ -7,7 +8,8 @@ import type { PlannedDrill } from "../../core/records/exercise.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
 import { promiseText } from "../../measure/fold/words.ts";
 import { messageText, type Text } from "../../text/say.ts";
-import { dangersOf, type GuardFinding } from "../guards/guards.ts";
+import type { GuardFinding } from "../guards/finding.ts";
+import { dangersOf } from "../guards/guards.ts";
 import { type PreviewRequest, previewRun } from "../plan/preview.ts";
 
 /** These guards check current conditions, not the drill, so they may pass on the day of the exercise. */

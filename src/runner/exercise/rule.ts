@@ -7,7 +7,7 @@ import { some } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
-import type { GuardFinding } from "../guards/guards.ts";
+import type { GuardFinding } from "../guards/finding.ts";
 
 /** Digest of everything that determines how victims are picked. */
 export function ruleDigest({ playbook, parameters, seed, target }: Plan): string {

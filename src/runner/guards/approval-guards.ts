@@ -1,4 +1,5 @@
 // Two-person rule for production: a person other than the operator approved this plan, for this cluster, time window and one run.
+
 import {
   type Approval,
   approvalTarget,
@@ -11,7 +12,7 @@ import { inOne, recorded } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import type { GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./finding.ts";
 import { explainRules } from "./target-guards.ts";
 
 export interface ApprovalFacts {

@@ -1,9 +1,10 @@
 // Credentials must outlast a run and its undo, since expired ones can't undo a fault.
+
 import { recorded } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import type { GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./finding.ts";
 
 /** Returns no findings for credentials that last long enough, or whose expiry can't be read. */
 export async function checkCredentials(

@@ -6,7 +6,7 @@ import { recorded } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import type { GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./finding.ts";
 
 /** Returns no findings if the target has no freeze calendar. */
 export function checkFreeze({ freeze }: Pick<Target, "freeze">, now: Date, longestMs: number): readonly GuardFinding[] {

@@ -8,7 +8,7 @@ import { quorumOf } from "../../core/kube/selector.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { Danger } from "../../core/records/exercise.ts";
-import { type FromMessage, inOne, recorded } from "../../core/records/recorded.ts";
+import { inOne, recorded } from "../../core/records/recorded.ts";
 import { type Need, THIS_MACHINE } from "../../core/target/need.ts";
 import { needsOf, onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -18,12 +18,7 @@ import { joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { drillOf } from "../plan/plan.ts";
-
-export interface GuardFinding extends FromMessage {
-  readonly guard: string;
-  readonly ok: boolean;
-  readonly detail: string;
-}
+import type { GuardFinding } from "./finding.ts";
 
 /** Refuses with TARGET_LACKS_CAPABILITY when a drill, assertion or probe needs what the target cannot do. Checked before planning. */
 export function checkCapabilities(

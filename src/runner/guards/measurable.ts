@@ -11,7 +11,7 @@ import { type Message, messageText, say } from "../../text/say.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";
 import { stableStringify } from "../../util/json.ts";
 import { drillOf } from "../plan/plan.ts";
-import type { GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./finding.ts";
 
 /** Returns only problems. The playbook must already have its final probe intervals. */
 export async function checkMeasurable(

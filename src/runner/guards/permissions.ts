@@ -10,15 +10,15 @@ import {
   PROBES_NAMESPACE,
   type ReasonedAccess,
 } from "../../core/kube/permission.ts";
+import { canaryCleanup } from "../../core/operations/builders.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { canaryCleanup } from "../../core/operations/namespaces.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
 import { recorded } from "../../core/records/recorded.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
-import type { GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./finding.ts";
 
 /** A permission and the part of a run that needs it, such as `drill "node-drain"`. */
 export interface AskedPermission extends Permission {

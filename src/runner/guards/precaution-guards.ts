@@ -8,7 +8,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import type { GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./finding.ts";
 
 /** Certificates and tokens issued on one machine must be valid on the others, and log times must line up. */
 const CLOCKS_APART_MS = 60_000;

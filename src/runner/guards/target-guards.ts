@@ -1,4 +1,5 @@
 // Checks whether a playbook may break this cluster at all: its environment, its identity and a saved plan. These guards run first.
+
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { inOne, recorded } from "../../core/records/recorded.ts";
@@ -6,7 +7,7 @@ import type { Target } from "../../core/target/target.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { findPlanChanges } from "../plan/plan-changes.ts";
-import type { GuardFinding } from "./guards.ts";
+import type { GuardFinding } from "./finding.ts";
 
 const MAX_CHANGES = 4;
 

@@ -2,7 +2,7 @@
 
 import { errorText } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
-import { waitForApiServers } from "../../core/operations/processes.ts";
+import { waitForApiServers } from "../../core/operations/builders.ts";
 import type { Residue, Target } from "../../core/target/target.ts";
 import { type ClusterView, memberOf } from "../../core/target/view.ts";
 import type { Text } from "../../text/say.ts";

@@ -1,4 +1,5 @@
 // Tracks alarms through a run: checks them before any fault, journals each change and waits for acknowledgement.
+
 import { type Alarms, followAlarms } from "../../alarms/follow.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { Playbook } from "../../core/playbook.ts";
@@ -12,7 +13,8 @@ import { type Message, say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { appendIfPossible } from "../acts.ts";
-import { type GuardFinding, refuse } from "../guards/guards.ts";
+import type { GuardFinding } from "../guards/finding.ts";
+import { refuse } from "../guards/guards.ts";
 
 /** Most Prometheus setups evaluate rules at most four times a minute. */
 const POLL_EVERY_MS = 2000;

@@ -21,7 +21,8 @@ import { joinTexts, some } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { type GuardFinding, refuse } from "../guards/guards.ts";
+import type { GuardFinding } from "../guards/finding.ts";
+import { refuse } from "../guards/guards.ts";
 import { missingPermissions } from "../guards/permissions.ts";
 
 /** Added to the longest fault, during which the API may be down. */

@@ -1,4 +1,5 @@
-import { type CanarySpec, PAUSE_IMAGE } from "../../core/kube/canaries.ts";
+import { PAUSE_IMAGE } from "../../core/kube/canaries.ts";
+import type { CanarySpec } from "../../core/kube/canary-spec.ts";
 import type { Target, TargetFacts } from "../../core/target/target.ts";
 
 /** Wraps the target so that canaries, whether created in this process or in the probe worker, follow the playbook's settings. */

@@ -1,13 +1,14 @@
 // Read-only preview of what a run would do and what the guards would find.
+
 import type { Plan } from "../../core/plan.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { wallNow } from "../../util/clock.ts";
 import { checkPrecautions } from "../claim.ts";
-import type { RunOptions } from "../execute.ts";
 import { checkCredentials } from "../guards/credential-guards.ts";
+import type { GuardFinding } from "../guards/finding.ts";
 import { checkFreeze } from "../guards/freeze-guards.ts";
-import { checkBlastRadius, checkCapabilities, checkNeeds, checkRequires, type GuardFinding } from "../guards/guards.ts";
+import { checkBlastRadius, checkCapabilities, checkNeeds, checkRequires } from "../guards/guards.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
 import { checkPermissions } from "../guards/permissions.ts";
 import { checkTarget } from "../guards/target-guards.ts";
@@ -16,6 +17,7 @@ import { previewServiceProbes } from "../measuring/service-probes.ts";
 import { withCanaries } from "../measuring/with-canaries.ts";
 import { countNodes } from "../prepare.ts";
 import { lookAtCluster } from "../recheck.ts";
+import type { RunOptions } from "../run-options.ts";
 import { surroundCommands, surroundingsOf, withCommands } from "../surroundings.ts";
 import { gentlePace } from "./pace.ts";
 import { makePlan } from "./plan.ts";

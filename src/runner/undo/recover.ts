@@ -1,7 +1,7 @@
 // Putting right what a dead runner left: from its journal when there is one, by looking at the target (sweep.ts) when there is not.
 
 import { existsSync } from "node:fs";
-import { isStandaloneCommand } from "../../core/operations/custom.ts";
+import { isStandaloneCommand } from "../../core/operations/commands.ts";
 import { factsOf, opsSchema } from "../../core/operations/index.ts";
 import { exitCode } from "../../core/outcome.ts";
 import type { RunEvent, RunStarted, StepIntent } from "../../core/records/event.ts";

@@ -2,7 +2,7 @@
 // all it needs is the recorded intent and a target that can be reached.
 
 import { errorText } from "../../core/errors.ts";
-import { reachesQuorum } from "../../core/operations/etcd.ts";
+import { reachesQuorum } from "../../core/operations/builders.ts";
 import { factsOf, type Op, rewindsEtcd, subjectOf } from "../../core/operations/index.ts";
 import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../../core/operations/undone.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";

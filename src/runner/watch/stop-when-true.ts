@@ -1,4 +1,5 @@
 // Assertions that stop a run as soon as they hold, such as a metric above its limit.
+
 import { type CheckContext, type Finding, followAll, followedKey } from "../../core/assertion.ts";
 import { errorWhat } from "../../core/errors.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
@@ -9,7 +10,7 @@ import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { RunAborted } from "../abort.ts";
 import { appendIfPossible } from "../acts.ts";
-import type { GuardFinding } from "../guards/guards.ts";
+import type { GuardFinding } from "../guards/finding.ts";
 
 const ONE_LOOK_MS = 15_000;
 

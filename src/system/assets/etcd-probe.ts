@@ -4,11 +4,11 @@ import { constants } from "node:fs";
 import { access, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import type { Limits } from "../../core/limits.ts";
 import { limitsOf } from "../../core/limits.ts";
 import { say, type Text } from "../../text/say.ts";
 import { runTool, type ToolResult } from "../exec.ts";
 import { etcdToolEnv } from "../tool-env.ts";
-import type { EtcdTools } from "./etcd.ts";
 
 /** A Go program starts in tens of milliseconds. This allows for a loaded machine. */
 const PROBE_TIMEOUT_MS = 20_000;
@@ -117,4 +117,16 @@ function versionLimits(version: string, bumpRevision: boolean, hasUtility: boole
 function canRestore(version: string, hasUtility: boolean): boolean {
   const [major = 0, minor = 0] = version.split(".").map(Number);
   return hasUtility || major < 3 || (major === 3 && minor < 6);
+}
+
+/** etcd and its tools, all of one minor release and verified to run. */
+export interface EtcdTools extends Limits {
+  readonly version: string;
+  readonly etcd: string;
+  readonly etcdctl: string;
+  /** Null up to 3.4, where etcdctl does its work. */
+  readonly etcdutl: string | null;
+  /** Where they came from, e.g. "PATH: /usr/bin/etcd". */
+  readonly source: string;
+  readonly can: { readonly bumpRevision: boolean };
 }

@@ -4,25 +4,13 @@
 import { arch, platform } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
-import type { Limits } from "../../core/limits.ts";
 import { joinWith } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { fetchFromApt } from "./etcd-apt.ts";
 import { fetchRelease, releaseFolder, releaseFor, UPSTREAM } from "./etcd-download.ts";
+import type { EtcdTools } from "./etcd-probe.ts";
 import { findProgram, type Probed, probeTools } from "./etcd-probe.ts";
-
-/** etcd and its tools, all of one minor release and verified to run. */
-export interface EtcdTools extends Limits {
-  readonly version: string;
-  readonly etcd: string;
-  readonly etcdctl: string;
-  /** Null up to 3.4, where etcdctl does its work. */
-  readonly etcdutl: string | null;
-  /** Where they came from, e.g. "PATH: /usr/bin/etcd". */
-  readonly source: string;
-  readonly can: { readonly bumpRevision: boolean };
-}
 
 export interface FindOptions {
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -8,7 +8,7 @@ import { type NodeMachine, type Workers } from "../../nodes/access/node-access.t
 import type { Service } from "../../nodes/layouts/keeper.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import type { ControlPlaneRole, ProcessScan } from "../../nodes/layouts/processes.ts";
-import type { EtcdTools } from "../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { say } from "../../text/say.ts";
 
 /** An etcd member whose machine we get to, as it was found there. */

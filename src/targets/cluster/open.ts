@@ -16,7 +16,7 @@ import type { Target, TargetFacts } from "../../core/target/target.ts";
 import { entered, type NodeMachine, type Workers } from "../../nodes/access/node-access.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
-import type { EtcdTools } from "../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { opened } from "../../util/opened.ts";
 import { capabilitiesOf } from "./capabilities.ts";
 import { connectCluster, type KubeWay } from "./connection/connection.ts";

@@ -2,7 +2,8 @@
 
 import type { Target } from "../../core/target/target.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
-import { type EtcdTools, findEtcd } from "../../system/assets/etcd.ts";
+import { findEtcd } from "../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { cacheFolder } from "../../util/files/user-folders.ts";
 import { opened } from "../../util/opened.ts";
 import { openCluster } from "../cluster/open.ts";

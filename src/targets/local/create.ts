@@ -1,13 +1,11 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { errorLine, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
-import type { LocalTargetSpec } from "../../core/playbook.ts";
-import type { EtcdTools } from "../../system/assets/etcd.ts";
-import type { KubeTools } from "../../system/assets/kube.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { poll } from "../../util/poll.ts";
+import type { CreateOptions } from "./describe-target.ts";
 import { describeTarget } from "./describe-target.ts";
 import { destroyLocal } from "./destroy.ts";
 import { makeFolder, requireOwnFolder } from "./folders.ts";
@@ -26,23 +24,6 @@ const TRIES = 3;
 /** From processes running to everybody agreeing on a leader; seconds on an idle machine. */
 const HEALTHY_BUDGET_MS = 60_000;
 const UNDO_BUDGET_MS = 30_000;
-
-export interface CreateOptions {
-  readonly home: string;
-  readonly name: string;
-  readonly spec: LocalTargetSpec;
-  readonly tools: EtcdTools;
-  /** The programs for `spec.kubernetes`; not needed without. */
-  readonly kubernetes?: KubeTools | null;
-  /** It goes away with its owner: `graceMs` after that process ended, when no dead-man is waiting. */
-  readonly throwAway: boolean;
-  readonly owner: { readonly pid: number; readonly startTime: string };
-  /** First of the ports to use; without it free ones are found. */
-  readonly basePort?: number;
-  /** Default: 10 minutes. */
-  readonly graceMs?: number;
-  readonly onProgress: (what: Text) => void;
-}
 
 /**
  * Makes a target and starts it: done when all members answer and agree on a leader, and Kubernetes is up where there is to be one. Leaves

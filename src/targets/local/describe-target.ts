@@ -1,11 +1,12 @@
 // What a new target will be: names, ports and settings, before anything runs.
+
 import type { Limits } from "../../core/limits.ts";
-import type { LocalKubernetesSpec } from "../../core/playbook.ts";
+import type { LocalKubernetesSpec, LocalTargetSpec } from "../../core/playbook.ts";
+import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import type { KubeTools } from "../../system/assets/kube.ts";
 import type { Text } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { freshSeed, randomHex, seeded } from "../../util/random.ts";
-import type { CreateOptions } from "./create.ts";
 import { fixedPorts, pickFreePorts } from "./network/ports.ts";
 import { socketPath } from "./supervision/socket-path.ts";
 import type { TargetFile } from "./target-file.ts";
@@ -86,4 +87,21 @@ function describeKubernetes(
     controllerManagerArgs: [...spec.controllerManagerArgs],
     schedulerArgs: [...spec.schedulerArgs],
   };
+}
+
+export interface CreateOptions {
+  readonly home: string;
+  readonly name: string;
+  readonly spec: LocalTargetSpec;
+  readonly tools: EtcdTools;
+  /** The programs for `spec.kubernetes`; not needed without. */
+  readonly kubernetes?: KubeTools | null;
+  /** It goes away with its owner: `graceMs` after that process ended, when no dead-man is waiting. */
+  readonly throwAway: boolean;
+  readonly owner: { readonly pid: number; readonly startTime: string };
+  /** First of the ports to use; without it free ones are found. */
+  readonly basePort?: number;
+  /** Default: 10 minutes. */
+  readonly graceMs?: number;
+  readonly onProgress: (what: Text) => void;
 }

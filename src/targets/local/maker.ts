@@ -1,8 +1,9 @@
 // How local targets are asked for: by a playbook, by the options of `run`, and by `firedrill up`.
+
 import { joinLimits, withoutRestoreAdvice } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
-import type { EtcdTools } from "../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
 import type { KubeTools } from "../../system/assets/kube.ts";
 import { counted, say, type Text } from "../../text/say.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { processesNaming } from "../../../../test/e2e/support/cli.ts";
-import type { EtcdTools } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { messageText } from "../../../text/say.ts";
 import { startScratchMember } from "./member.ts";
 

@@ -1,11 +1,12 @@
 // One disposable etcd in a sandbox, to see whether restored data really serves. Plain http: it lives for seconds, holds a copy of what
 // this user can read anyway, and is reached on 127.0.0.1 only.
+
 import type { ChildProcess } from "node:child_process";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Isolation } from "../../../core/backup/inspection.ts";
 import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
-import type { EtcdTools } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { runTool, type ToolResult } from "../../../system/exec.ts";
 import { relayIn } from "../../../system/sandbox/relay.ts";
 import { openSandbox, requireSetUp } from "../../../system/sandbox/sandbox.ts";

@@ -1,10 +1,12 @@
 // What saving, checking and raising a snapshot take on the runner's machine.
+
 import { stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Op } from "../../../core/operations/index.ts";
 import { THIS_MACHINE } from "../../../core/target/need.ts";
 import { type ClusterView, databaseBytes } from "../../../core/target/view.ts";
-import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import type { NeedCheck } from "../../need-checks.ts";
 import { findFile, needsSpace } from "../../runner-needs.ts";

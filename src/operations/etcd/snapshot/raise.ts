@@ -1,12 +1,14 @@
 // Raising the revision of a snapshot, for every etcd whose own tool cannot do it while it restores. Without that, a client that watched the old cluster is
 // never told that history has changed: it waits for revisions that come to mean something else.
+
 import { constants } from "node:fs";
 import { copyFile, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { readRevisions, setCompactedRevision } from "../../../clients/etcd/database.ts";
 import { errorOf } from "../../../core/errors.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
-import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { requireSpace } from "../../../system/free-space.ts";
 import { openScratchFolder } from "../../../system/scratch-folder.ts";

@@ -1,10 +1,14 @@
 // Saving a snapshot. That is left to etcdctl: the command in the report is then the one an operator would type. Its file is hashed while it grows, so that
 // checking it costs no second pass over a database of many gigabytes.
+
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
+import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { etcdctlTls } from "../../../core/etcd/etcdctl.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
+import type { Connection } from "../../../core/target/target.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv, runTool } from "../../../system/exec.ts";
 import { etcdToolEnv } from "../../../system/tool-env.ts";
 import { type Message, say } from "../../../text/say.ts";
@@ -12,7 +16,6 @@ import { monoMs, sleep } from "../../../util/clock.ts";
 import { fsyncFolder } from "../../../util/files/atomic-file.ts";
 import type { Json } from "../../../util/json.ts";
 import { timeForSize } from "../../../util/size.ts";
-import type { SnapshotContext } from "./snapshot.ts";
 import { readTrailer, type Trailer, trailerTally } from "./trailer.ts";
 
 type SaveOp = OpOf<"snapshot.save">;
@@ -101,4 +104,11 @@ async function isSameFile(handle: FileHandle | null, file: string): Promise<bool
   await using other = await open(file, "r");
   const [own, its] = [await handle.stat(), await other.stat()];
   return own.ino === its.ino && own.dev === its.dev;
+}
+
+export interface SnapshotContext {
+  readonly tools: EtcdTools;
+  readonly connection: Connection;
+  readonly clients: EtcdClients;
+  readonly scratchDir: string;
 }

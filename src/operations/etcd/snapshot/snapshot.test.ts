@@ -5,9 +5,11 @@ import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { processesNaming } from "../../../../test/e2e/support/cli.ts";
 import { type OneEtcd, startOneEtcd, toolsOnPath } from "../../../../test/support/one-etcd.ts";
 import { connectEtcd, type EtcdClients } from "../../../clients/etcd/client.ts";
-import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { messageText } from "../../../text/say.ts";
-import { describeSnapshotOp, performSnapshotOp, type SnapshotContext } from "./snapshot.ts";
+import type { SnapshotContext } from "./save.ts";
+import { describeSnapshotOp, performSnapshotOp } from "./snapshot.ts";
 import { type SnapshotReport, verifySnapshot } from "./verify.ts";
 
 const never = new AbortController().signal;

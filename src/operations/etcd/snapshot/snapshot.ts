@@ -1,10 +1,10 @@
 // Snapshot operations.
+
 import { lstat, rm } from "node:fs/promises";
-import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { errorOf } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
-import type { Connection } from "../../../core/target/target.ts";
-import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { type Message, messageText, say } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
@@ -12,15 +12,9 @@ import type { Json } from "../../../util/json.ts";
 import { formatSize } from "../../../util/size.ts";
 import { describeUnpack, unpackBackup } from "../backup-unpack.ts";
 import { describeRaise, raiseSnapshot } from "./raise.ts";
+import type { SnapshotContext } from "./save.ts";
 import { describeSave, saveSnapshot } from "./save.ts";
 import { type SnapshotReport, verifySnapshot } from "./verify.ts";
-
-export interface SnapshotContext {
-  readonly tools: EtcdTools;
-  readonly connection: Connection;
-  readonly clients: EtcdClients;
-  readonly scratchDir: string;
-}
 
 export type SnapshotOp = Extract<Op, { op: `snapshot.${string}` }>;
 

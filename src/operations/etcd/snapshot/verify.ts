@@ -1,12 +1,14 @@
 // The verify ladder: five rungs, each of which can fail on a file that passes the ones below it. Only the third shows that a snapshot
 // can be restored, and only the fifth that what a client was told is in it.
+
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { disableAuthentication } from "../../../clients/etcd/auth.ts";
 import { readRevisions } from "../../../clients/etcd/database.ts";
 import type { Isolation } from "../../../core/backup/inspection.ts";
 import { errorText, FiredrillError } from "../../../core/errors.ts";
-import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { requireSpace } from "../../../system/free-space.ts";
 import { openSandbox } from "../../../system/sandbox/sandbox.ts";
 import { openScratchFolder } from "../../../system/scratch-folder.ts";

@@ -2,7 +2,7 @@ import { scratchNamespace } from "../../../core/backup/velero.ts";
 import { STEP_LABEL } from "../../../core/kube/client.ts";
 import type { restoreOperations } from "../../../core/operations/restores.ts";
 import type { ApiCalls } from "../../op-table.ts";
-import type { KubeOpContext } from "../ops.ts";
+import type { KubeOpContext } from "../context.ts";
 import { discardCnpgCopy, restoreCnpg } from "./cnpg/cnpg.ts";
 import { rebuildFromGit } from "./gitops.ts";
 import { bringObjectsBack, keepObjects } from "./kept-objects.ts";

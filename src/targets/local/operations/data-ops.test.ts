@@ -6,8 +6,9 @@ import { startOneEtcd, toolsOnPath } from "../../../../test/support/one-etcd.ts"
 import { connectEtcd } from "../../../clients/etcd/client.ts";
 import { readRevisions } from "../../../clients/etcd/database.ts";
 import { performSnapshotOp } from "../../../operations/etcd/snapshot/snapshot.ts";
-import type { EtcdTools } from "../../../system/assets/etcd.ts";
-import { type DataContext, type DataOp, describeDataOp, findAsides, performDataOp } from "./data-ops.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
+import { describeDataOp, findAsides, performDataOp } from "./data-ops.ts";
+import type { DataContext, DataOp } from "./data-restore.ts";
 
 const never = new AbortController().signal;
 const TAG = "fd-run1-break";

@@ -1,28 +1,20 @@
 // What drills do to a member's data folder while the member is down. Every change takes its final name by one rename, so that a runner
 // killed in between leaves either the old state or the new one, and doing the same operation again finishes it.
 // `data` is the member's folder, `data.<tag>` what was set aside of it, `data.<tag>.part` and `data.<tag>.discarded` are unfinished work.
+
 import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
-import type { dataOperations } from "../../../core/operations/data.ts";
-import type { OpOf } from "../../../core/operations/index.ts";
-import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { requireSpace } from "../../../system/free-space.ts";
 import { say } from "../../../text/say.ts";
 import { fsyncFolder } from "../../../util/files/atomic-file.ts";
 import type { Json } from "../../../util/json.ts";
 import { copyTree, findOffsets, flipBits, treeSize } from "./data-files.ts";
+import type { DataContext, DataOp } from "./data-restore.ts";
 import { describeRestore, restoreData, restorePart } from "./data-restore.ts";
-
-export interface DataContext {
-  readonly dataDir: (member: string) => string;
-  readonly peerUrl: (member: string) => string;
-  readonly tools: EtcdTools;
-  readonly isRunning: (member: string) => Promise<boolean>;
-}
-
-export type DataOp = OpOf<(typeof dataOperations)[number]["name"]>;
 
 /** What a running etcd may need besides a copy of its data: it reserves write-ahead log in pieces of 64 MB (SegmentSizeBytes). */
 export const HEADROOM_BYTES = 64 * 1024 * 1024;

@@ -1,9 +1,13 @@
 // Restoring a snapshot into a member's data folder with etcd's own tool.
+
 import { rename, rm, rmdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { errorOf } from "../../../core/errors.ts";
+import type { dataOperations } from "../../../core/operations/data.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
 import { describeRaise, raisedFirst, raiseSnapshot } from "../../../operations/etcd/snapshot/raise.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv, runTool } from "../../../system/exec.ts";
 import { requireSpace } from "../../../system/free-space.ts";
 import { etcdToolEnv } from "../../../system/tool-env.ts";
@@ -11,7 +15,6 @@ import { say } from "../../../text/say.ts";
 import { fsyncFolder } from "../../../util/files/atomic-file.ts";
 import type { Json } from "../../../util/json.ts";
 import { timeForSize } from "../../../util/size.ts";
-import type { DataContext, DataOp } from "./data-ops.ts";
 
 type RestoreOp = Extract<DataOp, { op: "data.restore" }>;
 
@@ -78,3 +81,12 @@ function raisedPart(data: string): string {
 export function restorePart(data: string): string {
   return `${data}.restore-part`;
 }
+
+export interface DataContext {
+  readonly dataDir: (member: string) => string;
+  readonly peerUrl: (member: string) => string;
+  readonly tools: EtcdTools;
+  readonly isRunning: (member: string) => Promise<boolean>;
+}
+
+export type DataOp = OpOf<(typeof dataOperations)[number]["name"]>;

@@ -1,4 +1,5 @@
 // What the operations on a local target take: its programs, which may have gone since it was made, and room on the disk.
+
 import type { Op, OpOf } from "../../../core/operations/index.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import { needsRestoreTool, snapshotBytes } from "../../../operations/etcd/snapshot/needs.ts";
@@ -9,7 +10,8 @@ import { programOf } from "../kube/components.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
 import { componentSpecs } from "../target-kubernetes.ts";
 import { treeSize } from "./data-files.ts";
-import { type DataOp, HEADROOM_BYTES } from "./data-ops.ts";
+import { HEADROOM_BYTES } from "./data-ops.ts";
+import type { DataOp } from "./data-restore.ts";
 import { restoreBytes } from "./data-restore.ts";
 
 /** What is known of the target. */

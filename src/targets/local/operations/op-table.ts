@@ -11,12 +11,8 @@ import { customOps } from "../../../operations/custom-ops.ts";
 import type { EtcdOpContext } from "../../../operations/etcd/context.ts";
 import { etcdOps } from "../../../operations/etcd/ops.ts";
 import { snapshotNeeds } from "../../../operations/etcd/snapshot/needs.ts";
-import {
-  describeSnapshotOp,
-  performSnapshotOp,
-  type SnapshotContext,
-  type SnapshotOp,
-} from "../../../operations/etcd/snapshot/snapshot.ts";
+import type { SnapshotContext } from "../../../operations/etcd/snapshot/save.ts";
+import { describeSnapshotOp, performSnapshotOp, type SnapshotOp } from "../../../operations/etcd/snapshot/snapshot.ts";
 import { kubeOps } from "../../../operations/kube/ops.ts";
 import { needsNothing, type OpEntry, type OpTable, wholeFamily } from "../../../operations/op-table.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -28,7 +24,8 @@ import type { RehearsalContext } from "../rehearsal/backup.ts";
 import { backupEntry } from "../rehearsal/rehearse.ts";
 import type { ComponentOp, MemberOp, Supervision } from "../supervision/control-protocol.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
-import { type DataContext, type DataOp, describeDataOp, performDataOp } from "./data-ops.ts";
+import { describeDataOp, performDataOp } from "./data-ops.ts";
+import type { DataContext, DataOp } from "./data-restore.ts";
 import { componentNeeds, dataNeeds, type LocalNeeds, memberNeeds } from "./op-needs.ts";
 
 type Links = OpOf<"links.set">;

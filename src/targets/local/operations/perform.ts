@@ -16,7 +16,7 @@ import { pkiAt } from "../pki.ts";
 import { clientUrl, peerUrl, type TargetFile, type TargetPaths } from "../target-file.ts";
 import { ADMIN, localUrl } from "../target-kubernetes.ts";
 import { contextFor } from "../view.ts";
-import type { DataContext } from "./data-ops.ts";
+import type { DataContext } from "./data-restore.ts";
 import { type LocalContext, localOps } from "./op-table.ts";
 
 export interface LocalPerformer {

@@ -3,7 +3,6 @@
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
-import type { ProcessExit } from "../supervision/supervised-process.ts";
 
 /** `work`, but no longer than its budget. Throws TIMED_OUT when it took longer, the signal's reason when aborted. */
 export async function within<T>(what: Message, budgetMs: number, signal: AbortSignal, work: Promise<T>): Promise<T> {
@@ -39,4 +38,11 @@ export function neverStarted(name: string, program: string, exit: ProcessExit, t
     ended,
     say`read the last line of its log: it names the setting or file that ${program} does not accept`,
   );
+}
+
+export interface ProcessExit {
+  readonly code: number | null;
+  readonly signal: string | null;
+  /** Wall clock, ISO 8601. */
+  readonly at: string;
 }

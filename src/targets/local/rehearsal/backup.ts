@@ -13,7 +13,7 @@ import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
 import { readSnapshotTime } from "../../../operations/etcd/snapshot/time.ts";
 import { type SnapshotReport, verifySnapshot } from "../../../operations/etcd/snapshot/verify.ts";
 import { writtenBy } from "../../../operations/etcd/snapshot/written-by.ts";
-import type { EtcdTools } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { minorOf } from "../../../system/assets/etcd-probe.ts";
 import type { KubeTools } from "../../../system/assets/kube.ts";
 import { weakestIsolation } from "../../../system/sandbox/isolation.ts";

@@ -1,4 +1,5 @@
 // The operations on backups, for the local target's table.
+
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -16,7 +17,8 @@ import { RESTORE_TOOL, SCRATCH_LOG_BYTES } from "../../../operations/etcd/snapsh
 import type { Found, NeedCheck } from "../../../operations/need-checks.ts";
 import type { OpEntry } from "../../../operations/op-table.ts";
 import { findFile, needsSpace } from "../../../operations/runner-needs.ts";
-import { type EtcdTools, snapshotTool } from "../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { unpackedBytes } from "../../../system/unpacked-bytes.ts";
 import { say } from "../../../text/say.ts";

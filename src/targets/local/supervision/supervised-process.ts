@@ -1,5 +1,6 @@
 // One process of a target, whatever it is: started, stopped and paused when told, each confirmed by looking. It is started on its own
 // account only when it is one that is kept up, ended by itself, and was not told to be down.
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { setPriority } from "node:os";
@@ -11,6 +12,7 @@ import { poll } from "../../../util/poll.ts";
 import { processStartTime, processState } from "../../../util/process-identity.ts";
 import { serial } from "../../../util/serial.ts";
 import { isListening } from "../network/proc-net.ts";
+import type { ProcessExit } from "../operations/process-waits.ts";
 import { neverStarted, within } from "../operations/process-waits.ts";
 import { logSize, logTail } from "./log-tail.ts";
 import { endsBefore, restartDelayMs } from "./restart-policy.ts";
@@ -18,13 +20,6 @@ import { endsBefore, restartDelayMs } from "./restart-policy.ts";
 const KILL_BUDGET_MS = 10_000;
 const SIGNAL_BUDGET_MS = 5_000;
 const SIGNAL_LOOK_MS = 10;
-
-export interface ProcessExit {
-  readonly code: number | null;
-  readonly signal: string | null;
-  /** Wall clock, ISO 8601. */
-  readonly at: string;
-}
 
 export interface ProcessState {
   readonly name: string;

@@ -1,11 +1,13 @@
 // Which program restores on a node: one that is there already comes before one that is brought.
+
 import { randomUUID } from "node:crypto";
 import { machine as processor } from "node:os";
 import { basename } from "node:path";
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
-import { type EtcdTools, snapshotTool } from "../../../../system/assets/etcd.ts";
+import { snapshotTool } from "../../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import { minorOf } from "../../../../system/assets/etcd-probe.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";

@@ -6,7 +6,7 @@ import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import type { EtcdProgram } from "../../../../nodes/layouts/keeper.ts";
 import { IMAGE_FILES } from "../../../../nodes/layouts/own-paths.ts";
-import type { EtcdTools } from "../../../../system/assets/etcd.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import { minorOf, probeTools } from "../../../../system/assets/etcd-probe.ts";
 import { say } from "../../../../text/say.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";

@@ -6,13 +6,9 @@ import type { snapshotOperations } from "../../../../core/operations/snapshots.t
 import type { Connection } from "../../../../core/target/target.ts";
 import { snapshotNeeds } from "../../../../operations/etcd/snapshot/needs.ts";
 import { describeRaise, raiseSnapshot } from "../../../../operations/etcd/snapshot/raise.ts";
-import {
-  describeSnapshotOp,
-  performSnapshotOp,
-  type SnapshotContext,
-  type SnapshotOp,
-} from "../../../../operations/etcd/snapshot/snapshot.ts";
-import type { EtcdTools } from "../../../../system/assets/etcd.ts";
+import type { SnapshotContext } from "../../../../operations/etcd/snapshot/save.ts";
+import { describeSnapshotOp, performSnapshotOp, type SnapshotOp } from "../../../../operations/etcd/snapshot/snapshot.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import type { ClusterContext } from "../../context.ts";
 import { byGuardian, type ClusterEntry, type Family, type NamesOf } from "../family.ts";
 import { clusterTools } from "./cluster-tools.ts";

@@ -1,0 +1,67 @@
+// Builds and inspects operations. Apart from their definitions, because the type `Op` is derived from those.
+
+import type { CorruptedMember } from "../etcd/corrupted-member.ts";
+import { markerKey } from "../etcd/corrupted-member.ts";
+import { runLabel, runNamespace } from "../kube/client.ts";
+import { quorumOf } from "../kube/selector.ts";
+import type { FailClosed } from "../kube/webhooks.ts";
+import type { Op, PartialOp } from "./index.ts";
+
+/** Removes the keys that a run wrote for its measurements. */
+export function deleteRunKeys(runId: string): Op {
+  return { op: "etcd.deletePrefix", prefix: `/firedrill/${runId}/` };
+}
+
+/** Whether the completed part of a recovery started a majority of the members or saw a leader. */
+export function reachesQuorum(done: readonly Op[], recovers: readonly Op[]): boolean {
+  const countStarts = (ops: readonly Op[]): number => ops.filter(({ op }) => op === "member.start").length;
+  return done.some((op) => op.op === "wait.answers" && op.withLeader) || countStarts(done) >= quorumOf(countStarts(recovers));
+}
+
+export function waitForApiServers(components: string[]): Op {
+  return { op: "wait.apiReady", components };
+}
+
+/** Deletes a run's canaries from the namespace that its playbook names, or else deletes the run's own namespace. */
+export function deleteRunCanaries(runId: string, named: string | null): Op {
+  if (named === null) return { op: "kube.deleteNamespace", name: runNamespace(runId) };
+  return { op: "kube.deleteCanaries", namespace: named, run: runLabel(runId) };
+}
+
+/** The part of `deleteRunCanaries` that is known before the run has an id. */
+export function canaryCleanup(named: string | null): PartialOp {
+  return named === null ? { op: "kube.deleteNamespace" } : { op: "kube.deleteCanaries", namespace: named };
+}
+
+/**
+ * Removes the corrupted key from every member's history. Restoring an older data folder would break raft, because the member would forget entries
+ * that it has acknowledged since (it panics with "tocommit is out of range").
+ */
+export function repairCorrupted(corrupted: CorruptedMember, others: readonly string[]): readonly Op[] {
+  const { prefix, member } = corrupted;
+  return [
+    { op: "etcd.disarm", alarm: "CORRUPT" },
+    { op: "etcd.deletePrefix", prefix },
+    { op: "etcd.compact", physical: true },
+    // Restart it explicitly, because a member that fails to start is retried with growing backoff.
+    { op: "member.stop", member, how: "kill" },
+    { op: "member.start", member },
+    { op: "wait.answers", members: [member, ...others], withLeader: true },
+    { op: "etcd.disarm", alarm: "CORRUPT" },
+    // HashKV at exactly the compacted revision still returns the old hash, so move past it.
+    { op: "etcd.put", key: markerKey(corrupted), value: "mended" },
+    { op: "etcd.deletePrefix", prefix },
+  ];
+}
+
+/**
+ * Breaks the deadlock in which a policy engine with no pods rejects its own new pods: opens its webhooks, brings the pods back, then closes the
+ * webhooks again.
+ */
+export function throughWebhooks(closed: readonly FailClosed[], back: Op, tag: string): readonly Op[] {
+  return [
+    ...closed.map(({ resource, name, webhooks }): Op => ({ op: "kube.openWebhooks", resource, name, webhooks: [...webhooks], tag })),
+    back,
+    ...closed.map(({ resource, name }): Op => ({ op: "kube.closeWebhooks", resource, name })),
+  ];
+}

@@ -1,0 +1,29 @@
+// Runs a user's command as an operation.
+
+import { isObject } from "../../util/json.ts";
+import { FiredrillError } from "../errors.ts";
+import type { Target } from "../target/target.ts";
+import type { Op, OpOf } from "./index.ts";
+
+/** Whether a command can run without its target. One recorded without `surroundings` would reach whatever cluster this shell is set to. */
+export function isStandaloneCommand(op: Op): op is OpOf<"command.run"> {
+  return op.op === "command.run" && op.surroundings !== undefined;
+}
+
+/** Runs a check command and returns its exit code; non-zero is a result, not an error. Null if it was killed by a signal. */
+export async function commandExit(
+  target: Target,
+  command: Pick<OpOf<"command.run">, "argv" | "timeoutMs" | "inheritKubeconfig">,
+  signal: AbortSignal,
+): Promise<number | null> {
+  try {
+    const evidence = await target.perform({ op: "command.run", ...command }, signal);
+    const code = isObject(evidence) ? evidence["exitCode"] : undefined;
+    return typeof code === "number" ? code : 0;
+  } catch (error) {
+    // `command.run` fails on a non-zero code, and includes it in the message.
+    if (!(error instanceof FiredrillError) || error.code !== "TOOL_FAILED") throw error;
+    const code = /exit code (-?\d+)/.exec(error.message)?.[1];
+    return code === undefined ? null : Number(code);
+  }
+}

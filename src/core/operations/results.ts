@@ -1,0 +1,30 @@
+// Reads results from operations that have run.
+
+import { isObject } from "../../util/json.ts";
+import type { BackupEvidence } from "../backup/evidence.ts";
+import { backupEvidence } from "../backup/evidence.ts";
+import type { Act } from "../records/event.ts";
+import type { Op } from "./index.ts";
+
+export interface PodOutage {
+  readonly node: string;
+  readonly lastedMs: number;
+  readonly limitMs: number;
+}
+
+/** Duration for which a node's pods were unreachable in a step, if they recovered without an undo. */
+export function podOutages(acts: readonly Act[]): readonly PodOutage[] {
+  const broke = acts.find(({ op }) => op.op === "routes.drop" || op.op === "network.restart");
+  if (broke === undefined) return [];
+  return acts.flatMap(({ op, phase, ok, startedAtMs, evidence }) => {
+    if (op.op !== "wait.podsReached" || phase !== "recover" || !ok || !isObject(evidence)) return [];
+    const afterMs = evidence["reachedAfterMs"];
+    if (typeof afterMs !== "number") return [];
+    return [{ node: op.node, lastedMs: startedAtMs + afterMs - broke.startedAtMs, limitMs: op.timeoutMs }];
+  });
+}
+
+/** The results of a backup rehearsal; null for any other operation. */
+export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvidence | null {
+  return op.op === "backup.rehearse" ? backupEvidence(evidence) : null;
+}
