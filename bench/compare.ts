@@ -1,4 +1,4 @@
-// What every benchmark shares: rounds that alternate, and ratios with their ranges.
+// Shared benchmark code: alternating rounds, and ratios with their ranges.
 import { monoMs } from "../src/util/clock.ts";
 
 /** One comparison, with every raw point. */
@@ -9,37 +9,37 @@ export interface Result {
   readonly peer: string;
   readonly oursMs: readonly number[];
   readonly peerMs: readonly number[];
-  /** Round by round. */
+  /** One ratio per round. */
   readonly ratios: readonly number[];
-  /** Largest median ratio that is good enough; null when none was set. */
+  /** Largest acceptable median ratio; null if there is no goal. */
   readonly goal: number | null;
-  /** How it was measured, where that is not obvious. */
+  /** Notes on the method, where it is not obvious. */
   readonly notes: readonly string[];
-  /** Whatever else was read in each round. */
+  /** Other measurements, per round. */
   readonly also: Readonly<Record<string, readonly number[]>>;
 }
 
 export interface Group {
   readonly name: string;
-  /** Why it cannot run here; null when it can. */
+  /** The reason the group cannot run here; null if it can. */
   readonly unable: () => Promise<string | null>;
   readonly run: (progress: (line: string) => void) => Promise<readonly Result[]>;
 }
 
-/** One measured run: its time, and what else was seen. */
+/** One measured run: its duration and any other measurements. */
 export interface Point {
   readonly ms: number;
   readonly also?: Readonly<Record<string, number>>;
 }
 
-/** The time of something that is done when it returns. */
+/** Times a synchronous function. */
 export function timed(work: () => void): Point {
   const startedMs = monoMs();
   work();
   return { ms: monoMs() - startedMs };
 }
 
-/** Warm-up rounds that are not kept, then rounds in which both take turns, ours first in one and second in the next. */
+/** Runs discarded warm-up rounds, then measured rounds, alternating whether Firedrill or the peer goes first. */
 export async function compare(
   what: Pick<Result, "group" | "name" | "ours" | "peer"> & Partial<Pick<Result, "goal" | "notes">>,
   rounds: { readonly warmUp: number; readonly kept: number },

@@ -1,4 +1,4 @@
-// One rehearsal in a process of its own, so that the peak of its memory is that rehearsal's.
+// Runs one rehearsal in its own process, to measure its peak memory in isolation.
 import { restoreDatabase } from "../src/backups/database/restore.ts";
 import { monoMs } from "../src/util/clock.ts";
 

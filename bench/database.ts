@@ -1,4 +1,4 @@
-// A rehearsal of a database, which reads every table, against the bare restore of the same backup. FIREDRILL_BENCH_MB sets the size.
+// Compares a database rehearsal, which reads every table, with a bare restore of the same backup. FIREDRILL_BENCH_MB sets the size.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,7 @@ const ROUNDS = { warmUp: 0, kept: 3 };
 /** A row and its index entry take about 200 bytes. */
 const ROWS_PER_MB = 5200;
 const child = fileURLToPath(new URL("database-child.ts", import.meta.url));
-/** The settings that a rehearsal runs with, so that the peer isn't slower for its syncs. */
+/** Uses the same settings as a rehearsal, so that fsync doesn't slow down the peer. */
 const START =
   "pg_ctl start -D copy -l copy.log -t 3600 -o '-p 1024 -c listen_addresses= -c fsync=off -c hot_standby=off -c archive_mode=off";
 const NEW_SERVER = `initdb -D copy -U postgres --no-sync; ${START} -k '$PWD' -c wal_level=minimal -c max_wal_senders=0 -c full_page_writes=off'`;
@@ -31,7 +31,7 @@ const KINDS = [
   },
 ];
 
-/** Two sizes show whether our memory grows with the backup. */
+/** Two sizes show whether Firedrill's memory use grows with the backup. */
 export const databaseGroup: Group = {
   name: "database",
   unable: async () => whyNoPostgres,

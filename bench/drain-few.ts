@@ -1,4 +1,4 @@
-// One node with a tight or a wide budget: what a drain costs in waiting for budgets.
+// Measures the time a drain spends waiting for budgets, on one node with a tight or a loose budget.
 import type { KubeObject, PodDisruptionBudget, Workload } from "../src/core/kube/objects.ts";
 import { poll } from "../src/util/poll.ts";
 import { compare, type Group, type Point, type Result } from "./compare.ts";
@@ -6,7 +6,7 @@ import { type Bed, openBed, unableToDrain } from "./drain.ts";
 
 const GROUP = "drain-5";
 const NAMESPACE = "bench";
-/** All pods are on one of these, and go to the other. */
+/** All pods start on one of these nodes and move to the other. */
 const PAIR = ["node-4", "node-5"] as const;
 const CASES = [
   { pods: 20, maxUnavailable: 1, goal: 0.15, kept: 5 },
@@ -96,7 +96,7 @@ async function podsOf(bed: Bed, name: string, signal: AbortSignal): Promise<numb
   return (await bed.kube.list("pods", { namespace: NAMESPACE, labelSelector: `app=${name}` }, signal)).items.length;
 }
 
-/** Until all pods are available, none is left over, and the budget knows it. */
+/** Waits until all pods are available, no old ones remain, and the budget's status is up to date. */
 async function settled(bed: Bed, name: string, pods: number, signal: AbortSignal): Promise<void> {
   const query = { namespace: NAMESPACE };
   await poll(

@@ -1,4 +1,4 @@
-// Fifty nodes of a thousand: what a drain costs in work, its own memory included.
+// Measures the time and memory needed to drain 50 of 1,000 nodes.
 import type { KubeObject, Pod, PodDisruptionBudget, Workload } from "../src/core/kube/objects.ts";
 import { poll } from "../src/util/poll.ts";
 import { compare, type Group } from "./compare.ts";
@@ -25,7 +25,7 @@ export const drainManyGroup: Group = {
     const signal = AbortSignal.timeout(3_500_000);
     await fill(bed, progress, signal);
     let next = 0;
-    // Each drain has nodes of its own: those drained before are empty for a while.
+    // Each drain uses fresh nodes, since previously drained ones stay empty for a while.
     const take = async (
       count: number,
     ): Promise<{ readonly nodes: readonly string[]; readonly pods: number; readonly selector: string }> => {
@@ -87,8 +87,8 @@ const namespaceOf = (set: number): string => `bench-${set % NAMESPACES}`;
 const nameOf = (set: number): string => `set-${set}`;
 
 /**
- * Puts pods on their nodes directly, with owners: the controller manager would take a quarter of an hour to make 20,000, at the 20 calls
- * a second it allows itself. It is stopped meanwhile, and finds everything as it would have made it.
+ * Creates pods directly on their nodes, with owners. At its limit of 20 calls a second, the controller manager would need 15 minutes for 20,000. It
+ * is stopped meanwhile, and then finds the state it would have created.
  */
 async function fill(bed: Bed, progress: (line: string) => void, signal: AbortSignal): Promise<void> {
   const { kube, target } = bed;
@@ -127,7 +127,7 @@ async function fill(bed: Bed, progress: (line: string) => void, signal: AbortSig
     const metadata = { name: `${nameOf(set)}-${index}`, namespace, labels: { app: nameOf(set) }, ownerReferences: [owner] };
     const node = `node-${Math.floor(index / PODS_A_NODE) + 1}`;
     await kube.create<KubeObject>("pods", { metadata, spec: podSpec(node) } as KubeObject, { namespace, ...LONG }, signal);
-    // As its kubelet would say in a while: one KWOK process gets through some sixty a second.
+    // Mark the pod ready directly, since one KWOK process only handles about 60 a second.
     await kube.patch("pods", metadata.name, { status: READY }, { namespace, subresource: "status", ...LONG }, signal);
     made += 1;
     if (made % 2000 === 0) progress(`${made} pods made`);
@@ -144,7 +144,7 @@ function podSpec(nodeName?: string): Readonly<Record<string, unknown>> {
   };
 }
 
-/** Until every set has all its pods ready, and every budget knows it. */
+/** Waits until all pods of every set are ready and every budget reflects that. */
 async function whole(bed: Bed, progress: (line: string) => void, signal: AbortSignal): Promise<void> {
   let said = "";
   await poll(

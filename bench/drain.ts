@@ -1,4 +1,4 @@
-// What the drain benchmarks share: a cluster, a drain by us, and one by kubectl.
+// Shared by the drain benchmarks: a cluster, Firedrill's drain and kubectl's.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -28,7 +28,7 @@ const find = {
 };
 const never = new AbortController().signal;
 
-/** Why draining cannot be measured here; null when it can. */
+/** The reason drains cannot be measured here; null if they can. */
 export async function unableToDrain(): Promise<string | null> {
   try {
     const [, kubernetes] = await Promise.all([findEtcd(find, never), findKubernetes(find, { kwok: true }, never)]);
@@ -42,14 +42,14 @@ export interface Bed extends AsyncDisposable {
   readonly target: Target;
   readonly kube: KubeClient;
   readonly versions: string;
-  /** From the cordon to the last pod gone, with a client that is open as in a run; and what the whole process needed. */
+  /** Measures from the cordon until the last pod is gone, with an already open client as in a run. Also records totals for the process. */
   readonly ours: (nodes: readonly string[], pods: number) => Promise<Point>;
-  /** From kubectl's start to its end. `which` are its arguments that name the nodes. */
+  /** Measures kubectl from start to exit. `which` are the arguments that select the nodes. */
   readonly kubectl: (which: readonly string[]) => Promise<Point>;
   readonly uncordon: (nodes: readonly string[]) => Promise<void>;
 }
 
-/** A local target for one group, taken down at its end. */
+/** Creates a local target for one group, destroyed on disposal. */
 export async function openBed(size: { readonly members: number; readonly nodes: number }, progress: (line: string) => void): Promise<Bed> {
   const home = mkdtempSync(join(tmpdir(), "firedrill-bench-"));
   const signal = AbortSignal.timeout(3_600_000);
@@ -65,7 +65,7 @@ export async function openBed(size: { readonly members: number; readonly nodes: 
       name: "bench",
       tools,
       kubernetes,
-      // Whatever becomes of this process, the target ends with it.
+      // The target ends with this process, however that exits.
       throwAway: true,
       graceMs: 10_000,
       owner: { pid: process.pid, startTime: processStartTime(process.pid) ?? "" },
@@ -123,6 +123,6 @@ async function run(file: string, args: readonly string[]): Promise<{ readonly ou
   const [out, err] = await Promise.all([text(process_.stdout), text(process_.stderr)]);
   const [code] = (await ended) as [number | null];
   if (code !== 0) throw new Error(`${file} ${args.join(" ")} ended with ${code}: ${err.slice(-500)}`);
-  // kubectl says on either of them what it waits for.
+  // kubectl reports retries on either stdout or stderr.
   return { out: file === process.execPath ? out : out + err, ms: monoMs() - startedMs };
 }

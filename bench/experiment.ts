@@ -1,4 +1,4 @@
-// One experiment from nothing to nothing: start three members, kill the leader for 3 s, see writes come back, restart it, see all healthy, remove all.
+// One complete experiment: start three members, kill the leader for 3 s, wait for writes to recover, restart it, check health, and tear down.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { tempCli } from "../test/e2e/support/cli.ts";

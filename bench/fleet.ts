@@ -1,4 +1,4 @@
-// The page over a fleet with a year of weekly drills, against fetching the same records with nothing else done.
+// Compares the index page of a fleet with a year of weekly drills against just fetching the same records.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { openBucket } from "../src/clients/s3/bucket.ts";

@@ -1,4 +1,4 @@
-// The same work at ten times the usual size, against itself: a ratio above 10 grows faster than the job.
+// Compares the same work at ten times its usual size. A ratio above 10 means superlinear growth.
 import { foldRun } from "../src/measure/fold/fold.ts";
 import { printRecord } from "../src/measure/fold/print-record.ts";
 import { renderHtml } from "../src/report/run/html/page.ts";
@@ -48,7 +48,7 @@ export const growthGroup: Group = {
   name: "growth",
   unable: async () => null,
   run: async (progress) => {
-    /** `prepare` gives the work for a size. */
+    /** `prepare` returns the work for a given size. */
     const grown = (name: string, usual: number, kept: number, prepare: (size: number) => () => unknown): Promise<Result> => {
       const timing = (work: () => unknown) => async () => {
         const startedMs = monoMs();

@@ -1,4 +1,4 @@
-// The index over ten thousand runs, against reading, hashing and parsing the same run.json files with nothing else done.
+// Compares the index over ten thousand runs with just reading, hashing and parsing the same run.json files.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,14 +12,14 @@ import { compare, type Group, type Point, timed } from "./compare.ts";
 
 const RUNS = 10_000;
 const ROUNDS = { warmUp: 1, kept: 5 };
-/** What the index may take, ms: what a person waits for without wondering. */
+/** Time limit for the index: about as long as a user waits without wondering. */
 const LIMIT_MS = 5000;
 const samples = fileURLToPath(new URL("../reports/samples/", import.meta.url));
 const DAY_MS = 86_400_000;
-/** What SHA256SUMS of a run lists. */
+/** The files listed in a run's SHA256SUMS. */
 const LISTED = ["ctrf.json", "events.digests", "events.jsonl", "junit.xml", "report.html", "report.md", "run.json"];
 
-/** A reports folder of runs like the two samples, a day apart, with a ledger that they all agree with. Gives the size of all run.json. */
+/** Fills a reports folder with copies of the two sample runs, a day apart, and a matching ledger. Returns the total size of the run.json files. */
 function fill(reportsDir: string): number {
   const templates = readdirSync(samples)
     .map((name) => join(samples, name, "run.json"))
@@ -55,7 +55,7 @@ function fill(reportsDir: string): number {
       .replace(`"startedAt": "${record.startedAt}"`, `"startedAt": "${ts}"`);
     mkdirSync(join(reportsDir, run), { recursive: true });
     writeFileSync(join(reportsDir, run, "run.json"), own);
-    // As long as that of a real run: the other files are none of the index's business.
+    // SHA256SUMS is as long as a real run's, although the index never reads the other files.
     const listed = LISTED.map((name) => `${name === "run.json" ? sha256(own) : head}  ${name}\n`);
     writeFileSync(join(reportsDir, run, "SHA256SUMS"), listed.join(""));
     writeFileSync(join(reportsDir, run, "events.jsonl"), "");
@@ -65,7 +65,7 @@ function fill(reportsDir: string): number {
   return bytes;
 }
 
-/** One comparison; it fills a temporary folder with half a gigabyte and takes it away. */
+/** One comparison. It writes half a gigabyte to a temporary folder and deletes it afterwards. */
 export const historyGroup: Group = {
   name: "history",
   unable: async () => null,
@@ -107,7 +107,7 @@ export const historyGroup: Group = {
           name: `index over ${RUNS} runs`,
           ours: "report index",
           peer: "readFileSync, SHA-256 and JSON.parse of every run.json",
-          // The parts that history does not need are not parsed; what they would cost pays for the ledger and both files.
+          // The index skips parsing the parts it doesn't need, which offsets the cost of the ledger and both files.
           goal: 1.5,
           notes: [
             `${Math.round(bytes / 1024 ** 2)} MiB of run.json in the page cache, a ledger of ${2 * RUNS} lines, limit ${LIMIT_MS} ms`,

@@ -1,4 +1,4 @@
-// Opening a cluster whose API and machines never answer, as `recover` does, against the one timeout that ssh itself waits for one of them.
+// Compares opening a cluster whose API and machines never answer, as `recover` does, with a single ssh timeout.
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";

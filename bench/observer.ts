@@ -1,5 +1,5 @@
-// What being measured costs: CPU of a local cluster and of everything of ours, while a run merely holds with one 20 ms write probe, against the same
-// cluster left alone.
+// Measures probing overhead: CPU use of a local cluster and of Firedrill during a hold with one 20 ms write probe, against the same cluster when
+// idle.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -15,10 +15,10 @@ import { at, type Group, type Result } from "./compare.ts";
 
 const ROUNDS = 3;
 const IDLE_MS = 5_000;
-/** Connections are open and the first samples are in. */
+/** Time for connections to open and the first samples to arrive. */
 const SETTLE_MS = 3_000;
 const HOLD_MS = 10_000;
-/** USER_HZ, which Linux has fixed at 100 for what it tells of processes. */
+/** USER_HZ, which Linux fixes at 100 for process statistics. */
 const TICK_MS = 10;
 const bin = fileURLToPath(new URL("../bin/firedrill.js", import.meta.url));
 
@@ -47,7 +47,10 @@ interface Used {
   readonly ours: number;
 }
 
-/** CPU, ms a second, of all processes that name `home` in their arguments, over `ms`: members, supervisor and, by its playbook, the runner. */
+/**
+ * CPU use in ms per second, over `ms`, of all processes with `home` in their arguments: members, supervisor and, through its playbook path, the
+ * runner.
+ */
 async function used(home: string, ms: number): Promise<Used> {
   const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
   const naming = pids.filter((pid) => processArguments(pid).some((argument) => argument.includes(home)));
@@ -70,7 +73,7 @@ async function cli(env: NodeJS.ProcessEnv, args: readonly string[], during?: () 
   if (code !== 0) throw new Error(`firedrill ${args.join(" ")} ended with ${code}: ${said.slice(-500)}`);
 }
 
-/** Waits until the run's journal says that it holds. */
+/** Waits until the run's journal records the hold. */
 async function untilHolding(reports: string): Promise<void> {
   for (let tries = 0; tries < 600; tries++) {
     await wait(100);
@@ -80,7 +83,7 @@ async function untilHolding(reports: string): Promise<void> {
   throw new Error("the run did not begin to hold within a minute");
 }
 
-/** Two rows: what etcd needs, and what we need, each against the idle cluster. */
+/** Two rows, etcd's CPU use and Firedrill's, each against the idle cluster. */
 export const observerGroup: Group = {
   name: "observer",
   unable: () => {

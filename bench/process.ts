@@ -1,4 +1,4 @@
-// Start-up and folding, against what Node itself needs for the like.
+// Compares startup and journal folding with equivalent work in plain Node.
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

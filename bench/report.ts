@@ -1,4 +1,4 @@
-// From a journal of a million samples to the page: folding and rendering, against merely parsing the same lines.
+// Compares folding and rendering a journal of a million samples with just parsing the same lines.
 import { foldRun } from "../src/measure/fold/fold.ts";
 import { printRecord } from "../src/measure/fold/print-record.ts";
 import { renderHtml } from "../src/report/run/html/page.ts";
@@ -7,11 +7,11 @@ import { compare, type Group, timed } from "./compare.ts";
 
 const ROUNDS = { warmUp: 1, kept: 7 };
 const SAMPLES = 1_000_000;
-/** Four probes at ten endpoints: what a control plane of three with its pods and front doors does not reach. */
+/** Four probes at ten endpoints: more than a three-node control plane with its pods and load balancers needs. */
 const PROBES = ["etcd-write", "etcd-read", "api-write", "api-read"] as const;
 const ENDPOINTS = 10;
 
-/** Never quiet: an outage, one shot in 500 that fails, one in 700 that nobody fired. The worst that a picture can be made of. */
+/** The worst case for a chart: an outage, one failed sample in 500, and one skipped sample in 700. */
 function restless(index: number): Behaviour {
   const flaky: Behaviour = (dueMs) => {
     const n = Math.round(dueMs / 20) + index * 37;

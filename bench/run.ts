@@ -1,8 +1,9 @@
-// Speed, as ratios against a peer that runs in the same minutes on the same machine, alternating, after a warm-up. Absolute times of a
-// shared machine say little; the ratio and its range say more. Writes bench/results/latest.json with every raw point, and a table.
+// Measures speed as ratios against a peer that alternates with Firedrill on the same machine, after a warm-up. On a shared machine, ratios and their
+// ranges mean more than absolute times. Writes bench/results/latest.json with every raw point, and a table.
 //
 //   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
-//   npm run bench -- --only process    one group, or those whose name begins like this: process, experiment, growth, report, history, fleet, snapshot, database, observer, machines-off, drain-5, drain-1000
+//   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
+// observer, machines-off, drain-5, drain-1000
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";
@@ -59,7 +60,7 @@ for (const group of chosen) {
   }
   const results = await group.run((line) => console.error(line));
   const now = { at: wallNow().toISOString(), machine };
-  // What was measured before and is not measured now stays, with its date.
+  // Keep earlier results of groups that were not rerun, with their dates.
   kept = [
     ...kept.filter((each) => each.group !== group.name && each.group !== undefined),
     ...results.map((result) => ({ ...result, ...now })),

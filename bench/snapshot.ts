@@ -1,4 +1,4 @@
-// Saving a snapshot, which hashes it on the way, against etcdctl that only saves it.
+// Compares saving and hashing a snapshot with etcdctl, which only saves it.
 import { randomBytes } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// Every drill, at every state of its journal, with every death of the runner: is the cluster what it was?
+// Checks that the cluster is restored for every drill, every journal state and every kind of runner crash.
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,7 +11,7 @@ import { playbook, prove } from "./result.ts";
 
 interface Matrix {
   readonly drills: readonly string[];
-  /** Clusters side by side. */
+  /** Number of clusters run in parallel. */
   readonly labs: number;
   /** The auto-undo timer in cells without `recover`; it must not fire before the hold. */
   readonly timerS: number;
@@ -20,7 +20,7 @@ interface Matrix {
 
 const names = (text: string): readonly string[] => text.split(/\s+/);
 const ON_NODES: Matrix = {
-  // Half of the drills: one for each thing that a fault leaves on a machine or in the API.
+  // Half of the drills: one for each kind of state that a fault leaves on a machine or in the API.
   drills: names(`etcd-member-crash etcd-member-pause etcd-partition etcd-delay etcd-quorum-loss etcd-member-replace etcd-corrupt-member
     etcd-snapshot-restore etcd-force-new-cluster apiserver-kill apiserver-pause scheduler-failover coredns-outage webhook-outage node-drain
     node-label-remove kubelet-stop network-partition`),
@@ -47,7 +47,7 @@ const MATRICES: Readonly<Record<string, Matrix>> = {
   kind: ON_NODES,
   ssh: ON_NODES,
 };
-/** Where the tests' cases have none, or one that needs real nodes. */
+/** Parameters for drills that have no test case, or whose case needs real nodes. */
 const PARAMS: Readonly<Record<string, string>> = {
   "api-overload": "clients: 8, exempt: true",
   command: "argv: [touch, marker], undo: [rm, -f, marker], effect: { argv: [test, -e, marker] }",
@@ -58,7 +58,7 @@ const PARAMS: Readonly<Record<string, string>> = {
   "node-offline": "node: one",
 };
 
-/** The journal's last line at the death. STEP is the fault's step. */
+/** The journal's last line at the time of the crash. STEP stands for the fault's step. */
 const MOMENTS = {
   "before the intent": '"type":"step.started".*STEP',
   "after the intent": '"type":"step.intent".*STEP',
@@ -78,14 +78,14 @@ interface Cell {
 }
 const nameOf = ({ drill, moment, death }: Cell): string => `${drill}, ${moment}, ${death}`;
 
-/** The reports lie on a small file system of their own, which only root can mount. */
+/** Puts the reports on a small separate file system, which only root can mount. */
 function smallDisk(folder: string): Disposable | null {
   mkdirSync(folder, { recursive: true });
   if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", folder]).status !== 0) return null;
   return { [Symbol.dispose]: () => void execFileSync("umount", ["--lazy", folder]) };
 }
 
-/** Null when it ended well without getting there. */
+/** Null if the command succeeded without reaching that point. */
 async function startUntil({ cli, env: own }: Lab, args: readonly string[], pattern: string): Promise<Started | null> {
   const env = { ...own, NODE_OPTIONS: `--import ${new URL("stop-at.js", import.meta.url).href}`, FIREDRILL_STOP_AT: pattern };
   const started = cli.start(args, { env, cwd: cli.dir });
@@ -108,13 +108,13 @@ async function die({ child, ended }: Started, death: Cell["death"], { cli, cutWa
     if (cut !== null) await Promise.race([ended, pause(5000)]);
   }
   await ended;
-  // With the machine go the guardians, the journal and the ledger.
+  // Losing the machine also loses the guardians, the journal and the ledger.
   if (death === "machine gone") killGuardians(cli.home);
   for (const name of readdirSync(cli.reports))
     if (death === "machine gone" || name === "filler") rmSync(join(cli.reports, name), { recursive: true });
 }
 
-/** What differs afterwards; null when this drill has no such moment. */
+/** Returns the remaining differences; null if this drill never reaches that moment. */
 async function tryCell({ drill, moment, death }: Cell, lab: Lab, { timerS, settlesS }: Matrix): Promise<readonly string[] | null> {
   const { cli, target, differs } = lab;
   const params = PARAMS[drill] ?? DRILL_CASES.find((each) => each.drill === drill)?.with ?? "";
@@ -145,7 +145,7 @@ async function tryCell({ drill, moment, death }: Cell, lab: Lab, { timerS, settl
   return victim === null && found.length === 0 ? null : found;
 }
 
-/** In random order, the drills in turn: a part of the matrix has each about as often. */
+/** Shuffles the cells, cycling through the drills so that a partial run covers each about equally. */
 function cellsOf({ drills }: Matrix, random: () => number): readonly Cell[] {
   const shuffled = <T>(all: readonly T[]): readonly T[] =>
     all
@@ -169,7 +169,7 @@ await prove("crash", Number.POSITIVE_INFINITY, async ({ random, count, only, on,
   const tally = { restored: 0, absent: 0, unmounted: 0, failures: [] as string[] };
   const take = (): Cell | undefined => (hasTime() ? waiting.shift() : undefined);
 
-  /** Ends at a cell that fails and leaves the cluster changed, so that the next one gets a new cluster. */
+  /** Returns when a failed cell leaves the cluster changed, so that the next cell gets a new cluster. */
   const onOneLab = async (): Promise<void> => {
     await using lab = await startLab(on);
     using disk = smallDisk(lab.cli.reports);

@@ -1,4 +1,4 @@
-// The customers' view of real faults on kind, against a client pod that shares no code with Firedrill.
+// Compares the customer view of real faults on kind with a client pod that shares no code with Firedrill.
 import { execFileSync } from "node:child_process";
 import type { CustomerView, RunRecord } from "../src/core/records/record.ts";
 import { monoMs } from "../src/util/clock.ts";
@@ -9,7 +9,7 @@ import { playbook, type Result } from "./result.ts";
 
 const NODE_IMAGE = "node:24-bookworm-slim";
 const ZONE_B = "topology.kubernetes.io/zone=b";
-/** "one" has its only pod on the victim, so its outage has sharp edges. "half" has one of two there, so it has a share. */
+/** "one" has its only pod on the victim, so its outage has sharp edges. "half" has one of two pods there, so only a share of requests fails. */
 const EVERY_MS = { one: 100, half: 50 } as const;
 const MAX_INTERVALS = 2;
 const QUIET_MS = 5000;
@@ -17,8 +17,8 @@ const MAX_POINTS = 5;
 const MAX_CPU_PERCENT = 5;
 
 /**
- * Containers share this machine's monotonic clock, so the witness needs no offset. It never reuses a source port within two minutes: the node would send
- * that connection to the pod that an unanswered one went to.
+ * Containers share this machine's monotonic clock, so the witness needs no offset. It never reuses a source port within two minutes, or the node
+ * would route the connection to the same unresponsive pod.
  */
 const WITNESS = `
 let sent = 0;
@@ -96,7 +96,7 @@ function deploy(kubectl: Kubectl, spared: string, victim: string): void {
   kubectl("-n witness apply -f -", witness);
 }
 
-/** The pod of the probe "one" is the older of the two. */
+/** The probing pod for "one" is the older of the two. */
 async function podCpu(lab: KindLab, node: string): Promise<Result> {
   await lab.cli.untilEvent(({ type }) => type === "step.intent", { timeoutMs: 180_000 });
   const found = lab.on(node, "sh", "-c", "grep -ls 'input-typ[e]' /proc/[0-9]*/cmdline").match(/\d+/g) ?? [];

@@ -5,7 +5,7 @@ await prove("fuzz", 5000, async ({ seed, count, only }) => {
   const formats = Object.entries(FORMATS).filter(([name]) => name.includes(only));
   const failures: string[] = [];
   for (const [name, format] of formats) {
-    // The last line tells which one hangs.
+    // If a format hangs, the last line printed names it.
     console.log(name);
     failures.push(...(await fuzz(format, seed, count)).map((line) => `${name}, ${line}`));
   }

@@ -1,4 +1,4 @@
-// Clusters as etcdctl, kubectl, /proc, their files and their machines' consoles show them. Nothing of Firedrill is asked.
+// Inspects clusters independently of Firedrill, through etcdctl, kubectl, /proc, files and machine consoles.
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -9,10 +9,10 @@ import { differences } from "../test/e2e/support/differences.ts";
 import { QUICK } from "../test/e2e/support/kube-lab.ts";
 import { changes, readState, type State } from "../test/ssh/support/console.ts";
 
-/** Below the delay that the matrix puts on a link, and far above a write's own time. */
+/** Below the link delay that the matrix injects, and far above normal write latency. */
 const SLOW_MS = 700;
 
-/** What differs from the start, once it has had `withinMs` to settle. `serviceOnly` leaves out files and keys that wait for `recover`. */
+/** Differences from the initial state, after up to `withinMs` to settle. `serviceOnly` ignores files and keys that only `recover` removes. */
 export type Differs = (withinMs: number, serviceOnly?: boolean) => Promise<readonly string[]>;
 
 export interface Judge {
@@ -44,7 +44,7 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
   const service = async (isFirst = false): Promise<object> => {
     const listed = (await etcdctl("member", "list")).split("\n").map((line) => line.split(", "));
     const each: object[] = [];
-    // A cut or slow link between two followers shows only once one of them leads.
+    // A cut or slow link between two followers only shows once one of them leads.
     for (const [id = ""] of listed.slice(0, 2)) {
       await etcdctl("move-leader", id);
       const startedMs = performance.now();
@@ -55,7 +55,7 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
     return { members: listed.map(([, ...rest]) => rest.join(" ")).toSorted(), each, alarms: await etcdctl("alarm", "list") };
   };
   const tidiness = async (): Promise<object> => ({
-    // Kubernetes keeps making keys and leases of its own.
+    // Kubernetes keeps creating its own keys and leases.
     keys: (await etcdctl("get", withKubernetes ? "/firedrill" : "", "--prefix", "--keys-only", "--limit=9")).split(/\n+/).join(" "),
     leases: withKubernetes ? "" : await etcdctl("lease", "list"),
     processes: processesNaming(dir).map(processText).toSorted().join(", "),
@@ -73,12 +73,12 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
   return { dir, etcdctl, differs };
 }
 
-/** Kubernetes' objects, and all that `readState` sees on the machines. */
+/** Compares Kubernetes objects and everything that `readState` reads from the machines. */
 export async function judgeNodes(machines: Parameters<typeof readState>[0]): Promise<Differs> {
   // A restore gives etcd a new id.
   const state = async (): Promise<State> => new Set([...(await readState(machines))].filter((line) => !line.includes('"cluster_id"')));
   const before = await state();
-  // A judge that sees nothing would find nothing changed.
+  // A judge that can't read the cluster would never find a change.
   if (![...before].some((line) => line.startsWith("labels")) || [...before].some((line) => line.startsWith("power off")))
     throw new Error("kubectl or docker doesn't reach the cluster, so nothing can be compared");
   return settling(2000, async (serviceOnly) => {

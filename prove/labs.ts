@@ -10,12 +10,12 @@ import { type Differs, judgeNodes, startJudged } from "./judge.ts";
 export interface Lab extends AsyncDisposable {
   readonly cli: Cli;
   readonly target: string;
-  /** For a runner whose way in is to be cut. */
+  /** Environment for a runner whose cluster access can be cut. */
   readonly env: NodeJS.ProcessEnv;
   readonly differs: Differs;
-  /** Until the result is disposed of. */
+  /** Cuts the runner's access until the result is disposed. */
   readonly cutWayIn: () => Promise<AsyncDisposable>;
-  /** What must not grow over many drills, by name. */
+  /** Resource counts that must not grow over many drills, by name. */
   readonly usage: () => Readonly<Record<string, number>>;
 }
 

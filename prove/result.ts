@@ -1,4 +1,4 @@
-// What every proof shares: its seed, and the file that docs/trust.md is made from.
+// Shared by all proofs: the seed, and the result file that docs/trust.md is generated from.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { parseArgs } from "node:util";
@@ -22,13 +22,13 @@ export interface KeptResult extends Result {
 export interface Trial {
   readonly seed: number;
   readonly random: () => number;
-  /** How many cases, outages or drills. */
+  /** Number of cases, outages or drills. */
   readonly count: number;
-  /** Part of the names of the cases to try. */
+  /** Only run cases whose name contains this. */
   readonly only: string;
   /** The kind of cluster; empty for local etcd. */
   readonly on: string;
-  /** False once `--minutes` are over. */
+  /** False once `--minutes` have elapsed. */
   readonly hasTime: () => boolean;
 }
 
@@ -55,7 +55,7 @@ export async function prove(name: string, usualCount: number, run: (trial: Trial
   const machine = `${availableParallelism()} cores, ${platform()} ${arch()}, Node ${process.version}`;
   const kept: KeptResult = { command, day: wallNow().toISOString().slice(0, 10), version: version(), machine, ...result };
   mkdirSync(new URL("results/", import.meta.url), { recursive: true });
-  // A part of a proof doesn't replace the result of the whole.
+  // A partial run must not overwrite the full result.
   const file = [name, on, ...only.toLowerCase().split(/\W+/)].filter((word) => word !== "").join("-");
   writeFileSync(new URL(`results/${file}.json`, import.meta.url), `${JSON.stringify(kept, null, 2)}\n`);
 }

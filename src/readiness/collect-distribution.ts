@@ -1,4 +1,4 @@
-// Which conventions a cluster follows, who runs its datastore, and where.
+// Detects a cluster's distribution conventions, and who runs its datastore and where.
 import { type Conventions, conventionsOf, recognise } from "../core/kube/distributions.ts";
 import type { Node } from "../core/kube/objects.ts";
 import type { ClusterView } from "../core/target/view.ts";
@@ -7,7 +7,7 @@ import { objectsAt, textAt } from "./keep.ts";
 import { type RawKube, readOne } from "./read-list.ts";
 import type { Datastore, SeenPod } from "./seen.ts";
 
-/** Goes by what can be read; kubeadm's conventions where nothing can. */
+/** Detects conventions from whatever is readable, falling back to kubeadm's. */
 export async function conventionsIn(kube: RawKube | null, nodes: readonly Node[], signal: AbortSignal): Promise<Conventions> {
   const [version, apis] = await Promise.all([readOne(kube, "/version", signal), readOne(kube, "/apis", signal)]);
   const groups = new Map(objectsAt(apis, "value", "groups").map((group) => [textAt(group, "name"), ""]));
@@ -23,7 +23,7 @@ export function datastoreOf({ datastore }: Conventions, { members }: ClusterView
   return datastore === "etcd-if-labelled" && nodes.length === 0 ? "etcd" : "other";
 }
 
-/** Whether no control plane node runs etcd: by members' machines, else by node roles, else by the API servers' flags. */
+/** Whether no control plane node runs etcd, judging by members' machines, else node roles, else the API servers' flags. */
 export function isEtcdApart({ members }: ClusterView, nodes: readonly Node[], pods: readonly SeenPod[]): boolean {
   const planes = nodes.filter(isControlPlane);
   const own = new Set(

@@ -1,4 +1,4 @@
-// What is read of the machines of a cluster: where its control plane runs, its etcd, certificates and kubelets.
+// Collects data about a cluster's machines: control plane placement, etcd, certificates and kubelets.
 import type { KubeClient } from "../core/kube/client.ts";
 import type { Node } from "../core/kube/objects.ts";
 import type { Target } from "../core/target/target.ts";
@@ -8,15 +8,15 @@ import { attempt, missing, readOne } from "./read-list.ts";
 import type { Etcd, HeldCertificate, KubeletSettings, Planes, Read, SeenPod } from "./seen.ts";
 
 const ZONE = "topology.kubernetes.io/zone";
-/** Kubelets are configured alike, by role: asking a thousand of them would tell no more. */
+/** Kubelets of a role share their configuration, so a sample is enough. */
 const MAX_KUBELETS = 20;
 
-/** Whether a node belongs to the control plane, by the labels that kubeadm, and before 1.24 kubeadm, and RKE2 give it. */
+/** Whether a node has a control plane label, as set by kubeadm (before and since 1.24) or RKE2. */
 export function isControlPlane({ metadata: { labels = {} } }: Node): boolean {
   return ["control-plane", "master", "controlplane"].some((role) => labels[`node-role.kubernetes.io/${role}`] !== undefined);
 }
 
-/** Nodes of the control plane; on a local target, whose nodes are none of its own, its API servers. */
+/** The control plane nodes. A local target has none, so its API servers stand in. */
 export function planesOf({ kube, machines, members }: ClusterView, nodes: Read<readonly Node[]>, datastoreApart: boolean): Read<Planes> {
   if (machines === undefined) {
     const servers = (kube?.components ?? []).filter(({ role }) => role === "apiserver");
@@ -28,7 +28,7 @@ export function planesOf({ kube, machines, members }: ClusterView, nodes: Read<r
   return { value: { all, oneMachine: false, datastoreApart } };
 }
 
-/** etcd as it answers; where nobody gets to it, as its pods show it. */
+/** Reads etcd's state from its members, or from its pods if it is unreachable. */
 export async function etcdOf(target: Target, view: ClusterView, pods: Read<readonly SeenPod[]>, signal: AbortSignal): Promise<Read<Etcd>> {
   if (view.members.length > 0) {
     const members = view.members.map(async (said) => {
@@ -63,7 +63,7 @@ export async function certificatesOf(
   }, signal);
 }
 
-/** Nodes whose kubelets are asked, control plane first. */
+/** The nodes whose kubelets are queried, control plane first. */
 export function askedNodes(nodes: readonly Node[]): readonly Node[] {
   return nodes.toSorted((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a))).slice(0, MAX_KUBELETS);
 }

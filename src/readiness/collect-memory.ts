@@ -1,4 +1,4 @@
-// How much memory nodes use: from the metrics API where there is one, else from kubelets.
+// Reads node memory usage from the metrics API, or from kubelets if there is none.
 import type { KubeClient } from "../core/kube/client.ts";
 import type { Node } from "../core/kube/objects.ts";
 import { parseMetrics, valueOf } from "../util/metrics/text.ts";
@@ -19,7 +19,7 @@ const FACTORS: Readonly<Record<string, number>> = {
 };
 const WORKING_SET = "node_memory_working_set_bytes";
 
-/** `asked`: whose kubelets are asked when the cluster has no metrics API. */
+/** `asked` are the nodes whose kubelets are queried if there is no metrics API. */
 export async function memoryOf(
   kube: KubeClient | null,
   nodes: readonly Node[],
@@ -54,7 +54,7 @@ export async function memoryOf(
   return used.length > 0 ? { value: used } : (read.find((each) => "missing" in each) ?? missing("notServed", "nodes/proxy"));
 }
 
-/** A quantity as Kubernetes writes it: "16393244Ki". */
+/** Parses a Kubernetes quantity such as "16393244Ki". */
 function bytesOf(text: string): number | null {
   const match = /^(\d+(?:\.\d+)?)(|[kMGT]|[KMGT]i)$/.exec(text);
   return match === null ? null : Number(match[1]) * (FACTORS[match[2] ?? ""] ?? 1);

@@ -1,4 +1,4 @@
-// Two looks at what the components count, some seconds apart.
+// Scrapes component metrics twice, some seconds apart.
 
 import { errorLine } from "../core/errors.ts";
 import { BALANCED_SERVER, isComparable, readSeveral } from "../core/kube/balanced-metrics.ts";
@@ -13,7 +13,7 @@ import type { Component } from "./counted.ts";
 import { missing } from "./read-list.ts";
 import type { Read } from "./seen.ts";
 
-/** All that rules ask for. Of an API server's page, which may have 10 MB, the rest is skipped. */
+/** The metrics that rules use. The rest is skipped, since an API server's page can be 10 MB. */
 const WANTED: ReadonlySet<string> = new Set(
   [
     PROCESS_START,
@@ -31,13 +31,13 @@ const WANTED: ReadonlySet<string> = new Set(
 
 type Pages = ReadonlyMap<string, Scrape | string>;
 
-/** A first look, which a second one is held against. */
+/** A sample in progress, holding its first scrape. */
 export interface Sampling {
-  /** Waits until the sample is long enough, and looks again. */
+  /** Waits for the sample period to end, then scrapes again. */
   readonly finish: (signal: AbortSignal) => Promise<Readonly<Record<MetricComponent, Read<Component>>>>;
 }
 
-/** `kubelets`: nodes to look at; all of a large cluster would take minutes. `sampleMs` 0: nothing is looked at. */
+/** `kubelets` limits the nodes to scrape, since all of a large cluster would take minutes. A `sampleMs` of 0 skips sampling. */
 export async function startSampling(target: Target, kubelets: readonly Node[], sampleMs: number, signal: AbortSignal): Promise<Sampling> {
   const startedMs = monoMs();
   const look = async (within: AbortSignal): Promise<Readonly<Record<MetricComponent, Pages>>> => {
@@ -102,7 +102,7 @@ function pagesOf(pages: readonly MetricsPage[]): Pages {
   );
 }
 
-/** Through the API, each asked by its node's name: a target would list all nodes for it. */
+/** Scrapes each kubelet by node name through the API, because going through the target would list all nodes. */
 async function kubeletPages(kube: KubeClient | null, nodes: readonly Node[], signal: AbortSignal): Promise<Pages> {
   if (kube === null) return new Map();
   const pages = nodes.map(async ({ metadata: { name } }): Promise<MetricsPage> => {

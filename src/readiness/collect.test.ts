@@ -3,7 +3,7 @@ import { checkReady, pod, readyCluster } from "../../test/support/ready-cluster.
 import { groupOf, resourceOf } from "../core/kube/permission.ts";
 import { CHECK_PERMISSIONS } from "./permissions.ts";
 
-test("with a kubeconfig alone everything that the API shows is checked, and the rest is listed with the reason", async () => {
+test("with only a kubeconfig, API-based rules run and the rest are listed with a reason", async () => {
   const cluster = { ...readyCluster(), reachable: false };
   const { findings, notChecked, passed } = await checkReady(cluster);
   expect(findings).toEqual([]);
@@ -22,7 +22,7 @@ test("with a kubeconfig alone everything that the API shows is checked, and the 
   expect((await checkReady(cluster)).findings.map(({ id }) => id)).toEqual(["etcd-members"]);
 });
 
-test("what may not be read leaves out the rules that need it, and no others", async () => {
+test("a forbidden resource skips only the rules that need it", async () => {
   const cluster = readyCluster();
   cluster.refused["/api/v1/services"] = 403;
   const { findings, notChecked } = await checkReady(cluster);
@@ -45,7 +45,7 @@ test("long lists are read page by page", async () => {
   ]);
 });
 
-test("an error of the API is the reason, not the end", async () => {
+test("an API error marks the affected rules as not checked instead of aborting", async () => {
   const cluster = readyCluster();
   cluster.refused["/apis/policy/v1/poddisruptionbudgets"] = 500;
   expect((await checkReady(cluster)).notChecked).toEqual([
@@ -53,7 +53,7 @@ test("an error of the API is the reason, not the end", async () => {
   ]);
 });
 
-test("every list that is read is in the role for checks, and nothing that is never read", async () => {
+test("the check role grants exactly the lists that are read", async () => {
   const cluster = readyCluster();
   delete cluster.api["/apis/metrics.k8s.io/v1beta1/nodes"];
   await checkReady(cluster);

@@ -1,4 +1,4 @@
-// The one look at a cluster that all rules share. Reads, and changes nothing.
+// Takes the single read-only snapshot of a cluster that all rules share.
 import type { Conventions } from "../core/kube/distributions.ts";
 import type { Lease } from "../core/kube/objects.ts";
 import type { Circumstances } from "../core/target/precautions.ts";
@@ -14,19 +14,19 @@ import { at, keepAggregated, keepNode, keepPod, keepWebhooks, keepWhole, keepWor
 import { attempt, missing, readList, readOne } from "./read-list.ts";
 import type { Look, Read, RestoreResult, SeenBackup } from "./seen.ts";
 
-/** What only the caller knows: files on this machine. */
+/** Data that only the caller has, from files on this machine. */
 export interface OutsideCluster {
-  /** Backups in a folder that was named. */
+  /** Backups in a folder that the user named. */
   readonly backups: readonly SeenBackup[];
   readonly restores: readonly RestoreResult[];
 }
 
 export interface CollectOptions {
   readonly target: Target;
-  /** The cluster as it was just seen. */
+  /** The cluster's current state. */
   readonly view: ClusterView;
   readonly outside: OutsideCluster;
-  /** Between two looks at metrics; 0: none. */
+  /** Time between the two metric scrapes; 0 disables them. */
   readonly sampleMs: number;
 }
 
@@ -117,7 +117,7 @@ async function leasesOf(list: Lister, { leases }: Conventions): Promise<Read<rea
   return both(await read(leases["controller-manager"]), await read(leases.scheduler));
 }
 
-/** Who would step in, and whose clocks differ. Where nobody but this runner is at work there is nobody to step in. */
+/** Finds automated healers and clock offsets. A target that only this runner operates has none. */
 async function circumstancesOf({ precautions }: Target, signal: AbortSignal): Promise<Read<Circumstances>> {
   if (precautions === undefined) return { value: { clocks: [], underWay: [], healers: [], notAsked: [] } };
   return attempt(async () => ({ value: await precautions.findings(signal) }), signal);
@@ -135,7 +135,7 @@ async function both<T>(first: Read<readonly T[]>, second: Read<readonly T[]>): P
   return then(first, (a) => then(second, (b) => ({ value: [...a, ...b] })));
 }
 
-/** Nobody backs up a cluster that may be thrown away; where somebody does, it counts. */
+/** A disposable cluster needs no backups, but any that exist are checked. */
 function orDisposable<T>({ environment }: Target, read: Read<readonly T[]>): Read<readonly T[]> {
   const isEmpty = "missing" in read || read.value.length === 0;
   return environment === "disposable" && isEmpty ? missing("disposable") : read;

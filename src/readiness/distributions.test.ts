@@ -1,4 +1,4 @@
-// Healthy clusters that kubeadm did not make have nothing to find, and their real problems are still found.
+// Healthy non-kubeadm clusters yield no findings, while their real problems are still found.
 import { expect, test } from "vitest";
 import { ago, checkReady, foundIn, type ReadyCluster, readyCluster } from "../../test/support/ready-cluster.ts";
 
@@ -63,7 +63,7 @@ test("OpenShift's scheduler holds a long lease in its own namespace", async () =
   expect(await foundIn(cluster)).toEqual(["high leader-election/kube-scheduler"]);
 });
 
-test("Velero does not back up etcd", async () => {
+test("a Velero backup does not count as an etcd backup", async () => {
   const cluster = withoutBackups();
   cluster.api[VELERO] = [velero({}, 5)];
   expect(await foundIn(cluster)).toEqual(["high backup-age"]);
@@ -106,7 +106,7 @@ test.each([
   ["10.0.1.3", []],
   ["10.0.0.2", ["high control-plane-nodes"]],
   ["127.0.0.1", ["high control-plane-nodes"]],
-])("without SSH the API servers' flags tell where etcd is: %s", async (host, found) => {
+])("without SSH, etcd's location comes from the API server flags: %s", async (host, found) => {
   const cluster = { ...readyCluster(), reachable: false };
   cluster.api[NODES].shift();
   cluster.api[NODES][0].status.addresses = [{ type: "InternalIP", address: "10.0.0.2" }];
@@ -118,7 +118,7 @@ test.each([
 test.each([
   ["v1.32.9", false],
   ["v1.32.10", true],
-])("the oldest etcd changes within a minor version: %s", async (gitVersion, isOld) => {
+])("the minimum etcd version depends on the Kubernetes patch release: %s", async (gitVersion, isOld) => {
   const cluster = readyCluster();
   cluster.api["/version"] = { gitVersion };
   for (const member of cluster.members) Object.assign(member, { version: "3.5.16" });
@@ -128,7 +128,7 @@ test.each([
 test.each([
   ["v1.34.4-aliyun.1", "a"],
   ["v1.34.4", "doks.digitalocean.com/node-pool"],
-])("other providers run etcd too: %s %s", async (gitVersion, label) => {
+])("etcd counts as provider-run on %s with label %s", async (gitVersion, label) => {
   const cluster = clusterOf(gitVersion, 0);
   cluster.api[NODES][0].metadata.labels = { [label]: "x" };
   cluster.api[VELERO] = [velero({}, 5)];

@@ -1,4 +1,4 @@
-// Rules in print: the generated page, and what `firedrill explain` says of one.
+// Renders rules for the generated docs page and for `firedrill explain`.
 
 import { messageText } from "../text/say.ts";
 import type { Rule } from "./rule.ts";

@@ -2,7 +2,7 @@ import { distinct } from "../text/lists.ts";
 import type { Component, Counted } from "./counted.ts";
 import type { Found, Unchecked } from "./rule.ts";
 
-/** Judges each process of a component by itself. Those whose metrics could not be read are told; the same reason once. */
+/** Evaluates each process of a component separately. Unreadable processes are reported, with duplicate reasons merged. */
 export function eachProcess(
   { processes, unread }: Component,
   judge: (counted: Counted) => Found | Unchecked | null | readonly Found[],

@@ -1,4 +1,5 @@
-// Whose etcd a job backs up. Gateways, vector databases and hosted control planes bring their own, and their snapshots don't save this cluster.
+// Determines whose etcd a job backs up. Gateways, vector databases and hosted control planes run their own, and those snapshots don't protect this
+// cluster.
 import type { Service } from "../core/kube/objects.ts";
 import { at } from "./keep.ts";
 import type { SeenPod } from "./seen.ts";
@@ -15,7 +16,7 @@ const OF_CLUSTER = /\/etc\/kubernetes|\/var\/lib\/(rancher|k0s)|\/etc\/ssl\/etcd
 const ON_CONTROL_PLANE = /node-role\.kubernetes\.io\/(control-?plane|master|etcd)/;
 const HOST = /([a-z0-9][a-z0-9.-]*)(:\d+)?/g;
 
-/** `spec` is the job's pod. Both "cluster" and "application" take evidence. */
+/** `spec` is the job's pod spec. Returns "unknown" unless there is evidence either way. */
 export function etcdOwner(namespace: string, spec: unknown, surroundings: Surroundings): "cluster" | "application" | "unknown" {
   const text = JSON.stringify(spec ?? {});
   const applications = surroundings.pods.filter(isApplicationEtcd);
@@ -33,7 +34,7 @@ function isApplicationEtcd({ isStatic, runsToEnd, namespace, container, images }
   return !isStatic && !runsToEnd && namespace !== "openshift-etcd" && (container === "etcd" || /(^|\/)etcd([:@]|$)/.test(images[0] ?? ""));
 }
 
-/** A Service outside the system's namespaces is an application's; one inside is when it sends to an application's etcd. */
+/** A Service outside the system namespaces belongs to an application. One inside does if it selects an application's etcd. */
 function leadsToApplication(host: string, namespace: string, services: readonly Service[], applications: readonly SeenPod[]): boolean {
   const labels = host.split(".");
   const svcAt = labels.indexOf("svc");
@@ -43,7 +44,7 @@ function leadsToApplication(host: string, namespace: string, services: readonly 
     const named = services.filter(({ metadata }) => metadata.name === name && metadata.namespace === where);
     const sendingTo = servicesOf(named);
     if (applications.some((pod) => sendingTo(pod).length > 0)) return true;
-    // One without a selector points at machines, as it would at the cluster's own etcd.
+    // A Service without a selector points at machines, as one for the cluster's own etcd would.
     return !SYSTEM_NAMESPACE.test(where) && (named.length === 0 ? svcAt >= 2 : named.some(({ spec }) => spec?.selector !== undefined));
   });
 }

@@ -1,4 +1,4 @@
-// From what was seen to the report: every rule once, accepted findings apart, and what nothing can be said about with the reason.
+// Builds the report from a snapshot. Runs every rule once, separates accepted findings, and lists what could not be checked and why.
 import { OTHER_SERVER } from "../core/kube/balanced-metrics.ts";
 import { type Acceptance, type ReadinessFinding, type ReadinessReport, SEVERITIES } from "../core/records/readiness.ts";
 import { distinct } from "../text/lists.ts";
@@ -28,7 +28,7 @@ export interface JudgeInput {
   readonly at: Date;
 }
 
-/** Pure: the same look gives the same report, in any language. */
+/** Pure: the same snapshot gives the same report, in any language. */
 export function judge({ cluster: look, rules, accepted, target, at }: JudgeInput, language: Language): ReadinessReport {
   const print = (text: Text): string => messageText(text, language);
   const judged = rules.map((rule) => ({ rule, said: judgeOne(rule, look, at.getTime()) }));
@@ -81,7 +81,7 @@ function findingOf({ id, severity }: Rule, found: Found, print: (text: Text) => 
   };
 }
 
-/** A name that ends in a star stands for all that begin like it. */
+/** A trailing star matches any suffix. */
 function isMeant({ finding }: Acceptance, id: string): boolean {
   return finding.endsWith("*") ? id.startsWith(finding.slice(0, -1)) : id === finding;
 }

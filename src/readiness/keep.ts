@@ -1,4 +1,4 @@
-// From objects as the API serves them to the few fields that rules look at.
+// Trims API objects to the few fields that rules use.
 import type { Node } from "../core/kube/objects.ts";
 import { isObject } from "../util/json.ts";
 import type { AnyObject } from "./read-list.ts";
@@ -6,7 +6,7 @@ import type { AggregatedApi, SeenPod, SeenWorkload, Webhook } from "./seen.ts";
 import { requireShape, type Shape, type Shaped } from "./shapes.ts";
 import { controllerOf } from "./workloads.ts";
 
-/** What is at a path of keys, or undefined. */
+/** The value at a path of keys, or undefined. */
 export function at(value: unknown, ...keys: readonly string[]): unknown {
   return keys.reduce<unknown>((found, key) => (isObject(found) ? found[key] : undefined), value);
 }
@@ -26,7 +26,7 @@ function textsAt(value: unknown, ...keys: readonly string[]): readonly string[] 
   return Array.isArray(found) ? found.map(String) : [];
 }
 
-/** An object without what only its own controllers read. */
+/** Validates an object and drops its managedFields. */
 export function keepWhole<S extends Shape>(shape: S, object: AnyObject): Shaped[S] {
   const whole = requireShape(shape, object);
   const { managedFields: _fields, ...metadata } = whole.metadata;
@@ -102,7 +102,7 @@ export function keepWebhooks(object: AnyObject): readonly Webhook[] {
     return {
       configuration: textAt(object, "metadata", "name"),
       name: textAt(webhook, "name"),
-      // v1's default.
+      // Fail is the default in v1.
       failClosed: textAt(webhook, "failurePolicy") !== "Ignore",
       service: name === "" ? null : { namespace, name },
     };

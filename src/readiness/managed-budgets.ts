@@ -1,4 +1,4 @@
-// Budgets that never allow an eviction on purpose: their operator sees the node cordoned, moves the work away, and then lets the pod go.
+// Budgets that deliberately allow no eviction. Their operator sees the cordon, moves the work away, then releases the pod.
 import type { PodDisruptionBudget } from "../core/kube/objects.ts";
 import type { SeenPod } from "./seen.ts";
 import { controllerOf, isServing, ownerKey } from "./workloads.ts";
@@ -7,7 +7,7 @@ import { controllerOf, isServing, ownerKey } from "./workloads.ts";
 const MOVE_ALONE: ReadonlySet<string> = new Set(["InstanceManager", "VirtualMachineInstance"]);
 const BUILT_IN: ReadonlySet<string> = new Set(["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController", "DaemonSet", "Job"]);
 
-/** The object whose operator writes a budget, "Cluster db"; null for one that a person or a chart wrote. */
+/** The object whose operator manages a budget, e.g. "Cluster db"; null if a person or a chart created it. */
 export function budgetManager({ metadata, spec }: PodDisruptionBudget): string | null {
   const owner = controllerOf(metadata) ?? metadata.ownerReferences?.[0];
   if (owner !== undefined && !BUILT_IN.has(owner.kind)) return `${owner.kind} ${owner.name}`;
@@ -16,7 +16,7 @@ export function budgetManager({ metadata, spec }: PodDisruptionBudget): string |
   return role !== undefined && cluster !== undefined && metadata.name === `postgres-${cluster}-pdb` ? `postgresql ${cluster}` : null;
 }
 
-/** `covered`: the pods that the budget selects. `podsOf`: all pods by `ownerKey`. */
+/** `covered` are the pods that the budget selects; `podsByOwner` has all pods by `ownerKey`. */
 export function isMovedByOperator(
   budget: PodDisruptionBudget,
   covered: readonly SeenPod[],

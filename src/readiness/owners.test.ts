@@ -1,4 +1,4 @@
-// Rules know a workload by what owns its pods.
+// Rules identify a workload by the owner of its pods.
 import { describe, expect, test } from "vitest";
 import { ago, checkReady, foundIn, pod, type ReadyCluster, readyCluster } from "../../test/support/ready-cluster.ts";
 
@@ -13,7 +13,7 @@ function addService({ api }: ReadyCluster, namespace: string, name: string, sele
   api["/api/v1/services"].push({ metadata: { namespace, name }, spec: { selector } });
 }
 
-/** The first is the primary. */
+/** The first instance is the primary. */
 function addInstances({ api }: ReadyCluster, kind: string, nodes: readonly string[], labels: Labels = {}): void {
   for (const [index, node] of nodes.entries()) {
     const role = index === 0 ? "primary" : "replica";
@@ -49,7 +49,7 @@ describe("replicas", () => {
     [["w-1"], ["medium single-replica/data/cluster/db"]],
     [["w-1", "w-1"], ["medium same-node/data/cluster/db"]],
     [["w-1", "w-2"], []],
-  ])("of an operator's own pods on %j", async (nodes, found) => {
+  ])("owned directly by an operator, on nodes %j", async (nodes, found) => {
     const cluster = readyCluster();
     addInstances(cluster, "Cluster", nodes);
     addService(cluster, "data", "db-rw", { role: "primary" });
@@ -60,7 +60,7 @@ describe("replicas", () => {
     ["instances of one operator", ownedBy("PostgresCluster", "db"), false, 0],
     ["a canary behind the same service", {}, true, 0],
     ["two applications", {}, false, 2],
-  ])("in workloads of one each: %s", async (_what, metadata, isShared, count) => {
+  ])("spread over single-replica workloads: %s", async (_what, metadata, isShared, count) => {
     const cluster = readyCluster();
     for (const [index, name] of ["a", "b"].entries()) {
       cluster.api["/apis/apps/v1/statefulsets"].push({ metadata: { namespace: "data", name, ...metadata }, spec: { replicas: 1 } });
@@ -76,7 +76,7 @@ test.each<[string, string, object, readonly string[]]>([
   ["of a class for placeholders", "StatefulSet", { priority: 1, priorityClassName: "overprovisioning" }, []],
   ["in a batch scheduler's queue", "Job", { schedulerName: "volcano" }, ["low pending-pods/data/cronjob/x"]],
   ["of a CronJob", "Job", {}, ["medium pending-pods/data/cronjob/x"]],
-])("a pod without a node, %s", async (_what, kind, spec, found) => {
+])("pending-pods evaluates an unscheduled pod: %s", async (_what, kind, spec, found) => {
   const cluster = readyCluster();
   const waiting = pod("data", "x-0", undefined, {}, kind, "x-29971234");
   const status = { phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", reason: "Unschedulable" }] };
@@ -108,12 +108,12 @@ describe("a fresh snapshot of an application's etcd", () => {
     ["by a short name in kube-system", job("kube-system", 5, "etcdctl --endpoints=store:2379 snapshot save a.db")],
     ["by the pods beside it", job("gateway", 5, "/snapshot.sh")],
     ["with a hosted control plane's paths", job("t", 5, "etcdctl --cacert=/etc/kubernetes/ca --endpoints=e-0.etcd.t.svc snapshot save a")],
-  ])("known %s, is no backup of the cluster", async (_what, fresh) => {
+  ])("recognized %s, does not count as a cluster backup", async (_what, fresh) => {
     expect(await foundIn(withJobs(fresh, stopped))).toEqual(["high backup-age"]);
     expect(await foundIn(withJobs(fresh))).toEqual(["high backup-age"]);
   });
 
-  test("a job that shows neither hides nothing, and alone is not checked", async () => {
+  test("a job of unknown ownership does not hide a stale backup, and alone leaves the rule unchecked", async () => {
     const fresh = job("other", 5, "etcdctl --endpoints=https://10.0.1.1:2379 snapshot save a.db");
     expect(await foundIn(withJobs(fresh, stopped))).toEqual(["high backup-age"]);
     const { findings, notChecked } = await checkReady(withJobs(fresh));
@@ -121,7 +121,7 @@ describe("a fresh snapshot of an application's etcd", () => {
   });
 });
 
-test("one backup's restore says nothing about another", async () => {
+test("restoring one backup does not vouch for another", async () => {
   const cluster = readyCluster();
   const restores = [
     { run: "A", playbook: "p", backup: "/a", at: ago(60), failure: "It is cut short." },

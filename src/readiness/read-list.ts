@@ -1,4 +1,4 @@
-// Lists of any size, page by page: of each object only what rules look at is kept, so that a cluster with a hundred thousand pods fits in memory.
+// Reads lists page by page and keeps only the fields that rules use, so that a hundred thousand pods fit in memory.
 import { errorLine, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { DeadlineError } from "../util/clock.ts";
@@ -9,11 +9,11 @@ export type RawKube = Pick<KubeClient, "raw">;
 export type AnyObject = Readonly<Record<string, unknown>>;
 
 const PAGE = 500;
-/** A page of large pods over a slow line. */
+/** Allows for a page of large pods over a slow link. */
 const PAGE_MS = 30_000;
 const GONE = 410;
 
-/** All objects at a path such as "/api/v1/pods", each cut to what `keep` returns. None where there is no such resource. */
+/** Lists all objects at a path such as "/api/v1/pods", each trimmed by `keep`. Empty if the resource doesn't exist. */
 export async function readList<T>(
   kube: RawKube | null,
   path: string,
@@ -29,7 +29,7 @@ export async function readList<T>(
       const { status, body } = await kube.raw(`${path}?${query}`, { deadlineMs: PAGE_MS }, signal);
       if (status === 404) return { value: [] };
       if (status === 401 || status === 403) return missing("forbidden", path.split("/").at(-1));
-      // The version that the first page showed was compacted in the meantime: from the start, once.
+      // The first page's resource version was compacted meanwhile, so start over, once.
       if (status === GONE && from !== "" && !isAgain) {
         [kept, from, isAgain] = [[], "", true];
         continue;
@@ -56,7 +56,7 @@ export async function readOne(kube: RawKube | null, path: string, signal: AbortS
   }, signal);
 }
 
-/** What `work` gives; an expected error is the reason why there is nothing. */
+/** Runs `work`, turning an expected error into a missing result. */
 export async function attempt<T>(work: () => Promise<Read<T>>, signal: AbortSignal): Promise<Read<T>> {
   try {
     return await work();

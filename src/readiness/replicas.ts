@@ -1,4 +1,4 @@
-// The pods that stand in for each other, known by what owns them. Operators own pods directly, or make one workload for each instance.
+// Groups pods into replicas by their owner. Operators either own pods directly or create one workload per instance.
 import { groupBy } from "../util/group-by.ts";
 import type { SeenPod, SeenWorkload } from "./seen.ts";
 import { controllerOf, isPlaceholder, ownerKey, staysOnNode, workloadKey } from "./workloads.ts";
@@ -10,7 +10,7 @@ export interface Replicas {
   readonly pods: readonly SeenPod[];
 }
 
-/** Without bare pods, and those that end, wait as placeholders or belong to their node. */
+/** Excludes bare, run-to-completion, placeholder and node-bound pods. */
 export function findReplicas(workloads: readonly SeenWorkload[], pods: readonly SeenPod[]): readonly Replicas[] {
   const byKey = new Map(workloads.map((workload) => [workloadKey(workload), workload]));
   const lasting = pods.filter((pod) => pod.owner !== null && !pod.runsToEnd && !staysOnNode(pod) && !isPlaceholder(pod));
@@ -20,7 +20,7 @@ export function findReplicas(workloads: readonly SeenWorkload[], pods: readonly 
     const operator = workload !== undefined && wanted === 1 ? controllerOf(workload.metadata) : null;
     const namespace = workload?.metadata.namespace ?? "";
     const parent = operator === null ? null : `${namespace}/${operator.kind.toLowerCase()}/${operator.name}`;
-    // One operator also makes workloads of different jobs, which differ in their first container.
+    // An operator may also create workloads with different roles; their first containers tell them apart.
     return { key, wanted, pods: own, family: parent === null ? key : `${parent}/${own[0]?.container ?? ""}` };
   });
   return [...groupBy(owned, ({ family }) => family)].map(([family, members]) => ({

@@ -1,4 +1,4 @@
-// Everything that rules judge, read once for all of them. An item that could not be read says why, and only the rules that need it are left out.
+// The data that rules evaluate, read once for all of them. An unreadable item carries its reason, and only the rules that need it are skipped.
 import type { Conventions } from "../core/kube/distributions.ts";
 import type { Lease, Node, PodDisruptionBudget, Service, Workload } from "../core/kube/objects.ts";
 import type { ClockOffset, Healer } from "../core/target/precautions.ts";
@@ -7,16 +7,16 @@ import type { MemberView, StrayMember } from "../core/target/view.ts";
 import type { Text } from "../text/say.ts";
 import type { Component } from "./counted.ts";
 
-/** One place where the control plane runs. */
+/** One control plane instance. */
 export interface Plane {
   readonly name: string;
-  /** Label topology.kubernetes.io/zone; null without. */
+  /** The label topology.kubernetes.io/zone; null if unset. */
   readonly zone: string | null;
 }
 
 export interface Planes {
   readonly all: readonly Plane[];
-  /** They are processes on the runner's own machine: nothing there is apart. */
+  /** Whether all instances are processes on the runner's machine, so that none is independent. */
   readonly oneMachine: boolean;
   /** The datastore is known to run on other machines. */
   readonly datastoreApart: boolean;
@@ -24,22 +24,22 @@ export interface Planes {
 
 export interface EtcdMember {
   readonly name: string;
-  /** As its image or it itself says. */
+  /** As reported by the member or its image tag. */
   readonly version: string | null;
-  /** What it says of itself; null where nobody gets to ask. */
+  /** The member's own status; null if etcd is unreachable. */
   readonly said: MemberView | null;
-  /** Null where it is not told. */
+  /** Null if not reported. */
   readonly quotaBytes: number | null;
 }
 
 export interface Etcd {
   readonly members: readonly EtcdMember[];
-  /** In the member list, with no process that could be found. */
+  /** Listed members for which no process was found. */
   readonly strays: readonly StrayMember[];
   readonly leader: string | null;
 }
 
-/** As much of a pod as rules look at: a large cluster has a hundred thousand. */
+/** Only the pod fields that rules use, since a large cluster has a hundred thousand pods. */
 export interface SeenPod {
   readonly namespace: string;
   readonly name: string;
@@ -50,24 +50,24 @@ export interface SeenPod {
   readonly leaving: boolean;
   /** RFC 3339. */
   readonly createdAt: string;
-  /** Message of the scheduler for a pod that it cannot place; null for any other. */
+  /** The scheduler's message for an unschedulable pod; otherwise null. */
   readonly unschedulable: string | null;
   readonly owner: { readonly kind: string; readonly name: string } | null;
-  /** A job's pod, or another that is not started again when it ends. */
+  /** Whether it is a Job's pod, or another that is not restarted after it completes. */
   readonly runsToEnd: boolean;
   readonly priority: number;
-  /** Empty without one. */
+  /** Empty if unset. */
   readonly priorityClass: string;
-  /** Another scheduler than the default one places it, such as a batch queue's. */
+  /** Whether a non-default scheduler places it, such as a batch queue's. */
   readonly hasOwnScheduler: boolean;
   /** Name of the first container. */
   readonly container: string;
-  /** Kept by the kubelet from a file on its node. */
+  /** Whether the kubelet runs it from a manifest file on its node. */
   readonly isStatic: boolean;
   /** Containers without a request for CPU or memory. */
   readonly withoutRequests: readonly string[];
   readonly images: readonly string[];
-  /** Of the first container. */
+  /** Command and arguments of the first container. */
   readonly args: readonly string[];
 }
 
@@ -80,7 +80,7 @@ export interface Webhook {
   readonly configuration: string;
   readonly name: string;
   readonly failClosed: boolean;
-  /** Null: outside of the cluster. */
+  /** Null if the webhook is outside the cluster. */
   readonly service: { readonly namespace: string; readonly name: string } | null;
 }
 
@@ -94,7 +94,7 @@ export interface HeldCertificate extends NodeCertificate {
   readonly node: string;
 }
 
-/** Of a kubelet's running configuration. */
+/** Settings from a kubelet's running configuration. */
 export interface KubeletSettings {
   readonly node: string;
   readonly rotatesCertificates: boolean;
@@ -104,25 +104,25 @@ export interface KubeletSettings {
 export interface SeenBackup {
   /** "CronJob kube-system/etcd-backup", "/mnt/backups/etcd-2026-12-20.db". */
   readonly where: string;
-  /** RFC 3339; null: it never succeeded. */
+  /** RFC 3339; null if it never succeeded. */
   readonly newestAt: string | null;
-  /** Null where that cannot be told. */
+  /** Null if unknown. */
   readonly offCluster: boolean | null;
-  /** Why only its age is known. */
+  /** The reason that only its age could be checked. */
   readonly unverified?: Text;
-  /** Why it is not a backup. */
+  /** The reason it does not count as a backup. */
   readonly problem?: Text;
 }
 
-/** A drill that restored a backup of this cluster: of each subject the last pass, and the failure that came after it. */
+/** A drill that restored a backup of this cluster. Each subject has its last pass, and any failure since. */
 export interface RestoreResult {
   /** The backup that was rehearsed; absent where the drill took its own. */
   readonly backup?: string;
-  /** Why it failed; absent for a pass. */
+  /** The reason it failed; absent for a pass. */
   readonly failure?: string;
-  /** A database in the cluster, which says nothing about the cluster itself. */
+  /** Set for a database in the cluster, whose restore proves nothing about the cluster itself. */
   readonly isOfDatabase?: true;
-  /** Restored through the API, as Velero does, which says nothing about a snapshot of etcd. */
+  /** Set for a restore through the API, as with Velero, which proves nothing about etcd snapshots. */
   readonly isOfObjects?: true;
   readonly run: string;
   readonly playbook: string;
@@ -132,7 +132,7 @@ export interface RestoreResult {
 
 export interface NodeMemory {
   readonly node: string;
-  /** The working set: what the kernel cannot take back. */
+  /** The working set: memory that the kernel cannot reclaim. */
   readonly usedBytes: number;
   readonly capacityBytes: number;
 }
@@ -170,7 +170,7 @@ export interface Seen {
 }
 export type Item = keyof Seen;
 
-/** Why an item is missing. */
+/** The reason an item is missing. */
 export interface Missing {
   readonly kind:
     | "noKube"
@@ -184,7 +184,7 @@ export interface Missing {
     | "notServed"
     | "disposable"
     | "notSampled";
-  /** A resource, or an error's sentence. */
+  /** A resource name or an error message. */
   readonly detail: string;
 }
 

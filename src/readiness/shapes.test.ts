@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkReady, readyCluster } from "../../test/support/ready-cluster.ts";
 
-/** The value with one field replaced, for each field; of a list only the first item. */
+/** Yields the value with each field replaced in turn. Only the first item of a list is visited. */
 function* replaced(value: unknown, by: unknown): Generator {
   if (typeof value !== "object" || value === null) return;
   for (const [key, inner] of Object.entries(value).slice(0, Array.isArray(value) ? 1 : undefined)) {
@@ -19,7 +19,7 @@ test.each([[null], [undefined], [7], ["x"], [[null]], [{}]])("no rule breaks on 
   }
 });
 
-test("an object of another shape costs the rules that need its list, and the reason names the field", async () => {
+test("a malformed object skips the rules that need its list, and the reason names the field", async () => {
   const cluster = readyCluster();
   cluster.api["/api/v1/services"] = [{ metadata: { name: "web" }, spec: { selector: null } }];
   const { notChecked, passed } = await checkReady(cluster);

@@ -1,4 +1,4 @@
-// What rules rely on in the API's objects. One of another shape costs the rules that need its list, not the whole check.
+// The shapes of API objects that rules rely on. A malformed object skips the rules that need its list, not the whole check.
 import { z } from "zod";
 import { errorOf } from "../core/errors.ts";
 import type { Lease, Node, Pod, PodDisruptionBudget, Service, Workload } from "../core/kube/objects.ts";
@@ -45,7 +45,7 @@ const SHAPES: Readonly<Record<Shape, z.ZodType>> = {
   Workload: object({ selector }),
 };
 
-/** Throws with the first field that differs. */
+/** Throws an error naming the first mismatched field. */
 export function requireShape<S extends Shape>(shape: S, value: unknown): Shaped[S] {
   const [issue] = SHAPES[shape].safeParse(value).error?.issues ?? [];
   if (issue === undefined) return value as Shaped[S];

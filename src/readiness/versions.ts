@@ -1,4 +1,4 @@
-// Versions as programs and images write them: "v1.34.4+rke2r1", "3.6.5".
+// Parses versions as programs and images report them: "v1.34.4+rke2r1", "3.6.5".
 
 export interface Version {
   readonly major: number;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { LabelSelector } from "../core/kube/objects.ts";
 import { selecting } from "./workloads.ts";
 
-test("a pod meets the selectors that name one of its labels, and those that name none", () => {
+test("a pod is only tested against selectors that name one of its labels or no label", () => {
   const budget = (name: string, selector: LabelSelector, namespace = "shop") => ({ metadata: { namespace, name }, selector });
   const others = Array.from({ length: 100 }, (_, index) => budget(`other-${index}`, { matchLabels: { app: `other-${index}` } }));
   const budgets = [

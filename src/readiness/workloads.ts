@@ -1,4 +1,4 @@
-// Pods and what they belong to.
+// Maps pods to their owners and selectors.
 import {
   type KubeMeta,
   type KubeObject,
@@ -10,25 +10,25 @@ import {
 import { groupBy } from "../util/group-by.ts";
 import type { SeenPod, SeenWorkload } from "./seen.ts";
 
-/** "shop/deployment/cart": the same from pod to pod. */
+/** A key that is the same for all pods of a workload, e.g. "shop/deployment/cart". */
 export function workloadKey({ kind, metadata }: SeenWorkload): string {
   return `${metadata.namespace ?? ""}/${kind.toLowerCase()}/${metadata.name}`;
 }
 
-/** The labels by which a ReplicaSet's name leads to its owner: a Deployment, or a Rollout of Argo. */
+/** Labels that link a ReplicaSet's name to its owner, a Deployment or an Argo Rollout. */
 const HASH_LABELS = [
   ["pod-template-hash", "deployment"],
   ["rollouts-pod-template-hash", "rollout"],
 ] as const;
 
-/** The same for what owns a pod; a bare pod stands for itself. */
+/** The workload key of a pod's owner. A bare pod is its own owner. */
 export function ownerKey({ namespace, name, owner, labels }: SeenPod): string {
   if (owner === null) return `${namespace}/pod/${name}`;
   for (const [label, kind] of owner.kind === "ReplicaSet" ? HASH_LABELS : []) {
     const hash = labels[label];
     if (hash !== undefined && owner.name.endsWith(`-${hash}`)) return `${namespace}/${kind}/${owner.name.slice(0, -hash.length - 1)}`;
   }
-  // A CronJob names each Job after its minute.
+  // A CronJob suffixes each Job's name with its scheduled minute.
   const cronJob = owner.kind === "Job" ? /^(.+)-[23]\d{7}$/.exec(owner.name)?.[1] : undefined;
   return cronJob === undefined ? `${namespace}/${owner.kind.toLowerCase()}/${owner.name}` : `${namespace}/cronjob/${cronJob}`;
 }
@@ -37,19 +37,19 @@ export function controllerOf({ ownerReferences }: KubeMeta): OwnerReference | nu
   return ownerReferences?.find(({ controller }) => controller === true) ?? null;
 }
 
-/** A drain leaves it where it is. */
+/** Whether a drain leaves the pod in place. */
 export function staysOnNode({ isStatic, owner }: SeenPod): boolean {
   return isStatic || owner?.kind === "DaemonSet";
 }
 
-/** It only takes room that other pods don't need, and is meant to wait while there is none. */
+/** Whether the pod only reserves spare capacity, and is expected to be pending when there is none. */
 export function isPlaceholder({ priority, priorityClass }: SeenPod): boolean {
   return priority < 0 || /over-?provision|placeholder|balloon|headroom/.test(priorityClass);
 }
 
 type Selecting<T> = (pod: Pick<SeenPod, "namespace" | "labels">) => readonly T[];
 
-/** Gives the objects that select a pod, by name. They are filed under one of their labels, so a pod doesn't meet every selector of the cluster. */
+/** Returns a lookup of the objects that select a pod, sorted by name. They are indexed by one label, so a pod isn't tested against every selector. */
 export function selecting<T extends KubeObject>(objects: readonly T[], selectorOf: (object: T) => LabelSelector | undefined): Selecting<T> {
   const filed = groupBy(objects, (object) => {
     const [label = []] = Object.entries(selectorOf(object)?.matchLabels ?? {});
@@ -62,14 +62,14 @@ export function selecting<T extends KubeObject>(objects: readonly T[], selectorO
       .toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
 }
 
-/** Gives the services that send to a pod. One with an empty selector sends to none. */
+/** Returns a lookup of the Services that select a pod. An empty selector selects none. */
 export function servicesOf(services: readonly Service[]): Selecting<Service> {
   return selecting(services, ({ spec: { selector = {} } = {} }) =>
     Object.keys(selector).length === 0 ? undefined : { matchLabels: selector },
   );
 }
 
-/** Takes requests now. */
+/** Whether the pod currently receives traffic. */
 export function isServing({ ready, leaving }: SeenPod): boolean {
   return ready && !leaving;
 }

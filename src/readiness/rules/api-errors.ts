@@ -4,7 +4,7 @@ import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
 
 const MAX_COUNT = 0.01;
-/** A single error among a hundred is chance. */
+/** A single error in a hundred requests may be noise. */
 const FEWEST_FAILED = 3;
 const FEWEST = 100;
 
@@ -18,7 +18,7 @@ export const apiErrors = defineRule({
   source: "https://github.com/kubernetes-monitoring/kubernetes-mixin/blob/master/config.libsonnet",
   judge: ({ apiCounts }) =>
     eachProcess(apiCounts, (counts) => {
-      // An error of a node or a pod behind the server is none of its own.
+      // Errors proxied from a node or pod are not the API server's.
       const all = growth(counts, 'apiserver_request_total{subresource!="proxy"}');
       const failed = growth(counts, 'apiserver_request_total{subresource!="proxy",code=~"5.."}');
       if (failed >= FEWEST_FAILED && failed / all >= MAX_COUNT)

@@ -5,7 +5,7 @@ import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
 
 const SLOW_MS = 1000;
-/** Of one object; lists may take up to 30 s. What is passed on to a node or a pod is not the server's time. */
+/** Single-object requests only, since lists may take up to 30 s. Proxied requests don't reflect the server's own latency. */
 const SINGLE = 'apiserver_request_sli_duration_seconds{verb!~"LIST|WATCH|WATCHLIST|CONNECT|DELETECOLLECTION",subresource!="proxy"}';
 
 export const apiLatency = defineRule({

@@ -3,7 +3,7 @@ import { formatDuration } from "../../util/duration.ts";
 import { defineRule, type Found, type Unchecked } from "../rule.ts";
 
 const HOUR_MS = 3_600_000;
-/** A daily job, and the time that it takes. */
+/** Allows for a daily job plus its run time. */
 const OLD_MS = 26 * HOUR_MS;
 
 const WITHOUT_ETCD = {

@@ -2,7 +2,7 @@ import { counted, say } from "../../text/say.ts";
 import { defineRule, type Found } from "../rule.ts";
 
 const DAY_MS = 86_400_000;
-/** kubeadm's are good for a year: a month is time to renew them in working hours. */
+/** kubeadm's certificates last a year; a month leaves time to renew them during working hours. */
 const SOON_DAYS = 30;
 const URGENT_DAYS = 7;
 /** Replacing an authority takes a plan and several rollouts. */

@@ -1,7 +1,7 @@
 import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
 
-/** etcd warns from a second between peers: server/etcdserver/api/rafthttp/probing_status.go. */
+/** etcd warns when peers are a second apart: server/etcdserver/api/rafthttp/probing_status.go. */
 const APART_MS = 1000;
 
 export const clocks = defineRule({
@@ -14,7 +14,7 @@ export const clocks = defineRule({
   source: "https://github.com/etcd-io/etcd/blob/main/server/etcdserver/api/rafthttp/probing_status.go",
   judge: ({ clocks: offsets }) => {
     const sorted = offsets.map(({ offsetMs }) => offsetMs).toSorted((a, b) => a - b);
-    // Of the middle one: the runner's own clock may be what is wrong.
+    // Compare with the median, because the runner's own clock may be the wrong one.
     const middle = sorted[Math.floor(sorted.length / 2)] ?? 0;
     return offsets.flatMap(({ node, offsetMs, withinMs }) => {
       const apart = Math.abs(offsetMs - middle);

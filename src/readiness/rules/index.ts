@@ -1,4 +1,4 @@
-// THE registration point of rules: one import and one line each, in the order of reports.
+// The rule registry: one import and one line per rule, in report order.
 import type { Rule } from "../rule.ts";
 import { aggregatedApis } from "./aggregated-apis.ts";
 import { apiErrors } from "./api-errors.ts";

@@ -1,7 +1,7 @@
 import { say } from "../../text/say.ts";
 import { defineRule, type Found, type Unchecked } from "../rule.ts";
 
-/** Four times the lease's default of 15 s: clocks may differ, and a takeover takes up to 22 s. */
+/** Four times the default lease duration of 15 s, since clocks may differ and a takeover takes up to 22 s. */
 const STALE_MS = 60_000;
 
 export const leaderElection = defineRule({

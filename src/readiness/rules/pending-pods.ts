@@ -5,7 +5,7 @@ import { defineRule } from "../rule.ts";
 import { isPlaceholder, ownerKey } from "../workloads.ts";
 
 const MINUTE_MS = 60_000;
-/** An autoscaler that adds a node takes some minutes. */
+/** An autoscaler needs a few minutes to add a node. */
 const LONG_MIN = 5;
 
 export const pendingPods = defineRule({
@@ -24,7 +24,7 @@ export const pendingPods = defineRule({
     return [...groupBy(stuck, ownerKey)].map(([owner, of]) => ({
       subject: owner,
       what: say`${counted(of.length, "pod")} of ${owner} found no node for ${formatDuration(Math.max(...of.map(minutesOf)) * MINUTE_MS)}.`,
-      // A batch scheduler keeps its queue as pods without a node.
+      // A batch scheduler queues work as unscheduled pods.
       ...(of.every(({ runsToEnd, hasOwnScheduler }) => runsToEnd && hasOwnScheduler) && { severity: "low" as const }),
       evidence: [...new Set(of.map(({ unschedulable }) => unschedulable ?? ""))],
     }));

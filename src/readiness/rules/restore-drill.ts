@@ -19,7 +19,7 @@ export const restoreDrill = defineRule({
     const ofCluster = passes.filter(({ isOfDatabase }) => isOfDatabase !== true);
     const last = ofCluster.find(({ isOfObjects }) => isOfObjects !== true || datastore !== "etcd");
     const daysSince = ({ at }: RestoreResult): number => Math.floor((nowMs - Date.parse(at)) / DAY_MS);
-    // One backup's pass says nothing about another.
+    // A successful restore of one backup proves nothing about another.
     const forgotten = passes.filter(
       (pass) =>
         pass !== last &&

@@ -8,7 +8,7 @@ const PODS = "/api/v1/pods";
 const BUDGETS = "/apis/policy/v1/poddisruptionbudgets";
 const LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
 
-/** One fault each, and every finding that it makes. */
+/** One fault per entry, with all the findings it causes. */
 const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) => void, found: readonly string[]])[] = [
   ["two control plane nodes", ({ api }) => void api[NODES].splice(0, 1), ["high control-plane-nodes"]],
   [
@@ -231,7 +231,7 @@ const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) =
   ],
 ];
 
-test("a healthy cluster has nothing to find, and every rule is checked in full", async () => {
+test("a healthy cluster has no findings and passes every rule", async () => {
   const report = await checkReady(readyCluster());
   expect(report.findings).toEqual([]);
   expect(report.notChecked).toEqual([]);
@@ -244,7 +244,7 @@ test.each(FAULTS)("%s", async (_name, fault, found) => {
   expect(await foundIn(cluster)).toEqual(found);
 });
 
-test("every rule finds something above, and says it in Chinese as well", async () => {
+test("every rule is triggered by some fault and has a Chinese translation", async () => {
   const seen = new Set<string>();
   for (const [, fault] of FAULTS) {
     const cluster = readyCluster();

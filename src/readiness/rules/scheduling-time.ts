@@ -14,7 +14,7 @@ export const schedulingTime = defineRule({
   needs: ["schedulerCounts"],
   source: "https://github.com/kubernetes/community/blob/main/sig-scalability/slos/pod_startup_latency.md",
   judge: ({ schedulerCounts }) => {
-    // Only the one that leads places pods.
+    // Only the leader schedules pods.
     const times = schedulerCounts.processes.map((counted) => ({
       process: counted.process,
       ms: p99Ms(counted, "scheduler_pod_scheduling_sli_duration_seconds"),

@@ -16,7 +16,7 @@ export const singleReplica = defineRule({
   judge: ({ workloads, pods, services }) => {
     const sendingTo = servicesOf(services);
     const replicas = findReplicas(workloads, pods);
-    // A canary, or blue and green, are several workloads behind one service.
+    // Canary and blue-green deployments put several workloads behind one Service.
     const behind = groupBy(
       replicas.flatMap((each) => servicesBefore(each, sendingTo)),
       (service) => service,

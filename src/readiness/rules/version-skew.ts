@@ -21,7 +21,7 @@ export const versionSkew = defineRule({
     if (serverMinor === undefined) return [];
     const byVersion = groupBy(nodes, ({ status }) => status?.nodeInfo?.kubeletVersion ?? "");
     return [...byVersion].flatMap(([version, on]) => {
-      // What only plays a kubelet calls itself otherwise: "kwok-0.7.0".
+      // Simulated kubelets use other version formats, such as "kwok-0.7.0".
       const minor = version.startsWith("v") ? parseVersion(version)?.minor : undefined;
       if (minor === undefined) return [];
       const most = minor < 25 ? MAX_BEHIND_BEFORE_25 : MAX_BEHIND;

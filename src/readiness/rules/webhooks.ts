@@ -15,7 +15,7 @@ export const webhooks = defineRule({
   judge: ({ webhooks: all, services, pods }) =>
     all.flatMap(({ configuration, name, failClosed, service }) => {
       const own = services.filter(({ metadata }) => metadata.namespace === service?.namespace && metadata.name === service?.name);
-      // Without a selector somebody else fills in its endpoints.
+      // Without a selector, the endpoints are managed externally.
       if (!failClosed || service === null || own.some(({ spec }) => spec?.selector === undefined)) return [];
       const sendingTo = servicesOf(own);
       const ready = pods.filter((pod) => isServing(pod) && sendingTo(pod).length > 0).length;

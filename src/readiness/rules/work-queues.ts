@@ -19,7 +19,7 @@ export const workQueues = defineRule({
       return gauge(counts, "workqueue_depth").flatMap(({ labels, value }) => {
         const queue = labels.get("name") ?? "";
         const was = before.get(queue) ?? 0;
-        // Less than before: it is being worked off.
+        // A shrinking queue is being worked off.
         return was < MANY || value < was
           ? []
           : [

@@ -19,7 +19,7 @@ export const controlPlaneZones = defineRule({
     if (all.some(({ zone }) => zone === null))
       return [{ unchecked: say`control plane nodes have no label topology.kubernetes.io/zone: label them with their zone, rack or host` }];
     return [...groupBy(all, ({ zone }) => zone ?? "")].flatMap(([zone, planes]) =>
-      // Without these, what is left is no majority.
+      // Report a zone whose loss would leave no majority.
       planes.length * 2 < all.length
         ? []
         : [

@@ -5,7 +5,7 @@ import { eachProcess } from "../../each-process.ts";
 import { defineRule } from "../../rule.ts";
 
 const SLOW_MS = 10;
-/** The heartbeat's default: a follower no longer hears of its leader in time. */
+/** The default heartbeat interval; beyond it, followers don't hear from the leader in time. */
 const FAILING_MS = 100;
 
 export const etcdFsync = defineRule({

@@ -3,7 +3,7 @@ import { capped } from "../../../util/capped.ts";
 import { defineRule, type Found } from "../../rule.ts";
 import { isOlder, parseVersion } from "../../versions.ts";
 
-/** Oldest etcd that kubeadm takes, from this release of Kubernetes on: cmd/kubeadm/app/constants, MinExternalEtcdVersion. */
+/** Oldest etcd that kubeadm accepts, from each Kubernetes release on: cmd/kubeadm/app/constants, MinExternalEtcdVersion. */
 const WANTED = [
   { since: "1.34.2", etcd: "3.5.24" },
   { since: "1.34.0", etcd: "3.5.21" },
@@ -15,7 +15,7 @@ const WANTED = [
   { since: "1.31.0", etcd: "3.5.11" },
 ] as const;
 
-/** First patch release from which the next minor version is safe to go to: etcd.io, upgrade_3_6 and upgrade_3_7. */
+/** First patch release from which upgrading to the next minor version is safe: etcd.io, upgrade_3_6 and upgrade_3_7. */
 const TRAPS = [
   { minor: 5, next: "3.6", first: "3.5.32" },
   { minor: 6, next: "3.7", first: "3.6.11" },
