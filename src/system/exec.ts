@@ -1,4 +1,4 @@
-// The one place that runs other programs to their end. Arguments are arrays: there is no shell, so nothing is ever interpreted.
+// The only place that runs other programs to completion. Arguments are arrays and there is no shell, so nothing is interpreted.
 import { existsSync } from "node:fs";
 import { access, constants, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
@@ -13,57 +13,57 @@ export interface Owner {
   readonly gid: number;
 }
 
-/** A program that ended: what was run and what came of it, fit for a journal or a bug report. */
+/** The command and outcome of a finished program, safe for a journal or bug report. */
 export interface ToolResult {
   readonly argv: readonly string[];
   readonly exitCode: number;
   readonly stdout: string;
-  /** The last 4 KiB of standard error, secrets taken out. */
+  /** The last 4 KiB of stderr, with secrets redacted. */
   readonly stderrTail: string;
   readonly tookMs: number;
 }
 
 export interface ToolOptions {
   readonly cwd?: string;
-  /** Added to our own environment; an undefined value takes a variable away. */
+  /** Added to our own environment. An undefined value unsets a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** Folders to look for programs in before those of our own PATH, as PATH lists them. */
+  /** Folders to search before our own PATH, in PATH format. */
   readonly pathFirst?: string;
-  /** Longest the program may run, in milliseconds; then it gets SIGTERM, and SIGKILL five seconds later. */
+  /** Timeout, after which the program gets SIGTERM, and SIGKILL five seconds later. */
   readonly timeoutMs: number;
-  /** Gives the result of a program that ended with an error instead of throwing TOOL_FAILED. */
+  /** Returns the result of a failed program instead of throwing TOOL_FAILED. */
   readonly allowFailure?: boolean;
-  /** Its standard input; by default there is none. Secrets go here, never into arguments. */
+  /** Standard input, none by default. Pass secrets here, never as arguments. */
   readonly input?: string | Uint8Array | Readable;
-  /** A file that is its standard input. */
+  /** A file to use as standard input. */
   readonly inputFile?: string;
-  /** A file that takes its standard output, so that any size passes; `stdout` of the result is then empty. */
+  /** A file that receives stdout, with no size limit. The result's `stdout` is then empty. */
   readonly outputFile?: string;
   /**
-   * In a process group and session of its own: a Ctrl-C at the terminal is for us to act upon, and must not end what an undo is running. Linux shares out the
-   * processor by session (autogroup), so what has much to do runs as fast as from a shell, and takes no time from the probes.
+   * Runs in its own process group and session, so that Ctrl-C reaches only us and cannot interrupt an undo. Linux also shares CPU by session
+   * (autogroup), so a busy program runs as fast as from a shell and takes no time from the probes.
    */
   readonly ownGroup?: boolean;
-  /** Whom it runs as; only root can choose. */
+  /** The user to run as. Needs root. */
   readonly owner?: Owner | undefined;
-  /** Told each line of its standard output and error as it comes. */
+  /** Called with each line of stdout and stderr as it arrives. */
   readonly onLine?: (line: string) => void;
-  /** False keeps no output but the end of standard error, so that any amount passes `onLine`. */
+  /** If false, only the tail of stderr is kept, so `onLine` can handle unlimited output. */
   readonly buffer?: boolean;
-  /** It ends when we do, also by SIGKILL, and has a process group of its own. */
+  /** Runs in its own process group and dies with us, even if we get SIGKILL. */
   readonly tied?: boolean;
-  /** The command line for results and errors, where the real one is wrapped in another. */
+  /** The command line to show in results and errors, if the real one is wrapped. */
   readonly shownAs?: readonly string[];
 }
 
-/** A program that stays, spoken to through its standard streams. */
+/** A long-running program, driven through its standard streams. */
 export interface RunningTool {
   readonly stdin: Writable;
   readonly stdout: Readable;
   readonly stderr: Readable;
   /** Settles when it has ended; never rejects. */
   readonly ended: Promise<{ readonly exitCode: number; readonly error: FiredrillError | null }>;
-  /** SIGKILL to the program on this machine. */
+  /** Sends SIGKILL to the local process. */
   readonly kill: () => void;
 }
 
@@ -71,13 +71,13 @@ const TAIL_CHARS = 4096;
 const STDOUT_MAX_CHARS = 16 * 1024 * 1024;
 const KILL_AFTER_MS = 5000;
 
-/** Runs a program to its end. Throws TOOL_MISSING, TOOL_FAILED or TIMED_OUT, or the signal's reason when aborted. */
+/** Runs a program to completion. Throws TOOL_MISSING, TOOL_FAILED or TIMED_OUT, or the signal's reason when aborted. */
 export async function runTool(file: string, args: readonly string[], options: ToolOptions, signal: AbortSignal): Promise<ToolResult> {
   signal.throwIfAborted();
-  // Loaded when first needed: it costs a tenth of a second that `firedrill validate` does not have to spend.
+  // Loaded lazily, which saves `firedrill validate` about 100 ms.
   const { execa } = await import("execa");
   if (options.inputFile !== undefined) await access(options.inputFile, constants.R_OK);
-  // Made first, so that it is private from its first byte on.
+  // Create it up front, so that it is private from the first byte.
   if (options.outputFile !== undefined) await writeFile(options.outputFile, "", { mode: 0o600 });
   const [program = file, ...rest] = options.tied === true ? tiedArgv([file, ...args]) : [file, ...args];
   let lastLines = "";
@@ -109,7 +109,7 @@ export async function runTool(file: string, args: readonly string[], options: To
   const exitCode = result.exitCode ?? -1;
   const ended: ToolResult = { argv, exitCode, stdout: text(result.stdout), stderrTail, tookMs: Math.round(result.durationMs) };
   if (result.failed && options.allowFailure !== true) throw toolFailure(ended, result.signal);
-  // A program that got only a part of its input, or whose output was lost, may well exit with 0.
+  // A program can exit with 0 even though its input was truncated or its output lost.
   if (result.failed && exitCode === 0 && options.tied === true)
     throw result.cause instanceof Error ? result.cause : toolFailure(ended, result.signal);
   return ended;
@@ -125,16 +125,16 @@ export function missingProgram(file: string, cause?: unknown): FiredrillError {
   return errorOf("TOOL_MISSING", say`there is no program "${file}" on this machine`, say`install it, or put it on PATH`, cause);
 }
 
-/** The end of what a program printed, fit for a journal. It is cut after the redaction, or half a key would stay. */
+/** The tail of a program's output, safe for a journal. Redacts before truncating, or half a key could survive. */
 export function outputTail(output: string): string {
   return redactOutput(output.slice(-16 * TAIL_CHARS), process.env).slice(-TAIL_CHARS);
 }
 
-/** Starts a program that stays until its standard input ends, or it is killed. It is in a process group of its own (see `ownGroup`). */
+/** Starts a program that runs until its stdin closes or it is killed. It gets its own process group (see `ownGroup`). */
 export async function startTool(file: string, args: readonly string[]): Promise<RunningTool> {
   const { execa } = await import("execa");
   const child = execa(file, args, { reject: false, buffer: false, stdin: "pipe", detached: true, forceKillAfterDelay: false });
-  // Writing to a program that has just ended is no event of its own: `ended` tells.
+  // Ignore write errors after the program exits. `ended` reports the exit.
   child.stdin.on("error", () => undefined);
   const ended = (async () => {
     const result = await child;
@@ -144,12 +144,12 @@ export async function startTool(file: string, args: readonly string[]): Promise<
   return { stdin: child.stdin, stdout: child.stdout, stderr: child.stderr, ended, kill: () => child.kill("SIGKILL") };
 }
 
-/** A command line that can be pasted into a shell: every argument that needs quotes has them, and secrets are taken out. */
+/** Formats a command line for pasting into a shell, with quoting and with secrets redacted. */
 export function printArgv(argv: readonly string[]): string {
   return redact(argv.map((arg) => (/^[\w@%+=:,./-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", `'\\''`)}'`)).join(" "));
 }
 
-/** Where a program is looked for by its name, with `pathFirst` of the options. */
+/** The folders searched for a program, starting with `pathFirst`. */
 export function programFolders(pathFirst = ""): readonly string[] {
   return joinPaths(pathFirst, process.env["PATH"] ?? "").split(delimiter);
 }

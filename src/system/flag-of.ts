@@ -1,4 +1,4 @@
-/** The value of `--name=value` or `--name value`; the last one counts, as for the programs. Undefined when it is not given. */
+/** The value of `--name=value` or `--name value`, or undefined. The last one wins, as in the programs themselves. */
 export function flagOf(args: readonly string[], name: string): string | undefined {
   let value: string | undefined;
   for (const [index, arg] of args.entries()) {

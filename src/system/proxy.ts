@@ -1,4 +1,4 @@
-// Which proxy a connection goes through: the kubeconfig's, else that of the environment, by the rules of Go (golang.org/x/net/http/httpproxy).
+// Selects a connection's proxy from the kubeconfig, or else from the environment by Go's rules (golang.org/x/net/http/httpproxy).
 
 import { Agent, type AgentOptions } from "node:https";
 import { BlockList, isIP, isIPv6 } from "node:net";
@@ -8,7 +8,7 @@ import { proxyVariables } from "./tool-env.ts";
 
 const KINDS: ReadonlySet<string> = new Set(["http:", "https:", "socks5:", "socks5h:"]);
 
-/** `said`: what the kubeconfig has to say of it (see Kubeconfig.proxy). Null: the connection is direct. */
+/** `configured` is the kubeconfig's setting (see Kubeconfig.proxy). Returns null for a direct connection. */
 export function proxyFor(url: URL, said: string | null, variables: ReturnType<typeof proxyVariables> = proxyVariables()): URL | null {
   if (said === "none") return null;
   if (said !== null) return parseProxy(said, say`correct proxy-url in the kubeconfig: its URL begins with http://, https:// or socks5://`);
@@ -20,12 +20,12 @@ export function proxyFor(url: URL, said: string | null, variables: ReturnType<ty
   );
 }
 
-/** An agent that goes through a proxy, where there is one. `signal` hangs up on a proxy that never answers CONNECT. */
+/** Creates an agent that uses the proxy, if any. `signal` disconnects from a proxy that never answers CONNECT. */
 export async function agentThrough(proxy: URL | null, options: AgentOptions, signal?: AbortSignal): Promise<Agent> {
   if (proxy === null) return new Agent(options);
   if (proxy.protocol.startsWith("socks")) {
     const { SocksProxyAgent } = await import("socks-proxy-agent");
-    // Names are looked up behind the proxy, as kubectl has it.
+    // Let the proxy resolve names, as kubectl does.
     return new SocksProxyAgent(proxy.href.replace(/^socks5:/, "socks5h:"), options);
   }
   const { HttpsProxyAgent } = await import("hpagent");
@@ -33,7 +33,7 @@ export async function agentThrough(proxy: URL | null, options: AgentOptions, sig
   return new HttpsProxyAgent({ ...options, proxy, proxyRequestOptions });
 }
 
-/** For sentences: without user and password. */
+/** The proxy's URL for messages, without user and password. */
 export function proxyName({ protocol, host }: URL): string {
   return `${protocol}//${host}`;
 }
@@ -50,7 +50,7 @@ function parseProxy(text: string, cure: Message): URL {
   );
 }
 
-/** Names, addresses and networks, each with a port or without; this machine itself always. */
+/** Matches NO_PROXY entries: names, addresses and networks, with optional ports. Loopback always matches. */
 function isExcept(url: URL, list: string): boolean {
   const host = url.hostname.replace(/^\[|\]$/g, "").toLowerCase();
   if (host === "localhost" || host.startsWith("127.") || host === "::1") return true;

@@ -1,5 +1,5 @@
-// A POSIX shell on another machine that stays open, so that asking costs milliseconds and not the start of a program. What it runs is our own
-// script text; what varies reaches it as quoted words, which it can only read as values.
+// A persistent POSIX shell on another machine, so that a command takes milliseconds instead of a process start. It runs only our own script text.
+// Variable data is passed as quoted words and never interpreted.
 
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
@@ -8,7 +8,6 @@ import { type Deferred, deferred } from "../util/deferred.ts";
 import { randomHex } from "../util/random.ts";
 import { type RunningTool, startTool } from "./exec.ts";
 
-/** What a script came to. */
 export interface ScriptResult {
   readonly exitCode: number;
   readonly stdout: string;
@@ -16,7 +15,7 @@ export interface ScriptResult {
   readonly tookMs: number;
 }
 
-/** Thrown when the shell went away; `said` is what the program that leads to it printed on standard error. */
+/** Thrown when the shell is gone. `said` holds the stderr of the program that connects to it. */
 export class SessionLost extends Error {
   readonly said: string;
   constructor(said: string) {
@@ -27,8 +26,8 @@ export class SessionLost extends Error {
 }
 
 /**
- * Marks begin and end of each answer on both streams: nothing else that is printed can be taken for one. The script runs in a shell of its own
- * (variables, `cd` and `exit` end with it), and cannot eat the requests that follow it on standard input.
+ * Brackets each response with unique markers on both streams. The script runs in a subshell, so variables, `cd` and `exit` don't persist, and it
+ * cannot consume later requests from stdin.
  */
 const PREAMBLE = `fd() {
 fd_m=$1; fd_t=$2; shift 2
@@ -38,12 +37,12 @@ fd_c=$?
 printf '\\n%s>%d\\n' "$fd_m" "$fd_c"; printf '\\n%s>\\n' "$fd_m" >&2
 }
 `;
-/** $$ stays the shell's own pid in the shell that a script runs in. */
+/** In a subshell, $$ is still the parent shell's pid. */
 const OWN_GROUP = `read -r fd_l <"/proc/$$/stat" && set -- \${fd_l##*) } && echo "$3"`;
 const MAX_BYTES = 64 * 1024 * 1024;
 const TAIL = 96;
 
-/** One shell; one request at a time. */
+/** A shell that serves one request at a time. */
 export class ShellSession {
   readonly #tool: RunningTool;
   #group: number | null = null;
@@ -64,8 +63,8 @@ export class ShellSession {
   }
 
   /**
-   * Starts the program that leads to the shell, e.g. `docker exec -i NODE sh`, and waits for the shell to answer. `setup`: lines of shell for
-   * everything that it will run, such as a PATH.
+   * Starts the program that connects to the shell, e.g. `docker exec -i NODE sh`, and waits for a response. `setup` is shell code that applies to
+   * all scripts, such as setting PATH.
    */
   static async open(file: string, args: readonly string[], timeoutMs: number, signal: AbortSignal, setup = ""): Promise<ShellSession> {
     const session = new ShellSession(await startTool(file, args), setup);
@@ -78,22 +77,22 @@ export class ShellSession {
     return session;
   }
 
-  /** The shell's process group on its machine: what hangs in it can be ended from outside, also when the shell itself is gone. */
+  /** The shell's process group on its machine. Use it to kill hung scripts from outside, even after the shell is gone. */
   get group(): number | null {
     return this.#group;
   }
 
-  /** A script did not end in its time, and may go on where it runs. */
+  /** Whether a script timed out. It may still be running remotely. */
   get timedOut(): boolean {
     return this.#timedOut;
   }
 
-  /** False once it is of no more use. */
+  /** False once the session is unusable. */
   get alive(): boolean {
     return this.#lost === null;
   }
 
-  /** Throws SessionLost when the shell is gone, DeadlineError when time is up, the signal's reason when aborted; it is of no use after any of these. */
+  /** Throws SessionLost if the shell is gone, DeadlineError on timeout, or the signal's reason on abort. Each of these ends the session. */
   async run(script: string, args: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<ScriptResult> {
     if (this.#lost !== null) throw this.#lost;
     if (this.#current !== null) throw new Error("one request at a time");
@@ -121,7 +120,6 @@ export class ShellSession {
     }
   }
 
-  /** Lets go of the shell. */
   close(): void {
     this.#lost ??= new SessionLost("it was closed");
     this.#tool.stdin.end();
@@ -136,7 +134,7 @@ export class ShellSession {
   }
 }
 
-/** What is between the two marks on one stream. */
+/** Collects the output between the two markers on one stream. */
 class Answer {
   readonly #begin: Buffer;
   readonly #before: Buffer;
@@ -160,7 +158,7 @@ class Answer {
     if (this.#ended) return;
     this.#chunks.push(chunk);
     this.#size += chunk.length;
-    // The mark may come in two pieces; looking only where it can be keeps a long answer from being searched again and again.
+    // The marker may span two chunks. Search only the recent part, so that long output is not rescanned.
     const recent = this.#tail + chunk.toString("latin1");
     this.#tail = recent.slice(-TAIL);
     const end = this.#end.exec(recent);
@@ -205,12 +203,12 @@ class Request {
       tooMuch,
     );
     this.err = new Answer(mark, ended, tooMuch);
-    // A session that is lost while nobody waits any more is not an unhandled rejection.
+    // Avoids an unhandled rejection if the session is lost with no caller waiting.
     this.settled.promise.catch(() => undefined);
   }
 }
 
-/** A word that a POSIX shell reads as exactly this text: inside single quotes nothing but a single quote means anything. */
+/** Quotes a word for a POSIX shell. Inside single quotes, only the single quote is special. */
 export function quote(word: string): string {
   if (word.includes("\0")) throw errorOf("USAGE", say`an argument holds a zero byte`);
   return `'${word.replaceAll("'", `'\\''`)}'`;

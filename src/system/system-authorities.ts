@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 
-/** Where distributions keep them; Go's list (crypto/x509/root_linux.go). */
+/** CA bundle locations, from Go's list (crypto/x509/root_linux.go). */
 const BUNDLES = [
   "/etc/ssl/certs/ca-certificates.crt",
   "/etc/pki/tls/certs/ca-bundle.crt",
@@ -9,13 +9,13 @@ const BUNDLES = [
   "/etc/ssl/cert.pem",
 ];
 
-/** The authorities that this machine trusts, as kubectl does; a company's own are among them. Null: Node's own list has to do. */
+/** The system's trusted CAs, including a company's own, as kubectl uses them. Null means falling back to Node's list. */
 export function systemAuthorities(): Buffer | null {
   for (const file of BUNDLES) {
     try {
       return readFileSync(file);
     } catch {
-      // The next distribution's.
+      // Try the next location.
     }
   }
   return null;

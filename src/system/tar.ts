@@ -4,7 +4,7 @@ import { create, Parser, type ReadEntry } from "tar";
 export interface EntryPiece {
   readonly name: string;
   readonly bytes: Buffer;
-  /** An entry's first piece is long enough to tell its format, or is all of it. */
+  /** An entry's first piece is long enough to detect its format, or is the entire entry. */
   readonly isFirst: boolean;
 }
 
@@ -14,7 +14,7 @@ export function beginsLikeTar(head: Buffer): boolean {
   return head.toString("latin1", 257, 262) === "ustar";
 }
 
-/** The files of an archive, piece by piece; nothing is written to the paths that it names. Throws when the archive is damaged or cut short. */
+/** Streams an archive's files without writing to their paths. Throws if the archive is damaged or truncated. */
 export async function* tarPieces(source: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncGenerator<EntryPiece, void, void> {
   const ready: EntryPiece[] = [];
   const onReadEntry = (entry: ReadEntry): void => {
@@ -41,7 +41,7 @@ export async function* tarPieces(source: AsyncIterable<Buffer> | Iterable<Buffer
   yield* ready;
 }
 
-/** Packs `names` of the folder `cwd` below `prefix`, gzipped, without anything that depends on this machine. */
+/** Packs `names` from the folder `cwd` under `prefix`, gzipped and without machine-specific metadata. */
 export function createTarball(
   options: { readonly file: string; readonly cwd: string; readonly prefix: string; readonly mtime: Date },
   names: readonly string[],

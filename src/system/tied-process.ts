@@ -1,12 +1,12 @@
-// Disposable processes of this run: they end when we do, also by SIGKILL.
+// Disposable child processes that die with us, even if we get SIGKILL.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 
 /**
- * Runs a program that is killed as soon as file 3 closes, be it by us or because we died, even by SIGKILL. Any shell can do it; the kernel's own way
- * (`setpriv --pdeathsig`) takes util-linux 2.33, which RHEL 8 and BusyBox do not have.
+ * Runs a program and kills it when file descriptor 3 closes, whether we close it or die. This works in any shell, whereas `setpriv --pdeathsig`
+ * needs util-linux 2.33, which RHEL 8 and BusyBox lack.
  */
 const TIED_TO_US = `
 trap '' INT
@@ -22,17 +22,17 @@ wait "$program"
 code=$?
 kill -9 "$watcher" 2>/dev/null
 exit "$code"`;
-/** Where the child's end of that pipe is. */
+/** The file descriptor of the child's end of the pipe. */
 const TIE = 3;
 
-/** Start it detached, with a pipe as file 3: it kills its whole process group. */
+/** Start this detached, with a pipe as file descriptor 3. It kills its entire process group. */
 export function tiedArgv(argv: readonly string[]): readonly string[] {
   return ["/bin/sh", "-c", TIED_TO_US, "sh", ...argv];
 }
 
 export interface TiedCommand {
   readonly argv: readonly string[];
-  /** Added to our own environment; an undefined value takes a variable away. */
+  /** Added to our own environment. An undefined value unsets a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly owner?: { readonly uid: number; readonly gid: number } | undefined;
 }
@@ -52,14 +52,14 @@ export function hasEnded(child: ChildProcess): boolean {
   return child.pid === undefined || child.exitCode !== null || child.signalCode !== null;
 }
 
-/** Nothing in it is worth a clean stop. */
+/** Kills the process, which holds nothing worth a graceful stop. */
 export async function stopTied(child: ChildProcess): Promise<void> {
   const gone = hasEnded(child) ? null : once(child, "exit");
   child.stdio[TIE]?.destroy();
   await gone;
 }
 
-/** A port of 127.0.0.1 that nobody listened on just now. */
+/** A port on 127.0.0.1 that was free a moment ago. */
 export async function freePort(): Promise<number> {
   const server = createServer();
   server.listen(0, "127.0.0.1");

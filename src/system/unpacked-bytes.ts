@@ -1,10 +1,10 @@
 import { open } from "node:fs/promises";
 import type { Packing } from "../core/operations/snapshots.ts";
 
-/** Databases of Kubernetes shrink to a fifth and less; where a file does not tell its content's size, that is what is reckoned with. */
+/** Assumed compression ratio if a file does not record its unpacked size. Kubernetes databases shrink to a fifth or less. */
 const USUAL_RATIO = 5;
 
-/** About how much a packed file holds. gzip says it in its last four bytes, modulo 4 GiB. */
+/** Estimates a compressed file's unpacked size. gzip records it in its last four bytes, modulo 4 GiB. */
 export async function unpackedBytes(file: string, packing: Packing): Promise<number> {
   await using handle = await open(file, "r");
   const { size } = await handle.stat();

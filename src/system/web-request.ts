@@ -1,4 +1,4 @@
-// Requests that leave the company's network. Node's fetch ignores HTTPS_PROXY and the authorities that this machine trusts.
+// HTTP client for external requests. Node's fetch ignores HTTPS_PROXY and the system's trusted CAs.
 import { addAbortListener } from "node:events";
 import { readFile } from "node:fs/promises";
 import { Agent, type IncomingMessage, request as requestHttp } from "node:http";
@@ -14,7 +14,7 @@ interface WebRequest {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Buffer | undefined;
   readonly pool?: WebPool;
-  /** PEM; replaces the authorities that this machine trusts. */
+  /** PEM. Replaces the system's trusted CAs. */
   readonly ca?: Buffer | undefined;
 }
 
@@ -23,7 +23,7 @@ interface Route {
   readonly secureContext?: SecureContext;
 }
 
-/** Keeps connections open between requests. Reading the authorities for each handshake would take longer than a small request. */
+/** Keeps connections open between requests. Loading the CAs for each handshake would take longer than a small request. */
 export interface WebPool extends Disposable {
   readonly route: (url: URL, ca: Buffer | undefined) => Promise<Route>;
 }

@@ -1,4 +1,4 @@
-// What a sandboxed program sees. Bubblewrap and unshare both build it from this description.
+// The file system and network visible to a sandboxed program. Both bubblewrap and unshare build from this description.
 import { existsSync, lstatSync, readFileSync, readlinkSync, realpathSync } from "node:fs";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
 import type { Owner } from "../exec.ts";
@@ -13,15 +13,15 @@ export interface Layout {
   readonly readOnly: readonly Mount[];
   readonly links: readonly Mount[];
   readonly writable: readonly Mount[];
-  /** Sockets among what is visible: a read-only mount doesn't stop a connection. */
+  /** Visible sockets to mask, since a read-only mount doesn't prevent connecting. */
   readonly covered: readonly string[];
   readonly cwd: string;
 }
 
 export interface View {
-  /** It fetches the backup: it has the network and reads whatever its user can. Otherwise it sees only the system and `reads`. */
+  /** The program fetches the backup, so it gets the network and can read whatever its user can. Otherwise it sees only the system and `reads`. */
   readonly fetches?: boolean;
-  /** A fetching command that the backup names gets no local sockets. The user's own does: it may ask a local server for the backup. */
+  /** A fetch command taken from the backup gets no local sockets. The user's own command does, since it may fetch from a local server. */
   readonly fromBackup?: boolean;
   /** More files, folders and sockets, read-only. */
   readonly reads?: readonly string[];
@@ -42,7 +42,7 @@ export function layoutFor(dir: string, program: string, view: View): Layout {
   const system = SYSTEM.filter((path) => existsSync(path));
   const links = network ? [] : system.filter((path) => lstatSync(path).isSymbolicLink());
   const wanted = network ? ["/"] : [...system, ...libraries, ...installation(program), ...reads].filter((path) => existsSync(path));
-  // A link among the system's files may lead to a place that isn't shown yet.
+  // A system symlink may point somewhere that isn't mounted yet.
   const paths = [...new Set([...wanted, ...wanted.map((path) => realpathSync(path))])].filter((path) => !isWithin(path, dir));
   const visible = paths.filter((path) => !links.includes(path) && !paths.some((other) => other !== path && isWithin(path, other)));
   const asked = new Set(
@@ -70,7 +70,7 @@ function installation(program: string): readonly string[] {
   return [program, ...(basename(folder) === "bin" ? BESIDE_BIN.map((name) => join(dirname(folder), name)) : [])];
 }
 
-/** The unix sockets with a path that processes of this machine have bound. */
+/** All unix sockets on this machine that are bound to a path. */
 export function boundSockets(): readonly string[] {
   const paths = readFileSync("/proc/net/unix", "utf8").matchAll(/^\S+: (?:\S+ +){6}(\/.*)$/gm);
   return [...new Set(Array.from(paths, ([, path = ""]) => path))].flatMap((path) => {
@@ -82,7 +82,7 @@ export function boundSockets(): readonly string[] {
   });
 }
 
-/** What root keeps in a sandbox: enough to read any file, unpack a tar and change its user, but not to mount, trace or make devices. */
+/** Capabilities that root keeps in a sandbox: enough to read any file, unpack a tar and change user, but not to mount, trace or create devices. */
 export const ROOT_CAPABILITIES = ["chown", "dac_override", "fowner", "setgid", "setuid"];
 
 export function becomeUser(owner: Owner | undefined): readonly string[] {

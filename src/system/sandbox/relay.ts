@@ -1,4 +1,4 @@
-// A sandbox has a network of its own, so connections cross its wall by unix sockets in the scratch folder.
+// A sandbox has its own network, so connections are relayed through unix sockets in the scratch folder.
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { type AddressInfo, connect, createServer, type ListenOptions, type NetConnectOpts, type Socket } from "node:net";
@@ -8,7 +8,10 @@ export interface Relay extends Disposable {
   readonly port: number;
 }
 
-/** Runs a program, and relays its two loopback ports inside the sandbox. Its arguments: socket and port that it serves, those that it dials, its command line. */
+/**
+ * Runs a program and relays its two loopback ports inside the sandbox. Arguments: the served socket and port, the dialled socket and port, then the
+ * command line.
+ */
 const INSIDE = `
 const net = require("node:net");
 const [servedSocket, servedPort, dialledSocket, dialledPort, file, ...args] = process.argv.slice(1);
@@ -31,12 +34,12 @@ export function relayedArgs(served: Crossing, dialled: Crossing, argv: readonly 
   return ["-e", INSIDE, "--", served.socket, String(served.port), dialled.socket, String(dialled.port), ...argv];
 }
 
-/** Offers a socket of the sandbox on a free port of this machine's loopback. */
+/** Exposes a socket in the sandbox on a free loopback port of the host. */
 export function relayIn(dir: string, socket: string): Promise<Relay> {
   return openRelay(dir, (folder) => [{ host: "127.0.0.1", port: 0 }, { path: `${folder}/${socket}` }]);
 }
 
-/** Offers one loopback port of this machine to the sandbox. */
+/** Exposes one loopback port of the host to the sandbox. */
 export function relayOut(dir: string, { socket, port }: Crossing): Promise<Disposable> {
   return openRelay(dir, (folder) => [{ path: `${folder}/${socket}` }, { host: "127.0.0.1", port }]);
 }

@@ -66,7 +66,7 @@ describe.each(["bubblewrap", "unshare"] as const)("%s", (method) => {
     expect(files.map((file) => readFileSync(file, "utf8"))).toEqual(["42", "ab", "42"]);
   });
 
-  test("a daemon that it started ends with a killed runner", options, async () => {
+  test("a daemon started in the sandbox dies when the runner is killed", options, async () => {
     const script = `setsid sh -c ': > started; sleep 1000; :' "$0" & sleep 1000`;
     const code = `const { openSandbox } = await import(${JSON.stringify(new URL("./sandbox.ts", import.meta.url).href)});
       const [dir, script] = process.argv.slice(1), { signal } = new AbortController();
@@ -80,7 +80,7 @@ describe.each(["bubblewrap", "unshare"] as const)("%s", (method) => {
 });
 
 describe("without a sandbox", { timeout: 120_000 }, () => {
-  /** The real search would read this whole machine. */
+  /** Stubs the search, which would otherwise scan the entire machine. */
   const open = (writable: string): ReturnType<typeof openSandbox> => {
     const path = pathWithOnly("neither", base);
     writeFileSync(join(path.split(":")[0] ?? "", "find"), `#!/bin/sh\necho ${writable}\n`, { mode: 0o755 });
@@ -97,11 +97,11 @@ describe("without a sandbox", { timeout: 120_000 }, () => {
     expect(readdirSync(dir)).toEqual([]);
   });
 
-  test("a search that ends early is no proof", async () => {
+  test("an incomplete search for writable files refuses the program", async () => {
     await expect((await open("")).run("true", [], { timeoutMs }, never)).rejects.toThrow("could not list");
   });
 
-  test("a user who can write nowhere else runs it, and root never does", async () => {
+  test("an untrusted program runs as a user who can write nowhere else, never as root", async () => {
     const sandbox = await open('"$2"');
     const file = join(live, "dump");
     writeFileSync(file, "rows\n", { mode: 0o600 });

@@ -15,7 +15,7 @@ import { findSpareUser, NOBODY, refuseUnconfined, type SpareUser } from "./spare
 import { unshareArgv } from "./unshare.ts";
 
 export interface Confinement extends View, Pick<ToolOptions, "env" | "owner"> {
-  /** The program takes no code from the backup, and no path that wasn't checked. So it may run as it is where no sandbox works. */
+  /** The program executes no code from the backup and uses only checked paths, so it may run unconfined if no sandbox works. */
   readonly trusted?: boolean;
 }
 
@@ -29,13 +29,13 @@ export interface ConfinedCommand {
 export interface Sandbox {
   /** Null where no sandbox works. */
   readonly method: Method | null;
-  /** For a program that stays: start it with `startTied`. */
+  /** The command for a long-running program. Start it with `startTied`. */
   readonly command: (file: string, args: readonly string[], options: Confinement, signal: AbortSignal) => Promise<ConfinedCommand>;
   /** As `runTool`. Also throws GUARD_REFUSED when the program can't be confined, or failed because it was. */
   readonly run: (file: string, args: readonly string[], options: ToolOptions & Confinement, signal: AbortSignal) => Promise<ToolResult>;
-  /** Without a sandbox, the user that every program runs as from the first untrusted one on. */
+  /** Without a sandbox, the user that runs the first untrusted program and all later ones. */
   readonly spareUser: () => SpareUser | null;
-  /** Of the programs so far. */
+  /** The isolation of the programs run so far. */
   readonly isolation: () => Isolation;
 }
 
@@ -91,12 +91,12 @@ export async function openSandbox(folder: string, opening: AbortSignal): Promise
   return { method, command, run, spareUser: () => spare, isolation: () => describe(method, spare) };
 }
 
-/** Gives the folder with all that it holds to a user, without following links. */
+/** Recursively changes a folder's owner, without following links. */
 export async function handOver(dir: string, { uid, gid }: Owner, signal: AbortSignal): Promise<void> {
   await runTool("chown", ["-hRP", `${uid}:${gid}`, dir], { timeoutMs: 10 * PROBE_MS }, signal);
 }
 
-/** Throws when this output is the sandbox's own, so that the backup is not blamed. */
+/** Throws if this output is a sandbox setup error, so that the backup is not blamed. */
 export function requireSetUp(output: string): void {
   if (!isSetupFailure(output)) return;
   const why = output.trim().split("\n").slice(-2).join("; ");
@@ -112,7 +112,7 @@ function isSetupFailure(output: string): boolean {
   return /^(bwrap|unshare|setpriv): .*\s*$(?![\s\S])/m.test(output);
 }
 
-/** A fetching program that ran into its confinement says nothing about the backup. */
+/** Throws if a fetch failed because of its confinement, which is not the backup's fault. */
 export function refuseIfConfined(program: string, stderr: string, method: Method | null, spare: SpareUser | null): void {
   const line = (pattern: RegExp): string | undefined => stderr.split("\n").find((each) => pattern.test(each));
   const denied = spare?.owner === undefined ? undefined : line(/permission denied|not permitted/i);
@@ -138,7 +138,7 @@ function describe(method: Method | null, spare: SpareUser | null): Isolation {
 
 const methods = new Map<string, Method | null>();
 
-/** An installed program may still be forbidden to make namespaces, so each is tried with all that will be asked of it. */
+/** An installed tool may still be forbidden to create namespaces, so try each one with the full setup. */
 async function findMethod(dir: string, signal: AbortSignal): Promise<Method | null> {
   const key = process.env["PATH"] ?? "";
   const works = async (method: Method): Promise<boolean> => {

@@ -1,4 +1,4 @@
-// Where no sandbox works: a user who can change no file but Firedrill's own.
+// The fallback when no sandbox works: a user who can change no files but Firedrill's own.
 import { realpathSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
@@ -24,14 +24,14 @@ export function refuseUnconfined(why: Message): FiredrillError {
   );
 }
 
-/** Root becomes nobody, and any other user stays. Throws GUARD_REFUSED when that user can write to anything outside of the `own` folders. */
+/** Root switches to the user "nobody"; other users stay as they are. Throws GUARD_REFUSED if that user can write outside the `own` folders. */
 export async function findSpareUser(own: readonly string[], signal: AbortSignal): Promise<SpareUser> {
   const [name, owner] = isRoot() ? ["nobody", NOBODY] : [userName(), undefined];
   const skipped = ["/proc", "/sys", "/dev", "/run/lock", ...own].map((path) => path.replace(/[*?[\\]/g, "\\$&"));
   const prune = [...skipped, join(realpathSync(tmpdir()), "firedrill-*")].flatMap((path) => ["-path", path, "-o"]);
   // In a sticky folder, such as /tmp, a user can add files but not touch those of others.
   const writable = ["(", "-type", "f", "-o", "-type", "d", "!", "-perm", "-1000", ")", "-writable"];
-  // Reaching the last starting point shows that the search went to its end.
+  // Reaching this last starting point proves that the search completed.
   const end = "/dev/./null";
   const args = ["/", end, "(", ...prune, "-false", ")", "-prune", "-o", "(", "-path", end, "-o", ...writable, ")", "-print", "-quit"];
   const found = await runTool("find", args, { cwd: "/", owner, timeoutMs: SEARCH_MS, allowFailure: true }, signal).then(

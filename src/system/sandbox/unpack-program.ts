@@ -65,7 +65,7 @@ async function* filterThrough(
   }
 }
 
-/** node:zlib has zstd since 22.15; the types here are those of Node 20. */
+/** node:zlib has had zstd since 22.15, but we compile against Node 20's types. */
 async function* unpackInNode(name: string, program: string, openInput: () => Readable): AsyncGenerator<Buffer, void, void> {
   const missing = errorOf(
     "BACKUP_UNREACHABLE",

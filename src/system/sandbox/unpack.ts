@@ -1,4 +1,4 @@
-// What backup jobs pack snapshots with. The first bytes decide which it is: a file's name says what somebody hoped for.
+// Compression formats of backed-up snapshots. They are detected by magic bytes, since file names are unreliable.
 import { createReadStream } from "node:fs";
 import { open } from "node:fs/promises";
 import type { Transform } from "node:stream";
@@ -9,7 +9,7 @@ import type { Packing } from "../../core/operations/snapshots.ts";
 import { type Message, say } from "../../text/say.ts";
 import { unpackByProgram } from "./unpack-program.ts";
 
-/** How a file that begins with these bytes is packed; null when it is not, or in a way that is not read here. */
+/** Detects the compression format from a file's first bytes. Null if it is uncompressed or unsupported. */
 export function packingOf(head: Buffer): Packing | null {
   if (head.length < 4) return null;
   if (head.readUInt16BE(0) === 0x1f8b) return "gzip";
@@ -20,14 +20,14 @@ export function packingOf(head: Buffer): Packing | null {
   return magic === 0xfd2fb528 || magic === 0x184d2a50 ? "zstd" : null;
 }
 
-/** The content of a packed file, piece by piece. Throws SNAPSHOT_INVALID for a zip of several files, BACKUP_UNREACHABLE when this machine can't unpack it. */
+/** Streams a compressed file's content. Throws SNAPSHOT_INVALID for a zip of several files, or BACKUP_UNREACHABLE if this machine can't unpack it. */
 export async function openPacked(file: string, packing: Packing, signal: AbortSignal): Promise<AsyncIterable<Buffer>> {
   if (packing === "zip") return openZip(file, signal);
   if (packing === "gzip") return through(file, 0, zlib.createGunzip({ chunkSize: CHUNK_BYTES }), signal);
   return unpackByProgram(file, packing, () => createReadStream(file, { highWaterMark: CHUNK_BYTES, signal }), signal);
 }
 
-/** What the first bytes of a packed file unpack to; of a zip, its first entry. Throws where they end. */
+/** Decompresses a file's first bytes (for a zip, its first entry). Throws when they run out. */
 export function unpackHead(file: string, head: Buffer, packing: Packing, signal: AbortSignal): AsyncIterable<Buffer> | Iterable<Buffer> {
   if (packing === "gzip") return zlib.createGunzip().end(head);
   if (packing !== "zip") return unpackByProgram(file, packing, () => Readable.from([head]), signal);
@@ -38,7 +38,7 @@ export function unpackHead(file: string, head: Buffer, packing: Packing, signal:
 const CHUNK_BYTES = 256 * 1024;
 
 function through(file: string, start: number, unpacker: Transform, signal: AbortSignal): AsyncIterable<Buffer> {
-  // The callback only keeps a failure from being thrown twice: whoever reads gets it.
+  // The callback only prevents a duplicate throw. The reader still gets the error.
   return pipeline(createReadStream(file, { start, highWaterMark: CHUNK_BYTES, signal }), unpacker, () => undefined);
 }
 
@@ -46,7 +46,7 @@ const LOCAL_FILE = 0x04034b50;
 const END_OF_ZIP = 0x06054b50;
 const LOCAL_HEADER_BYTES = 30;
 const END_BYTES = 22;
-/** Behind the end of a zip there may be a comment of this length. */
+/** Maximum length of the comment after a zip's end record. */
 const LONGEST_COMMENT = 0xffff;
 const STORED = 0;
 const DEFLATED = 8;
@@ -54,7 +54,7 @@ const DEFLATED = 8;
 const ENCRYPTED = 1;
 
 const DIRECTORY_ENTRY_BYTES = 46;
-/** In place of a size or an offset: the real one is in a ZIP64 record. */
+/** Placeholder for a size or offset that is stored in a ZIP64 record. */
 const ZIP64 = 0xffffffff;
 
 export interface ZipEntry {
@@ -88,7 +88,7 @@ export async function zipEntries(file: string, signal: AbortSignal): Promise<rea
       name,
       open: () => {
         if ((header.readUInt16LE(6) & ENCRYPTED) !== 0) throw zipError(file, say`is encrypted`);
-        // Go writes sizes behind the data, so the deflate stream says where it ends.
+        // Go writes sizes after the data, so rely on the deflate stream to mark its end.
         if (method === DEFLATED) return through(file, start, zlib.createInflateRaw({ chunkSize: CHUNK_BYTES }), signal);
         if (method !== STORED || stored === ZIP64)
           throw zipError(file, say`is packed in a way that is not read here (method ${`${method}`})`);

@@ -1,9 +1,9 @@
-// The sandbox from util-linux alone, for machines without bubblewrap.
+// A sandbox built from util-linux only, for machines without bubblewrap.
 import { isRoot, type Layout, type Mount, ROOT_CAPABILITIES } from "./layout.ts";
 
 /**
- * Builds the new root over /sys, which no program here needs, from steps of three arguments each. Mount points are made before anything is mounted,
- * so that none is made in a real folder. The shell stays as process 1, because a change of user would clear the signal that ends it with unshare.
+ * Builds the new root over /sys, which none of our programs need, from steps of three arguments each. All mount points are created before any mount,
+ * so that none lands in a real folder. The shell stays as PID 1, because changing user would clear the signal that kills it when unshare exits.
  */
 const BUILD_ROOT = String.raw`
 set -eu
@@ -45,7 +45,7 @@ PATH=$path
 "$@"
 exit`;
 
-/** The command line that goes before a program's. */
+/** The unshare prefix for a program's command line. */
 export function unshareArgv({ network, readOnly, links, writable, covered, cwd }: Layout): readonly string[] {
   const steps = (name: string, mounts: readonly Mount[]): readonly string[] =>
     mounts.flatMap(({ source, target }) => [name, source, target]);
@@ -68,7 +68,7 @@ export function unshareArgv({ network, readOnly, links, writable, covered, cwd }
     network ? [] : step("loopback"),
     step("enter", cwd),
     ["--", "setpriv", "--no-new-privs"],
-    // A second user namespace gives an ordinary user the own id back, and locks the mounts.
+    // A second user namespace restores an ordinary user's own id and locks the mounts.
     isRoot()
       ? [`--bounding-set=${kept}`, "--inh-caps=-all", "--"]
       : ["--", "unshare", `--map-user=${process.getuid?.()}`, `--map-group=${process.getgid?.()}`, "--"],
