@@ -7,7 +7,7 @@ import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
 import { findResidue, lookAtCluster, lookUntilPicked } from "./recheck.ts";
 
-// What is counted here are looks, not seconds.
+// These tests count reads, not seconds.
 vi.mock("../util/clock.ts", async (original) => {
   const clock = await original<typeof import("../util/clock.ts")>();
   let sleptMs = 0;
@@ -23,7 +23,7 @@ vi.mock("../util/clock.ts", async (original) => {
 
 const never = new AbortController().signal;
 
-/** A target whose first looks are as `bad` makes them. */
+/** A target whose first reads are altered by `bad`. */
 function blinking(times: number, bad: (view: ClusterView) => ClusterView): { readonly target: Target; readonly looks: () => number } {
   const memory = memoryTarget({ kubernetes: "own" });
   let looks = 0;
@@ -55,13 +55,13 @@ test.each([
       components: components.map((each) => (each.role === "apiserver" ? { ...each, ready: false } : each)),
     })),
   ],
-] as const)("one look in which %s is followed by another, which counts", async (_what, bad) => {
+] as const)("a read in which %s is repeated, and the second one counts", async (_what, bad) => {
   const { target, looks } = blinking(1, bad);
   expect(await lookAtCluster(target, never)).toEqual(await target.readState(never));
   expect(looks()).toBe(3);
 });
 
-test("one that is known to be down needs no second look, and one that stays silent is told to be so", async () => {
+test("a member known to be down needs no second read, and one that stays silent is reported", async () => {
   const { target, looks } = blinking(0, silent);
   await target.perform({ op: "member.stop", member: "m2", how: "kill" }, never);
   await lookAtCluster(target, never);
@@ -69,7 +69,7 @@ test("one that is known to be down needs no second look, and one that stays sile
   expect((await lookAtCluster(blinking(9, silent).target, never)).leader).toBeNull();
 });
 
-test("damage that is gone at the second look is none", async () => {
+test("residue that is gone on the second scan is ignored", async () => {
   const down: Residue = { kind: "component-down", what: "kubelet-n1 is down", fix: [] };
   const found = [[down], [], [down], [down]];
   const target = { residue: async () => found.shift() ?? [] };
@@ -77,13 +77,13 @@ test("damage that is gone at the second look is none", async () => {
   expect(await findResidue(target, never)).toEqual([down]);
 });
 
-test("a role that fits nobody while members are silent is looked for until they answer", async () => {
+test("picking by role is retried until silent members respond", async () => {
   const { target } = blinking(5, silent);
   const picked = await lookUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
   expect(picked.map(({ name }) => name)).toEqual(["m1"]);
 });
 
-test("a role that fits nobody because nobody answers says so", async () => {
+test("a failed pick names the members that don't respond", async () => {
   const { target } = blinking(Number.POSITIVE_INFINITY, silent);
   const picked = lookUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
   await expect(picked).rejects.toMatchObject({
@@ -93,7 +93,7 @@ test("a role that fits nobody because nobody answers says so", async () => {
   });
 });
 
-test("what fits nobody in a cluster where everybody answers is said after two tries, and a refusal after one", async () => {
+test("on a responsive cluster a failed pick is reported after two tries, and a refusal after one", async () => {
   let tries = 0;
   const pick = (code: "NOTHING_PICKED" | "GUARD_REFUSED") => async (patient: Target) => {
     tries += 1;

@@ -1,5 +1,5 @@
-// One bad look is no finding. On a busy machine an answer comes just after a look stopped waiting for it, and the next look has it. So whatever is
-// judged by looking is seen twice, some time apart, before it counts against a cluster.
+// One bad read is not a finding: on a busy machine a response may arrive just after the timeout. A problem must be seen twice, some time apart,
+// before it counts against a cluster.
 
 import { type ErrorCode, errorOf, FiredrillError } from "../core/errors.ts";
 import { allAnswer } from "../core/records/answers.ts";
@@ -8,12 +8,12 @@ import type { ClusterView } from "../core/target/view.ts";
 import { type Message, say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 
-/** Between a bad look and the one that confirms it, ms: longer than any one answer is waited for. */
+/** Pause before confirming a bad read; longer than the timeout for any single response. */
 export const AGAIN_AFTER_MS = 1000;
-/** How long a cluster in which somebody is silent is asked for somebody to pick, ms: an election on a busy machine takes some seconds. */
+/** Time to keep trying to pick victims while a member is silent, since an election on a busy machine takes several seconds. */
 const PICK_WITHIN_MS = 10_000;
 
-/** Errors that say how the cluster is just now. */
+/** Errors that may be transient. */
 const PASSING: ReadonlySet<ErrorCode> = new Set([
   "NOTHING_PICKED",
   "TARGET_UNREACHABLE",
@@ -22,7 +22,7 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
   "TIMED_OUT",
 ]);
 
-/** What a look gives, or when that is bad or an error, what another one gives a second later. */
+/** Reads once, and again a second later if the result is bad or a transient error. */
 export async function lookAgain<T>(look: () => Promise<T>, isGood: (seen: T) => boolean, signal: AbortSignal): Promise<T> {
   try {
     const seen = await look();
@@ -34,12 +34,12 @@ export async function lookAgain<T>(look: () => Promise<T>, isGood: (seen: T) => 
   return await look();
 }
 
-/** The cluster as it is now. */
+/** Reads the cluster's state, rechecking if a member is silent. */
 export async function lookAtCluster(target: Pick<Target, "readState">, signal: AbortSignal): Promise<ClusterView> {
   return await lookAgain(() => target.readState(signal), allAnswer, signal);
 }
 
-/** What drills have left on the target. */
+/** Scans the target for residue from drills, rechecking any damage. */
 export async function findResidue(target: Pick<Target, "residue">, signal: AbortSignal): Promise<readonly Residue[]> {
   return await lookAgain(
     () => target.residue([], signal),
@@ -48,7 +48,7 @@ export async function findResidue(target: Pick<Target, "residue">, signal: Abort
   );
 }
 
-/** Lets a drill look at the target until it finds what it needs. While somebody is silent it may try for ten seconds, else twice. */
+/** Retries a drill's read until it finds what it needs: for ten seconds while a member is silent, otherwise twice. */
 export async function lookUntilPicked<T>(target: Target, look: (target: Target) => Promise<T>, signal: AbortSignal): Promise<T> {
   const startedMs = monoMs();
   let whole = true;
@@ -73,7 +73,7 @@ export async function lookUntilPicked<T>(target: Target, look: (target: Target) 
   }
 }
 
-/** Why nobody was found: those who say nothing cannot be told from those who have no time to. */
+/** Adds the silent members to an error. A dead member can't be told from an overloaded one. */
 function withSilent(error: FiredrillError, silent: readonly string[]): FiredrillError {
   const what = error.said;
   const names = silent.join(", ");

@@ -1,4 +1,4 @@
-// A run that is refused by its own steady-state check has made a namespace for that check.
+// A run refused by its steady-state check has already created a namespace for that check.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import { ensureNamespace } from "../core/kube/run-namespace.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { runPlaybook } from "./execute.ts";
 
-test("a refused run takes its namespace away, and stays refused", async () => {
+test("a refused run deletes its namespace and stays refused", async () => {
   const dir = mkdtempSync(join(tmpdir(), "fd-refused-"));
   const canary = defineAssertion({
     id: "canary",

@@ -1,4 +1,4 @@
-// The first line of a run's journal: what is run on what, by whom and from where.
+// The first line of a run's journal: playbook, target, operator and host.
 
 import { cpus, hostname, platform, release } from "node:os";
 import type { RunStarted } from "../core/records/event.ts";

@@ -1,4 +1,4 @@
-// When a run takes its cluster for recovered. Time passes only where the rule waits, so each sentence here is exact.
+// Tests when a run considers its cluster recovered. The fake clock advances only during waits, so all times are exact.
 import { beforeEach, expect, test, vi } from "vitest";
 import { clock, resetClock } from "../../test/support/waiting-clock.ts";
 import type { Playbook } from "../core/playbook.ts";
@@ -23,9 +23,9 @@ const SOAK_MS = 3000;
 const probe = (id: string) => ({ id, type: id, everyMs: 100, deadlineMs: PROBE_DEADLINE_MS, params: {} });
 
 interface Cluster {
-  /** Since when each probe is free of interruptions, at a time; null: it is down. */
+  /** Start of each probe's uninterrupted period at a given time; null while it is down. */
   readonly goodSinceMs?: Readonly<Record<string, (nowMs: number) => number | null>>;
-  /** From when on it is so. */
+  /** Times from which redundancy and data are restored. */
   readonly redundantFromMs?: number;
   readonly dataFromMs?: number;
   readonly hopeless?: string;
@@ -36,13 +36,13 @@ interface Cluster {
 interface Options {
   readonly bound?: readonly string[];
   readonly aborted?: boolean;
-  /** Steps before a next fault: only that is waited for. */
+  /** Steps before the next fault; only their recovery is waited for. */
   readonly earlier?: readonly string[];
   readonly of?: string;
   readonly injectedMs?: number;
 }
 
-/** What is journaled, with when, and when the waiting was over. */
+/** Returns the journaled events with their times, and the time at which waiting ended. */
 async function settle(cluster: Cluster, options: Options = {}) {
   const { redundantFromMs = 0, dataFromMs = 0, hopeless = null, stalledMs = () => 0, provedGoodMs = () => HOLD_MS } = cluster;
   const probes: NonNullable<Cluster["goodSinceMs"]> = { writes: () => 0, ...cluster.goodSinceMs };
@@ -88,11 +88,11 @@ async function settle(cluster: Cluster, options: Options = {}) {
 let told: readonly string[] = [];
 const soakedFrom = (atMs: number) => ({ journaled: [[atMs, "soak"]], endedMs: atMs + SOAK_MS });
 
-test("recovered is what has held for the whole window, and for a probe's deadline: a failure is known only then", async () => {
+test("recovery must hold for the full window plus a probe's deadline, when a failure would be known", async () => {
   expect(await settle({ goodSinceMs: { writes: (nowMs) => (nowMs < 5000 ? null : 5000) } })).toEqual(soakedFrom(16_000));
 });
 
-test("an interruption within the window starts it anew", async () => {
+test("an interruption restarts the hold window", async () => {
   expect(await settle({ goodSinceMs: { writes: (nowMs) => (nowMs < 9000 ? 0 : 9000) } })).toEqual(soakedFrom(20_000));
 });
 
@@ -104,7 +104,7 @@ test("redundancy and verified data are waited for, but not data that is lost for
   expect(await settle({ dataFromMs: 40_000, hopeless: "3 writes differ" })).toEqual(soakedFrom(11_000));
 });
 
-test("where objectives bind probes, only these are waited for, and nodes and workloads always", async () => {
+test("only probes bound by objectives are waited for, plus nodes and workloads", async () => {
   const reads = (): null => null;
   expect(await settle({ goodSinceMs: { reads } }, { bound: ["writes"] })).toEqual(soakedFrom(11_000));
   clock.nowMs = 0;
@@ -112,7 +112,7 @@ test("where objectives bind probes, only these are waited for, and nodes and wor
   expect(await settle(cluster, { bound: ["writes"] })).toEqual(soakedFrom(31_000));
 });
 
-test("it gives up after recoverWithin, says what is missing, and does not soak", async () => {
+test("settling gives up after recoverWithin, reports what is missing and skips the soak", async () => {
   expect(await settle({ goodSinceMs: { writes: () => null } })).toEqual({
     journaled: [[60_000, 'not recovered within 60 s: probe "writes" is down']],
     endedMs: 60_000,
@@ -125,7 +125,7 @@ test("it gives up after recoverWithin, says what is missing, and does not soak",
   expect(told).toEqual(["60 s 内没有恢复：冗余：成员 m2 没有应答"]);
 });
 
-test("a next fault waits until what an objective binds to an earlier one has held", async () => {
+test("the next fault waits until recoveries bound to earlier steps have held", async () => {
   const writes = (nowMs: number): number | null => (nowMs < 5000 ? null : 5000);
   const cluster = { goodSinceMs: { writes }, redundantFromMs: 30_000 };
   const bound = ["writes"];
@@ -136,7 +136,7 @@ test("a next fault waits until what an objective binds to an earlier one has hel
   expect(await after({ earlier: ["Snapshot", "Crash"] })).toBe(16_000);
   expect(await after({ earlier: ["Crash"], of: "redundancyRestored" })).toBe(30_000);
   expect(await after({ earlier: ["Snapshot"] })).toBe(0);
-  // Nobody saw an outage, and a short one may have been there.
+  // No outage was seen, but a short one may have occurred.
   expect(await after({ earlier: ["Crash"], injectedMs: 40_000 })).toBeGreaterThan(40_000 + HOLD_MS);
   expect(await after({ earlier: [] })).toBe(0);
 });
@@ -148,14 +148,14 @@ test("after an abort only redundancy is waited for, and for half a minute", asyn
   expect((await settle({ ...down, redundantFromMs: 90_000 }, { aborted: true })).endedMs).toBe(30_000);
 });
 
-test("a runner that stands still for a fifth of the time does not wait for windows it cannot see", async () => {
+test("a runner stalled for a fifth of the time does not wait for a hold window", async () => {
   const writes = (nowMs: number): number => nowMs;
   expect((await settle({ goodSinceMs: { writes }, stalledMs: (nowMs) => nowMs * 0.3 })).journaled).toEqual([[20_100, "soak"]]);
   clock.nowMs = 0;
   expect((await settle({ goodSinceMs: { writes }, stalledMs: (nowMs) => nowMs * 0.1 })).endedMs).toBe(60_000);
 });
 
-test("after the soak it waits for a window without stalls, for 20 s at most", async () => {
+test("after the soak the runner waits up to 20 s for a window without stalls", async () => {
   expect((await settle({ provedGoodMs: (nowMs) => nowMs - 9000 })).endedMs).toBe(18_900);
   clock.nowMs = 0;
   expect((await settle({ provedGoodMs: () => 0 })).endedMs).toBe(11_000 + SOAK_MS + 20_000);
@@ -173,7 +173,7 @@ test("redundancy that is lost again during the soak is waited for, though no obj
   expect(endedMs).toBe(30_000 + HOLD_MS + PROBE_DEADLINE_MS);
 });
 
-test("a busy runner samples on while a probe is down", async () => {
+test("a busy runner keeps sampling while a probe is down", async () => {
   const goodSinceMs = { "kube-redundancy": (nowMs: number) => (nowMs < 45_000 ? null : nowMs) };
   expect((await settle({ goodSinceMs, stalledMs: (nowMs) => nowMs / 2 }, { bound: ["writes"] })).journaled).toEqual([[45_000, "soak"]]);
 });
@@ -183,7 +183,7 @@ test("an objective on redundancy waits for etcd's own probe", async () => {
   expect(await settle({ goodSinceMs }, { bound: ["writes"], of: "redundancyRestored" })).toEqual(soakedFrom(25_000));
 });
 
-test("an outage that begins while the hold is proved is measured to its end", async () => {
+test("an outage that begins while the hold is confirmed is measured to its end", async () => {
   const writes = (nowMs: number): number | null => (nowMs < 20_000 ? 0 : nowMs < 50_000 ? null : 50_000);
   expect((await settle({ goodSinceMs: { writes }, provedGoodMs: () => 0 })).endedMs).toBe(50_000 + HOLD_MS + PROBE_DEADLINE_MS);
 });

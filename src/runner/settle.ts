@@ -10,15 +10,15 @@ import { appendIfPossible } from "./acts.ts";
 import type { Live, LiveProbe } from "./live.ts";
 import type { Watch } from "./watch/watch.ts";
 
-/** After an abort only redundancy is waited for, this long, ms: nobody asked for a measurement any more. */
+/** Time to wait after an abort, for redundancy only, since no measurement is needed any more. */
 const ABORTED_WAIT_MS = 30_000;
 
-/** When stalls of our own keep coming, no hold window is free of them: after this long the run is judged as it is, ms. */
+/** If the runner keeps stalling, no hold window is free of stalls; after this long the run is judged as it is. */
 const PROOF_WAIT_MS = 20_000;
-/** Share of the time that our own process stood still, from which on waiting for a hold window is in vain. */
+/** Share of stalled time from which waiting for a hold window is pointless. */
 const BUSY_SHARE = 0.2;
 
-/** Type, and id by default, of the probe that sees whether nodes and workloads are back. */
+/** Type and default id of the probe that checks whether nodes and workloads are back. */
 const KUBE_REDUNDANCY = "kube-redundancy";
 const ETCD_REDUNDANCY = "etcd-redundancy";
 
@@ -31,8 +31,8 @@ export interface SettleOptions {
 }
 
 /**
- * Waits until everything is recovered and has been for the hold window, then soaks. Gives up after `recoverWithin` and says what is missing. The hold window
- * must be one in which no interruption can have gone unseen.
+ * Waits until everything has been recovered for the hold window, then soaks. The window must be one that can't hide an interruption. Gives up after
+ * `recoverWithin` and reports what is missing.
  */
 export async function settleDown(options: SettleOptions): Promise<void> {
   if (!(await isRecovered(options)) || options.aborted) return;
@@ -41,11 +41,11 @@ export async function settleDown(options: SettleOptions): Promise<void> {
   const interrupted = interruptedSince(options, soakedFromMs);
   if (interrupted !== null && !(await isRecovered(options, undefined, interrupted))) return;
   await proveHold(options);
-  // An outage may also begin while the hold is proved.
+  // An outage may also begin while the hold is being confirmed.
   if (findDownProbe(options, "all") !== undefined) await isRecovered(options);
 }
 
-/** Sampling goes on while a probe fails that a verdict needs, however busy this machine is. */
+/** Finds a failing probe that a verdict needs. Sampling continues while there is one, however busy this machine is. */
 function findDownProbe({ playbook, live, journal }: SettleOptions, what: "service" | "all"): LiveProbe | undefined {
   const needed = neededProbes(playbook);
   const isPromised = playbook.objectives.some(({ promise }) => promise.kind === "rto" && promise.of === "redundancyRestored");
@@ -67,18 +67,18 @@ function interruptedSince({ playbook, live, journal }: SettleOptions, fromMs: nu
   return interrupted.some(({ probe }) => needed.has(probe)) ? "service" : null;
 }
 
-/** What was never whole, not even before the fault, is not waited for. */
+/** Whether this is the Kubernetes redundancy probe. It is not waited for if it never succeeded, even before the fault. */
 function seesRedundancy({ probes }: Playbook, { probe, lastOkMs }: LiveProbe): boolean {
   return probe === (probes.find(({ type }) => type === KUBE_REDUNDANCY)?.id ?? KUBE_REDUNDANCY) && lastOkMs !== null;
 }
 
-/** The same without the soak, in the middle of a run: a fault follows that is none of what was recovered from. */
+/** Like `settleDown` without the soak, for use mid-run before an unrelated outage. */
 export async function recoverBetween(options: SettleOptions, signal: AbortSignal): Promise<void> {
   if (await isRecovered(options, signal)) await proveHold(options);
   signal.throwIfAborted();
 }
 
-/** The next fault ends what can be measured of those before it: waits until the recoveries that objectives bind to these steps have held. */
+/** Waits until the recoveries that objectives bind to these steps have held, because the next fault ends their measurement. */
 export async function holdBetween(options: SettleOptions, earlier: readonly string[], signal: AbortSignal): Promise<void> {
   const { playbook } = options;
   const isBound = ({ promise, step }: ObjectiveSpec): boolean => promise.kind === "rto" && (step === null || earlier.includes(step));
@@ -111,7 +111,7 @@ async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "
     if (what === "all") {
       if (!watch.redundant()) return say`redundancy: ${watch.missing()}`;
       if (aborted) return null;
-      // What is lost for good is a finding; waiting for it is not.
+      // Data that is lost for good is a finding, so don't wait for it.
       if (!watch.dataVerified() && watch.hopeless() === null) return say`data: ${watch.missing()}`;
     }
     const down = findDownProbe(options, what);
@@ -132,7 +132,7 @@ async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "
     if (waitingFor === null) return true;
     signal?.throwIfAborted();
     if (budget.signal.aborted) {
-      // What is missing by now may be another thing than what went first.
+      // The missing part may no longer be the one that was lost first.
       if (what === "all" && !watch.redundant())
         appendIfPossible(journal, {
           type: "observed",
@@ -165,7 +165,7 @@ async function soak({ playbook, journal }: SettleOptions): Promise<void> {
   await sleep(playbook.after.soakMs, budget.signal);
 }
 
-/** Probes that an objective binds; without any, all of them. */
+/** Probes that objectives bind, or all probes if they bind none. */
 function neededProbes(playbook: Playbook): ReadonlySet<string> {
   const named = playbook.objectives.flatMap((objective) => objective.probes);
   return new Set(named.length > 0 ? named : playbook.probes.map((probe) => probe.id));

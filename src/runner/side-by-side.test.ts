@@ -6,7 +6,7 @@ const places = (ops: readonly Op[]): readonly (readonly number[])[] => sideBySid
 const start = (member: string): Op => ({ op: "member.start", member });
 const kill = (member: string): Op => ({ op: "member.stop", member, how: "kill" });
 
-test("the same done to several members is done at once, and waiting for them is not", () => {
+test("the same operation on several members runs concurrently, but the wait does not", () => {
   expect(places([kill("a"), kill("b"), start("a"), start("b"), { op: "wait.answers", members: ["a", "b"], withLeader: true }])).toEqual([
     [0, 1],
     [2, 3],
@@ -14,17 +14,17 @@ test("the same done to several members is done at once, and waiting for them is 
   ]);
 });
 
-test("the same member twice is one after the other", () => {
+test("two operations on the same member run in sequence", () => {
   expect(places([start("a"), start("b"), start("a")])).toEqual([[0, 1], [2]]);
 });
 
-test("who is asked to end hands over in the plan's order, and who joins does so alone", () => {
+test("graceful stops and joins run one at a time", () => {
   const term = (member: string): Op => ({ op: "member.stop", member, how: "term" });
   const join = (member: string): Op => ({ ...start(member), joining: true }) as Op;
   expect(places([term("a"), term("b"), join("a"), join("b")])).toEqual([[0], [1], [2], [3]]);
 });
 
-test("controllers at once, API servers at once, one layer after the other; killed, both at once", () => {
+test("components stop gracefully layer by layer, but are killed together", () => {
   const stop = (how: "term" | "kill", component: string): Op => ({ op: "component.stop", component, how });
   const components = ["controller-manager-1", "controller-manager-2", "scheduler-1", "apiserver-1", "apiserver-2", "kubelet-1"];
   expect(places(components.map((each) => stop("term", each)))).toEqual([[0, 1, 2], [3, 4], [5]]);
@@ -33,7 +33,7 @@ test("controllers at once, API servers at once, one layer after the other; kille
   expect(places(up)).toEqual([[0], [1, 2], [3, 4, 5]]);
 });
 
-test("the machines of a zone go together, and come back together", () => {
+test("the machines of a zone stop together and start together", () => {
   const power = (how: "stop" | "start", node: string): Op => ({ op: "node.power", node, how });
   expect(places([power("stop", "a"), power("stop", "b"), power("start", "a"), power("start", "b")])).toEqual([
     [0, 1],
@@ -41,7 +41,7 @@ test("the machines of a zone go together, and come back together", () => {
   ]);
 });
 
-test("nothing is lost and nothing is done twice", () => {
+test("batching neither drops nor duplicates operations", () => {
   const ops = [start("a"), kill("a"), start("b"), start("c"), kill("c"), kill("b"), kill("b")];
   expect(sideBySide(ops).flat()).toEqual(ops.map((op, index) => ({ index, op })));
   expect(sideBySide([])).toEqual([]);

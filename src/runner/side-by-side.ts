@@ -1,14 +1,14 @@
-// Which operations are carried out at once: the same thing done to several processes or folders that have nothing to do with each other. A static
-// pod takes a kubelet seconds to start, and whoever brings three members back by hand does not wait for the first before going to the second.
+// Batches operations that can run concurrently: the same action on independent processes or folders. A static pod takes seconds to start, and an
+// operator restarting three members would not wait for each in turn.
 import { factsOf, type Op, subjectOf } from "../core/operations/index.ts";
 
 export interface Numbered {
-  /** Place in the plan. */
+  /** Position in the plan. */
   readonly index: number;
   readonly op: Op;
 }
 
-/** Operations in their order, those that may be carried out at once together. */
+/** Groups operations, in order, into batches that may run concurrently. */
 export function sideBySide(ops: readonly Op[]): readonly (readonly Numbered[])[] {
   const batches: Numbered[][] = [];
   let last: string | null = null;
@@ -23,7 +23,7 @@ export function sideBySide(ops: readonly Op[]): readonly (readonly Numbered[])[]
   return batches;
 }
 
-/** Operations of one kind may be carried out at once; null: this one is carried out alone. */
+/** Operations with the same key may run concurrently; null means that this one runs alone. */
 function kindOf(op: Op): string | null {
   const batch = factsOf(op).batch?.(op) ?? null;
   return batch === null ? null : `${op.op} ${batch}`;

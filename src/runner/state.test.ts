@@ -36,13 +36,13 @@ const runOf = (holder: typeof me): ActiveRun => ({
   target: { type: "local", name: "x", fingerprint, throwAway: false },
 });
 
-/** As 0.1 and 0.2 lock: the file alone. */
+/** Locks as 0.1 and 0.2 do, with the file alone. */
 function lockAsReleased(holder: typeof me): void {
   mkdirSync(join(home, "locks"));
   writeFileSync(join(home, "locks", `${fingerprint.slice(0, 32)}.lock`), JSON.stringify(holder));
 }
 
-test("a runner whose pid means nothing here lives until it is killed", needsPrograms("flock"), async () => {
+test("a runner in another pid namespace counts as alive until it is killed", needsPrograms("flock"), async () => {
   const unseen = { ...me, pid: 1, startTime: "in another container" };
   const code = `const { lockCluster } = await import(process.argv[1]); lockCluster(...JSON.parse(process.argv[2])); console.log(); process.stdin.resume();`;
   const runner = spawn(process.execPath, [
@@ -62,7 +62,7 @@ test("a runner whose pid means nothing here lives until it is killed", needsProg
   expect(runnerLives(home, runOf(unseen))).toBe(false);
 });
 
-test("a runner of 0.2 lives without a kernel lock", () => {
+test("a 0.2 runner counts as alive without a kernel lock", () => {
   lockAsReleased(me);
   expect(runnerLives(home, runOf(me))).toBe(true);
   expect(() => lockCluster(home, fingerprint, { ...me, run: "run-2" })).toThrow('run "run-1"');
@@ -88,7 +88,7 @@ test("a cluster has one run at a time, and the refusal names the holder", () => 
   expect((refused as FiredrillError).hint).toContain("firedrill stop run-1");
 });
 
-test("the lock goes with its scope", () => {
+test("the lock is released at the end of its scope", () => {
   {
     using _held = lockCluster(home, fingerprint, me);
   }
@@ -96,7 +96,7 @@ test("the lock goes with its scope", () => {
   expect(again.file).toContain(fingerprint.slice(0, 32));
 });
 
-test("a lock of a process that is gone is taken over: same pid, other start time", () => {
+test("a dead process's lock is taken over, even if its pid was reused", () => {
   lockAsReleased({ ...me, startTime: "1" });
   expect(lockHolder(home, fingerprint)).toBeNull();
   using _taken = lockCluster(home, fingerprint, { ...me, run: "run-2" });
@@ -114,7 +114,7 @@ test("open runs are listed until closed; a stop request reaches its run only", (
   expect(stopRequested(home, "run-2")).toBeNull();
 });
 
-test("a damaged entry is not a run", () => {
+test("a damaged entry is not listed as a run", () => {
   openActive(home, { ...me, journal: "/j", playbook: "p", target: { type: "local", name: "x", fingerprint, throwAway: false } });
   writeFileSync(join(home, "active", "torn.json"), '{"run":');
   expect(listActive(home)).toHaveLength(1);

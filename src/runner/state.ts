@@ -1,4 +1,4 @@
-// What runs leave in Firedrill's home while they last: one file an open run, one lock a cluster, one stop request a run.
+// State of running drills in Firedrill's home: a file per open run, a lock per cluster and a stop request per run.
 
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -17,7 +17,7 @@ export interface Holder {
   readonly bootId: string;
 }
 
-/** A run that has begun and not been closed: how `recover` and `stop` find it. */
+/** A run that has begun and not been closed. `recover` and `stop` find runs by this entry. */
 export interface ActiveRun extends Holder {
   readonly journal: string;
   readonly playbook: string;
@@ -26,24 +26,24 @@ export interface ActiveRun extends Holder {
   readonly target: { readonly type: string; readonly name: string; readonly fingerprint: string; readonly throwAway: boolean };
 }
 
-/** This process, at work on `run`. */
+/** This process as the holder of `run`. */
 export function thisProcess(run: string): Holder {
   return { run, pid: process.pid, startTime: processStartTime(process.pid) ?? "", bootId: bootId() };
 }
 
-/** True while the runner lives, in whichever container. A `recover` that holds the lock in the run's name is another process. */
+/** Whether the runner is alive, in any container. A `recover` that holds the lock in the run's name doesn't count. */
 export function runnerLives(home: string, run: ActiveRun): boolean {
   if (isVisible(run)) return true;
   const holder = lockHolder(home, run.target.fingerprint);
   return (holder?.run === run.run || run.isExercise === true) && holder?.pid === run.pid && holder.startTime === run.startTime;
 }
 
-/** Whether the process shows in our /proc. Runners of 0.1 and 0.2 hold no kernel lock, so only this tells that they live. */
+/** Whether the process is in our /proc. Runners of 0.1 and 0.2 hold no kernel lock, so this is their only sign of life. */
 function isVisible(holder: Holder): boolean {
   return holder.bootId === bootId() && isAlive(holder.pid, holder.startTime);
 }
 
-/** Notes an open run, durably, before it touches anything. */
+/** Durably records an open run before it touches anything. */
 export function openActive(home: string, run: ActiveRun): void {
   writeFileAtomic(join(home, "active", `${run.run}.json`), `${JSON.stringify(run)}\n`);
 }
@@ -73,7 +73,7 @@ export function listActive(home: string): readonly ActiveRun[] {
     .toSorted((a, b) => Number(a.isExercise === true) - Number(b.isExercise === true));
 }
 
-/** Asks a running drill to stop and undo; it looks four times a second. */
+/** Asks a running drill to stop and undo; it polls four times a second. */
 export function requestStop(home: string, run: string, reason: string): void {
   writeFileAtomic(join(home, "active", `${run}.stop`), `${reason}\n`);
 }
@@ -88,7 +88,7 @@ export interface Lock extends Disposable {
   readonly file: string;
 }
 
-/** One run for each cluster on this machine. A lock whose holder is gone is taken over. Throws LOCKED naming the holder. */
+/** Allows one run per cluster on this machine, taking over a dead holder's lock. Throws LOCKED naming the holder. */
 export function lockCluster(home: string, fingerprint: string, holder: Holder): Lock {
   const { file, kernel } = lockFiles(home, fingerprint);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
@@ -146,7 +146,7 @@ function writeHolder(file: string, holder: Holder): void {
   }
 }
 
-/** Who holds a cluster now; null when nobody does or the holder is gone. */
+/** The cluster's current lock holder; null if there is none or it is dead. */
 export function lockHolder(home: string, fingerprint: string): Holder | null {
   const { file, kernel } = lockFiles(home, fingerprint);
   const holder = readHolder(file);

@@ -20,7 +20,7 @@ spec:
   method: [{ name: Crash, drill: crash }]
 `;
 
-/** The kinds of lines that a step of a drill writes which is proved after its way back, with these operations for it. */
+/** Event types journaled by a step whose effect is checked after recovery, given these recovery operations. */
 async function linesWith(recovers: readonly Op[]): Promise<readonly string[]> {
   const registry: Registry = {
     ...smallRegistry,
@@ -68,9 +68,9 @@ async function linesWith(recovers: readonly Op[]): Promise<readonly string[]> {
   return lines.map(({ type }) => type).filter((type) => type !== "act");
 }
 
-test("what is proved after its way back is proved also when there is none: no fault goes by unchecked", async () => {
+test("a drill that checks its effect after recovery also checks it without recovery operations", async () => {
   const ends = ["step.settled", "step.finished"];
-  // Endpoints that were resting are asked between the intent and the fault: an outage begins at the last answer.
+  // Idle endpoints are probed between the intent and the fault, because an outage is timed from the last response.
   const begins = ["step.started", "step.intent", "note", "step.injected"];
   expect(await linesWith([])).toEqual([...begins, "effect.checked", ...ends]);
   const recovers: readonly Op[] = [{ op: "wait.answers", members: ["m1"], withLeader: true }];

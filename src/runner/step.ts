@@ -1,5 +1,5 @@
-// One drill step, from looking to settled. The order is the product's central promise: read prior state, record the intent with its
-// undo (fsync), arm the dead-man on the target, only then act; afterwards prove that something happened.
+// Runs one drill step. The order is Firedrill's central guarantee: read the prior state, record the intent with its undo (fsync), arm the undo timer
+// on the target, and only then act; afterwards verify the effect.
 
 import type { CheckContext } from "../core/assertion.ts";
 import { type ReadContext, victimsOf } from "../core/drill.ts";
@@ -42,21 +42,24 @@ export interface StepContext extends ActContext {
   readonly watch: Watch;
   readonly offsite?: OffsiteCopy | undefined;
   readonly faults: FaultWatch;
-  /** What an assertion gets to look with. */
+  /** Context for an assertion. */
   readonly checkContext: (expectation: Expectation) => Omit<CheckContext, "signal">;
-  /** Has the probes fire every shot from now on, and waits until each endpoint has been asked once. */
+  /** Switches probes to full rate and waits until each endpoint has been probed once. */
   readonly askEveryEndpoint?: (signal: AbortSignal) => Promise<void>;
-  /** Faults that are in, oldest first. */
+  /** Open faults, oldest first. */
   readonly open: StepIntent[];
-  /** Settled steps whose leftovers go at the end of the run. */
+  /** Settled steps whose leftovers are removed at the end of the run. */
   readonly settled: StepIntent[];
-  /** Measures what is bound to these earlier steps to its end, before the next fault. */
+  /** Finishes measuring the objectives bound to these earlier steps, before the next fault. */
   readonly holdEarlier?: (steps: readonly string[], signal: AbortSignal) => Promise<void>;
-  /** Measures a completed procedure to its end, before it is undone. To be called when it is undone: what it gives. */
+  /** Finishes measuring a completed procedure before it is undone. Call the returned function after the undo. */
   readonly concludeRecovery: (signal: AbortSignal) => Promise<() => void>;
 }
 
-/** Runs one drill step. On return its fault is in (and in `open`), or its procedure is complete (and in `settled`). Throws when an operation failed. */
+/**
+ * Runs one drill step. On return its fault is in place (and in `open`), or its procedure is complete (and in `settled`). Throws if an operation
+ * failed.
+ */
 export async function runDrillStep(
   context: StepContext,
   step: Extract<MethodStep, { kind: "drill" }>,
@@ -69,7 +72,7 @@ export async function runDrillStep(
   const bound = bindStep(context.registry, step);
   journal.append({ type: "step.started", data: { step: id, name: step.name, kind: "drill", drill: step.drill } });
 
-  // 1. Look.
+  // 1. Read the prior state.
   const watched = context.plan.prefersWatched === true ? watchingProbes(context.playbook.probes) : [];
   const contextFor = (seen: Target): ReadContext => ({
     ...readContext(seen, context.runId, index, context.seed, context.outputs, signal),
@@ -83,7 +86,7 @@ export async function runDrillStep(
   const reach = await readReach(target, context.playbook.probes, planned, signal);
   const before = await lookUntilPicked(target, (patient) => bound.fingerprint(contextFor(patient), state), signal);
 
-  // 2. Record the intent and its undo; only what is on the disk may be acted upon.
+  // 2. Record the intent and its undo, which must be on disk before any action.
   const deadlineMs = deadlineOf(context.playbook, index, drill, planned);
   const intent: StepIntent = {
     step: id,
@@ -106,10 +109,10 @@ export async function runDrillStep(
   journal.append({ type: "step.intent", data: intent });
   await secureUndo(context, context.open.length > 1, signal);
 
-  // The last answer before a fault is where an outage begins: endpoints that were resting are asked first.
+  // An outage is timed from the last response before the fault, so probe idle endpoints first.
   await context.askEveryEndpoint?.(signal);
 
-  // 3. Arm the dead-man on the target.
+  // 3. Arm the undo timer on the target.
   if (planned.undo.length > 0) {
     const undoTimer = undoTimerId(context.runId, id);
     await target.armUndoTimer({ id: undoTimer, afterMs: deadlineMs, ops: planned.undo }, signal);
@@ -124,7 +127,7 @@ export async function runDrillStep(
   journal.append({ type: "step.injected", data: { step: id, faultAtMs } });
   // A copy takes no redundancy away, so there is no recovery to wait for.
   if (!onlyRestoresCopies(context.playbook, context.registry)) context.watch.injected();
-  // Not before the fault is in: a timer that fired first would leave it without one.
+  // Only after injection: a timer that fired earlier would leave the fault unprotected.
   if (context.plan.steps[index]?.undoesEarly === true && isSafeAnyTime(planned)) await tieTimerToRunner(context, intent, signal);
   context.outputs.set(step.name, outputOf(planned.output, broke));
 
@@ -144,7 +147,7 @@ export async function runDrillStep(
   const proveAndHold = async (): Promise<void> => {
     if (drill.proveAfter === "break" || planned.recovers.length === 0) await prove(broke);
 
-    // 6. Hold, and see that the fault lasts; or wait for it to heal.
+    // 6. Hold and check that the fault lasts, or wait for it to heal.
     if (step.heals === true) {
       const waiting = say`waiting up to ${formatDuration(step.holdMs)} for something else to end the fault`;
       journal.append({ type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
@@ -156,7 +159,7 @@ export async function runDrillStep(
   };
   await context.faults.during(context.open, proveAndHold, signal);
 
-  // 7. Rehearse the way back, when the drill is one.
+  // 7. Rehearse the recovery, if the drill has one.
   if (planned.recovers.length > 0) {
     const startedAtMs = journal.nowMs();
     const recovered = await performOps(context, id, "recover", planned.recovers, budget.signal).catch(async (error: unknown) => {
@@ -193,7 +196,7 @@ async function tieTimerToRunner(
   }
 }
 
-/** The procedure itself found that it cannot go on. What it has done so far stays in, for the undo to put back. */
+/** Journals that a procedure found it can't continue. Its changes so far stay in place for the undo. */
 async function noteFinding(
   context: StepContext,
   step: string,
@@ -210,7 +213,7 @@ async function noteFinding(
   context.journal.append({ type: "step.finished", data: { step, ok: false, ...recorded("problem", why) } });
 }
 
-/** What later steps may refer to: what was planned, with what the operations returned. */
+/** A step's output for later steps: the planned output plus the operations' evidence. */
 function outputOf(planned: Json | undefined, evidence: readonly Json[]): Json {
   return isObject(planned) ? { ...planned, evidence } : { evidence };
 }

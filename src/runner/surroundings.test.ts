@@ -41,7 +41,7 @@ const drilled = (parameters: string, env: Shell["env"] = {}): Drilled => ({
   shell: { cwd, env },
 });
 
-test("what is recorded of a step, and what a check runs, carry the surroundings", async () => {
+test("a step's recorded commands and a check's commands carry the command environment", async () => {
   const performed: Op[] = [];
   const plain = drilled("argv: [set, x], undo: [unset, x]", { PATH: "/usr/bin" });
   const target = { ...plain.target, perform: async (op: Op) => (performed.push(op), null) };
@@ -86,13 +86,13 @@ test("commands run in the playbook's folder, or where Firedrill was started when
   expect(folder()).toBe(join(cwd, "drills"));
 });
 
-test("commands of a playbook that comes with Firedrill run where Firedrill was started", () => {
+test("commands of a shipped playbook run where Firedrill was started", () => {
   const request = drilled("argv: [x]");
   const shipped = { ...request, playbook: { ...request.playbook, file: "firedrill/playbooks/command.yaml" } };
   expect(surroundingsOf(shipped, "run").own.folder).toBe(cwd);
 });
 
-test("a plan shows the surroundings, and keeps the digest that it was approved with", async () => {
+test("a plan shows the command environment without changing its digest", async () => {
   const request = drilled("argv: [set, x]");
   const plan = await makePlan(request.playbook, registry, request.target, 1, signal);
   const shown = withCommands(plan, request);
@@ -100,7 +100,7 @@ test("a plan shows the surroundings, and keeps the digest that it was approved w
   expect(planDigest(shown)).toBe(planDigest(plan));
 });
 
-test("the plan has the program of a command probe, and keeps its digest", async () => {
+test("a plan shows a command probe's program without changing its digest", async () => {
   const plain = drilled("argv: [set, x], undo: [unset, x]");
   const probes = [{ id: "load", type: "command", everyMs: 100, deadlineMs: 1000, params: { argv: ["k6", "run"] } }];
   const plan = await makePlan(plain.playbook, registry, plain.target, 1, signal);

@@ -1,4 +1,4 @@
-// What the commands of a playbook find around them, decided once when a run starts and recorded with each operation that runs one.
+// The environment of a playbook's commands, decided once at the start of a run and recorded with each operation that runs one.
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, resolve } from "node:path";
@@ -12,15 +12,15 @@ import type { Target } from "../core/target/target.ts";
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 import { isObject } from "../util/json.ts";
 
-/** Where Firedrill was started. */
+/** The shell in which Firedrill was started. */
 export interface Shell {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Nobody can answer a manual step. */
+  /** No operator is available to answer a manual step. */
   readonly isUnattended?: boolean;
 }
 
-/** A playbook, and what it is carried out with. */
+/** A playbook and the context it runs in. */
 export interface Drilled {
   readonly playbook: Playbook;
   readonly registry: Registry;
@@ -62,12 +62,12 @@ export function surroundCommands<D extends Drilled>(drilled: D, surroundings: Ru
       return { ...bound, plan: (state: Parameters<typeof bound.plan>[0]) => surroundPlan(bound.plan(state)) };
     },
   }));
-  // Effect checks and assertions have their operations carried out without a plan.
+  // Effect checks and assertions perform operations without a plan.
   const perform: Target["perform"] = (op, signal) => target.perform(surround(op), signal);
   return { ...drilled, registry: { ...registry, drills }, target: { ...target, perform } };
 }
 
-/** A plan that says what its commands find around them; the same plan when nothing in the playbook runs one. */
+/** Adds the command environment to a plan, if the playbook runs any command. */
 export function withCommands(plan: Plan, drilled: Drilled): Plan {
   const { playbook, registry, target } = drilled;
   const needsCommand = (all: readonly { readonly id: string; readonly needs: readonly string[] }[], id: string): boolean =>
@@ -81,7 +81,7 @@ export function withCommands(plan: Plan, drilled: Drilled): Plan {
   const runsAny =
     playbook.probes.some(({ type }) => needsCommand(registry.probes, type)) ||
     checks.some(({ assertion }) => needsCommand(registry.assertions, assertion)) ||
-    // Other drills take commands in parameters that are called so.
+    // Other drills take commands in parameters whose names end in "Command".
     steps.some((step) => needsCommand(registry.drills, step.drill) || Object.keys(step.with).some((name) => name.endsWith("Command")));
   if (!runsAny) return plan;
   const { own, shellKubeconfig } = surroundingsOf(drilled, "(id of the run)");
@@ -105,8 +105,8 @@ export function withCommands(plan: Plan, drilled: Drilled): Plan {
 }
 
 /**
- * The playbook's folder. Playbooks written when commands ran where Firedrill was started keep working: one that names a file which is only there has its
- * commands run there, and so has one that comes with Firedrill: the user's files are not where that is installed.
+ * The playbook's folder, with two exceptions that use the starting folder: shipped playbooks, since the user's files aren't in the installation,
+ * and, for backward compatibility, playbooks that name a file found only there.
  */
 function commandFolder({ file, method, steadyState, after }: Playbook, cwd: string): string {
   if (file.startsWith(SHIPPED_PREFIX)) return cwd;
@@ -116,7 +116,7 @@ function commandFolder({ file, method, steadyState, after }: Playbook, cwd: stri
   return listedWords([method, steadyState, after.expect]).some(isOnlyHere) ? cwd : folder;
 }
 
-/** Every text that stands in a list, as arguments do. */
+/** All strings that appear in lists, as arguments do. */
 function listedWords(value: unknown): readonly string[] {
   if (Array.isArray(value)) return value.flatMap((each: unknown) => (typeof each === "string" ? [each] : listedWords(each)));
   return isObject(value) ? Object.values(value).flatMap(listedWords) : [];

@@ -1,4 +1,4 @@
-// What a dead runner left: its journal, compared with the target as it is now.
+// Assesses what a dead runner left by comparing its journal with the target's current state.
 
 import { existsSync } from "node:fs";
 import { opsSchema } from "../../core/operations/index.ts";

@@ -1,11 +1,11 @@
-// Which faults are undone as soon as their runner is gone. All others wait for their deadline.
+// Decides which faults are undone as soon as their runner is gone. All others wait for their deadline.
 import type { StepPlan } from "../../core/drill.ts";
 import { factsOf } from "../../core/operations/index.ts";
 import type { MethodStep } from "../../core/playbook.ts";
 
 export type StepOps = Pick<StepPlan, "recovers" | "undo">;
 
-/** A procedure may be half-way through, and its timers count on their deadline. */
+/** Whether an undo may run at any time. A procedure's can't: it may be halfway through, and its timers rely on their deadline. */
 export function isSafeAnyTime({ recovers, undo }: StepOps): boolean {
   const acts = undo.map(factsOf).filter(({ role }) => role !== "wait");
   return recovers.length === 0 && acts.length > 0 && acts.every(({ anyTime }) => anyTime === true);

@@ -1,4 +1,4 @@
-// The journal redacts what looks like a secret, also inside of an undo. Run as it stands there, `PASSWORD=[redacted]` would set that password.
+// The journal redacts apparent secrets, also inside an undo. Run as journaled, `PASSWORD=[redacted]` would set that password.
 import { existsSync, readFileSync } from "node:fs";
 import type { StepIntent } from "../../core/records/event.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -12,13 +12,13 @@ function readAll(file: string): ExactUndos {
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as ExactUndos) : {};
 }
 
-/** Keeps an undo that the journal would change in the home, for its owner only, until the run is closed. */
+/** Saves an undo that the journal would redact to an owner-only file in the home folder, until the run is closed. */
 export function keepExactUndo(home: string, run: string, { step, undo }: StepIntent): void {
   const file = exactUndoFile(home, run);
   if (holdsSecret(undo)) writeFileAtomic(file, JSON.stringify({ ...readAll(file), [step]: undo }));
 }
 
-/** A journal's intent as it was planned. Null when this machine doesn't have what was redacted. */
+/** Restores a journaled intent's unredacted undo. Null if this machine doesn't have it. */
 export function exactIntent(home: string, run: string, intent: StepIntent): StepIntent | null {
   if (!wasRedacted(intent.undo)) return intent;
   const undo = readAll(exactUndoFile(home, run))[intent.step];

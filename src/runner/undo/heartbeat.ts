@@ -1,17 +1,17 @@
-// Tells a fault's auto-undo timers that the runner lives, and finds out whether one may have fired all the same.
+// Signals to a fault's undo timers that the runner is alive, and detects whether one may have fired anyway.
 import { type Beat, MAX_SILENCE_MS } from "../../core/target/heartbeat.ts";
 import { say } from "../../text/say.ts";
 import { deadline, sleep, uptimeMs } from "../../util/clock.ts";
 
 const BEAT_EVERY_MS = 3000;
 const ANSWER_MS = 8000;
-/** No node can have fired this soon after a beat that it took. The rest of the limit is the undo's time to replace the timer. */
+/** No timer can have fired this soon after an accepted beat. The rest of the limit gives the undo time to replace the timer. */
 const MAX_AGE_MS = MAX_SILENCE_MS / 2;
 
 /** Ends the heartbeat. False when a timer has fired, or when a node can't show that its own hasn't. */
 export type StopHeartbeat = () => Promise<boolean>;
 
-/** Each node has its own loop, so one that hangs silences no other. The clock has to count a suspended machine's time. */
+/** Each node has its own loop, so that a hanging one doesn't block the others. The clock must include suspended time. */
 export function startHeartbeat(beats: readonly Beat[], nowMs: () => number = uptimeMs): StopHeartbeat {
   const stop = new AbortController();
   const keepAlive = async (beat: Beat): Promise<boolean> => {

@@ -2,9 +2,9 @@ import type { Residue, Target } from "../../core/target/target.ts";
 import type { Text } from "../../text/say.ts";
 
 /**
- * Takes away keys of runs that are over, and gives what else is left. They can come after their run cleaned up: what a follower had passed on to a
- * leader that was cut off lies in the kernel's buffers, is sent again after the heal (TCP's back-off goes up to two minutes), and etcd commits it then,
- * long after its client gave up. One run has a cluster at a time, so whoever calls this may say that all others are over.
+ * Deletes keys of finished runs and returns the remaining residue. Keys can arrive after their run's cleanup: a write forwarded to a partitioned
+ * leader stays in kernel buffers, is retransmitted after the heal (TCP backs off for up to two minutes) and is committed long after its client gave
+ * up. A cluster has one run at a time, so the caller may assume that all others are over.
  */
 export async function removeLateKeys(
   target: Target,

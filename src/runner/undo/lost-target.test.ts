@@ -16,7 +16,7 @@ const machine = (name: string, power: MachineView["power"], why?: string): Machi
 const by = (...machines: readonly MachineView[]) => lostBy({ machines }, "kind:lab");
 const AWAY = "the docker daemon does not answer";
 
-test("a target is lost when none of its machines can be asked, and gone when none is there", () => {
+test("a target is lost if no machine is reachable, and gone if all were deleted", () => {
   expect(by(machine("a", "gone"), machine("b", "stopped"))).toBeNull();
   expect(by(machine("a", "silent", AWAY), machine("b", "running"))).toBeNull();
   expect(by()).toBeNull();
@@ -30,7 +30,7 @@ test("a target is lost when none of its machines can be asked, and gone when non
   });
 });
 
-test("machines that are silent without anybody saying why are looked at again, and are not taken for lost", async () => {
+test("machines that are silent for no known reason are polled again and not considered lost", async () => {
   let looks = 0;
   const target = (second: readonly MachineView[]) => ({
     type: "kind",
@@ -42,7 +42,7 @@ test("machines that are silent without anybody saying why are looked at again, a
   expect(await lostTarget(target([machine("a", "running")]))).toBeNull();
 });
 
-test("a target that cannot be looked at at all says so", async () => {
+test("a target whose state can't be read is reported as lost", async () => {
   const look = async () => {
     throw errorOf("TARGET_UNREACHABLE", say`its supervisor does not answer`);
   };

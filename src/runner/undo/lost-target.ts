@@ -1,4 +1,4 @@
-// Whether there is still anybody to put things back for, asked when an undo did not work.
+// Checks whether the target still exists after an undo has failed.
 
 import { errorText } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -7,18 +7,18 @@ import { type Message, say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 
-/** A machine whose power is slow to be told is asked again, this long, ms. */
+/** Time to keep polling a machine whose power state is slow to report. */
 const ASK_MS = 10_000;
 const ASK_EVERY_MS = 500;
 
 export interface LostTarget {
-  /** Nothing of it is there any more, as opposed to being out of reach. */
+  /** The target was deleted, rather than being unreachable. */
   readonly gone: boolean;
-  /** A sentence's beginning, with what to do. */
+  /** The cause and the fix, as the start of a sentence. */
   readonly why: Message;
 }
 
-/** Looks until it is clear whether the whole target is out of reach, or gone; null when some of it can be asked. */
+/** Polls until it is clear whether the whole target is unreachable or gone; null if part of it is reachable. */
 export async function lostTarget(target: Pick<Target, "readState" | "type" | "name">): Promise<LostTarget | null> {
   using budget = deadline(say`asking what is left of the target`, ASK_MS);
   try {
@@ -27,13 +27,13 @@ export async function lostTarget(target: Pick<Target, "readState" | "type" | "na
       signal: budget.signal,
     });
   } catch (error) {
-    // Machines that say nothing, and nobody who says why: that is a fault like others.
+    // Machines that are silent for no known reason are an ordinary fault.
     if (budget.expired()) return null;
     return { gone: false, why: say`${errorText(error)}; when it can be reached again: firedrill recover` };
   }
 }
 
-/** Pure: undefined while a machine is silent and nobody has said why. */
+/** No side effects. Undefined while a machine is silent for no known reason. */
 export function lostBy({ machines = [] }: Pick<ClusterView, "machines">, where: string): LostTarget | null | undefined {
   if (machines.some(({ power }) => power === "running" || power === "paused" || power === "stopped")) return null;
   if (machines.length === 0) return null;

@@ -17,7 +17,7 @@ const view = (change: Partial<MachineView>): ClusterView => ({
 });
 const power = (how: "pause" | "unpause" | "stop" | "start" | "reboot"): Op => ({ op: "node.power", node: "n1", how });
 
-test("a machine is as the last power operation on it leaves it", () => {
+test("a machine must be in the state that its last power operation sets", () => {
   expect(machineProblems([power("start")], view({}), [])).toEqual([]);
   expect(machineProblems([power("unpause")], view({ power: "paused" }), [])).toEqual(["the machine of n1 is paused"]);
   expect(machineProblems([power("start")], view({ power: "silent" }), [])).toEqual(["the machine of n1 is silent"]);
@@ -25,27 +25,27 @@ test("a machine is as the last power operation on it leaves it", () => {
   expect(machineProblems([{ op: "node.power", node: "n2", how: "start" }], view({}), [])).toEqual(["the machine of n2 is not to be seen"]);
 });
 
-test("rules of the healed tag that are still there are seen, those of others are not this step's", () => {
+test("remaining rules of the healed tag are reported, and other tags' rules are not", () => {
   const heal: readonly Op[] = [{ op: "network.heal", tag: "fd-a-1", nodes: ["n1"] }];
   expect(machineProblems(heal, view({ cuts: [{ tag: "fd-a-1", packets: 3 }] }), [])).toEqual(["rules of fd-a-1 are still on n1"]);
   expect(machineProblems(heal, view({ cuts: [{ tag: "fd-b-1", packets: 3 }] }), [])).toEqual([]);
 });
 
-test("certificates that are still set aside are seen", () => {
+test("certificates that are still set aside are reported", () => {
   const back: Op = { op: "pki.bringBack", node: "n1", tag: "fd-a-1" };
   const aside = (tag: string) => ({ kind: "pki-aside", what: "", fix: [{ ...back, tag }] });
   expect(machineProblems([back], view({}), [aside("fd-a-1")])).toEqual(["certificates of n1 are still set aside"]);
   expect(machineProblems([back], view({}), [aside("fd-b-1")])).toEqual([]);
 });
 
-test("routes that were written down and not put back are seen", () => {
+test("saved routes that were not restored are reported", () => {
   const back: Op = { op: "routes.bringBack", node: "n1", tag: "fd-a-1" };
   const kept = (tag: string) => ({ kind: "routes-kept", what: "", fix: [{ ...back, tag }] });
   expect(machineProblems([back], view({}), [kept("fd-a-1")])).toEqual(["routes of n1 have not been put back"]);
   expect(machineProblems([back], view({}), [kept("fd-b-1")])).toEqual([]);
 });
 
-test("a roll back is over when its copies are gone and the control plane runs", () => {
+test("a rollback is complete when its copies are gone and the control plane runs", () => {
   const back: Op = { op: "upgrade.rollBack", tag: "fd-a-1", controlPlanes: ["n1"], workers: [], snapshot: "s", bumpRevision: 1 };
   const copies = (tag: string) => ({ kind: "upgrade-aside", what: `n1 has copies, set aside as ${tag}: /x/${tag}`, fix: [] });
   const after = (answers: boolean, running: boolean): ClusterView => ({

@@ -1,4 +1,4 @@
-// How long an undo is given to show. Time passes only where it is waited for.
+// Tests how long an undo may take to show. The fake clock advances only during waits.
 import { beforeEach, expect, test, vi } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { intent } from "../../../test/support/synthetic-run.ts";
@@ -14,7 +14,7 @@ vi.mock("../../util/clock.ts", async (original) => {
 });
 beforeEach(resetClock);
 
-/** Undoes the freeze of an API server that looks like this, at a time. */
+/** Undoes the freeze of an API server whose state at each time is given by `seen`. */
 async function resumed(
   seen: (nowMs: number) => Partial<KubeComponentView>,
 ): Promise<{ readonly verified: boolean; readonly afterMs: number }> {
@@ -38,6 +38,6 @@ test("a server that runs and is not ready yet is waited for as long as the undo 
   expect(await resumed(() => ({ ready: false }))).toEqual({ verified: false, afterMs: 180_000 });
 });
 
-test("one that is still frozen is told sooner", async () => {
+test("a server that is still frozen fails the undo sooner", async () => {
   expect(await resumed(() => ({ paused: true, ready: false }))).toEqual({ verified: false, afterMs: 45_000 });
 });

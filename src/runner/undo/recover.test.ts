@@ -1,4 +1,4 @@
-// What a dead runner left: timers, and marks on machines that were off when somebody came to recover.
+// Tests recovery of what a dead runner left: timers, and claim marks on machines that were off when `recover` started.
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -40,7 +40,7 @@ function deadRun(...events: readonly EventBody[]) {
   };
 }
 
-test("an undo that needs what it has just switched on goes on there, and the run is closed once", async () => {
+test("an undo continues on machines it has just powered on, and the run is closed once", async () => {
   const active = deadRun({ type: "step.intent", data: intent("s1", "Switch off") });
   const blind: Target = {
     ...memoryTarget({ lacks: ["etcd"] }),
@@ -54,7 +54,7 @@ test("an undo that needs what it has just switched on goes on there, and the run
   expect(endings).toEqual([false]);
 });
 
-test("its marks on machines that were off are taken over once they are on, and all are given back", async () => {
+test("claim marks on machines that were off are taken over once they are on, and all are released", async () => {
   const active = deadRun();
   const marks = new Map([
     ["cp-1", "dead"],
@@ -83,7 +83,7 @@ test("its marks on machines that were off are taken over once they are on, and a
   expect([...marks]).toEqual([]);
 });
 
-test("the timer of a step that had just ended is taken back, and that of another run is not", async () => {
+test("the timer of a step that had just ended is disarmed, and another run's timer is not", async () => {
   const active = deadRun({ type: "step.intent", data: intent("s1", "Replace") }, { type: "step.settled", data: { step: "s1" } });
   const [target, { signal }] = [memoryTarget(), new AbortController()];
   for (const id of ["r1/s1", "r2/s1"]) await target.armUndoTimer({ id, afterMs: 60_000, ops: [] }, signal);
@@ -108,7 +108,7 @@ test("an undo with a password runs as it was planned, and never as the journal r
   expect(existsSync(exactUndoFile(home, "r1"))).toBe(false);
 });
 
-test("a timer is taken back although the target was out of reach at first", async () => {
+test("a timer is disarmed although the target was unreachable at first", async () => {
   const active = deadRun({ type: "step.intent", data: intent("s1", "Crash") });
   const target = memoryTarget();
   const refusals = [errorOf("TARGET_UNREACHABLE", say`no answer`)];

@@ -1,4 +1,4 @@
-// Putting right what a dead runner left: from its journal when there is one, by looking at the target (sweep.ts) when there is not.
+// Repairs what a dead runner left: from its journal if there is one, otherwise by scanning the target (sweep.ts).
 
 import { existsSync } from "node:fs";
 import { isStandaloneCommand } from "../../core/operations/commands.ts";
@@ -28,7 +28,7 @@ import { disarm, type Undone, uncleanedIntents, undoStep, undoTimerId } from "./
 /** A node that was off takes up to three minutes until it is ready. */
 const CLEANUP_BUDGET_MS = 300_000;
 
-/** What recovering a run would do, without doing it: the names of steps that are still in, or whose leftovers remain. */
+/** Describes what recovering a run would do: the steps that are still open or have leftovers. */
 export function pendingOf(run: ActiveRun): readonly Message[] {
   if (run.isExercise === true) return [say`release the cluster that the exercise held`];
   const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
@@ -39,7 +39,7 @@ export function pendingOf(run: ActiveRun): readonly Message[] {
   ];
 }
 
-/** Whether nothing of a run can be undone without a shell on its machines. The API and power switches are reached in other ways. */
+/** Whether no part of a run can be undone without a shell on its machines. The API and power switches use other routes. */
 export function needsMachines(run: ActiveRun): boolean {
   const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
   return !openIntents(events).some(({ undo }) => {
@@ -54,12 +54,12 @@ function drillText({ drill, victims }: StepIntent): Text {
   return victims.length === 0 ? drill : say`${drill} on ${some(victims)}{@victims}`;
 }
 
-/** Restores what a run's journal says is still broken, last first, and seals the journal. Idempotent: a second call finds nothing. */
+/** Undoes the faults that a run's journal shows as open, latest first, and seals the journal. Idempotent. */
 export async function recoverRun(run: ActiveRun, first: Target, options: RecoverOptions): Promise<Recovered> {
   if (run.isExercise === true) return await releaseExercise(run, first, options);
   const read = existsSync(run.journal) ? readJournal(run.journal) : null;
   if (read === null || startedOf(read.events) === null) {
-    // Killed before its first line was on the disk, it has done nothing; but who can say that there never was more in that file?
+    // A run killed before its first line did nothing, but the file may also have been truncated or lost.
     options.onProgress(say`run ${run.run} left no journal; searching the target for leftovers instead`);
     const swept = await sweepTarget(first, run.run, options);
     if (swept.left.length === 0) closeActive(options.home, run.run);
@@ -128,7 +128,7 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   );
   let residue = await findLeftovers(target);
   if (residue.some(({ kind }) => kind === "claim")) {
-    // Machines that were off when it was taken over have the dead runner's mark still.
+    // Machines that were off during the takeover still have the dead runner's claim mark.
     await claim?.[Symbol.asyncDispose]();
     claim = await takeOver(target, run.run, options.operator);
     residue = await findLeftovers(target);
@@ -140,7 +140,7 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   for (const told of await announce.finish(judge(readJournal(journal.file).events)))
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", told) } });
   close(run, journal, read.events, options, "recovered by a later process");
-  // Before the run is closed: if we are killed in between, the next `recover` still finds it.
+  // Release before closing the run, so that the next `recover` still finds it if this process is killed in between.
   await claim?.[Symbol.asyncDispose]();
   claim = null;
   if (left.length === 0) closeActive(options.home, run.run);
@@ -165,8 +165,8 @@ async function releaseExercise({ run }: ActiveRun, target: Target, options: Reco
 }
 
 /**
- * Closes a run without undoing anything, because its target is gone or a person says so: `why` stands in its journal and in the ledger. Gives the
- * journal, null where there is none to go on with.
+ * Closes a run without undoing anything, because its target is gone or the operator asked for it. `why` goes into the journal and the ledger.
+ * Returns the journal's path, or null if there is no usable one.
  */
 export function closeUnrecovered(run: ActiveRun, why: Text, options: RecoverOptions): string | null {
   if (run.isExercise === true) {
@@ -231,7 +231,7 @@ function startedOf(events: readonly RunEvent[]): RunStarted | null {
   return first?.type === "run.started" ? first.data : null;
 }
 
-/** The clock goes on where the run's stood; after a restart of the machine it goes on from the last line. */
+/** Continues the run's monotonic clock; after a reboot, resumes from the last journal line. */
 function anchorOf(events: readonly RunEvent[]): number {
   const started = startedOf(events);
   if (started !== null && started.host.bootId === bootId()) return started.monoAnchorMs;

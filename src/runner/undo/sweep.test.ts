@@ -1,4 +1,4 @@
-// What is swept in which order. With real processes: test/e2e/kube-trouble.test.ts.
+// Tests the order of a sweep. See test/e2e/kube-trouble.test.ts for real processes.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ beforeEach(() => {
 afterEach(() => rmSync(home, { recursive: true, force: true }));
 const options = () => ({ home, operator: "test", onEvent: () => undefined, onProgress: () => undefined });
 
-/** With a residue as real targets have it: processes that are down, and what the API shows when a server that is ready is asked. */
+/** Adds realistic residue: processes that are down, and API objects if a server is ready. */
 function looking(memory: MemoryTarget): Target {
   const residue = async (): Promise<readonly Residue[]> => {
     const { kube } = await memory.readState(signal);
@@ -57,7 +57,7 @@ test("API servers are started and waited for before a recorded undo that goes th
   expect(cordoned(memory)).toBe(false);
 });
 
-test("a cluster that a dead runner has taken is taken over before anything is put back", async () => {
+test("a dead runner's claim is taken over before anything is undone", async () => {
   const memory = await stranded();
   const log: string[] = [];
   const perform: Target["perform"] = async (op, within) => {
@@ -72,7 +72,7 @@ test("a cluster that a dead runner has taken is taken over before anything is pu
   expect(log).toEqual(["taken over", "kube.cordon", "given back"]);
 });
 
-test("and what the API shows is seen in the same sweep, also when a server takes its time", async () => {
+test("residue in the API is found in the same sweep, even if a server starts slowly", async () => {
   const memory = await stranded();
   const slow = new Set(SERVERS);
   const target: Target = {
@@ -97,7 +97,7 @@ test("and what the API shows is seen in the same sweep, also when a server takes
   expect(cordoned(memory)).toBe(false);
 });
 
-test("one whose etcd is down is not waited for: it cannot be ready", async () => {
+test("an API server whose etcd is down is not waited for", async () => {
   const memory = memoryTarget({ kubernetes: "own" });
   await memory.perform({ op: "member.stop", member: "m1", how: "kill" }, signal);
   for (const component of SERVERS.slice(0, 2)) await memory.perform({ op: "component.stop", component, how: "kill" }, signal);
@@ -115,7 +115,7 @@ test("one whose etcd is down is not waited for: it cannot be ready", async () =>
   expect(waited).not.toContain("apiserver-1");
 });
 
-test("one that is never ready does not keep the rest from being done, and is named", async () => {
+test("an API server that never becomes ready is reported and doesn't block the rest", async () => {
   const memory = await stranded();
   const target: Target = {
     ...looking(memory),

@@ -1,4 +1,4 @@
-// Putting right what is found on a target by looking: no journal is needed.
+// Repairs what a scan finds on a target, without needing a journal.
 
 import { errorInFull, errorOf, errorText } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
@@ -15,7 +15,7 @@ import { findResidue } from "../recheck.ts";
 import { type Lock, lockCluster, thisProcess } from "../state.ts";
 
 const LOOK_BUDGET_MS = 60_000;
-/** A node that was off takes three minutes until it is ready; the undo that an armed dead-man holds, for the roll back of an upgrade of five nodes, nine. */
+/** A restarted node takes three minutes to become ready; an undo timer's rollback of a five-node upgrade takes nine. */
 const SWEEP_BUDGET_MS = 900_000;
 /** Two rounds of waiting for API servers (READY_BUDGET_MS in operations/kube/ready.ts), and time to start them. */
 const API_BUDGET_MS = 240_000;
@@ -25,44 +25,44 @@ export interface RecoverOptions {
   readonly operator: string;
   readonly onEvent: (event: RunEvent) => void;
   readonly onProgress: (what: Text) => void;
-  /** Told that a run is over whose beginning they were told of. */
+  /** Notified of the end of a run whose start they were notified of. */
   readonly webhooks?: readonly Webhook[];
-  /** Opens the target again, for what lies on machines that the undo has switched on. Null: it can't be opened. */
+  /** Reopens the target to reach machines that the undo has powered on. Null if it can't be opened. */
   readonly reopen?: () => Promise<Target | null>;
 }
 
 export interface Recovered {
   readonly run: string | null;
   readonly target: string;
-  /** What was put back, one line each; empty when there was nothing to do. */
+  /** One line per restored item; empty if there was nothing to do. */
   readonly restored: readonly Text[];
-  /** What could not be put back. */
+  /** Items that could not be restored. */
   readonly left: readonly Text[];
-  /** The target could not be looked at; `left` says why. */
+  /** The target could not be read; `left` has the reason. */
   readonly unreachable?: true;
-  /** The run's folder, when its report should be written anew. */
+  /** The run's folder, if its report should be regenerated. */
   readonly dir: string | null;
 }
 
-/** Finds everything of ours on a target by looking, and removes it: first what armed dead-man timers hold, then what the look shows. */
+/** Removes everything Firedrill left on a target: first by running the undos of armed timers, then by fixing what a scan finds. */
 export async function sweepTarget(target: Target, run: string | null, options: RecoverOptions): Promise<Recovered> {
   using _lock = lockForSweep(target, run, options);
   await using _claim = await takeOver(target, run ?? "sweep", options.operator);
   using budget = deadline(say`sweeping`, SWEEP_BUDGET_MS);
   const repairs = startRepairs(target, options, budget.signal);
-  // Before anything is put back through the API, in vain.
+  // First, because undos that go through the API would fail without them.
   await repairs.apiServers();
   for (const undoTimer of (await target.undoTimers(budget.signal)).toReversed()) {
     if (undoTimer.state === "armed" && rewindsEtcd(undoTimer.ops)) {
       // Postponed, or the nodes could move etcd's data while this process does.
       await target.armUndoTimer({ id: undoTimer.id, ops: undoTimer.ops, afterMs: SWEEP_BUDGET_MS }, budget.signal).catch(() => undefined);
     }
-    // One that fires just now is waited for by taking it back; what it leaves undone is found by looking.
+    // Disarming waits for a timer that is firing right now; the scan finds anything it misses.
     if (undoTimer.state === "armed" || undoTimer.state === "failed")
       await repairs.perform(say`recorded undo of ${undoTimer.id}`, undoTimer.ops);
     await target.disarmUndoTimer(undoTimer.id, budget.signal);
   }
-  // What one fix leaves another may need: a second look finds what the first could not see (alarms of a member that was down).
+  // One fix can reveal more: a second scan finds what the first could not see (alarms of a member that was down).
   for (let round = 0; round < 3; round++) {
     const found = await findResidue(target, budget.signal);
     const fixable = found.filter(({ fix }) => fix.length > 0);
@@ -83,8 +83,8 @@ export async function sweepTarget(target: Target, run: string | null, options: R
 }
 
 /**
- * Starts API servers that are down for whatever reason, and nothing else: what journals record is put back through them. Gives what was done;
- * what was not is for a look afterwards to tell.
+ * Starts API servers that are down for any reason, and nothing else, because journaled undos go through them. Returns what was done; a later scan
+ * reports the rest.
  */
 export async function startApiServers(target: Target, options: RecoverOptions): Promise<readonly Text[]> {
   using _lock = lockForSweep(target, null, options);
@@ -101,7 +101,7 @@ function lockForSweep(target: Target, run: string | null, { home }: RecoverOptio
 }
 
 interface Repair {
-  /** Carries out what mends one thing; an operation that fails does not keep the others from being done. */
+  /** Performs the operations of one repair. A failing operation doesn't stop the others. */
   readonly perform: (what: Text, ops: readonly Op[]) => Promise<void>;
   readonly apiServers: () => Promise<void>;
   readonly untilApiReady: () => Promise<void>;
@@ -118,7 +118,7 @@ function startRepairs(target: Target, options: RecoverOptions, signal: AbortSign
     for (const op of ops) {
       try {
         const seen = await target.perform(op, signal);
-        // A namespace that the cluster cannot let go of yet.
+        // A namespace that the cluster can't finish deleting yet.
         if (isObject(seen) && seen["left"] !== undefined) ok = false;
       } catch (error) {
         ok = false;
@@ -144,7 +144,7 @@ function startRepairs(target: Target, options: RecoverOptions, signal: AbortSign
   };
 }
 
-/** What of ours is on the target now. Throws TARGET_UNREACHABLE when nobody can say. */
+/** Firedrill's current leftovers on the target. Throws TARGET_UNREACHABLE if it can't be read. */
 export async function findLeftovers(target: Target): Promise<readonly Residue[]> {
   using budget = deadline(say`looking for leftovers`, LOOK_BUDGET_MS);
   try {

@@ -41,31 +41,33 @@ const view = (member: Partial<MemberView>, cut = false): ClusterView => ({
   kube: null,
 });
 
-describe("undo is verified by looking", () => {
+describe("undo verification", () => {
   const start: readonly Op[] = [{ op: "member.start", member: "m1" }];
   test("a member that runs and answers is back", () => expect(undoProblems(start, view({}), [])).toEqual([]));
   test.each([
     ["down", { running: false, answers: false }],
     ["paused", { paused: true, answers: false }],
     ["not answering", { answers: false }],
-  ] as const)("one that is %s is not", (word, state) => expect(undoProblems(start, view(state), [])).toEqual([`member m1 is ${word}`]));
+  ] as const)("a member that is %s is not back", (word, state) =>
+    expect(undoProblems(start, view(state), [])).toEqual([`member m1 is ${word}`]),
+  );
   test("the last of several operations on a member counts", () =>
     expect(
       undoProblems([...start, { op: "member.stop", member: "m1", how: "term" }], view({ running: false, answers: false }), []),
     ).toEqual([]));
-  test("a link that is still cut is seen", () => {
+  test("a link that is still cut is reported", () => {
     const heal: readonly Op[] = [{ op: "links.set", links: [{ from: "m1", to: "m2", cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 }] }];
     expect(undoProblems(heal, view({}, true), [])).toEqual(["link m1→m2 is not as it was"]);
     expect(undoProblems(heal, view({}), [])).toEqual([]);
   });
-  test("data that is still set aside is seen", () => {
+  test("data that is still set aside is reported", () => {
     const back: readonly Op[] = [{ op: "data.bringBack", member: "m1", tag: "fd-a-1" }];
     expect(undoProblems(back, view({}), [{ kind: "data-aside", what: "data of m1 set aside as fd-a-1", fix: [] }])).toEqual([
       "data of m1 is still set aside",
     ]);
     expect(undoProblems(back, view({}), [{ kind: "data-aside", what: "data of m1 set aside as fd-b-1", fix: [] }])).toEqual([]);
   });
-  test("an alarm that is still raised is seen", () =>
+  test("an alarm that is still raised is reported", () =>
     expect(undoProblems([{ op: "etcd.disarm", alarm: "NOSPACE" }], view({ alarms: ["NOSPACE"] }), [])).toEqual([
       "alarm NOSPACE is still raised",
     ]));
@@ -90,15 +92,17 @@ describe("processes of the Kubernetes layer", () => {
     kube: { components: [{ ...server, ...over }], leases: [] },
   });
   const start: readonly Op[] = [{ op: "component.start", component: "apiserver-1" }];
-  test("one that is ready is as it should be", () => expect(undoProblems(start, seen({}), [])).toEqual([]));
+  test("a ready component counts as restored", () => expect(undoProblems(start, seen({}), [])).toEqual([]));
   test.each([
     ["down", { running: false }],
     ["paused", { paused: true }],
     ["not ready", { ready: false }],
-  ] as const)("one that is %s is not", (word, state) => expect(undoProblems(start, seen(state), [])).toEqual([`apiserver-1 is ${word}`]));
-  test("one whose etcd is down cannot be ready, and that is another step's to mend", () =>
+  ] as const)("a component that is %s is not restored", (word, state) =>
+    expect(undoProblems(start, seen(state), [])).toEqual([`apiserver-1 is ${word}`]),
+  );
+  test("an unready component is accepted while its etcd is down, which another step repairs", () =>
     expect(undoProblems(start, seen({ ready: false }, { answers: false }), [])).toEqual([]));
-  test("the mark of a cordon or of a scaled workload that is still there is seen", () => {
+  test("a remaining cordon or scaling mark is reported", () => {
     const uncordon: Op = { op: "kube.cordon", node: "node-1", unschedulable: false, tag: "fd-a-1" };
     const back: Op = { op: "kube.scale", resource: "deployments", namespace: "kube-system", name: "coredns", replicas: 2, tag: null };
     expect(undoProblems([uncordon, back], seen({}), [])).toEqual([]);
@@ -110,7 +114,7 @@ describe("processes of the Kubernetes layer", () => {
   });
 });
 
-describe("what a journal says is still in", () => {
+describe("open intents in a journal", () => {
   const events = (...bodies: readonly Parameters<typeof journal>[0][number][1][]): readonly RunEvent[] =>
     journal(
       bodies.map((body, at) => [at, body]),
@@ -119,9 +123,9 @@ describe("what a journal says is still in", () => {
   const one = { type: "step.intent", data: intent("s1", "one") } as const;
   const two = { type: "step.intent", data: intent("s2", "two", { cleanup: [{ op: "snapshot.remove", file: "/f" }] }) } as const;
 
-  test("an intent alone is enough, and the last comes first", () =>
+  test("an intent alone opens a step, and the latest comes first", () =>
     expect(openIntents(events(one, two)).map(({ step }) => step)).toEqual(["s2", "s1"]));
-  test("a verified undo closes it, an unverified one does not", () => {
+  test("a verified undo closes an intent, and an unverified one does not", () => {
     const undone = (verified: boolean) => ({ type: "step.undone", data: { step: "s1", verified, because: "", startedAtMs: 0 } }) as const;
     expect(openIntents(events(one, undone(true)))).toEqual([]);
     expect(openIntents(events(one, undone(false))).map(({ step }) => step)).toEqual(["s1"]);
@@ -134,7 +138,7 @@ describe("what a journal says is still in", () => {
   });
 });
 
-test("an undo has the time that its drill says, else three minutes, and a timer behind it that is later", async () => {
+test("an undo gets its drill's time limit or three minutes, with a timer armed beyond that", async () => {
   const armed: number[] = [];
   const target = { ...memoryTarget(), armUndoTimer: async ({ afterMs }: { readonly afterMs: number }) => void armed.push(afterMs) };
   const context = { target, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
@@ -144,7 +148,7 @@ test("an undo has the time that its drill says, else three minutes, and a timer 
   expect(armed).toEqual([240_000, 460_000]);
 });
 
-test("a timer that cannot be set anew takes none of the undo's time", async () => {
+test("a timer that can't be re-armed takes none of the undo's time", async () => {
   vi.useFakeTimers();
   const armUndoTimer = async (_timer: unknown, signal: AbortSignal): Promise<void> =>
     new Promise((_resolve, reject) => signal.addEventListener("abort", () => reject(new Error("no answer"))));
@@ -158,7 +162,7 @@ test("a timer that cannot be set anew takes none of the undo's time", async () =
   expect(await undone).toMatchObject({ verified: true });
 });
 
-test("a timer that fires just now is waited for before it is set anew, and the journal says that it fired", async () => {
+test("a firing timer is waited for before it is re-armed, and the firing is journaled", async () => {
   const states = ["firing", "firing", "fired"] as const;
   let looks = 0;
   const id = "run/s1";
@@ -177,7 +181,7 @@ test("a timer that fires just now is waited for before it is set anew, and the j
   ]);
 });
 
-test("an undo to older etcd data names what to restart, where there is Kubernetes", async () => {
+test("an undo to older etcd data names what to restart on Kubernetes", async () => {
   const journaled = async (target: ReturnType<typeof memoryTarget>): Promise<string> => {
     const lines: EventBody[] = [];
     const sink = { append: (body: EventBody) => void lines.push(body), nowMs: () => 0 } as unknown as Journal;

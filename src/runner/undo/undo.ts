@@ -1,5 +1,5 @@
-// Putting back what a step broke. The same code runs after success, after an abort, and in another process after the runner died:
-// all it needs is the recorded intent and a target that can be reached.
+// Undoes a step. The same code runs after success, after an abort, and in another process after the runner died: it needs only the recorded intent
+// and a reachable target.
 
 import { errorText } from "../../core/errors.ts";
 import { reachesQuorum } from "../../core/operations/builders.ts";
@@ -15,15 +15,15 @@ import { type Message, say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { type ActContext, appendIfPossible, performOpsStubbornly } from "../acts.ts";
 
-/** Undo's own time where its drill says nothing, ms: it never inherits the deadline or the signal that may be the reason for undoing. */
+/** Default time for an undo. It never inherits the deadline or signal that may be the reason for undoing. */
 export const UNDO_BUDGET_MS = 180_000;
-/** Setting the timer anew is a precaution: on a machine that barely answers it must not take the time of the undo itself. */
+/** Re-arming the timer is only a precaution, so on a barely responsive machine it must not use up the undo's time. */
 const ARM_MS = 60_000;
-/** A timer that stays armed fires later, and has every further run refused. */
+/** A timer left armed fires later and causes all further runs to be refused. */
 const DISARM_MS = 15_000;
-/** How long the look that verifies an undo may wait for what takes time by itself (a member joining, an election), ms. */
+/** Time that verification may wait for slow changes, such as a member joining or an election. */
 const VERIFY_BUDGET_MS = 45_000;
-/** The same when an operation has failed for good: one look says what is missing. */
+/** Shorter wait after an operation has failed for good, when one read shows what is missing. */
 const VERIFY_FAILED_MS = 5_000;
 /** A process or a machine has one state, so a later operation on it overrides an earlier one. */
 const LAST_COUNTS: ReadonlySet<CheckedPlace> = new Set(["member", "component", "power"]);
@@ -33,16 +33,16 @@ const TIMER_STATE = { fired: say`fired`, firing: say`firing{@timer}`, failed: sa
 export interface Undone extends FromMessage {
   readonly verified: boolean;
   readonly because: string;
-  /** What a person still has to do. */
+  /** Action that the operator still has to take. */
   readonly warning?: Message;
 }
 
-/** The id of a step's dead-man timer on the target. */
+/** The id of a step's undo timer on the target. */
 export function undoTimerId(run: string, step: string): string {
   return `${run}/${step}`;
 }
 
-/** Undoes one step by its recorded operations, looks whether it worked, journals both, and takes the dead-man timer back. */
+/** Undoes one step by its recorded operations, verifies the result, journals both and disarms the undo timer. */
 export async function undoStep(context: ActContext, run: string, intent: StepIntent): Promise<Undone> {
   const startedAtMs = context.journal.nowMs();
   const id = undoTimerId(run, intent.step);
@@ -68,7 +68,7 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
   return warning === null ? undone : { ...undone, warning };
 }
 
-/** The undo restarts the control plane. Whatever else has seen the newer revisions waits for still newer ones, and no plan covers restarting it. */
+/** The undo restarts the control plane, but other clients that saw newer revisions keep waiting for still newer ones, and no plan restarts them. */
 function warnOfStaleWatchers({ target, journal }: ActContext, intent: StepIntent): Message | null {
   const { name, undo } = intent;
   if (target.kube === null || !rewindsEtcd(undo)) return null;
@@ -82,7 +82,7 @@ function warnOfStaleWatchers({ target, journal }: ActContext, intent: StepIntent
   return text;
 }
 
-/** How far the new etcd got. "begun" proves no absence of a quorum: a start that the runner didn't live to journal may have completed. */
+/** Progress of the new etcd. "begun" doesn't rule out a quorum: a start may have completed before the runner could journal it. */
 function recoveryProgress(file: string, { step, recovers }: StepIntent): "none" | "begun" | "quorum" {
   let events: readonly RunEvent[];
   try {
@@ -96,7 +96,10 @@ function recoveryProgress(file: string, { step, recovers }: StepIntent): "none" 
   return reachesQuorum(done, recovers) ? "quorum" : "begun";
 }
 
-/** The timer must not fire into the middle of an undo, but stay in case this process dies now. Gives its state if it had fired, and what is left to do. */
+/**
+ * Postpones the timer, so that it can't fire mid-undo but still covers a crash of this process. Returns its state if it had fired, and the remaining
+ * operations.
+ */
 async function settleTimer(
   context: ActContext,
   { name, undo }: StepIntent,
@@ -113,7 +116,7 @@ async function settleTimer(
   return { state, left: undo };
 }
 
-/** Takes a step's timer back and journals whether it had fired, by now or (`firedBefore`) before it was armed anew. */
+/** Disarms a step's timer and journals whether it had fired, either now or before it was re-armed (`firedBefore`). */
 export async function disarm(context: ActContext, run: string, step: string, firedBefore: boolean, signal: AbortSignal): Promise<void> {
   const id = undoTimerId(run, step);
   using patience = deadline(id, DISARM_MS, signal);
@@ -132,7 +135,7 @@ export async function disarm(context: ActContext, run: string, step: string, fir
   }
 }
 
-/** Nobody came in time and the target put itself back: journals what the timer did, which only the target knows. Waits for one that is at it. */
+/** If the timer fired, journals what it did, which only the target knows. Waits for a timer that is still firing. */
 async function noteIfFired(context: ActContext, name: string, id: string, signal: AbortSignal): Promise<UndoTimerState["state"] | null> {
   const find = async (): Promise<UndoTimerState | undefined> =>
     (await context.target.undoTimers(signal).catch(() => [])).find((undoTimer) => undoTimer.id === id);
@@ -157,7 +160,7 @@ async function noteIfFired(context: ActContext, name: string, id: string, signal
 
 async function verifyUndone(context: ActContext, ops: readonly Op[], budgetMs: number, signal: AbortSignal): Promise<readonly Message[]> {
   using budget = deadline(say`verifying the undo`, budgetMs, signal);
-  // After an operation that failed, waiting mends nothing.
+  // After a failed operation, waiting won't help.
   const isPatient = budgetMs === VERIFY_BUDGET_MS;
   for (;;) {
     const problems = await lookForProblems(context, ops, budgetMs, signal);
@@ -182,7 +185,7 @@ async function lookForProblems(
   }
 }
 
-/** What does not (yet) look as these undo operations should leave it; empty when all does. */
+/** Differences between the cluster and the state that these undo operations should produce. */
 export function undoProblems(ops: readonly Op[], view: ClusterView, residue: readonly Residue[]): readonly UndoProblem[] {
   return CHECKED_PLACES.flatMap((place) => {
     const all = ops.filter((op) => factsOf(op).undone?.place === place);

@@ -1,4 +1,4 @@
-// Autoscalers, GitOps and people put back what a drill took away. While the runner waits, this looks whether each fault is still in.
+// Autoscalers, GitOps and people can revert a drill's fault. While the runner waits, this checks that each fault is still in place.
 
 import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -17,17 +17,17 @@ const POLL_EVERY_MS = 1000;
 /** Views come from the run's own watch, so comparing them costs the cluster nothing. */
 const VIEW_EVERY_MS = 100;
 const API_LOOK_MS = 5000;
-/** The look at the end of a hold delays the undo, and so lengthens the outage. */
+/** Short, because the check at the end of a hold delays the undo and lengthens the outage. */
 const LAST_LOOK_MS = 500;
-/** A label may be gone from a thousand nodes, which then take turns. */
+/** A label may be removed from a thousand nodes, so they are checked in turns. */
 const READS_A_LOOK = 5;
 
 type Fault = Pick<StepIntent, "step" | "breaks" | "healsWithinMs">;
 
 export interface FaultWatch {
-  /** Looks at these faults while `wait` runs, and journals each that has ended. `wait` must not act on the cluster. */
+  /** Checks these faults while `wait` runs, and journals each that has ended. `wait` must not act on the cluster. */
   readonly during: (faults: readonly Fault[], wait: () => Promise<void>, signal: AbortSignal) => Promise<void>;
-  /** A later step has acted: whichever of these faults is over now was ended by the playbook itself. */
+  /** Call after a later step has acted: any of these faults that is over now was ended by the playbook itself. */
   readonly excuse: (faults: readonly Fault[], signal: AbortSignal) => Promise<void>;
   readonly isOver: (step: string) => boolean;
 }
@@ -57,7 +57,7 @@ export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): Fau
     for (const { step, op, why, atMs } of endings) {
       ended.add(op);
       const healing = faults.filter((fault) => fault.step === step && fault.healsWithinMs !== undefined);
-      // One part that is put back spoils a fault, but it has healed only when all are.
+      // One reverted part spoils a fault, but it has healed only when all parts are reverted.
       if (over.has(step) || watched(healing).length > 0) continue;
       appendIfPossible(journal, {
         type: "fault.ended",
@@ -128,7 +128,7 @@ interface Watched {
   readonly check: EndCheck<Op>;
 }
 
-/** What a step stops and starts again on the way to its fault is not meant to last. */
+/** Operations meant to last, excluding what a step stops and restarts while setting up its fault. */
 function lastingOps({ step, breaks }: Fault): readonly Watched[] {
   return breaks.slice(breaks.findLastIndex((op) => factsOf(op).role === "undo") + 1).flatMap((op) => {
     const check = factsOf(op).ended;
@@ -136,7 +136,7 @@ function lastingOps({ step, breaks }: Fault): readonly Watched[] {
   });
 }
 
-/** Holds each new view against the first since `fromMs`. An ending counts when two views in a row show it. */
+/** Compares each new view with the first since `fromMs`. An ending counts when two views in a row show it. */
 function compareViews(watched: readonly Watched[], fromMs: number): (look: ReturnType<Watch["lastLook"]>) => readonly Ending[] {
   let first: ClusterView | undefined;
   let lastMs = fromMs;

@@ -30,7 +30,7 @@ function watched() {
   return { seen, see, end: sightings.end };
 }
 
-test("the first look, each change of leader or term, and the end", () => {
+test("the first poll, each change of leader or term, and the end are journaled", () => {
   const { seen, see, end } = watched();
   see(0, "m1", 2);
   see(200, "m1", 2);
@@ -48,7 +48,7 @@ test("the first look, each change of leader or term, and the end", () => {
   ]);
 });
 
-test("where nobody looked for a while nothing is claimed", () => {
+test("no leader is claimed for a gap between polls", () => {
   const { seen, see } = watched();
   see(0, "m1", 2);
   see(5000, "m1", 2);
@@ -59,7 +59,7 @@ test("where nobody looked for a while nothing is claimed", () => {
   ]);
 });
 
-test("leases by their role; without an API server nobody can tell", () => {
+test("leases are tracked by role, and have no known holder without an API server", () => {
   const { seen, see } = watched();
   see(0, "m1", 2, ["scheduler-a", 5]);
   see(200, "m1", 2, "no API");

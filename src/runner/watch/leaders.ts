@@ -1,16 +1,16 @@
-// Who leads etcd and who holds the control plane's leases, written down at each change: the report draws it from there.
+// Journals each change of the etcd leader and the control plane's lease holders, for the report's chart.
 import type { ClusterView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { appendIfPossible } from "../acts.ts";
 
-/** A look that is later than it should be by this much, ms, saw nothing of what was before it: five close looks. */
+/** A poll this late (five fast polls' time) leaves the preceding period unobserved. */
 const BLIND_MS = 800;
 const ETCD = "etcd";
 
 export interface LeaderSightings {
-  /** Takes in a look that began at `atMs`, `everyMs` after the one before it if all went well. */
+  /** Records a poll that began at `atMs`, normally `everyMs` after the previous one. */
   readonly see: (view: Pick<ClusterView, "members" | "leader" | "kube">, atMs: number, everyMs: number) => void;
-  /** Writes down until when the last ones were seen. */
+  /** Journals the time at which the current holders were last seen. */
   readonly end: () => void;
 }
 
@@ -19,13 +19,13 @@ interface Sight {
   readonly term: number | null;
 }
 
-/** Journals `leader.seen` at the first look, at each change, where looks were missing, and at the end. */
+/** Journals `leader.seen` at the first poll, at each change, at gaps between polls and at the end. */
 export function leaderSightings(journal: Journal): LeaderSightings {
   const known = new Map<string, Sight>();
   let lastMs: number | null = null;
   const write = (of: string, { holder, term }: Sight, atMs: number): void =>
     appendIfPossible(journal, { type: "leader.seen", data: { of, holder, term, atMs } });
-  /** Until `atMs` it was so; of what comes after nothing is claimed. */
+  /** Ends all known spans at `atMs`, claiming nothing about the time after. */
   const letGo = (atMs: number): void => {
     for (const [of, { holder }] of known) if (holder !== null) write(of, { holder: null, term: null }, atMs);
     known.clear();
@@ -50,7 +50,7 @@ export function leaderSightings(journal: Journal): LeaderSightings {
 function sightsIn({ members, leader, kube }: Pick<ClusterView, "members" | "leader" | "kube">): ReadonlyMap<string, Sight> {
   const term = members.find(({ name }) => name === leader)?.term ?? null;
   const sights = new Map<string, Sight>([[ETCD, { holder: leader, term: leader === null ? null : term }]]);
-  // No API server answers: who holds a lease cannot be told.
+  // Lease holders are unknown while no API server responds.
   for (const role of kube?.leases.length === 0 ? (["controller-manager", "scheduler"] as const) : [])
     sights.set(role, { holder: null, term: null });
   for (const { role, holder, transitions } of kube?.leases ?? []) sights.set(role, { holder, term: holder === null ? null : transitions });

@@ -15,7 +15,7 @@ function outages() {
   return { notes, see, end: outage.end };
 }
 
-test("one note for all machines of one reason, when the last of them answers again", () => {
+test("machines with the same reason share one note, written when the last responds again", () => {
   const { notes, see, end } = outages();
   see(1000, { name: "a" }, { name: "b" });
   see(2000, { name: "a", power: "silent", why: AWAY }, { name: "b" });
@@ -27,7 +27,7 @@ test("one note for all machines of one reason, when the last of them answers aga
   expect(notes).toEqual([`${AWAY}: from 2.0 s to 5.1 s there is no data on a, b`]);
 });
 
-test("a machine that is merely slow is none, and one that lasts to the end is written down then", () => {
+test("a slow machine is not an outage, and an outage that lasts is journaled at the end", () => {
   const { notes, see, end } = outages();
   see(1000, { name: "a", power: "silent" });
   see(1500, { name: "a", power: "paused" });

@@ -1,4 +1,4 @@
-// What was not seen of the nodes' machines, and why: a reader of the report has to know that nobody could look.
+// Journals when and why machines could not be observed, so that the report shows the gap.
 
 import { recorded } from "../../core/records/recorded.ts";
 import type { ClusterView } from "../../core/target/view.ts";
@@ -7,19 +7,22 @@ import { type Message, say } from "../../text/say.ts";
 import { appendIfPossible } from "../acts.ts";
 
 export interface MachineOutages {
-  /** Takes in a look that began at `atMs`. */
+  /** Records a poll that began at `atMs`. */
   readonly see: (view: Pick<ClusterView, "machines">, atMs: number) => void;
-  /** Writes down what lasts still. */
+  /** Journals outages that are still ongoing. */
   readonly end: () => void;
 }
 
 interface Outage {
   readonly fromMs: number;
-  /** All it has concerned so far. */
+  /** All machines affected so far. */
   readonly names: Set<string>;
 }
 
-/** Journals each time in which machines could not be asked, nor whoever powers them, when it is over: one note a reason, e.g. that docker was away. */
+/**
+ * Journals each period, once it ends, in which neither the machines nor their power controller could be reached. One note per reason, such as Docker
+ * being down.
+ */
 export function machineOutages(journal: Journal): MachineOutages {
   const outages = new Map<string, Outage>();
   const note = (why: string, { fromMs, names }: Outage, until: Message): void => {
@@ -36,7 +39,7 @@ export function machineOutages(journal: Journal): MachineOutages {
       }
       const silent = new Set(machines.filter(({ power }) => power === "silent").map(({ name }) => name));
       for (const [why, outage] of outages) {
-        // One that only took longer to say why is as silent as before.
+        // A machine that is only slower to report the reason is still silent.
         if ([...outage.names].some((name) => silent.has(name))) continue;
         outages.delete(why);
         note(why, outage, say`to ${seconds(atMs)}`);

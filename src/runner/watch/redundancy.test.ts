@@ -16,7 +16,7 @@ const unread = leases(() => null);
 const blind: ClusterView = { ...whole, leader: null, members: whole.members.map((member) => ({ ...member, id: null, answers: false })) };
 const unheld = leases((lease) => ({ ...lease, holderIdentity: "", holder: null }));
 
-/** What is journaled of these looks, after a fault at 0: [what, when it was so]. */
+/** The events journaled for these polls after a fault at 0, as [what, when]. */
 function journaled(looks: readonly (readonly [number, ClusterView])[]): {
   readonly seen: readonly unknown[];
   readonly watch: RedundancyWatch;
@@ -34,11 +34,11 @@ const recovered = [
   [400, whole],
 ] as const;
 
-test("after a fault the first look that shows the loss counts, and the first that shows it back", () => {
+test("after a fault, the first polls that show loss and restoration count", () => {
   expect(journaled(recovered).seen).toEqual([["redundancyLost", 200], back]);
 });
 
-test("where nobody gets to etcd, the Kubernetes layer alone is what has to be back", () => {
+test("without etcd access, only the Kubernetes layer has to recover", () => {
   const seen: unknown[] = [];
   const append = (event: EventBody): void => void (event.type === "observed" && seen.push([event.data.what, event.data.detail]));
   const watch = watchRedundancy({ journal: { append } as unknown as Journal, expectedVoters: 0, expectedComponents });
@@ -55,20 +55,23 @@ test("where nobody gets to etcd, the Kubernetes layer alone is what has to be ba
 test.each([
   ["a silent member", silent],
   ["a lease that nobody holds", unheld],
-])("%s in one look of a whole cluster is a doubt; seen again a second later it is a loss since the first look", (_what, bad) => {
-  const once = journaled([...recovered, [5000, bad], [5900, bad]]);
-  expect(once.seen).toEqual([["redundancyLost", 200], back]);
-  expect([once.watch.redundant(), once.watch.doubted()]).toEqual([true, true]);
-  const twice = journaled([...recovered, [5000, bad], [5900, bad], [6000, bad], [7000, whole]]);
-  expect(twice.seen).toEqual([["redundancyLost", 200], back, ["redundancyLost", 5000], ["redundancyRestored", 7000]]);
-  const apart = journaled([...recovered, [5000, bad], [5200, whole], [6100, bad]]);
-  expect(apart.seen).toEqual([["redundancyLost", 200], back]);
-});
+])(
+  "%s in one poll of a healthy cluster is only suspected; if seen again a second later, it is a loss from the first poll",
+  (_what, bad) => {
+    const once = journaled([...recovered, [5000, bad], [5900, bad]]);
+    expect(once.seen).toEqual([["redundancyLost", 200], back]);
+    expect([once.watch.redundant(), once.watch.doubted()]).toEqual([true, true]);
+    const twice = journaled([...recovered, [5000, bad], [5900, bad], [6000, bad], [7000, whole]]);
+    expect(twice.seen).toEqual([["redundancyLost", 200], back, ["redundancyLost", 5000], ["redundancyRestored", 7000]]);
+    const apart = journaled([...recovered, [5000, bad], [5200, whole], [6100, bad]]);
+    expect(apart.seen).toEqual([["redundancyLost", 200], back]);
+  },
+);
 
 test.each([
   ["leases", unread],
   ["members", blind],
-])("%s that could not be read are neither lost nor back", (_what, unread) => {
+])("unreadable %s count as neither lost nor restored", (_what, unread) => {
   const looks = [5000, 6000, 7000, 8000].map((atMs) => [atMs, unread] as const);
   expect(journaled([...recovered, ...looks]).seen).toEqual([["redundancyLost", 200], back]);
   expect(

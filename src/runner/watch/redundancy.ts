@@ -1,4 +1,4 @@
-// When redundancy was lost and restored since the last fault, from looks at the cluster.
+// Tracks loss and restoration of redundancy since the last fault, from polls of the cluster.
 
 import { componentOf, isComponentUp } from "../../core/kube/client.ts";
 import { leasesRead } from "../../core/records/answers.ts";
@@ -11,12 +11,12 @@ import { appendIfPossible } from "../acts.ts";
 import { AGAIN_AFTER_MS } from "../recheck.ts";
 
 export interface RedundancyWatch {
-  /** A fault is in: its loss counts from the first look that shows it. */
+  /** Call when a fault is injected: a loss then counts from the first poll that shows it. */
   readonly expectLoss: () => void;
-  /** Takes in a look that began at `atMs`, `everyMs` after the one before it. What is missing, or could not be seen; null when all is there. */
+  /** Records a poll that began at `atMs`, `everyMs` after the previous one. Returns what is missing or unreadable, or null. */
   readonly see: (view: ClusterView, atMs: number, everyMs: number) => Message | null;
   readonly redundant: () => boolean;
-  /** Redundancy was there, and the last look did not find it: one look alone is no loss. */
+  /** The last poll found redundancy missing, but one poll alone is not a loss. */
   readonly doubted: () => boolean;
   /** Redundant, and not doubted. */
   readonly whole: () => boolean;
@@ -28,10 +28,10 @@ export interface RedundancyOptions {
   readonly expectedComponents: readonly string[];
 }
 
-/** A runner that hardly gets any time misses somebody in two looks running. */
+/** A starved runner can miss a member in two consecutive polls. */
 const LOOKS_OF_A_LOSS = 3;
 
-/** Journals each loss and each return. Once it has been back, only what all looks of a second agree on is a loss again. */
+/** Journals each loss and restoration. Once restored, redundancy is lost again only if all polls over one second agree. */
 export function watchRedundancy({ journal, expectedVoters, expectedComponents }: RedundancyOptions): RedundancyWatch {
   let lost = false;
   let redundant = true;
@@ -60,7 +60,7 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
       [lost, redundant, doubt] = [false, false, null];
     },
     see: (view, atMs, everyMs) => {
-      // What could not be read is neither lost nor back.
+      // Unreadable state counts as neither lost nor restored.
       if (nobodyAnswers(view)) return say`no member could be asked`;
       const problem = redundancyProblem(view, expectedVoters, expectedComponents);
       if (problem !== null) {
@@ -87,12 +87,12 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
 
 type Observed = Extract<EventBody, { type: "observed" }>["data"];
 
-/** All members run, and none answers: that is the runner's trouble, or the probes tell of it. */
+/** Whether all members run but none responds, which is either the runner's problem or reported by the probes. */
 function nobodyAnswers({ members }: ClusterView): boolean {
   return members.length > 0 && members.every(({ running, paused, answers }) => running && !paused && !answers);
 }
 
-/** What keeps the Kubernetes layer from having its full redundancy. */
+/** The reason the Kubernetes layer lacks full redundancy, or null. */
 function kubeProblem(view: ClusterView, expected: readonly string[]): Message | null {
   for (const name of expected) {
     if (replacedNodeOf(view, name) !== undefined) continue;
@@ -111,9 +111,9 @@ function kubeProblem(view: ClusterView, expected: readonly string[]): Message | 
   return null;
 }
 
-/** What keeps the cluster from having its full redundancy; null when nothing that was seen does. */
+/** The reason the cluster lacks full redundancy; null if none was seen. */
 function redundancyProblem(view: ClusterView, expectedVoters: number, expectedComponents: readonly string[]): Message | null {
-  // Nobody gets to the etcd of a managed cluster.
+  // A managed cluster's etcd is not accessible.
   if (expectedVoters === 0 && view.members.length === 0) return kubeProblem(view, expectedComponents);
   const voters = view.members.filter((member) => !member.learner && member.id !== null);
   if (voters.length !== expectedVoters) return say`${voters.length} of ${counted(expectedVoters, "voting member")}{@only}`;

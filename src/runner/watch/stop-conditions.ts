@@ -1,4 +1,4 @@
-// What ends a run early: a signal, `firedrill stop`, the playbook's longest duration, a probe that is down for too long, a full disk, a suspend.
+// Ends a run early on a signal, `firedrill stop`, the playbook's maximum duration, a probe that is down too long, a full disk or a suspend.
 
 import { recorded } from "../../core/records/recorded.ts";
 import type { Journal } from "../../journal/journal.ts";
@@ -17,9 +17,9 @@ const SLEPT_MS = 3000;
 export interface StopConditions extends Disposable {
   /** Aborts when the run must end; undo does not listen to it. */
   readonly signal: AbortSignal;
-  /** Ends the run for a reason that somebody else found. */
+  /** Ends the run for a reason found elsewhere. */
   readonly end: (reason: RunAborted) => void;
-  /** Gives the probes' live view, once there is one. */
+  /** Supplies the probes' live view once it exists. */
   readonly live: (live: Live) => void;
 }
 
@@ -49,7 +49,7 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
   userSignal.addEventListener("abort", follow, { once: true });
   const suspendedBeforeMs = uptimeMs() - monoMs();
   const look = (): void => {
-    // Our clock stands still in a suspend, so an outage would look shorter than it was.
+    // The monotonic clock stops during a suspend, so an outage would look shorter than it was.
     const sleptMs = uptimeMs() - monoMs() - suspendedBeforeMs;
     if (sleptMs > SLEPT_MS) return end(new RunAborted("guard", say`the runner's machine slept for ${formatDuration(sleptMs)}`, true));
     const asked = stopRequested(options.home, options.runId);

@@ -31,13 +31,13 @@ function optionsFor(...findings: readonly Finding[]) {
   };
 }
 
-test("a run begins only with conditions that can be seen", async () => {
+test("a run starts only if its stop conditions can be read", async () => {
   const { signal } = new AbortController();
   expect(await checkStops(optionsFor(not), signal)).toEqual([{ guard: "stop condition", ok: true, detail: "1 ms" }]);
   expect(await checkStops(optionsFor(unclear), signal)).toEqual([{ guard: "stop condition", ok: false, detail: "no answer" }]);
 });
 
-test("what holds only after the method is over stops nothing, and is not told as if it had", async () => {
+test("a condition that holds only after the method is over neither stops the run nor is journaled", async () => {
   const journal = createJournal(join(dir, "over.jsonl"), 0, () => undefined);
   const stops: RunAborted[] = [];
   const options = { ...optionsFor(holds), journal, everyMs: 1, stop: (reason: RunAborted) => void stops.push(reason) };
@@ -48,7 +48,7 @@ test("what holds only after the method is over stops nothing, and is not told as
   journal.close();
 });
 
-test("stops as soon as one holds, and not for one that cannot be seen for a while; its figures are journaled", async () => {
+test("a condition stops the run once it holds, not while it is unreadable, and its values are journaled", async () => {
   const journal = createJournal(join(dir, "events.jsonl"), 0, () => undefined);
   const { promise, resolve } = deferred<RunAborted>();
   const options = { ...optionsFor(not, unclear, holds), journal, everyMs: 1, stop: resolve };

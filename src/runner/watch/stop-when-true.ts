@@ -21,7 +21,7 @@ interface StopsOptions {
   readonly runId: string;
 }
 
-/** Before anything is touched: a condition that cannot be seen would stop nothing. */
+/** Checks before anything is touched that each condition can be read, since otherwise it would stop nothing. */
 export async function checkStops(options: StopsOptions, signal: AbortSignal): Promise<readonly GuardFinding[]> {
   const findings: GuardFinding[] = [];
   for (const condition of options.playbook.guards.stopWhenTrue) {
@@ -32,11 +32,11 @@ export async function checkStops(options: StopsOptions, signal: AbortSignal): Pr
 }
 
 export interface StopWatch extends AsyncDisposable {
-  /** The method is over, and nothing is left to stop: what is seen from here on does not count. */
+  /** Call when the method is over: later results don't count. */
   readonly end: () => void;
 }
 
-/** Looks at them until it ends; `stop` is told of the first that holds. */
+/** Polls the conditions until ended, and calls `stop` for the first that holds. */
 export async function watchStops(
   options: StopsOptions & { readonly journal: Journal; readonly everyMs: number; readonly stop: (reason: RunAborted) => void },
   signal: AbortSignal,

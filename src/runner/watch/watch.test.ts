@@ -15,11 +15,11 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true }));
 
-test("a data check that was begun before a fault says nothing of what comes after it", async () => {
+test("a data check begun before a fault does not count for the time after it", async () => {
   const memory = memoryTarget();
   const held = deferred<null>();
   let checks = 0;
-  // The first check hangs in asking a member for its hash until it is let go.
+  // The first check hangs on a member's hash until it is released.
   const etcd = {
     ...memory.etcd,
     hashKV: async (...args: Parameters<typeof memory.etcd.hashKV>) => {
@@ -46,13 +46,13 @@ test("a data check that was begun before a fault says nothing of what comes afte
   held.resolve(null);
   await new Promise((resolve) => setTimeout(resolve, 300));
   expect(readJournal(join(dir, "events.jsonl")).events.filter(({ type }) => type === "data.checked")).toEqual([]);
-  // After the fault it is looked for anew.
+  // The data is checked again after the fault.
   watch.injected();
   await poll(async () => watch.dataVerified() || undefined, { everyMs: 20, signal: AbortSignal.timeout(20_000) });
   expect(checks).toBeGreaterThan(3);
 });
 
-test("while the data is checked the cluster is looked at as before", async () => {
+test("polling continues while the data is checked", async () => {
   const memory = memoryTarget();
   const held = deferred<null>();
   let checks = 0;
@@ -77,7 +77,7 @@ test("while the data is checked the cluster is looked at as before", async () =>
   await poll(async () => checks > 0 || undefined, { everyMs: 5, signal: AbortSignal.timeout(10_000) });
   const before = looks;
   await poll(async () => looks > before + 3 || undefined, { everyMs: 20, signal: AbortSignal.timeout(10_000) });
-  // And no second check is begun beside it.
+  // No second check starts concurrently.
   expect(checks).toBeLessThanOrEqual(3);
   held.resolve(null);
   await poll(async () => watch.dataVerified() || undefined, { everyMs: 20, signal: AbortSignal.timeout(20_000) });
@@ -86,7 +86,7 @@ test("while the data is checked the cluster is looked at as before", async () =>
 test.each([
   ["gone a moment later is none", false],
   ["still there a second later is a loss", true],
-])("a loss that only the last look has seen, and that is %s", async (_what, stays) => {
+])("a loss that only the last poll saw, and that is %s", async (_what, stays) => {
   const memory = memoryTarget();
   let silent = 0;
   const look = async (signal: AbortSignal) => {

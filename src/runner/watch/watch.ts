@@ -1,5 +1,5 @@
-// Looks at the cluster every two seconds, and around a fault five times a second. Journals who leads, and from the first fault on the moments at which
-// redundancy was lost and restored and the data was first found whole.
+// Polls the cluster every two seconds, and five times a second around a fault. Journals the leaders and, from the first fault on, when redundancy
+// was lost and restored and when the data was first verified.
 
 import { errorText } from "../../core/errors.ts";
 import { checkWatchCaches } from "../../core/kube/watch-fresh.ts";
@@ -19,35 +19,35 @@ import { leaderSightings } from "./leaders.ts";
 import { machineOutages } from "./machines.ts";
 import { watchRedundancy } from "./redundancy.ts";
 
-/** Between two looks around a fault, while something is missing, and for some seconds after anything has changed. */
+/** Poll interval around a fault, while something is missing, and for a few seconds after any change. */
 const POLL_EVERY_MS = 200;
 const CLOSE_FOR_MS = 5000;
-/** Between two looks while nothing happens: the probes tell of an election, and of whatever stops answering, at once. */
+/** Poll interval while idle; the probes report elections and unresponsive endpoints at once. */
 const LOOK_CALMLY_MS = 2000;
-/** Pause between two data checks while they do not hold yet, ms. */
+/** Pause between data checks until one succeeds. */
 const CHECK_EVERY_MS = 1000;
 const CHECK_BUDGET_MS = 15_000;
-/** Longest that the end waits until a doubt is settled, ms. */
+/** Maximum wait at the end for a suspected loss to be confirmed or cleared. */
 const LAST_DOUBT_MS = 5_000;
-/** What is compared between watch caches and quorum. */
+/** Resources compared between watch caches and quorum reads. */
 const CACHED = ["pods", "nodes", "configmaps"] as const;
-/** Checks in a row, each of several looks, after which a stale cache is not waited for any more: it does not mend itself. */
+/** Consecutive checks, each of several reads, after which a stale cache is assumed never to recover. */
 const STALE_FOR_GOOD = 5;
 
 export interface Watch extends AsyncDisposable {
-  /** A fault goes in now: recovery is to be observed anew. */
+  /** Call just before a fault, to start observing recovery afresh. */
   readonly fault: () => void;
-  /** The fault is in: from here on, what is seen is its effect or its recovery. */
+  /** Call once the fault is injected; from then on, observations show its effect or recovery. */
   readonly injected: () => void;
-  /** When the last fault was in, ms since the run's start; null before the first. */
+  /** Injection time of the last fault, ms since the run's start; null before the first. */
   readonly injectedMs: () => number | null;
-  /** The newest view, and when that look began. */
+  /** The newest view and the start time of its poll. */
   readonly lastLook: () => { readonly view: ClusterView; readonly atMs: number } | null;
   readonly redundant: () => boolean;
   readonly dataVerified: () => boolean;
-  /** Why the data will never be found whole, when that is certain: no waiting changes it. */
+  /** The reason the data can never be verified, once that is certain. */
   readonly hopeless: () => Text | null;
-  /** One sentence on what is missing; for the message when waiting ends in vain. */
+  /** Describes what is missing, for the message when waiting times out. */
   readonly missing: () => Text;
 }
 
@@ -59,11 +59,11 @@ export interface WatchOptions {
   /** Processes of the Kubernetes layer that were up before. */
   readonly expectedComponents: readonly string[];
   readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
-  /** Writes settled so far, since older data came back on purpose, if it did. */
+  /** Writes settled so far, or since older data was restored on purpose. */
   readonly writes: () => readonly SentinelWrite[];
-  /** What came of the writes before that. */
+  /** Result for the writes before that restore. */
   readonly earlier?: () => SentinelCheck | null;
-  /** "changed" events: something was done to the cluster, or seen to change in it. Without it every look is a close one. */
+  /** Emits "changed" when the cluster is acted on or seen to change. Without it, polling is always fast. */
   readonly attention?: EventTarget;
   readonly onReplaced?: (node: string) => void;
 }
@@ -74,7 +74,7 @@ export function watchCluster(options: WatchOptions): Watch {
   const leaders = leaderSightings(options.journal);
   let lastLook: ReturnType<Watch["lastLook"]> = null;
   let armed = false;
-  /** Other after every fault: what was begun before one says nothing of what comes after it. */
+  /** Incremented at each fault, to discard reads and checks that began before it. */
   let generation = 0;
   const redundancy = watchRedundancy(options);
   let verified = true;
@@ -107,7 +107,7 @@ export function watchCluster(options: WatchOptions): Watch {
     leaders.see(view, atMs, everyMs);
     if (!armed || begun !== generation) return;
     missing = redundancy.see(view, atMs, everyMs) ?? missing;
-    // Beside the looking: a check takes seconds when there is much to compare, and who leads meanwhile is seen all the same.
+    // In the background, since a large check takes seconds and leader changes must still be seen.
     if (!verified && hopeless === null && view.leader !== null && atMs >= nextCheckMs && checking === null) {
       checking = check(view)
         .catch((error: unknown) => {
@@ -142,7 +142,7 @@ export function watchCluster(options: WatchOptions): Watch {
     }
     verified = true;
     appendIfPossible(options.journal, { type: "data.checked", data: result });
-    // Known only at the end of the check, and it may have waited for a leader in between: the end counts.
+    // Use the check's end time: the result is known only then, and it may have waited for a leader.
     const endedMs = options.journal.nowMs();
     const seen: Message = say`${counted(result.acked, "acknowledged write")} checked, ${result.lost} lost; key spaces agree`;
     const detail = recorded("detail", caches === null ? seen : inOne(seen, caches.message ?? caches.observed));
@@ -184,7 +184,7 @@ export function watchCluster(options: WatchOptions): Watch {
     hopeless: () => hopeless,
     missing: () => missing,
     [Symbol.asyncDispose]: async () => {
-      // Nobody looks after this: what the last look doubts is looked at once more.
+      // This is the last chance to recheck a loss that the last poll suspected.
       const settled = (): boolean => !armed || !redundancy.doubted();
       await holdsWithin(LAST_DOUBT_MS, settled, ending.signal);
       ending.abort(new Error("the run is over"));
@@ -197,16 +197,16 @@ export function watchCluster(options: WatchOptions): Watch {
   };
 }
 
-/** The API servers' watch caches against what quorum says; null where there is no Kubernetes. Part of verifying data: controllers live on them. */
+/** Compares the API servers' watch caches with quorum reads; null without Kubernetes. Part of verifying data, since controllers rely on the caches. */
 async function checkCaches(
   { target, runId }: WatchOptions,
   signal: AbortSignal,
 ): Promise<Awaited<ReturnType<typeof checkWatchCaches>> | null> {
   if (target.kube === null) return null;
   using budget = deadline(say`checking the watch caches`, CHECK_BUDGET_MS, signal);
-  // Lists are served from the watch cache themselves since 1.31: what is stored is asked of etcd, where it can be.
+  // Since 1.31 lists are served from the watch cache too, so read the stored state from etcd where possible.
   const etcd = target.capabilities.has("etcd") ? target.etcd : null;
-  // Awaited here: the time is up only while this function is not left.
+  // Await here, because the deadline is disposed when this function returns.
   return await checkWatchCaches(target.kube, { resources: CACHED, canary: true, runId, etcd }, budget.signal);
 }
 
@@ -231,7 +231,7 @@ export async function checkData(
   return earlier === null ? since : joinChecks(earlier, since);
 }
 
-/** Why data cannot be called verified; lost writes are counted, not a reason. */
+/** The reason the data can't be considered verified, or null. Lost writes are counted but are not a reason. */
 export function dataProblem(check: SentinelCheck): Text | null {
   if (!check.complete) return check.problem ?? say`the data check did not finish`;
   if (check.wentBackwards) return wentBackwards(check);
