@@ -1,4 +1,4 @@
-// What is generated is what the code says now.
+// Generated files must match the current code.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -15,7 +15,7 @@ test("generating twice gives the same bytes", async () => {
   expect([...(await generatedFiles())]).toEqual([...(await generatedFiles())]);
 });
 
-test("--check ends well when nothing is stale", () => {
+test("--check succeeds when nothing is stale", () => {
   expect(execFileSync(process.execPath, ["scripts/generate.ts", "--check"], { cwd: root, encoding: "utf8" })).toBe("");
 });
 
@@ -27,7 +27,7 @@ test("no page has an undescribed field", async () => {
   }
 });
 
-test("the schema in the repository is the one the yaml-language-server line of our playbooks names", () => {
+test("our playbooks' yaml-language-server line points to the schema in the repository", () => {
   const first = readFileSync(`${root}playbooks/leader-crash.yaml`, "utf8").split("\n")[0];
   expect(first).toBe("# yaml-language-server: $schema=../schema/playbook.schema.json");
 });

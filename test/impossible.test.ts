@@ -1,4 +1,4 @@
-// What can never be printed, tried on journals made up at random and on every shipped sample.
+// Checks that no report contains an impossible statement, for random journals and every shipped sample.
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -46,10 +46,10 @@ const journal = record({
   proved: option(boolean()),
   undoVerified: option(boolean()),
   lost: option(constantFrom(0, 3)),
-  /** How much of the journal a runner wrote before it died, and whether another process put things back. */
+  /** The share of the journal that the runner wrote before it died, and whether another process recovered the run. */
   written: option(integer({ min: 1, max: 100 })),
   recovered: boolean(),
-  /** The data was checked while the run went on, and not only at its end. */
+  /** The data was also checked during the run, not only at its end. */
   verified: boolean(),
 });
 type Drawn = Parameters<Parameters<typeof journal.map>[0]>[0];
@@ -74,7 +74,7 @@ function eventsOf(drawn: Drawn): readonly RunEvent[] {
     ...drawn.observed.map(
       (data) => [data.atMs, { type: "observed", data: { ...data, ok: data.what !== "redundancyLost", detail: "seen" } }] as const,
     ),
-    // Who is dead tells no term; the others may name it for a while.
+    // A dead member reports no term; the others may still name it as leader for a while.
     ...drawn.sightings.map((data) => {
       const term = data.holder === "m2" && data.atMs > 10_000 ? null : data.term;
       return [data.atMs, { type: "leader.seen", data: { ...data, term } }] as const;
@@ -124,6 +124,6 @@ test("no journal gives an impossible report", () => {
 const samples = fileURLToPath(new URL("../reports/samples/", import.meta.url));
 const runs = readdirSync(samples, { recursive: true, encoding: "utf8" }).filter((name) => existsSync(join(samples, name, "events.jsonl")));
 
-test.each(runs)("%s says nothing impossible", (run) => {
+test.each(runs)("%s contains no impossible statement", (run) => {
   expect(impossibleIn(recordOf(join(samples, run)))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// JUnit XML against a schema, by the program that everybody has for it.
+// Validates JUnit XML against a schema with xmllint.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -6,7 +6,7 @@ import { renderJunit } from "../src/report/run/junit.ts";
 import { failedRecord, hostileRecord, RECORDS } from "./fixtures/record.ts";
 import { needs } from "./support/needs.ts";
 
-describe("xmllint with what Jenkins' schema allows", () => {
+describe("xmllint with a subset of Jenkins' schema", () => {
   const schema = fileURLToPath(new URL("./schemas/junit-10-subset.xsd", import.meta.url));
   const validate = (xml: string): string =>
     spawnSync("xmllint", ["--noout", "--schema", schema, "-"], { input: xml, encoding: "utf8" }).stderr;
@@ -20,7 +20,7 @@ describe("xmllint with what Jenkins' schema allows", () => {
     for (const record of records) expect(validate(renderJunit(record))).toBe("- validates\n");
   });
 
-  test("what Jenkins refuses is refused", needs(missing), () => {
+  test("XML that Jenkins rejects fails validation", needs(missing), () => {
     const xml = renderJunit(failedRecord());
     expect(validate(xml.replace('time="20.900"', 'time="20.9001"'))).toContain("fails to validate");
     expect(validate(xml.replace("<testsuites ", '<testsuites skipped="0" '))).toContain("fails to validate");

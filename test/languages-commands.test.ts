@@ -1,4 +1,4 @@
-// The commands over what is left of a run, in Chinese: asked for by the flag and by the locale, nothing of ours left in English; and English where it is not asked for.
+// Commands that read finished runs print Chinese, with no English left, when the flag or locale asks for it. Otherwise they print English.
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,7 @@ import { keptIo } from "./support/run-cli.ts";
 import { type SignedRun, sampleRuns, signedRun } from "./support/signed-run.ts";
 
 const HAN = /[\u4e00-\u9fff]/;
-/** Three words of English after one another: names, ids, commands and file names have fewer. */
+/** Three English words in a row. Names, IDs, commands and file names have fewer. */
 const ENGLISH = /[A-Za-z]{2,} [a-z]{2,} [a-z]{2,}/;
 const samples = fileURLToPath(new URL("./fixtures/runs/", import.meta.url));
 
@@ -52,7 +52,7 @@ const [first = "", second = ""] = sampleRuns;
 interface Spoken {
   readonly name: string;
   readonly args: () => readonly string[];
-  /** What was broken, instead of what is whole. */
+  /** Use the damaged fixture instead of the intact one. */
   readonly isBroken?: true;
 }
 const COMMANDS: readonly Spoken[] = [
@@ -79,14 +79,14 @@ const COMMANDS: readonly Spoken[] = [
 const rootOf = ({ isBroken }: Spoken): string => (isBroken ? broken : run).root;
 
 describe.each(COMMANDS)("$name", (command) => {
-  test("speaks Chinese, by the flag and by the locale, and English without", async () => {
+  test("prints Chinese by flag or locale, and English otherwise", async () => {
     for (const [extra, env] of [
       [["--lang", "zh-CN"], { LANG: "C" }],
       [[], { LANG: "zh_CN.UTF-8" }],
     ] as const) {
       const told = await said(rootOf(command), [...command.args(), ...extra], env);
       expect(told).toMatch(HAN);
-      // What the runs recorded (a plan's steps, measured values) stands in a column of its own, word for word.
+      // Recorded text (a plan's steps, measured values) appears verbatim in its own column.
       const ours = told.split("\n").filter((line) => !/^ {2}(?:计划|探针|常量|规则) /.test(line));
       expect(ours.filter((line) => ENGLISH.test(line.replace(/firedrill \w+ \w+|\(\S+ (?:m?s )?to \S+ m?s\)/g, "")))).toEqual([]);
     }

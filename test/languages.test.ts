@@ -1,4 +1,4 @@
-// Reports in Chinese: nothing of ours left in English, the same page otherwise, and English files that do not depend on who writes them.
+// Chinese reports leave none of our text in English and keep the page structure. English files don't depend on the writer's language.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -28,15 +28,15 @@ import { crashRun, down, NOT_SAMPLED, SENTINEL_OK } from "./support/synthetic-ru
 const samples = fileURLToPath(new URL("./fixtures/runs/", import.meta.url));
 const HAN = /[\u4e00-\u9fff]/;
 
-/** Pieces of our own English of two words or more, as they stand in a page. */
+/** Fragments of our English messages, two words or longer, as they appear in a page. */
 const PIECES = [...sentencesInSource().said.keys()].flatMap((sentence) => {
   const pieces = sentence.split(/\{[^}]*\}/).map((piece) => piece.trim());
   return pieces.filter((piece) => (pieces.length === 1 ? /[a-z]{2}.* / : /[a-z]+ [a-z]+ [a-z]/i).test(piece));
 });
 
-/** Our own English in a page, but for what the journal has word for word: that was recorded. */
+/** Our English text in a page, except for what the journal recorded verbatim. */
 function leftInEnglish(page: string, recorded: string): readonly string[] {
-  // The small program that a page offers is one, and speaks English.
+  // The script embedded in the page is code, so it stays English.
   const plain = page
     .replace(/python3 - events\.jsonl[\s\S]*?\nEND/g, "")
     .replaceAll("&#39;", "'")
@@ -134,7 +134,7 @@ async function ran(command: Command, args: readonly string[], cwd: string, env: 
   return out;
 }
 
-test.each([true, false])("the end of a command that ran: people read Chinese, --json (%s) is English", async (json) => {
+test.each([true, false])("a finished command prints Chinese for people and English with --json (%s)", async (json) => {
   const dir = join(samples, sampleRuns[0] ?? "");
   const [record, shown] = [recordOf(dir), recordOf(dir, CHINESE)];
   const playbook = { name: "x", title: "x", file: "x" } as unknown as RunDone["playbook"];
@@ -162,12 +162,12 @@ test.each([
   expect(HAN.test(shown)).toBe(isChinese);
 });
 
-test("recover speaks it, too", async () => {
+test("recover prints Chinese too", async () => {
   using run = signedRun();
   expect(await ran(recover, ["--lang", "zh-CN"], run.root, {})).toBe("没有需要恢复的内容\n");
 });
 
-test("a language without a dictionary is an error of usage", async () => {
+test("a language without a dictionary is a usage error", async () => {
   const args = ["--lang", "xx", "--format", "md", join(samples, sampleRuns[0] ?? "")];
   await expect(ran(render, args, samples, {})).rejects.toMatchObject({
     code: "USAGE",
@@ -175,7 +175,7 @@ test("a language without a dictionary is an error of usage", async () => {
   });
 });
 
-test("a Chinese page beside the English one, which stays as it was signed", async () => {
+test("a Chinese page is written beside the signed English one, which stays unchanged", async () => {
   using run = signedRun();
   const before = run.read("report.html");
   const sums = run.read("SHA256SUMS");
@@ -187,7 +187,7 @@ test("a Chinese page beside the English one, which stays as it was signed", asyn
   run.write("report.zh-CN.md", run.read("report.zh-CN.md").toString().replace("达成", "未达成"));
   const sameVersion = { keys: [], ledger: null, rebuild: derivedFiles, version: recordOf(run.dir).run.tool.version };
   expect(messageText(verifyRun(run.dir, sameVersion).firstProblem ?? "")).toContain("report.zh-CN.md");
-  // Another version cannot tell an edit from its own wording, and says so.
+  // Another version cannot distinguish an edit from its own wording, and reports that.
   expect(run.verify().notChecked).toContainEqual(expect.stringMatching(/^report\.zh-CN\.md \(another version/));
   await ran(render, [run.dir], run.root, {});
   expect(run.verify()).toMatchObject({ ok: true });
@@ -196,7 +196,7 @@ test("a Chinese page beside the English one, which stays as it was signed", asyn
   expect(recordOf(run.dir).verdict).not.toMatch(HAN);
 });
 
-test("the index in Chinese stands beside the English one", async () => {
+test("the Chinese index is written beside the English one", async () => {
   using run = signedRun();
   const dir = join(run.root, "reports");
   expect(await ran(index, [dir], run.root, {})).toContain("reports/index.html: 1 run,");
@@ -207,14 +207,14 @@ test("the index in Chinese stands beside the English one", async () => {
   expect(chinese).toContain(sentenceAlone(recordOf(run.dir, CHINESE), CHINESE));
   expect(readFileSync(join(dir, "index.html"), "utf8")).toBe(english);
   expect(readFileSync(join(dir, "index.json"), "utf8")).not.toMatch(HAN);
-  // Drills have the names that playbooks know them by, and an etcd leader is called that in Chinese, too.
+  // Drill titles stay as playbooks know them, and "etcd leader" is the same in Chinese.
   const recorded =
     readFileSync(join(run.dir, "../ledger.jsonl"), "utf8") + JSON.stringify([...drills.map(({ title }) => title), "etcd leader"]);
   expect(leftInEnglish(chinese, recorded)).toEqual([]);
   expect(tags(chinese)).toEqual(tags(english));
 });
 
-test("whatever checks, drills and the runner see, and what is left, is recorded as a message, so that it can be told in Chinese", () => {
+test("observations and leftovers are recorded as translatable messages", () => {
   const source = fileURLToPath(new URL("../src/", import.meta.url));
   const files = ["assertions", "drills", "runner", "targets"].flatMap((folder) =>
     readdirSync(join(source, folder), { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),

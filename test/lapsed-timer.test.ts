@@ -27,7 +27,7 @@ spec:
   return parsed.playbook;
 }
 
-/** `heartbeat`: the node's answer says that the timer has fired. `list`: the target lists it as fired. */
+/** With `heartbeat`, the node's reply reports that the timer fired. With `list`, the target lists it as fired. */
 function targetWith(firedBy: string): Target {
   const target = memoryTarget({ lacks: ["etcd", "kube"] });
   return {
@@ -52,7 +52,7 @@ test.concurrent.for([
   expect([result.outcome, result.reasons[0]?.includes("auto-undo timer")]).toEqual([outcome, outcome === "inconclusive"]);
 });
 
-test("a plan says that a timer fires early, and keeps its digest", async () => {
+test("a plan notes that a timer fires early, without changing its digest", async () => {
   const plan = (target: Target): Promise<Plan> => makePlan(playbookWith("hold: 1s"), registry, target, 1, signal);
   const { runnerWatch: _runnerWatch, ...deaf } = targetWith("nothing");
   const [early, late] = [await plan(targetWith("nothing")), await plan(deaf)];

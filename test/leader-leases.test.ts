@@ -29,7 +29,7 @@ function cluster(gitVersion: string, group: string, holders: Record<string, stri
   };
 }
 
-test("OpenShift's scheduler is looked for in its own namespace", async () => {
+test("OpenShift's scheduler lease is read from its own namespace", async () => {
   const { kube, check, takeSample } = cluster("v1.34.4", "config.openshift.io", {
     "kube-system/kube-controller-manager": "a",
     "kube-system/kube-scheduler": "",

@@ -1,4 +1,4 @@
-// What a playbook finds on a cluster, and what it is told before any fault.
+// Playbook lookups on a cluster, and the refusals before any fault.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { fitToTarget, SHIPPED_PLAYBOOKS } from "../src/app/playbooks/load-playbooks.ts";
@@ -77,7 +77,7 @@ test("a check of disruption budgets is refused where there is none, but a drain 
   expect(await refusals({ ...drain, steadyState: expectation }, cluster())).toContain("create one, or set ifAny: true");
 });
 
-test("canaries without a node are refused, and the cure that is named works", async () => {
+test("canaries without a node are refused, and the suggested fix works", async () => {
   const kube = cluster();
   kube.put("nodes", { metadata: { name: "n" }, spec: { taints: [{ key: "team", value: "a", effect: "NoSchedule" }] } } as Node);
   const cure = "tolerations: [{ key: team, operator: Exists }]";
@@ -88,7 +88,7 @@ test("canaries without a node are refused, and the cure that is named works", as
   expect(canaryPodSpec(tolerant)["tolerations"]).toEqual([{ key: "team", operator: "Exists" }]);
 });
 
-test("a limit finer than the gentle pace is refused, and the cure that is named works", async () => {
+test("a limit finer than the gentle pace is refused, and the suggested fix works", async () => {
   const paced = (set = {}) => gentlePace(shipped("etcd-snapshot", set), registry, { ...memoryTarget(), environment: "staging" }).playbook;
   expect(await refusals(paced(), null)).toContain("--set rto=3s");
   expect(await refusals(paced({ rto: "3s" }), null)).toBe("");

@@ -1,4 +1,4 @@
-// Drills on a distribution whose one service runs a whole server, as k3s does.
+// Drills on a distribution that runs an entire server as one service, as k3s does.
 import { expect, test } from "vitest";
 import type { Drill } from "../src/core/drill.ts";
 import { type Op, subjectOf } from "../src/core/operations/index.ts";
@@ -68,7 +68,7 @@ test("a restore resets one server, and the undo puts credentials back before any
   expect([...new Set(undo.map(({ op }) => op))].slice(0, 4)).toEqual(["member.stop", "data.bringBack", "pki.bringBack", "member.start"]);
 });
 
-test("a restore on machines has as long as its undo, also as a playbook's last step", async () => {
+test("a restore on machines gets as much time as its undo, even as a playbook's last step", async () => {
   const plan = await planned(K3S, etcdSnapshotRestore, { from: "/given.db" });
   const playbook = { method: [{ kind: "drill", holdMs: 5000, deadlineMs: null }] } as unknown as Playbook;
   expect(deadlineOf(playbook, 0, etcdSnapshotRestore, plan)).toBe(365_000);

@@ -1,4 +1,4 @@
-// What holds for every operation, whichever family defines it.
+// Invariants of every operation, whichever family defines it.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
@@ -6,7 +6,7 @@ import { factsOf, type Op, opSchema, partOf } from "../src/core/operations/index
 
 const names = opSchema.options.map(({ shape }) => shape.op.value);
 
-/** Takes out what 0.4 added to two operations that are never part of an undo. A field that became required still shows, in `required`. */
+/** Removes the fields that 0.4 added to two operations that are never part of an undo. A field that became required still shows in `required`. */
 function withoutAdditions(schema: unknown): unknown {
   const copy = structuredClone(schema) as {
     properties: { op: { const: string }; fetch?: unknown; kit?: unknown; packing?: { enum: string[] } };
@@ -18,7 +18,7 @@ function withoutAdditions(schema: unknown): unknown {
   return copy;
 }
 
-// Journals and dead-men on nodes hold this data. The fixture has one JSON Schema a line: append to it at a release, never edit it.
+// Journals and undo timers on nodes store this data. The fixture has one JSON Schema per line; append to it at a release, and never edit it.
 test("the data of a released operation never changes", () => {
   const released = readFileSync(new URL("fixtures/released-operations.jsonl", import.meta.url), "utf8")
     .trim()

@@ -1,5 +1,5 @@
-// OSCAL against NIST's own model, version 1.2.1: not our reading of it, but the classes that compliance-trestle generates from NIST's schema. Where the
-// package is not on python3's path, FIREDRILL_TEST_PYTHONPATH may name a folder that has it; .ci/run gets one from PyPI.
+// Validates OSCAL against NIST's own model, version 1.2.1, using the classes that compliance-trestle generates from NIST's schema. If the package is
+// not on python3's path, FIREDRILL_TEST_PYTHONPATH may name a folder that has it; .ci/run gets one from PyPI.
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -36,7 +36,7 @@ function python(args: readonly string[], input: string): { readonly out: string;
 
 const { out: model, problem: missing } = python(["--version"], "");
 
-/** What the model refuses of each document; null when it takes it. */
+/** The model's error for each document; null if it is accepted. */
 function refusals(documents: Readonly<Record<string, unknown>>): Readonly<Record<string, string | null>> {
   const { out, problem } = python([], JSON.stringify(documents));
   if (problem !== null) throw new Error(problem);
@@ -51,7 +51,7 @@ test("the model is NIST's 1.2.1", needs(missing), () => {
   expect(model).toContain("OSCAL 1.2.1");
 });
 
-test("every sample's document is taken, and one over all of them with their files", needs(missing), () => {
+test("the model accepts each sample's document, and a combined one with files", needs(missing), () => {
   expect(runs.length).toBeGreaterThan(6);
   const files: OscalRun["files"] = [{ name: "run.json", href: "RUN/run.json", sha256: sha256("x") }];
   const all = runs.map((dir): OscalRun => ({ record: recordOf(dir), files }));
@@ -62,7 +62,7 @@ test("every sample's document is taken, and one over all of them with their file
   expect(refusals(documents)).toEqual(none(Object.keys(documents)));
 });
 
-test("every outcome and hostile names are taken", needs(missing), () => {
+test("the model accepts every outcome and hostile names", needs(missing), () => {
   const hostile = ["<script>\u001b[31m\u202e]]>\n\u0000", " ", "", "W".repeat(10_000), "../../ä#x?y z%"].map((name) => ({
     ...hostileRecord(name),
     startedAt: "2026-11-21T09:00:00.000Z",
@@ -78,14 +78,14 @@ interface Document {
   "assessment-results": { metadata: Record<string, unknown>; results: Record<string, unknown>[]; [key: string]: unknown };
 }
 
-/** A document that is good, spoiled in one place. */
+/** A valid document with one defect. */
 function spoiled(spoil: (document: Document) => void): unknown {
   const document = JSON.parse(renderRun(runs[0] ?? "", "oscal", ENGLISH)) as Document;
   spoil(document);
   return document;
 }
 
-test("what is not in the model, is no date, is missing or is no UUID is refused", needs(missing), () => {
+test("the model rejects unknown keys, bad dates, missing fields and bad UUIDs", needs(missing), () => {
   const found = refusals({
     good: spoiled(() => undefined),
     key: spoiled(({ "assessment-results": results }) => (results["import-app"] = {})),

@@ -1,4 +1,4 @@
-// What differs on machines that are not a developer's.
+// Behaviour on machines that differ from a developer's.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -96,7 +96,7 @@ test("a reports folder that cannot be written ends the demo before a cluster sta
   expect(await cliIn(cwd, "demo")).toEqual({ code: 3, out: "", err: expect.stringContaining("another folder with --reports") });
 });
 
-test.each(["EACCES", "EROFS", "ENOSPC"])("%s is not a bug", (code) => {
+test.each(["EACCES", "EROFS", "ENOSPC"])("%s is not reported as a bug", (code) => {
   expect(renderError(Object.assign(new Error(code), { code }), keptIo(cwd).io)).toBe(3);
 });
 
@@ -129,7 +129,7 @@ test("a suite's missing entry is named with its line", async () => {
   expect((await cliIn(cwd, "validate", "s.yaml")).err).toContain('s.yaml:5:15: "gone.yaml"');
 });
 
-test("a copied playbook that kept its name is pointed out", async () => {
+test("a copied playbook with a duplicate name is reported", async () => {
   for (const name of ["a.yaml", "b.yaml"]) write(name, PLAYBOOK);
   expect((await cliIn(cwd, "validate", ".")).err).toContain("a.yaml and b.yaml have the same name");
 });

@@ -1,4 +1,4 @@
-// Playbooks of outages that happened: each names its account, and a healthy cluster of machines lets it begin.
+// Playbooks that replay real outages. Each links to its incident report and passes the guards on a healthy cluster of machines.
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";

@@ -1,4 +1,4 @@
-// `firedrill report pack` as it is run: the samples, signed, packed, redacted, verified, and what must not happen.
+// End-to-end tests of `firedrill report pack` on signed samples: packing, redaction, verification and failures.
 import { execFileSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -49,7 +49,7 @@ async function pack(...args: readonly string[]): Promise<Ran> {
   return await cli("report", "pack", "--reports", join(root, "reports"), "--key", join(root, "run.pub"), ...args);
 }
 
-/** Everything below a folder: path to bytes. */
+/** Contents of every file below a folder, by path. */
 function contents(dir: string): ReadonlyMap<string, string> {
   const names = readdirSync(dir, { recursive: true, withFileTypes: true }).flatMap((entry) =>
     entry.isFile() ? [join(entry.parentPath, entry.name)] : [],
@@ -58,7 +58,7 @@ function contents(dir: string): ReadonlyMap<string, string> {
 }
 
 describe("a quarter", () => {
-  test("as a folder: the runs as they are, index, ledger, verification, OSCAL, controls, digests", async () => {
+  test("a folder pack has the unchanged runs, index, ledger, verification, OSCAL, controls and digests", async () => {
     const { code, out } = await pack("--quarter", "2026Q4", "--out", "pack");
     expect(out).toContain("2 runs of 2026Q4, 2 hold as far as checked");
     expect(code).toBe(0);
@@ -98,7 +98,7 @@ describe("a quarter", () => {
       expect((await cli("report", "verify", "--key", join(root, "run.pub"), join(cwd, "pack", folder))).code).toBe(0);
   });
 
-  test("as a tarball: the same bytes again, owned by nobody, in order", async () => {
+  test("a tarball is reproducible, sorted and owned by 0/0", async () => {
     vi.stubEnv("USER", "somebody");
     expect((await pack("--quarter", "2026-Q4", "-o", "a.tar.gz")).code).toBe(0);
     vi.unstubAllEnvs();
@@ -113,7 +113,7 @@ describe("a quarter", () => {
   });
 });
 
-test("a quarter without a run says where there are some; what is there is not overwritten; nonsense is refused", async () => {
+test("an empty quarter, an existing output and invalid options are refused with a hint", async () => {
   const empty = await pack("--quarter", "2025Q1");
   expect([empty.code, empty.err]).toEqual([2, expect.stringContaining("there are runs in 2026Q4")]);
   mkdirSync(join(cwd, "there"));
@@ -125,7 +125,7 @@ test("a quarter without a run says where there are some; what is there is not ov
   expect(readdirSync(cwd)).toEqual(["there"]);
 });
 
-test("a run that does not hold is packed and named, and the command fails", async () => {
+test("a run that fails verification is packed and named, and the command fails", async () => {
   const reports = join(cwd, "reports");
   cpSync(join(root, "reports"), reports, { recursive: true });
   const [folder = ""] = runsIn(reports);
@@ -140,7 +140,7 @@ test("a run that does not hold is packed and named, and the command fails", asyn
   expect(readFileSync(join(cwd, "pack", "README.md"), "utf8")).toContain("no-time");
 });
 
-test("a run.json that was changed after the run was sealed is named by the pack's index too", async () => {
+test("the pack's index also reports a run.json that was changed after sealing", async () => {
   const reports = join(cwd, "reports");
   cpSync(join(root, "reports"), reports, { recursive: true });
   const [folder = ""] = runsIn(reports);
@@ -153,8 +153,8 @@ test("a run.json that was changed after the run was sealed is named by the pack'
   expect(JSON.stringify(attempts)).not.toContain("105 ms");
 });
 
-test("a disk that is full leaves nothing under the final name, and nothing beside it", async () => {
-  // A file size limit is what a test can have of a full disk: the write fails half-way in the same place.
+test("a full disk leaves no pack and no partial files", async () => {
+  // A file size limit simulates a full disk: the write fails half-way in the same place.
   const script = `import { runCli } from ${JSON.stringify(fileURLToPath(new URL("../src/cli/main.ts", import.meta.url)))};
     const sink = { write: (text) => void process.stderr.write(text), columns: 80 };
     process.on("SIGXFSZ", () => undefined);
@@ -200,7 +200,7 @@ describe("redacted", () => {
     return join(cwd, "red");
   }
 
-  test("holds no name, address or path, and every run can still be verified with the key of the original", async () => {
+  test("contains no name, address or path, and every run still verifies with the original's key", async () => {
     const dir = await redactedPack();
     for (const [name, text] of contents(dir))
       for (const secret of secrets) expect(text.includes(secret), `${secret} in ${name}`).toBe(false);
@@ -218,7 +218,7 @@ describe("redacted", () => {
     }
   });
 
-  test("a value can be disclosed and checked; the salts are the owner's, and the same salts give the same pack", async () => {
+  test("a value can be disclosed and checked, the salts are private, and the same salts give the same pack", async () => {
     const dir = await redactedPack();
     const file = join(cwd, "red.salts.json");
     expect(statSync(file).mode & 0o777).toBe(0o600);
@@ -239,8 +239,8 @@ describe("redacted", () => {
     expect(readFileSync(join(cwd, "mine.json"), "utf8")).toBe("{}");
   });
 
-  test("only the fields that were asked for", async () => {
-    // Without a ledger, so that the journals alone say who ran them.
+  test("only the selected fields are redacted", async () => {
+    // Without a ledger, so that only the journals name the operator.
     const reports = join(cwd, "reports");
     cpSync(join(root, "reports"), reports, { recursive: true });
     rmSync(join(reports, "ledger.jsonl"));
@@ -265,14 +265,14 @@ describe("redacted", () => {
     ["the journal, by that of another run", (dir) => anotherRun(dir), "original.SHA256SUMS"],
     ["no signature", (dir) => rmSync(join(dir, "original.SHA256SUMS.sig")), "original.SHA256SUMS.sig"],
   ];
-  test.each(edits)("%s edited is found", async (_name, change, named) => {
+  test.each(edits)("an edit of %s is detected", async (_name, change, named) => {
     const dir = await redactedCopy();
     const [folder = ""] = runsIn(dir);
     change(join(dir, folder));
     const { code, out } = await cli("report", "verify", "--key", join(root, "run.pub"), join(dir, folder));
     expect(code).toBe(1);
     expect(out.slice(out.indexOf("DOES NOT HOLD")) + out).toContain(named);
-    // Whoever edits can write fresh sums over the copy: they are not signed, and must not be what it hangs on.
+    // An attacker can rewrite the copy's unsigned SHA256SUMS, so verification must not depend on it.
     if (named === "SHA256SUMS") return;
     execFileSync("bash", ["-c", "find . -type f ! -name SHA256SUMS | sed 's|^./||' | LC_ALL=C sort | xargs sha256sum > SHA256SUMS"], {
       cwd: join(dir, folder),
@@ -282,7 +282,7 @@ describe("redacted", () => {
     expect(again.out).toContain(named);
   });
 
-  /** Everything of another redacted run, but for the original's signed list: consistent in itself. */
+  /** Replaces everything but the original's signed list with another, self-consistent redacted run. */
   function anotherRun(dir: string): void {
     const other = runsIn(join(dir, "..")).find((folder) => !dir.endsWith(folder)) ?? "";
     for (const name of readdirSync(dir)) if (!name.startsWith("original.")) cpSync(join(dir, "..", other, name), join(dir, name));

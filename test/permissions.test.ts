@@ -1,4 +1,4 @@
-// What each part says that it asks of the Kubernetes API, against what it asks: neither more nor less.
+// Checks that each component's declared Kubernetes permissions exactly match the calls it makes.
 
 import { describe, expect, test } from "vitest";
 import { assertions } from "../src/assertions/index.ts";
@@ -32,7 +32,7 @@ import { opens, RUN_NAMESPACE, sampleContext } from "./support/kube-shots.ts";
 import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();
-/** Asked by every run, and open to every user. */
+/** Requested by every run, and open to every user. */
 const PUBLIC = new Set(["/readyz", "/version"]);
 
 function compare(
@@ -54,7 +54,7 @@ function compare(
 const listed = (accesses: readonly KubeAccess[]): string[] => [...new Set(accesses.map(sayAccess))];
 const EXACT = { undeclared: [], unused: [] };
 
-test("a call that was not declared is told, and so is a declaration that nobody uses", () => {
+test("undeclared calls and unused declarations are both reported", () => {
   const declared: Permission[] = [{ verbs: ["list"], on: "pods", namespace: "demo", purpose: say`x` }];
   expect(compare(declared, [{ verb: "list", on: "pods" }])).toEqual({
     undeclared: ["list pods in every namespace"],
@@ -88,7 +88,7 @@ describe("operations", () => {
     { op: "kube.deleteNamespace", name: "firedrill-ab12" },
     { op: "kube.deleteCanaries", namespace: "drills", run: "r" },
     { op: "wait.apiReady", components: ["apiserver-1"] },
-  ])("$op asks for what it says", async (op) => {
+  ])("$op makes exactly the calls it declares", async (op) => {
     const kube = fakeKube();
     kube.put("nodes", { metadata: { name: "n" } });
     kube.put("pods", pod);
@@ -101,7 +101,7 @@ describe("operations", () => {
     expect(compare(opPermissions(op), kube.accesses)).toEqual(EXACT);
   });
 
-  test("wait.nodesReady asks for what it says", async () => {
+  test("wait.nodesReady makes exactly the calls it declares", async () => {
     const kube = fakeKube(["apiserver-1"]);
     const node = fakeNode("w-1");
     node.onScript = () => "1100 1000";
@@ -119,7 +119,7 @@ function owner(kind: string) {
   return { apiVersion: "apps/v1", kind, name: "o", uid: "o", controller: true };
 }
 
-test("every drill's looks and operations ask for what it says, with any parameters", async () => {
+test("every drill's reads and operations match its declared permissions, with any parameters", async () => {
   const found = new Map<string, { readonly undeclared: string[]; readonly unused: Set<string> }>();
   for (const [name, { drill, params, kubernetes, before }] of CONTRACT_CASES) {
     const target = memoryTarget(kubernetes === undefined ? {} : { kubernetes });
@@ -135,7 +135,7 @@ test("every drill's looks and operations ask for what it says, with any paramete
     const asked = [...(target.plane?.kube.accesses ?? []), ...ops.flatMap((op) => opPermissions(op).flatMap(accessesOf))];
     const { undeclared, unused } = compare(placed(bound.permissions), asked);
     const known = found.get(drill.id);
-    // What one way of using it leaves out, another takes.
+    // A permission is unused only if no parameter set uses it.
     const still = new Set(known === undefined ? unused : unused.filter((each) => known.unused.has(each)));
     found.set(drill.id, { undeclared: [...(known?.undeclared ?? []), ...undeclared.map((each) => `${name}: ${each}`)], unused: still });
   }
@@ -144,11 +144,11 @@ test("every drill's looks and operations ask for what it says, with any paramete
   expect(found.size).toBe(drills.length);
 });
 
-/** Where canaries live in these tests. */
+/** Moves canary permissions to the namespace that these tests use. */
 function placed(permissions: readonly Permission[]): readonly Permission[] {
   return permissions.map((each) => (each.namespace === CANARY_NAMESPACE ? { ...each, namespace: RUN_NAMESPACE } : each));
 }
-/** Its own namespace is every run's to make. */
+/** Every run may create its own namespace. */
 const NAMESPACES: readonly Permission[] = [{ verbs: ["get", "create"], on: "namespaces", purpose: say`` }];
 const withoutNamespaces = (accesses: readonly KubeAccess[]): readonly KubeAccess[] =>
   accesses.filter((access) => !NAMESPACES.flatMap(accessesOf).some((each) => covers(each, access)) || access.name === "default");
@@ -178,13 +178,13 @@ describe("assertions", () => {
     "watch-fresh": [{ resources: ["pods"] }],
     "workloads-available": [{}, { namespace: "demo", kinds: ["deployments"] }],
   };
-  /** Asked only when no watch tells, which takes seconds to see. */
+  /** Requested only if the watch stays silent, which takes seconds to notice. */
   const WHEN_DEAF: Readonly<Record<string, readonly string[]>> = { "pod-schedulable": [`get pods in namespace ${RUN_NAMESPACE}`] };
   const cases = assertions.flatMap((assertion) =>
     (GIVEN[assertion.id] ?? [{}]).map((params) => [assertion.id, params, assertion] as const),
   );
   test.each(cases.filter(([id, , { needs }]) => needs.includes("kube") || GIVEN[id] !== undefined))(
-    "%s %j asks for what it says",
+    "%s %j makes exactly the calls it declares",
     async (id, params, assertion) => {
       const kube = working();
       kube.onChange = (type, resource, object) => {
@@ -216,13 +216,13 @@ describe("probes", () => {
     "watch-delivery": watchDeliveryProber,
     "workload-ready": workloadReadyProber,
   };
-  test("all that need the API are tried", () => {
+  test("every probe that needs the API is covered", () => {
     // `service` needs a real pod, so test/pod/customers.test.ts runs it with the printed roles.
     const ids = probes.filter(({ id, needs }) => needs.includes("kube") && id !== "service").map(({ id }) => id);
     expect(ids).toEqual(Object.keys(SHOOTERS));
   });
 
-  test.each(Object.entries(SHOOTERS))("%s asks for what it says", async (id, open) => {
+  test.each(Object.entries(SHOOTERS))("%s makes exactly the calls it declares", async (id, open) => {
     const kube = working();
     const params: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
       "pod-network": { service: "kube-system/kube-dns:metrics", path: "/metrics" },
@@ -230,7 +230,7 @@ describe("probes", () => {
     };
     const context = sampleContext({ deadlineMs: 100, params: params[id] ?? {} });
     const row = { type: id, params: context.params } as PlannedRow;
-    // Canaries are tried out before the first shot.
+    // Canaries get a trial run before the first sample.
     await prepareKube([row], { connection: context.connection, runId: context.runId, open: opens(kube) }, signal);
     const prober = open(context, opens(kube));
     await prober.fire(1);

@@ -1,4 +1,4 @@
-// Every playbook we ship or print is one: playbooks/, the drills' examples, what `init` writes, and every yaml fence in the docs.
+// Validates every playbook we ship or print: playbooks/, the drills' examples, the output of `init`, and every yaml fence in the docs.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -23,7 +23,7 @@ const ajv = new Ajv({ strict: true, strictTypes: false, allErrors: true });
 formats.default(ajv);
 const validate = ajv.compile(playbookJsonSchema(registry));
 
-/** The places where a value does not fit the schema; empty when it does. */
+/** Schema violations of a value; empty if it is valid. */
 function violations(value: unknown): readonly string[] {
   return validate(value) ? [] : (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath}: ${message}`);
 }
@@ -57,7 +57,7 @@ test("a playbook that takes etcd's quorum allows the API outage that follows on 
   expect(refused).toEqual([]);
 });
 
-test("what init writes", () => {
+test("the playbook that init writes is valid", () => {
   const { name, objectives, method } = playbookOf(STARTER, "first-drill.yaml");
   expect({ name, objectives: objectives.length, method: method.length }).toEqual({ name: "first-drill", objectives: 2, method: 2 });
   expect(violations(parse(STARTER))).toEqual([]);
@@ -83,13 +83,13 @@ test("every drill has an example that runs it, and a playbook of its name or of 
   }
 });
 
-test("playbooks are named like their files, differently from one another", () => {
+test("playbook names are unique and match their file names", () => {
   const names = shipped.map((file) => [file, playbookOf(readFileSync(join(root, file), "utf8"), file).name] as const);
   expect(names.filter(([file, name]) => basename(file) !== `${name}.yaml`)).toEqual([]);
   expect(names.map(([, name]) => name)).toEqual([...new Set(names.map(([, name]) => name))]);
 });
 
-test.each(suites)("%s names playbooks that are there", async (suite) => {
+test.each(suites)("%s names only playbooks that exist", async (suite) => {
   const { files, problems } = await readPlaybooks(
     [suite],
     { cwd: root, stdin: async () => new Uint8Array() },
@@ -109,7 +109,7 @@ const fences = [...pages, ...filesIn("docs", ".md")].flatMap((file) => {
   }));
 });
 
-test.each(fences)("$name is YAML, and a playbook, a suite, a config or a baseline when it says so", ({ name, text }) => {
+test.each(fences)("$name is valid YAML, and valid for its declared kind", ({ name, text }) => {
   expect(parseDocument(text).errors).toEqual([]);
   if (/^kind: Config$/m.test(text)) expect(parseConfig(text, name)).toHaveProperty("config");
   else if (/^kind: Baseline$/m.test(text)) expect(parseBaseline(text, name)).toHaveProperty("accepted");
@@ -137,7 +137,7 @@ test("the JSON Schema refuses what the parser refuses, as far as a schema can", 
   for (const [what, value] of bad) expect(violations(value).length, what).toBeGreaterThan(0);
 });
 
-test("the JSON Schema allows an expression where a number, a duration or a choice stands", () => {
+test("the JSON Schema allows an expression in place of a number, a duration or a choice", () => {
   const good = parse(STARTER) as { spec: Record<string, unknown> };
   const value = {
     ...good,

@@ -1,4 +1,4 @@
-// Bad playbooks and exactly what is said about them. To accept new texts: vitest run --update=all test/problems.test.ts, then read the diff.
+// Invalid playbooks and their exact error messages. To accept new texts, run vitest run --update=all test/problems.test.ts, then read the diff.
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -23,7 +23,7 @@ test.each(names)("%s", async (name) => {
   );
 });
 
-test("no two problems of one playbook stand at one place with one code", () => {
+test("no two problems of a playbook share a position and code", () => {
   for (const name of names) {
     const result = parsePlaybook(readFileSync(`${folder}${name}`, "utf8"), name, smallRegistry, { set: {} });
     const problems = "problems" in result ? result.problems : [];

@@ -1,4 +1,4 @@
-// What a fault takes from workloads: in the plan, in the verdict and in an exercise's findings.
+// A fault's impact on workloads, as shown in the plan, the verdict and an exercise's findings.
 import { expect, test, vi } from "vitest";
 import { assertions } from "../src/assertions/index.ts";
 import type { ObjectiveSpec } from "../src/core/objective.ts";
@@ -41,7 +41,7 @@ spec:
   return { playbook, target, plan: (seed = 1, prefers = true) => makePlan(playbook, registry, target, seed, signal, prefers) };
 }
 
-test("a plan names what loses all of its pods, DNS first, and the probe that sees none of it", async () => {
+test("a plan names workloads that lose all pods, DNS first, and a probe whose pods aren't hit", async () => {
   const { target, plan } = setUp("drill: node-offline, with: { node: w-1 }");
   const { kube } = target;
   if (kube === null) throw new Error("no Kubernetes");
@@ -61,7 +61,7 @@ test("a plan names what loses all of its pods, DNS first, and the probe that see
 test.each([
   ["cut", "1 node cut off"],
   ["kill", "1 node down"],
-])("how: %s is told as %s, under the digest of the released words", async (how, words) => {
+])("how: %s is described as %s, and keeps the digest of the released wording", async (how, words) => {
   const plan = await setUp(`drill: node-offline, with: { node: w-1, how: ${how} }`).plan();
   expect(plan.steps[0]?.blastRadius).toContain(words);
   const { prefersWatched: _new, ...rest } = plan;
@@ -116,7 +116,7 @@ test("a fault that hit no watched pod is inconclusive where only pod status judg
   expect(fold({ lost: [] }).verdict).not.toContain("hit no pod");
 });
 
-test("redundancy that was never lost shows nothing when no watched pod was hit", () => {
+test("redundancy that was never lost is inconclusive if no watched pod was hit", () => {
   const outcome = (reach: Reach) => fold(reach, [], true, { kind: "rto", limitMs: 60_000, of: "redundancyRestored" }).outcome;
   expect([outcome(MISS), outcome({ lost: [] })]).toEqual(["inconclusive", "passed"]);
 });

@@ -1,4 +1,4 @@
-// The ledger of a redacted pack: followed by the digests that its redacted lines state, and held against the runs beside it.
+// Verifies a redacted pack's ledger by the digests its lines state, and against the runs beside it.
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -38,8 +38,8 @@ const write = (all: readonly string[]): void => writeFileSync(join(pack, LEDGER)
 const ledgerVerify = async (...args: readonly string[]): Promise<Ran> => await cliIn(pack, "ledger", "verify", ...args);
 const reportVerify = async (): Promise<Ran> => await cliIn(pack, "report", "verify", "--key", join(run.root, "run.pub"), run.run);
 
-describe("as it was packed", () => {
-  test("the ledger holds, by its name and in its folder, and what redacted lines show is told as not checked", async () => {
+describe("an unmodified pack", () => {
+  test("the ledger verifies by file or folder, and redacted text is reported as not checked", async () => {
     for (const name of [LEDGER, "."]) {
       const { code, out } = await ledgerVerify(name);
       expect([code, out]).toEqual([0, expect.stringContaining(`✓ holds: ${LEDGER}: 4 lines, 2 attempts, held against 1 run folder`)]);
@@ -47,7 +47,7 @@ describe("as it was packed", () => {
     }
   });
 
-  test("the run is held against it, when it is verified and when it was packed", async () => {
+  test("the run is checked against the ledger, both by verify and at pack time", async () => {
     const { code, out } = await reportVerify();
     expect(code).toBe(0);
     expect(out).toMatch(/ok {4}ledger +lists the run from its start to its end/);
@@ -57,7 +57,7 @@ describe("as it was packed", () => {
     expect((await reportVerify()).out).toContain("not checked: the ledger of attempts (none was given");
   });
 
-  test("an index can be made of it, with the attempts that left no folder", async () => {
+  test("an index can be built from it, including attempts without a folder", async () => {
     expect((await cliIn(pack, "report", "index", "--json", ".")).out).toContain("total-loss-restore");
   });
 });
@@ -75,20 +75,20 @@ test.each<readonly [string, (all: readonly string[]) => readonly string[], strin
   ["another predecessor", (all) => all.with(2, other(all[2], /"prev":"..../, '"prev":"0000')), "line 3 does not follow"],
   ["a mark that is none", (all) => all.with(3, other(all[3], /"line":"[0-9a-f]+"/, '"line":"x"')), "line 4 has an invalid redaction mark"],
   ["a mark taken off", (all) => all.with(1, other(all[1], /,"redacted":.*\}\}$/, "}")), "line 3 does not follow"],
-])("%s is found", async (_name, change, problem) => {
+])("%s is detected", async (_name, change, problem) => {
   write(change(lines()));
   const { code, out } = await ledgerVerify(".");
   expect([code, out]).toEqual([1, expect.stringContaining(problem)]);
 });
 
-test("a mark counts in a redacted copy only: under a plain ledger's name it is damage", async () => {
+test("a redaction mark under a plain ledger's name counts as damage", async () => {
   renameSync(join(pack, LEDGER), join(pack, "ledger.jsonl"));
   const { code, out } = await ledgerVerify(".");
   expect(code).toBe(1);
   for (const number of [1, 2, 3, 4]) expect(out).toContain(`line ${number} is marked as redacted, but this ledger is not a redacted copy`);
 });
 
-test("a merged ledger is redacted line by line, so that the chains of its sources still hold", async () => {
+test("a merged ledger is redacted line by line, so its source chains stay intact", async () => {
   const reports = join(run.root, "fleet");
   cpSync(join(run.root, "reports"), reports, { recursive: true });
   const plain = readFileSync(join(reports, "ledger.jsonl"), "utf8");
@@ -114,11 +114,11 @@ describe("docs/evidence.md", () => {
   const blocks = [...readFileSync(docs, "utf8").matchAll(/^```sh redacted=(\w+)\n([\s\S]*?)^```$/gm)];
 
   test.each(["ledger", "chain"])(
-    "the command under redacted=%s takes the pack, and not one with a line changed",
+    "the command under redacted=%s accepts the pack and rejects one with a changed line",
     needsPrograms("jq"),
     (name) => {
       const code = blocks.find(([, named]) => named === name)?.[2] ?? "exit 99";
-      // Not bin/firedrill.js, which runs what was built last.
+      // Avoid bin/firedrill.js, which runs the last build.
       const main = fileURLToPath(new URL("../src/cli/main.ts", import.meta.url));
       writeFileSync(join(run.root, "firedrill.mjs"), `import { main } from ${JSON.stringify(main)};\nawait main();\n`);
       const shell = (): number | null =>

@@ -1,4 +1,4 @@
-// What a released version stored opens whole in this one: runs, ledgers, reviews, packs, plans, keys, playbooks and targets.
+// This version can read everything that a released version stored: runs, ledgers, reviews, packs, plans, keys, playbooks and targets.
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,7 +19,7 @@ import { memoryTarget } from "./support/memory-target.ts";
 import { cliIn, keptIo, type Ran } from "./support/run-cli.ts";
 
 const archives = fileURLToPath(new URL("./fixtures/released/", import.meta.url));
-/** Where the archives' targets and reports lay. */
+/** Original location of the archives' targets and reports. */
 const WHERE = "/srv/drills";
 
 describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))("%s", (archive) => {
@@ -36,7 +36,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   beforeEach(() => {
     cwd = mkdtempSync(join(root, "copy-"));
     cpSync(stored, cwd, { recursive: true });
-    // The state of a home names absolute paths: it is moved as somebody would who restores a backup to another place. No socket but its own is tried.
+    // A home's state has absolute paths, so rewrite them as if restoring a backup elsewhere. Only its own sockets are tried.
     for (const file of ["active", "targets/lab"].flatMap((folder) =>
       readdirSync(join(cwd, "home", folder))
         .filter((name) => name.endsWith(".json"))
@@ -53,11 +53,11 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     return ran.out;
   };
 
-  test("runs hold, signed or not; one that was changed does not, and one that never ended says so", async () => {
+  test("signed and unsigned runs verify, a changed run fails, and an unfinished one is reported", async () => {
     const said = await good("report", "verify", "--key", "test-run.pub", "--review-key", "test-reviewer.pub", signed);
     expect(said).toMatch(/ok +signature/);
     expect(said).toMatch(/ok +review/);
-    // Its pages would be worded otherwise today: that is said, and is no fault.
+    // Today's wording of its pages differs, which is reported but does not fail.
     expect(said).toContain(`version ${made} made the run and this is version ${version()}`);
     for (const run of [refused, recovered]) await good("report", "verify", run);
     expect((await cli("report", "verify", open)).out).toContain("without a seal");
@@ -66,11 +66,11 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect((await cli("report", "verify", signed)).code).toBe(1);
   });
 
-  test("no report of them says anything impossible", () => {
+  test("no report contains an impossible statement", () => {
     for (const run of runs) expect(impossibleIn(recordOf(join(stored, "reports", run))), run).toEqual([]);
   });
 
-  test("a run that was left open tells the gravest fault first", () => {
+  test("a run that was left open reports the most severe fault first", () => {
     const { verdict, reasons } = recordOf(join(stored, "reports", open));
     expect(verdict).toMatch(/^Still broken: etcd members m\d and m\d were killed, and no undo was recorded\.$/);
     expect(reasons.slice(1, 3)).toEqual([
@@ -79,7 +79,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     ]);
   });
 
-  test("the ledger holds, also a merged one, and the index, trends and differences have every run", async () => {
+  test("plain and merged ledgers verify, and the index, trends and diffs have every run", async () => {
     await good("ledger", "verify");
     await good("ledger", "verify", "merged.jsonl");
     await good("report", "index");
@@ -89,7 +89,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect(await good("report", "trend", "--json")).toContain("writes-back");
   });
 
-  test("every format is rendered, and the page that was stored stays what it is", async () => {
+  test("every format renders, and the stored page stays unchanged", async () => {
     for (const format of ["html", "md", "github", "junit", "ctrf", "oscal", "json", "csv"])
       expect((await good("report", "render", "--format", format, signed)).length, format).toBeGreaterThan(500);
     const page = join("reports", signed, "report.html");
@@ -102,19 +102,19 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
       expect(page).toContain('<html lang="zh-CN">');
       const { guards, assertions } = recordOf(join(stored, "reports", run), CHINESE);
       const sentences = [...guards.map(({ detail }) => detail), ...assertions.map(({ observed }) => observed)];
-      // 0.1 stored English words alone.
+      // 0.1 stored only English text.
       expect(new Set(sentences.map((each) => /\p{Script=Han}/u.test(each)))).toEqual(new Set([made !== "0.1.0"]));
     }
   });
 
-  test("the plan keeps its digest in today's words", () => {
+  test("the plan keeps its digest with today's wording", () => {
     const { plan, digest } = readPlanFile(keptIo(cwd).io, "plan.json") as SavedPlan;
     const today = JSON.stringify(plan).replaceAll(" answer Maintenance", " answers Maintenance");
     expect(today).toContain(" answers ");
     expect(planDigest(JSON.parse(today) as typeof plan)).toBe(digest);
   });
 
-  test("a review is shown and goes on, by the same key", async () => {
+  test("a review is shown and can be continued with the same key", async () => {
     expect(await good("report", "review", signed)).toContain("The runbook names a host that is gone");
     await good(
       "report",
@@ -133,7 +133,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect(await good("report", "verify", ...keys, signed)).toMatch(/ok +review/);
   });
 
-  test("packs hold, also a redacted one, and a new one is made of the same runs", async () => {
+  test("plain and redacted packs verify, and the same runs can be packed again", async () => {
     for (const pack of ["pack", "redacted"]) {
       unpack(join(cwd, `${pack}.tar.gz`), join(cwd, "packs"));
       for (const run of [refused, recovered]) await good("report", "verify", join("packs", pack, run));
@@ -152,7 +152,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect(() => readPlanFile(keptIo(cwd).io, "plan.json")).toThrow("was changed");
   });
 
-  test("a target whose machine was switched off is listed with the run that is open on it, and goes when told to", async () => {
+  test("a powered-off target is listed with its open run, and can be removed", async () => {
     rmSync(join(cwd, "home", "kind"), { recursive: true });
     const status = await cli("status");
     expect([status.code, status.out]).toEqual([4, expect.stringContaining("local:lab")]);
@@ -183,7 +183,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     await good("report", "verify", open);
   });
 
-  test("what is known of a kind cluster is read", () => {
+  test("a kind cluster's stored records are read", () => {
     expect(kindRecords(join(cwd, "home"))).toMatchObject([{ name: "fixture-lab", config: "single", complete: true }]);
     expect(readAddresses(join(cwd, "home"), "fixture-lab")).toHaveLength(3);
   });

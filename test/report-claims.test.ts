@@ -1,4 +1,4 @@
-// What the pages of real runs say, and must not say.
+// Statements that the pages of real runs must and must not contain.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

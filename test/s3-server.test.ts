@@ -1,5 +1,5 @@
-// Buckets against a server that is not ours and checks signatures: moto. Where the package is not on python3's path, FIREDRILL_TEST_PYTHONPATH may name a
-// folder that has it; .ci/run gets one from PyPI.
+// Tests buckets against moto, a third-party S3 server that checks signatures. If the package is not on python3's path, FIREDRILL_TEST_PYTHONPATH may
+// name a folder that has it; .ci/run gets one from PyPI.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -12,7 +12,7 @@ import { afterAll, expect, onTestFinished, test } from "vitest";
 import { fetchBackup, findBackup } from "../src/backups/find.ts";
 import { needs } from "./support/needs.ts";
 
-/** Two a page: the snapshot is on the third, and its name has all that a signature can trip over. */
+/** With two objects per page, the snapshot is on the third. Its name has every character that can break a signature. */
 const SNAPSHOT = "etcd/né w+1 (a&b)=~'*!.db";
 const OBJECTS = {
   "a.txt": "",
@@ -31,7 +31,7 @@ const server = spawn("python3", [fileURLToPath(new URL("./support/s3-server.py",
 });
 afterAll(() => void server.kill());
 
-/** The server's address and key; or why there is none. */
+/** The server's address and key, or the reason it didn't start. */
 async function started(): Promise<{ readonly env: Readonly<Record<string, string>>; readonly problem: string | null }> {
   const failed = once(server, "error").then(([error]) => String(error));
   const complaint = text(server.stderr);
@@ -45,7 +45,7 @@ async function started(): Promise<{ readonly env: Readonly<Record<string, string
 
 const { env, problem } = await started();
 
-test("a server that checks signatures takes ours, over several pages and for any name", needs(problem), async () => {
+test("the server accepts our signatures, across several pages and for any name", needs(problem), async () => {
   const dir = mkdtempSync(join(tmpdir(), "fd-s3-server-"));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const found = await findBackup("s3://backups/etcd/", env, never);
@@ -56,7 +56,7 @@ test("a server that checks signatures takes ours, over several pages and for any
 test.each([
   ["a wrong secret", { AWS_SECRET_ACCESS_KEY: "wrong" }, "SignatureDoesNotMatch", /^check AWS_SECRET_ACCESS_KEY/],
   ["an unknown key", { AWS_ACCESS_KEY_ID: "AKIAUNKNOWN" }, "InvalidAccessKeyId", /^check AWS_ACCESS_KEY_ID/],
-])("%s is refused, and told with its cure", needs(problem), async (_what, wrong, code, cure) => {
+])("%s is refused with a suggested fix", needs(problem), async (_what, wrong, code, cure) => {
   await expect(findBackup("s3://backups/etcd/", { ...env, ...wrong }, never)).rejects.toMatchObject({
     code: "BACKUP_UNREACHABLE",
     message: expect.stringMatching(`^the bucket "backups" refuses: ${code}: `) as string,

@@ -1,5 +1,5 @@
-// The sample reports are what today's code makes of their journals. Stale? npx firedrill report render reports/samples/*/ (and .../suite/*/, .../exercise/*/), then
-// report index of each folder. New journals: node scripts/record-samples.ts
+// The sample reports must match what today's code renders from their journals. If stale, run npx firedrill report render reports/samples/*\/ (and
+// .../suite/*\/, .../exercise/*\/), then report index on each folder. For new journals, run node scripts/record-samples.ts
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -18,14 +18,14 @@ const folders = ["", "suite", "exercise"].map((name) => join(samples, name)).fil
 const runsIn = (dir: string): readonly string[] => readdirSync(dir).filter((name) => existsSync(join(dir, name, "events.jsonl")));
 
 describe.each(folders)("%s", (folder) => {
-  test.each(runsIn(folder))("%s: every derived file is byte-identical when made anew, and what can be verified holds", (name) => {
+  test.each(runsIn(folder))("%s: every derived file regenerates byte for byte, and the run verifies", (name) => {
     const dir = join(folder, name);
     for (const [file, text] of derivedFiles(dir)) expect(text === readFileSync(join(dir, file), "utf8"), `${file} is stale`).toBe(true);
     const { ok, checks, firstProblem } = verifyFolder(dir, { keys: [], ledger: join(folder, "ledger.jsonl") });
     expect([ok, firstProblem], JSON.stringify(checks)).toEqual([true, null]);
   });
 
-  test("the ledger holds, has all runs, and the index is current", () => {
+  test("the ledger verifies and has all runs, and the index is current", () => {
     const ledger = readLedger(folder);
     expect(ledger.problem).toBeNull();
     const attempts = new Set(ledger.lines.map(({ entry }) => entry.run));
@@ -41,7 +41,7 @@ test("one sample passed, one failed, and one is inconclusive", () => {
   expect(entries.flatMap(({ outcome }) => outcome ?? [])).toEqual(["passed", "failed", "inconclusive"]);
 });
 
-test("the sample exercise is current, and holds", () => {
+test("the sample exercise is current and verifies", () => {
   const [dir = ""] = exercisesIn(join(samples, "exercise"));
   for (const [file, text] of exerciseFiles(dir)) expect(text === readFileSync(join(dir, file), "utf8"), `${file} is stale`).toBe(true);
   const runs = runFoldersOf(dir).map((run) => verifyFolder(run, { keys: [], ledger: null }));

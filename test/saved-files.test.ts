@@ -37,7 +37,7 @@ describe.each<readonly [string, (text: string) => Buffer]>([
     expect(found?.signer.publicPem).toBe(publicPem);
   });
 
-  test("an SSH key signs, allowed signers know it, and revoked keys refuse it", needsPrograms("ssh-keygen"), async () => {
+  test("an SSH key signs, matches allowed signers, and is rejected once revoked", needsPrograms("ssh-keygen"), async () => {
     const made = join(dir, `${form}-made`);
     execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", made]);
     execFileSync("ssh-keygen", ["-q", "-k", "-f", `${made}.krl`, `${made}.pub`]);
@@ -53,12 +53,12 @@ describe.each<readonly [string, (text: string) => Buffer]>([
     for (const list of [save("revoked", publicKey), `${made}.krl`]) expect(await signer(list)).toContain("was revoked");
   });
 
-  test("a kubeconfig is read, also with a last ---", async () => {
+  test("a kubeconfig is read, even with a trailing ---", async () => {
     const files = await readKubeconfigFiles(save("kubeconfig", "current-context: shop\n---\n"));
     expect((await mergeKubeconfigs(files)).currentContext).toBe("shop");
   });
 
-  test("the file of clusters is read and changed, also with a last ---", () => {
+  test("the clusters file is read and changed, even with a trailing ---", () => {
     const configFile = save("config.yaml", "apiVersion: firedrill.dev/v1\nkind: Config\ntargets:\n  shop: {}\n  old: {}\n---\n");
     const targets = (): readonly string[] => Object.keys(readConfig({ cwd: dir, env: {}, configFile })?.targets ?? {});
     expect(targets()).toEqual(["shop", "old"]);
@@ -67,7 +67,7 @@ describe.each<readonly [string, (text: string) => Buffer]>([
   });
 });
 
-test("our variables lose a pasted line end, and other programs' keep it", () => {
+test("a pasted newline is trimmed from our variables but not from other programs'", () => {
   expect(withoutEmpty({ FIREDRILL_REPORTS: "\ufeffs3://drills/a\r\n", FIREDRILL_LANG: "\r", KUBECONFIG: "/a b\n", OTHER: "x\n" })).toEqual({
     FIREDRILL_REPORTS: "s3://drills/a",
     KUBECONFIG: "/a b",

@@ -1,5 +1,5 @@
-// A check must be able to fail. Every assertion and probe of the registry meets a cluster that is down; those that still say yes are listed.
-// Their own tests have the finer worlds.
+// A check must be able to fail. Runs every registered assertion and probe against a cluster that is down, and lists those that still pass. Their own
+// tests cover the subtler cases.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -32,9 +32,9 @@ writeFileSync(
 
 const PODS = { namespace: "shop", selector: "app=db" };
 const DATABASE = { host: "127.0.0.1", port: 1, user: "app", database: "app" };
-/** What each can't do without. */
+/** Required parameters of each. */
 const PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
-  // The target in memory runs no program, and answers 0.
+  // The in-memory target runs no program and returns 0.
   command: { argv: ["true"], exitCode: 1 },
   "command-ledger": { write: ["false"], list: ["true"] },
   dns: { name: "shop.test", server: CLOSED },
@@ -55,7 +55,7 @@ async function sayingYes(ids: readonly string[], saysYes: (id: string) => Promis
   return ids.filter((_, index) => answers[index]);
 }
 
-test("no assertion holds on a cluster that went down", { timeout: 60_000 }, async () => {
+test("no assertion passes on a cluster that is down", { timeout: 60_000 }, async () => {
   const ids = assertions.map(({ id }) => id);
   const holding = await sayingYes(ids, async (id) => {
     const [kube, params] = [fakeKube(), PARAMS[id] ?? {}];
@@ -64,7 +64,7 @@ test("no assertion holds on a cluster that went down", { timeout: 60_000 }, asyn
     for (const server of kube.servers) kube.down.add(server);
     for (const member of ["m1", "m2", "m3"]) await context.target.perform({ op: "member.stop", member, how: "kill" }, signal);
     const looking = assertions[ids.indexOf(id)]?.bind(params)({ ...context, baseline });
-    // The runner takes an error for a no.
+    // The runner treats an error as a failure.
     return (await looking?.catch(() => ({ ok: false })))?.ok !== false;
   });
   expect(holding).toEqual([]);
@@ -76,7 +76,7 @@ test("no probe succeeds where nothing listens", { timeout: 60_000 }, async () =>
     tls: null,
     kube: { kubeconfig, context: null, servers: [], front: `https://${CLOSED}` },
   };
-  // Probes that another process samples for have tests of their own.
+  // Probes that are sampled by another process have their own tests.
   const firing = probes.filter(({ id }) => feeds[id] === undefined);
   const ids = firing.map(({ id }) => id);
   const succeeding = await sayingYes(ids, async (id) => {
@@ -86,7 +86,7 @@ test("no probe succeeds where nothing listens", { timeout: 60_000 }, async () =>
     try {
       await prober?.begin?.(signal);
     } catch (error) {
-      // That refuses the run.
+      // This error refuses the run.
       if (error instanceof FiredrillError) return false;
       throw error;
     }

@@ -1,4 +1,4 @@
-// Tests start etcd, etcdctl and etcdutl by name. On a machine that has none they are found or fetched as the product would, once.
+// Tests start etcd, etcdctl and etcdutl by name. If they are missing, this finds or fetches them once, as the product would.
 import { homedir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { findEtcd } from "../src/system/assets/etcd.ts";
@@ -8,7 +8,7 @@ import { messageText } from "../src/text/say.ts";
 export default async function setup(): Promise<void> {
   const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => folder !== "");
   const [etcd, etcdctl] = await Promise.all([findProgram(folders, "etcd"), findProgram(folders, "etcdctl")]);
-  // Whoever has an etcd means that one: what is missing beside it is said, and no other is fetched.
+  // If etcd is installed, use it: report missing companions instead of fetching another version.
   const isHalf = etcd !== null && etcdctl === null;
   const tools = await findEtcd(
     {

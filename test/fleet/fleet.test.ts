@@ -1,4 +1,4 @@
-// The image, and a management cluster that drills others with it.
+// Tests the container image, and a management cluster that uses it to drill other clusters.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -34,7 +34,7 @@ async function argoSecret(name: string, cluster: string): Promise<object> {
 describe("a fleet", needs(whyNoFleet), () => {
   beforeAll(furnishTargets);
 
-  test("three clusters, one unreachable: two reports and a restored snapshot, one named as not drilled, and the alarm fires", async () => {
+  test("two clusters report and restore a snapshot, and an unreachable third is flagged and raises the alarm", async () => {
     const a = await kubeconfigOf("fleet-a");
     await using lab = await fleetLab(
       secret("alpha-kubeconfig", { value: a }, { "cluster.x-k8s.io/cluster-name": "alpha" }),
@@ -113,7 +113,7 @@ describe("a fleet", needs(whyNoFleet), () => {
     expect(await lab.helm("test", lab.name, "--logs")).toContain("✓ 1 of 1 cluster");
   });
 
-  test("a pod that is killed in a fault: the next one undoes it, closes its report, and tries once more", async () => {
+  test("after a pod is killed mid-fault, the next one undoes it, closes its report and retries once", async () => {
     await using lab = await fleetLab(clusterSecret("alpha", await kubeconfigOf("fleet-a")));
     await lab.install({ playbooks: { run: ["coredns-outage"], set: { hold: "20s" } } });
     // A failed attempt at this test may still be undoing its fault.
@@ -121,7 +121,7 @@ describe("a fleet", needs(whyNoFleet), () => {
     await lab.start();
     await expect.poll(() => dnsReplicas("fleet-a"), { ...PATIENTLY, interval: 500 }).toBe("0");
     const pod = await lab.kubectl("get", "pods", "-l", "app.kubernetes.io/component=drill", "-o", "name");
-    // The container that drills has one cluster's credentials, and no token to read others with.
+    // The drilling container has one cluster's credentials, and no token to read the others.
     const files = await lab.kubectl(
       "exec",
       pod,
@@ -144,7 +144,7 @@ describe("a fleet", needs(whyNoFleet), () => {
   });
 
   // Last, since clusters that have just started leave too little CPU to measure.
-  test("the image runs the demo without root, capabilities or a writable root, and lists what it holds", async () => {
+  test("the image runs the demo without root, capabilities or a writable root, and lists its components", async () => {
     const inside = (...args: readonly string[]) =>
       program("docker", ["run", "--rm", "--read-only", "--cap-drop=ALL", "--network=none", ...args]);
     expect(await inside(IMAGE, "demo")).toContain("PASSED");

@@ -1,4 +1,4 @@
-// What goes wrong in a fleet, and its guards.
+// Fleet failures and guards.
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -110,7 +110,7 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
     expect([await dnsReplicas("fleet-a"), await dnsReplicas("fleet-b")]).toEqual(["2", "2"]);
   });
 
-  test("a drill that hangs ends by its deadline and holds back nothing; silence afterwards is an alarm", async () => {
+  test("a hung drill ends at its deadline without blocking others, and later silence raises an alarm", async () => {
     await using lab = await fleetLab(...(await both()), playbooks({ "hang.yaml": byCommand("hang", '[sleep, "600"]', '["true"]') }));
     const values = {
       playbooks: { run: ["pod-kill"], configMap: "drills" },
@@ -185,7 +185,7 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
     expect((await texts("home"))[0]).toMatch(/^refused.*ownCluster/);
   });
 
-  test("an exercise from a registry, and a backup restored after it", async () => {
+  test("an exercise runs from a registry, and a backup is restored after it", async () => {
     await using lab = await fleetLab(clusterSecret("alpha", await kubeconfigOf("fleet-a")));
     const { dir, file } = lab.cli;
     mkdirSync(join(dir, "artifact", "weekly"), { recursive: true });

@@ -1,4 +1,4 @@
-// Slow peer links on real machines: two containers of the node image, without a cluster on them. Packets are held by the kernel's own queue.
+// Slow peer links on real machines: two containers of the node image, without a cluster. The kernel's own queue delays the packets.
 
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -17,12 +17,12 @@ import { image, whyNoKind } from "./support/lab.ts";
 
 const missing = await whyNoKind();
 
-/** A server on the peer port that says back what it hears. */
+/** An echo server on the peer port. */
 const ECHO = `
 socat TCP-LISTEN:2380,fork,reuseaddr,nodelay EXEC:cat </dev/null >/dev/null 2>&1 &
 n=0
 until bash -c ': <>/dev/tcp/127.0.0.1/2380' 2>/dev/null; do n=$((n + 1)); [ "$n" -lt 100 ] || exit 1; sleep 0.1; done`;
-/** $2 round trips over one connection to $1, each 100 ms after the last: the middle one in ms, how many took 100 ms or more. */
+/** Makes $2 round trips over one connection to $1, 100 ms apart. Prints the median in ms, and how many took 100 ms or more. */
 const PING = `
 exec perl - "$@" <<'FD_PERL'
 use strict;
@@ -93,14 +93,14 @@ describe("slow peer links", needs(missing), () => {
     spawnSync("docker", ["rm", "-f", ...names]);
   });
 
-  test("this machine can", async () => {
+  test("this machine has the tools to delay packets", async () => {
     expect((await machineOf(to).access.tools(signal)).holdLacks).toEqual([]);
   });
 
-  test("both directions are held, seen by those who talk, by the kernel and by the process that holds; cleared, nothing is", async () => {
+  test("clients, kernel and delay process all see the delay in both directions, until it is cleared", async () => {
     expect((await ping(10)).middleMs).toBeLessThan(100);
     const told = await set({ delayMs: 50 });
-    // A busy machine adds to it, and nothing takes from it.
+    // A busy machine can only add to the delay.
     const { nodes } = told as { readonly nodes: readonly { readonly roundTripMs: Readonly<Record<string, number>> }[] };
     expect(nodes[0]?.roundTripMs[from]).toBeGreaterThanOrEqual(100);
     expect((await ping(20)).middleMs).toBeGreaterThanOrEqual(100);
@@ -112,7 +112,7 @@ describe("slow peer links", needs(missing), () => {
     expect(await left()).toBe("0");
   });
 
-  test("a connection that was there before is slowed, and goes on when it is cleared in mid-traffic", async () => {
+  test("an existing connection is slowed, and survives when the delay is cleared mid-traffic", async () => {
     const traffic = ping(40);
     await pause(1000);
     await set({ delayMs: 50 });
@@ -124,7 +124,7 @@ describe("slow peer links", needs(missing), () => {
     expect(await left()).toBe("0");
   });
 
-  test("the process that holds dies: everything passes, also what comes over connections that were there; clearing tidies up", async () => {
+  test("if the delay process dies, all traffic passes, and clearing removes the leftovers", async () => {
     await set({ delayMs: 200 });
     const traffic = ping(30);
     await pause(2000);
@@ -138,7 +138,7 @@ describe("slow peer links", needs(missing), () => {
     expect(await left()).toBe("0");
   });
 
-  test("nobody comes: the dead-man on the node makes the link fast again", async () => {
+  test("without a runner, the node's undo timer removes the delay", async () => {
     await set({ delayMs: 50 });
     const ops: readonly Op[] = [{ op: "links.set", links: [{ from, to, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 }] }];
     const calls = compileOps(ops, operationsOn(machines))?.get(to) ?? [];
@@ -152,7 +152,7 @@ describe("slow peer links", needs(missing), () => {
     await disarmOnNode(machineOf(to), "run/step", signal);
   });
 
-  test("a cut stays a cut when its link is slowed by another step, and what roundTripMs would be is not known", async () => {
+  test("a cut link stays cut when another step slows it, and its roundTripMs is null", async () => {
     const cuts = [{ node: to, peers: [from], ports: [] }];
     await operationsOn(machines).perform({ op: "network.cut", tag: "fd-test-1", cuts }, signal);
     expect(await set({ delayMs: 50 })).toMatchObject({ nodes: [{ roundTripMs: { [from]: null } }] });
@@ -163,7 +163,7 @@ describe("slow peer links", needs(missing), () => {
     expect(await left()).toBe("0");
   });
 
-  test("a hundred megabytes pass the queue, and it drops nothing", async () => {
+  test("a hundred megabytes pass through the queue without drops", async () => {
     await set({ delayMs: 0, jitterMs: 0.1 });
     const blast = `bash -c 'exec 3<>/dev/tcp/$0/2380; head -c 50000000 /dev/zero >&3 & head -c 50000000 <&3 | wc -c' "$1"`;
     expect(await on(from, blast, machineOf(to).address)).toBe("50000000");

@@ -20,7 +20,7 @@ const outage = (how: string, params: string): DrillCase => ({
   with: `address: db.test, ports: [5432], node: ${worker}, ${params}`,
 });
 
-/** Packet filter rules and packet holders of ours, in any network of the worker. */
+/** Our packet filter rules and delay processes, in any network namespace of the worker. */
 const LEFT = `
 for net in /proc/1/ns/net /run/netns/*; do nsenter --net="$net" sh -c 'iptables-save; nft list tables'; done 2>/dev/null | grep firedrill
 grep -s '^firedrill-delay' /proc/[0-9]*/comm

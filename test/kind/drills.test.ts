@@ -34,7 +34,7 @@ describe("drills on kind", needs(missing), () => {
   });
 });
 
-test("every drill there is has a case here, or a reason why not", () => {
+test("every drill has a case here or a documented exemption", () => {
   const cases = new Set(DRILL_CASES.map(({ drill }) => drill));
   expect(drills.map(({ id }) => id).filter((id) => !cases.has(id) && !(id in NOT_HERE))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// A kind cluster's life through the command line: made, looked at, used again, taken down; and clusters that are somebody else's.
+// A kind cluster's life cycle through the CLI (create, inspect, reuse, delete), and clusters that Firedrill didn't create.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ describe("a kind target", needs(missing), () => {
   afterAll(() => lab?.[Symbol.asyncDispose]());
   const open = async () => openKind({ home: lab.cli.home, name: lab.name, env: lab.cli.env }, signal);
 
-  test("is whole, marked as disposable where people and programs see it, and not in the user's kubeconfig", async () => {
+  test("is healthy, visibly marked as disposable, and not in the user's kubeconfig", async () => {
     await lab.whole();
     await using target = await open();
     expect([target.environment, target.throwAway]).toEqual(["disposable", false]);
@@ -35,7 +35,7 @@ describe("a kind target", needs(missing), () => {
     expect(existsSync(own) && readFileSync(own, "utf8").includes(lab.name)).toBe(false);
   });
 
-  test("is used again by name, and no second one is made", async () => {
+  test("is reused by name instead of being created again", async () => {
     const before = docker("ps", "-q", "--filter", `label=io.x-k8s.kind.cluster=${lab.name}`);
     const again = await lab.cli.run(["up", "--target", lab.target, "--config", "ha"]);
     expect(again.code, again.stderr).toBe(0);
@@ -43,7 +43,7 @@ describe("a kind target", needs(missing), () => {
     expect(docker("ps", "-q", "--filter", `label=io.x-k8s.kind.cluster=${lab.name}`)).toBe(before);
   });
 
-  test("a node that is paused is said to be, and is back when it thaws", async () => {
+  test("reports a paused node as paused, and as running once it is unpaused", async () => {
     await using target = await open();
     const worker = `${lab.name}-worker`;
     await target.perform({ op: "node.power", node: worker, how: "pause" }, signal);
@@ -54,13 +54,13 @@ describe("a kind target", needs(missing), () => {
     expect(after.machines?.map(({ power }) => power)).toEqual(["running", "running"]);
   });
 
-  test("two nodes that were down come back with their addresses, in whatever order", async () => {
+  test("gives two stopped nodes their addresses back, in any start order", async () => {
     await using target = await open();
     const nodes = [`${lab.name}-control-plane`, `${lab.name}-worker`];
     const addresses = (): string => docker("inspect", "--format", "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}", ...nodes);
     const before = addresses();
     for (const node of nodes) await target.perform({ op: "node.power", node, how: "stop" }, signal);
-    // Left to docker, the first to start gets the lower of the two addresses, which is the other one's or was so when they were made.
+    // Docker gives the lower address to the first node to start, so start the node that had the higher one first.
     const order = before.split("\n").toSorted()[0] === before.split("\n")[0] ? nodes.toReversed() : nodes;
     for (const node of order) await target.perform({ op: "node.power", node, how: "start" }, signal);
     expect(addresses()).toBe(before);
@@ -68,7 +68,7 @@ describe("a kind target", needs(missing), () => {
     await target.perform({ op: "wait.nodesReady", nodes }, signal);
   });
 
-  test("to a home that did not make it, it is still marked as disposable; without the marker it is left alone", async () => {
+  test("is still disposable from another home, and is protected without its marker", async () => {
     const elsewhere = { env: { FIREDRILL_HOME: join(lab.cli.dir, "elsewhere") } };
     const status = await lab.cli.run(["status", lab.target], elsewhere);
     expect(status.stdout).toContain("kind cluster not made from this home");
@@ -88,12 +88,12 @@ describe("a kind target", needs(missing), () => {
     }
   });
 
-  test("a name that no cluster has is one sentence", async () => {
+  test("an unknown cluster name gives a one-line error", async () => {
     const run = await lab.cli.run(["status", "kind:no-such-cluster"]);
     expect([run.code, run.stderr]).toEqual([2, expect.stringContaining('there is no kind cluster "no-such-cluster"')]);
   });
 
-  test("goes with down, containers and folder", async () => {
+  test("is removed by down, with its containers and folder", async () => {
     const down = await lab.cli.run(["down", lab.name]);
     expect(down.code, down.stderr).toBe(0);
     expect(docker("ps", "-aq", "--filter", `label=io.x-k8s.kind.cluster=${lab.name}`)).toBe("");
@@ -103,7 +103,7 @@ describe("a kind target", needs(missing), () => {
 });
 
 describe("clusters of other tools", needs(missing), () => {
-  test("are named as such", async () => {
+  test("are identified as foreign", async () => {
     const id = docker("run", "--detach", "--label", "k3d.cluster=elsewhere", "--entrypoint", "sleep", image ?? "", "120");
     try {
       await expect(openKind({ home: "/nonexistent", name: "elsewhere" }, AbortSignal.timeout(60_000))).rejects.toMatchObject({

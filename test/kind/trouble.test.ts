@@ -1,5 +1,5 @@
-// What goes wrong around a drill on real nodes: docker away for a while and for good, a full disk, programs that a node has not got, and a cluster that
-// somebody deletes. One small cluster for all of it; the last test takes it away.
+// Failures around a drill on real nodes: docker down briefly or for good, a full disk, missing programs, and a deleted cluster. All tests share one
+// small cluster, and the last one deletes it.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -32,7 +32,7 @@ describe("trouble on kind", needs(missing), () => {
     plane = `${lab.name}-control-plane`;
     await lab.whole();
   });
-  // What a failed test left must not fail the next one.
+  // Leftovers of a failed test must not fail the next one.
   afterEach(async () => {
     await lab.cli.run(["recover"]);
   });
@@ -45,7 +45,7 @@ describe("trouble on kind", needs(missing), () => {
   const sh = (node: string, script: string, ...args: readonly string[]): string => lab.on(node, "sh", "-c", script, "sh", ...args).trim();
   const pidOf = (node: string, process: string): string => sh(node, 'pgrep -x "$1" | head -n 1', process);
 
-  /** What the run did to the cluster. */
+  /** The faults that the run injected. */
   const broke = (): readonly unknown[] => eventsOfType(lab.cli.newestRun(), "act").filter(({ data }) => data.phase === "break");
   const reasons = (): string => lab.cli.record().reasons.join("\n");
   const notes = (): string =>
@@ -77,7 +77,7 @@ describe("trouble on kind", needs(missing), () => {
   }
 
   describe("a node without", () => {
-    test("iptables and nft: its network is not cut, and both are named", async () => {
+    test("iptables and nft is not partitioned, and the refusal names both", async () => {
       using _hidden = without(worker, "iptables", "nft");
       const ended = await run(book("no-filter", "network-partition", "with: { isolate: one-worker }, hold: 1s"));
       expect(ended.code, ended.stdout + ended.stderr).toBe(5);
@@ -86,14 +86,14 @@ describe("trouble on kind", needs(missing), () => {
       expect(broke()).toEqual([]);
     });
 
-    test("crictl: containers are found all the same", async () => {
+    test("crictl still has its containers found", async () => {
       // Not every node image has it.
       using _hidden = sh(worker, "command -v crictl") === "" ? null : without(worker, "crictl");
       const ended = await run(book("no-crictl", "container-kill", "with: { namespace: demo, selector: app=web }, hold: 1s"));
       expect(ended.code, ended.stdout + ended.stderr).toBe(0);
     });
 
-    test("systemd: its kubelet is left alone, and a dead-man is a process that sleeps", async () => {
+    test("systemd keeps its kubelet running, and uses a sleeping process as undo timer", async () => {
       using _hidden = without(plane, "systemctl");
       const refused = await run(book("no-systemd", "kubelet-stop", "with: { node: one }, hold: 1s"));
       expect(refused.code, refused.stdout + refused.stderr).toBe(5);
@@ -112,7 +112,7 @@ describe("trouble on kind", needs(missing), () => {
       await lab.whole();
     });
 
-    test("systemd-run: timers are units, so its kubelet comes back by one", async () => {
+    test("systemd-run uses a timer unit to restart its kubelet", async () => {
       using _hidden = without(worker, "systemd-run");
       const method = `    - { name: fault, drill: kubelet-stop, with: { node: ${worker} }, hold: 20s, deadline: 30s }\n`;
       await killAt(lab.cli, ({ type }) => type === "step.injected", playbookOf("timer", method), { target: lab.target });
@@ -124,7 +124,7 @@ describe("trouble on kind", needs(missing), () => {
     });
   });
 
-  test("a full disk where a dead-man would lie: nothing is broken", async () => {
+  test("no fault is injected if the undo timer's disk is full", async () => {
     const before = pidOf(worker, "kubelet");
     sh(worker, "mkdir -p /var/lib/firedrill && mount -t tmpfs -o size=64k tmpfs /var/lib/firedrill");
     sh(worker, "dd if=/dev/zero of=/var/lib/firedrill/full bs=4k 2>/dev/null; true");
@@ -150,7 +150,7 @@ describe("trouble on kind", needs(missing), () => {
     });
     afterAll(() => proxy?.[Symbol.asyncDispose]());
 
-    /** Runs through the proxy, and does something when the fault is being held. */
+    /** Runs through the proxy, and calls `act` while the fault is held. */
     async function duringHold(file: string, act: () => Promise<void>): Promise<Ended> {
       const earlier = lab.cli.newestRun();
       const started = lab.cli.start(["run", "--target", lab.target, file], { env: { ...proxy.env } });
@@ -162,13 +162,13 @@ describe("trouble on kind", needs(missing), () => {
       return started.ended;
     }
 
-    test("away for six seconds in mid-drill: undone and verified, and the report says that nobody could look", async () => {
+    test("down for six seconds mid-drill: the fault is undone and verified, and the report notes the gap", async () => {
       const ended = await duringHold(kubeletStop("docker-restarted"), async () => {
         await proxy.down();
         await pause(6000);
         await proxy.up();
       });
-      // Passed where all was proved all the same, inconclusive where it was not; nothing is left either way.
+      // The run passes if everything was still proved, and is inconclusive otherwise. Neither leaves anything behind.
       expect([0, 3], ended.stdout + ended.stderr).toContain(ended.code);
       expectNoStack(ended);
       const record = lab.cli.record();
@@ -178,7 +178,7 @@ describe("trouble on kind", needs(missing), () => {
       await lab.whole();
     });
 
-    test("away for good: an error that says so, left broken until somebody recovers", async () => {
+    test("down for good: the run ends in an error and stays broken until recover", async () => {
       const ended = await duringHold(kubeletStop("docker-gone"), () => proxy.down());
       expect(ended.code, ended.stdout + ended.stderr).toBe(4);
       expectNoStack(ended);
@@ -191,7 +191,7 @@ describe("trouble on kind", needs(missing), () => {
     });
   });
 
-  test("the cluster deleted by somebody while a fault is in: an error, in the ledger, and recover closes it", async () => {
+  test("a cluster deleted mid-fault gives an error in the ledger, and recover closes the run", async () => {
     const earlier = lab.cli.newestRun();
     const started = lab.cli.start(["run", "--target", lab.target, kubeletStop("deleted")]);
     await lab.cli.untilEvent(holding, { timeoutMs: 240_000, after: earlier });

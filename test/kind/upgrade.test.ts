@@ -1,5 +1,5 @@
-// An upgrade rehearsed on a real kind cluster of three control planes and two workers, by the playbook as it is shipped: once all the way, once with a
-// gate that cannot be passed. Takes a quarter of an hour, so it is left out of the short form.
+// Rehearses an upgrade with the shipped playbook on a real kind cluster of three control planes and two workers: once to the end, once with a
+// failing gate. It takes 15 minutes, so the short run skips it.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
 import { ALL, type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
 
-/** The image to upgrade from; its nodes have the programs to upgrade to in /usr/local/lib/VERSION. */
+/** The image to upgrade from. Its nodes have the new binaries in /usr/local/lib/VERSION. */
 const FROM = process.env["FIREDRILL_KIND_UPGRADE_IMAGE"] ?? "kindest/node:v1.33.13";
 const TO = "v1.34.4";
 const BOOK = fileURLToPath(new URL("../../playbooks/kind/upgrade-rehearsal.yaml", import.meta.url));
@@ -40,7 +40,7 @@ describe("an upgrade on kind", needs(missing), () => {
       readFileSync(BOOK, "utf8").replace("        afterwards:", `        ignorePreflightErrors: [CreateJob]\n${more}        afterwards:`),
     );
 
-  test("a node that does not pass its gate: failed, rolled back from the snapshot, as before", { timeout: 1_800_000 }, async () => {
+  test("a node that fails its gate fails the run, and the snapshot restores the old versions", { timeout: 1_800_000 }, async () => {
     const before = versions();
     const ended = await lab.cli.run([
       "run",
@@ -60,7 +60,7 @@ describe("an upgrade on kind", needs(missing), () => {
     expect(lab.cli.record().residue).toEqual([]);
   });
 
-  test("control planes, then workers, and the API was to be had meanwhile", { timeout: 3_600_000 }, async () => {
+  test("control planes upgrade before workers, and the API stays available", { timeout: 3_600_000 }, async () => {
     const ended = await lab.cli.run(["run", "--target", lab.target, "--set", `version=${TO}`, book("")]);
     expect(ended.code, ended.stdout + ended.stderr).toBe(0);
     const record = lab.cli.record();

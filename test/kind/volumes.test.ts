@@ -1,4 +1,4 @@
-// A node that is lost with its volumes, where another node can attach them: a cluster of one control plane and two workers, with a CSI driver of our own.
+// Loses a node whose volumes another node can attach. The cluster has one control plane, two workers and our own CSI driver.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -11,7 +11,7 @@ import { type MovingVolumes, movingVolumes } from "./support/moving-volumes.ts";
 const missing = await whyNoKind();
 const BOOK = join(root, "playbooks", "kind", "node-lost-with-volumes.yaml");
 
-/** Nodes are missed after 10 s instead of 50. */
+/** Nodes count as lost after 10 s instead of 50. */
 const QUICK = `kubeadmConfigPatches:
   - |
     kind: ClusterConfiguration
@@ -40,11 +40,11 @@ describe("a node that is lost with its volumes", needs(missing), () => {
     lab.cli.run(["run", BOOK, "--target", lab.target, "--set", `storageClass=${volumes.storageClass}`, ...more]);
   const taints = (): string =>
     lab.on(`${lab.name}-control-plane`, ...KUBECTL, "get", "nodes", "-o", "jsonpath={.items[*].spec.taints[*].key}");
-  /** What the check of the volume found last. */
+  /** The latest result of the volume check. */
   const fate = () =>
     eventsOfType(lab.cli.newestRun(), "assertion.checked").findLast(({ data }) => data.assertion === "volume-intact")?.data;
 
-  test("fenced: another node's pod goes on writing, nothing is lost, and the old one stays silent when it is back", async () => {
+  test("with fencing, a pod on another node keeps writing, nothing is lost, and the old pod stays silent", async () => {
     const ended = await run();
     expect(ended.code, ended.stdout + ended.stderr).toBe(0);
     expect(fate()).toMatchObject({ ok: true, evidence: { lost: 0, together: 0, disordered: 0 } });
@@ -53,7 +53,7 @@ describe("a node that is lost with its volumes", needs(missing), () => {
     expect(taints()).not.toContain("out-of-service");
   });
 
-  test("not fenced: nothing replaces the pod while the node is off", async () => {
+  test("without fencing, nothing replaces the pod while the node is off", async () => {
     const ended = await run("--set", "fence=none", "--set", "within=90s");
     expect(ended.code, ended.stdout + ended.stderr).toBe(1);
     const checks = eventsOfType(lab.cli.newestRun(), "assertion.checked").filter(({ data }) => data.assertion === "volume-intact");
@@ -61,7 +61,7 @@ describe("a node that is lost with its volumes", needs(missing), () => {
     expect(fate()).toMatchObject({ evidence: { lost: 0, together: 0 } });
   });
 
-  test("the runner dies by SIGKILL: recover starts the node and takes the taint off", async () => {
+  test("after the runner is killed, recover starts the node and removes the taint", async () => {
     const text = readFileSync(BOOK, "utf8")
       .replace("default: standard", `default: ${volumes.storageClass}`)
       .replace(/( +)(with: \{ node: .*\n)/, "$1$2$1hold: 2m\n");

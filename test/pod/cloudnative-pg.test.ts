@@ -41,7 +41,7 @@ async function startCluster(name: string, instances: number, more: object = {}):
   await vi.waitFor(() => expect(inOrders("get", "backups.postgresql.cnpg.io", `${name}-monday`)).toContain("completed"), PATIENTLY);
 }
 
-/** Runs a statement, and gives the name of its WAL segment once the store has it. */
+/** Runs a statement and returns the name of its WAL segment once it is archived. */
 async function archive(cluster: string, text: string): Promise<string> {
   sql(cluster, text);
   const segment = sql(cluster, "SELECT pg_walfile_name(pg_switch_wal())");

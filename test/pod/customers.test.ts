@@ -1,4 +1,4 @@
-// The probe `service` on real nodes, with only the roles that `firedrill rbac` prints.
+// The `service` probe on real nodes, with only the roles that `firedrill rbac` prints.
 import { execFileSync, spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventsOfType } from "../e2e/support/cli.ts";
@@ -43,7 +43,7 @@ describe("the customers' view", needs(whyNot), () => {
     expect(probingPods()).toBe("");
   });
 
-  test("an image that can't be pulled refuses the run, and with nothing to ask the report says so", async () => {
+  test("an image that can't be pulled refuses the run, and the report notes when no request was sent", async () => {
     const refused = await lab.cli.run(args("pod-kill", "namespace=store", "probeImage=localhost:1/none"));
     expect(refused.stdout.replaceAll(/\s+/g, " ")).toContain('the probing pod can\'t run "localhost:1/none"');
     expect(eventsOfType(lab.cli.newestRun(), "step.intent")).toEqual([]);

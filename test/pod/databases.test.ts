@@ -13,7 +13,7 @@ const shipped = (...values: readonly string[]): readonly string[] => [
 ];
 const TABLES = "SELECT table_name FROM information_schema.tables WHERE table_name LIKE 'firedrill_ledger%'";
 
-/** The fault is none of the database's, and lasts while the test meddles. */
+/** The fault doesn't touch the database, and lasts while the test tampers with rows. */
 function meddled(probe: string, expected = ""): string {
   const method = "    - { name: fault, drill: pod-kill, with: { namespace: demo, selector: app=web }, hold: 8s }\n";
   const probes = `  probes: { rows: { ${probe}, secret: shop/db-app, every: 200ms, deadline: 2s } }\n  objectives: [{ id: kept, rpo: 0 writes }]\n`;
@@ -26,7 +26,7 @@ describe("databases", needs(whyNoDatabases), () => {
   test.each([
     ["type: postgres-ledger, service: shop/db, readService: shop/db-replicas, database: postgres", (sql: string) => psql(sql)],
     ["type: mysql-ledger, service: shop/maria, database: shop", (sql: string) => mariadb(`USE shop; ${sql}`)],
-  ])("a row removed behind our back is counted, and a doubled one is named: %s", async (probe, sql) => {
+  ])("an externally deleted row is counted, and a duplicated one is named: %s", async (probe, sql) => {
     await using lab = await startPodLab((cli) => [cli.file("rows.yaml", meddled(probe))]);
     const { ended, child } = lab.cli.start(["run", "--target", lab.target, "rows.yaml"]);
     await lab.cli.untilEvent(({ type }) => type === "step.injected", { runner: child });
@@ -42,7 +42,7 @@ describe("databases", needs(whyNoDatabases), () => {
     for (const file of readdirSync(run)) expect(readFileSync(join(run, file), "utf8")).not.toContain(PASSWORD);
   });
 
-  test("a user who may not create tables is told what to do, and nothing is broken", async () => {
+  test("a user who may not create tables gets the fix, and no fault is injected", async () => {
     await using lab = await startPodLab((cli) => [
       cli.file("rows.yaml", meddled("type: postgres-ledger, service: shop/db, database: template1")),
     ]);

@@ -24,7 +24,7 @@ for (const [tool, program, start] of [
   ["Flux", FLUX, startFlux],
 ] as const) {
   describe(tool, needs(whyNoCluster ?? (program === "" ? `it needs ${tool}: .ci/turn data --all` : null)), () => {
-    test("rebuilds a namespace; what was made by hand is named and put back, also after kill -9", async () => {
+    test("rebuilds a namespace, and names and restores hand-made objects, also after kill -9", async () => {
       admin("delete", "namespace", "site", "--ignore-not-found");
       using _tool = await start(IN_GIT);
       await vi.waitFor(() => admin("-n", "site", "rollout", "status", "deployment/web", "--timeout=60s"), PATIENTLY);

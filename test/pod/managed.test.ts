@@ -1,4 +1,4 @@
-// suites/managed as a team would hold it: one exercise, with only the roles that `firedrill rbac` prints for it.
+// Runs suites/managed as a team would: one exercise, with only the roles that `firedrill rbac` prints for it.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

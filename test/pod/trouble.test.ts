@@ -1,4 +1,4 @@
-// What can happen to the pod, its node and the API while they are the only way in.
+// Failures of the pod, its node and the API while they are the only access to the node.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
@@ -46,7 +46,7 @@ describe("trouble by pod", needs(whyNoCluster), () => {
     await expect.poll(() => ourObjects("serviceaccounts,roles,rolebindings"), PATIENTLY).toBe("");
   });
 
-  test("a restricted namespace is quoted before any fault", async () => {
+  test("a restricted namespace refuses the run before any fault, quoting the error", async () => {
     enforce("restricted");
     const said = await refusal().finally(() => enforce("privileged"));
     expect(said).toContain('violates PodSecurity "restricted:latest"');

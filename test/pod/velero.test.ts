@@ -26,7 +26,7 @@ const LONG = "a-namespace-whose-name-leaves-no-room-for-any-prefix-at-all-ok";
 const COPY = "firedrill-copy-store";
 const DAY_MS = 86_400_000;
 const run = `t${Date.now().toString(36)}`;
-/** Each has a kopia repository of its own, which the test ruins. */
+/** Each has its own kopia repository, which the test corrupts. */
 const ROTTEN = `rotten-${run}`;
 
 /** By default its container writes a line at each start. */
@@ -147,7 +147,7 @@ describe("Velero", needs(whyNoVelero), () => {
     admin("label", "nodes", "--all", "attic-");
     patchVelero(`backups.velero.io/${run}-stale`, { status: { startTimestamp: new Date(Date.now() - 21 * DAY_MS).toISOString() } });
     damageRepository(ROTTEN);
-    // The backup has this file as it was before.
+    // The backup has the earlier version of this file.
     docker("exec", shareNode(), "sh", "-c", `echo "written after backup ${run}" > ${SHARE}/starts`);
     applyIn("store", object("v1", "Service", `younger-${run}`, { spec: { ports: [{ port: 80 }] } }));
   });
@@ -211,7 +211,7 @@ describe("Velero", needs(whyNoVelero), () => {
       ],
       ["--within", "15s"],
     ],
-  ])("a backup fails that %s", async (_what, from, expected, more = []) => {
+  ])("the rehearsal fails for a backup that %s", async (_what, from, expected, more = []) => {
     await using cli = await startVeleroLab();
     const { code, stdout, stderr } = await cli.run(rehearsal(from, ...more));
     const matchers = expected.map((pattern): unknown => expect.stringMatching(pattern));
@@ -221,7 +221,7 @@ describe("Velero", needs(whyNoVelero), () => {
 
   test("when the modifiers fail, the API server rejects the copy, and live data stays as it was", async () => {
     await using cli = await startVeleroLab();
-    // Velero is kept busy by a pod that fits no node, so that the rules can be spoilt before it reads them.
+    // Keep Velero busy with an unschedulable pod, so that the rules can be corrupted before it reads them.
     const [busy, ofBusy] = [`busy-${run}`, `--selector=velero.io/restore-name=busy-${run}`];
     applyIn(VELERO, object("velero.io/v1", "Restore", busy, { spec: { backupName: `${run}-attic`, namespaceMapping: { attic: busy } } }));
     onTestFinished(() => void admin("delete", "namespace", busy, "--wait=false"));
@@ -270,7 +270,7 @@ describe("Velero", needs(whyNoVelero), () => {
     const refused = await cli.run(["run", "--target", TARGET, "restore.yaml"]);
     expect([refused.code, cli.record().reasons[0]]).toEqual([5, expect.stringContaining("doesn't enforce network policies")]);
 
-    // This cluster's network plugin knows no policies, so the test does its work for the proving pod.
+    // This cluster's network plugin doesn't enforce policies, so the test does that for the pod that proves isolation.
     const { ended } = cli.start(["run", "--target", TARGET, "restore.yaml"]);
     await vi.waitFor(() => admin("-n", COPY, "get", "networkpolicy", "firedrill"), { ...PATIENTLY, interval: 500 });
     const [node = "", ip = ""] = admin(

@@ -1,4 +1,4 @@
-// A real machine by a real ssh, through a jump host where its configuration has one. Nothing is changed there but a file in /tmp, which goes again.
+// Reaches a real machine over real ssh, through a jump host if one is configured. Changes nothing there except a temporary file in /tmp.
 import { createHash, randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,7 +20,7 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
 
   const open = (name: string) =>
     sshNode({ node: host, host, user: null, options: ["-F", config], controlDir: join(dir, name), power: null });
-  /** Processes here whose command line names one of our sockets. */
+  /** Local processes whose command line names one of our sockets. */
   const ours = (name: string, word = ""): readonly number[] =>
     readdirSync("/proc")
       .filter((pid) => /^\d+$/.test(pid))
@@ -34,7 +34,7 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
       })
       .map(Number);
 
-  test("scripts run as root, with our PATH and in English; the machine says who it is and how we came", async () => {
+  test("scripts run as root with our PATH and locale, and the machine reports its identity and our connection", async () => {
     await using node = open("a");
     const { stdout } = await node.script('id -u; echo "$PATH $LC_ALL"', [], {}, signal);
     expect(stdout).toMatch(/^0\n\/usr\/local\/sbin:\S+ C\n$/);
@@ -45,7 +45,7 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
     expect(await node.tools(signal)).toMatchObject({ systemd: true });
   });
 
-  test("50 MB there and back are the same bytes", async () => {
+  test("50 MB survive an upload and download unchanged", async () => {
     await using node = open("b");
     const there = `/tmp/firedrill-test-${process.pid}`;
     const bytes = randomBytes(50_000_000);
@@ -60,7 +60,7 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
     }
   });
 
-  test("two callers who look fifteen times a second each are both answered, over one login", async () => {
+  test("two callers polling fifteen times a second are both answered over one login", async () => {
     await using node = open("c");
     const look = async (caller: string): Promise<readonly string[]> => {
       const answers: Promise<string>[] = [];
@@ -76,7 +76,7 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
     expect(readdirSync(join(dir, "c"))).toHaveLength(1);
   });
 
-  test("a connection that dies is replaced, and nothing stays of any, here or there", async () => {
+  test("a dead connection is replaced, and none leaves anything behind on either side", async () => {
     const shells: string[] = [];
     {
       await using node = open("d");

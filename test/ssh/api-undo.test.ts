@@ -1,4 +1,4 @@
-// The shell with which control plane nodes undo through the API, against a real API server, on objects that affect nothing else.
+// Tests the shell code that control plane nodes use to undo through the API, against a real API server and isolated objects.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,7 +22,7 @@ function undo(...argv: readonly string[]): void {
   execFileSync("sh", ["-c", script, "sh", ...argv], { env: { ...process.env, KUBECONFIG: kubeconfig, fd_dir: dir } });
 }
 
-/** Gives a reader of its fields. */
+/** Creates an object and returns a reader for its fields. */
 function create(apiVersion: string, kind: string, labels: object, rest: object): (path: string) => string {
   kubectl(kubeconfig, ["create", "-f", "-"], JSON.stringify({ apiVersion, kind, metadata: { name, labels }, ...rest }));
   onTestFinished(() => void kubectl(kubeconfig, ["delete", kind, name]));
@@ -30,7 +30,7 @@ function create(apiVersion: string, kind: string, labels: object, rest: object):
 }
 
 describe("undo by kubectl", needs(whyNoMachines), () => {
-  test("replicas that somebody else set stay, and the mark goes", () => {
+  test("externally changed replicas are kept, and our mark is removed", () => {
     const template = { metadata: { labels: { name } }, spec: { containers: [{ name, image: "none" }] } };
     const spec = { paused: true, replicas: 5, selector: { matchLabels: { name } }, template };
     const read = create("apps/v1", "Deployment", { [STEP_LABEL]: TAG }, { spec });
@@ -38,7 +38,7 @@ describe("undo by kubectl", needs(whyNoMachines), () => {
     expect(read("{.spec.replicas}{.metadata.labels}")).toBe("5");
   });
 
-  test("our fence goes; another's taint and cordon stay", () => {
+  test("our fence is removed, and foreign taints and cordons stay", () => {
     const taints = [
       { key: "theirs", effect: "NoExecute" },
       { key: OUT_OF_SERVICE, value: TAG, effect: "NoExecute" },
@@ -51,7 +51,7 @@ describe("undo by kubectl", needs(whyNoMachines), () => {
     expect(left).not.toContain(TAG);
   });
 
-  test("webhooks open, and close as they were once their service answers", () => {
+  test("webhooks are opened, and restored once their service answers", () => {
     const resource = "validatingwebhookconfigurations";
     const common = { admissionReviewVersions: ["v1"], sideEffects: "None", clientConfig: { service: { namespace: "default", name } } };
     const webhooks = [7, 8, 9].map((timeoutSeconds) => ({ ...common, name: `w${timeoutSeconds}.example.com`, timeoutSeconds }));

@@ -6,11 +6,11 @@ import { needs } from "../support/needs.ts";
 import { clusters, startSshLab, whyNoMachines } from "./support/lab.ts";
 
 const ALL = process.env["FIREDRILL_KIND_ALL"] === "1";
-/** A machine of its own can be switched off, not frozen; and nobody fills an etcd of 2 GiB. */
+/** A real machine can be powered off but not frozen, and a 2 GiB etcd is too large to fill. */
 const NOT_HERE: ReadonlySet<string> = new Set(["frozen", "by the cluster's own quota"]);
 const cases = DRILL_CASES.filter(({ how }) => !NOT_HERE.has(how)).map((each) => ({ ...each, again: each.how.startsWith("all") }));
 
-/** Faults of every mark at once, and a runner that dies: what kind's tests do not show is the way to the machines, and an etcd that is a service. */
+/** All kinds of faults at once, and a runner that dies. The kind tests cover the rest, except for SSH access and an etcd that runs as a service. */
 const SHORT = { tours: [], controls: ["killed"] } as const;
 if (clusters.length > 0 && !ALL)
   console.warn("!! short form: one of each mark, and a runner that dies. Every drill with every control: npm test -- --project ssh --all");

@@ -15,7 +15,7 @@ const NAMESPACE = "shop";
 const ZONE = "topology.kubernetes.io/zone";
 const LONGEST_MS = 20 * 60_000;
 
-/** What `plan` has to say of those that can't run on these machines. */
+/** Expected `plan` refusals of playbooks that can't run on these machines. */
 const REFUSED: Readonly<Record<string, string>> = {
   "api-nospace": "quota is 2 GiB",
   "backup-rehearsal": "leave out --target",
@@ -28,7 +28,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   "outages/spotify-2018": "leave out --target",
 };
 const ONLY_DISPOSABLE = new Set(["api-overload", "outages/jetstack-2019", "outages/skyscanner-2021"]);
-/** These need a person or an Alertmanager, which test/e2e plays. */
+/** These need a person or an Alertmanager, which test/e2e simulates. */
 const ATTENDED = new Set(["alarm-reaches-somebody", "manual"]);
 const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   "api-overload": ["clients=8", "hold=2s"],
@@ -43,7 +43,7 @@ const SETTINGS: Readonly<Record<string, readonly string[]>> = {
 
 /** A failure of these may leave no cluster for the others. */
 const isRisky = (name: string): boolean => /restore|demo|new-cluster|certificate/.test(name);
-// Those about the user's data have the suite "data".
+// Playbooks about the user's data run in the suite "data".
 const names = (await shippedNames(SHIPPED_PLAYBOOKS))
   .filter((name) => !/^(suites|data|databases)\//.test(name) && !ATTENDED.has(name))
   .toSorted((a, b) => Number(isRisky(a)) - Number(isRisky(b)));

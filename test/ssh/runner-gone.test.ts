@@ -1,4 +1,5 @@
-// The runner's machine dies: runner and guardians are killed, and the jump host is cut. kubectl and the machines' consoles are the judge, not Firedrill.
+// The runner's machine dies: runner and guardians are killed, and the jump host is cut. Results are checked with kubectl and the machines' consoles,
+// not Firedrill.
 import { spawnSync } from "node:child_process";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { RunEvent } from "../../src/core/records/event.ts";
@@ -33,7 +34,7 @@ function abandonedRuns(machines: Machines): void {
     lab = await startSshLab(machines, "disposable", freezeAsPower(machines));
     before = await readState(machines);
   });
-  // What a failed test left must not fail the next one.
+  // Leftovers of a failed test must not fail the next one.
   afterEach(async ({ task }) => {
     if (task.result?.state !== "fail") return;
     await lab.cli.run(["recover"]);

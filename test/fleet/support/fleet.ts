@@ -76,7 +76,7 @@ export interface FleetLab extends AsyncDisposable {
   readonly url: string;
   readonly kubectl: (...args: readonly string[]) => Promise<string>;
   readonly helm: (...args: readonly string[]) => Promise<string>;
-  /** On the fleet's bucket. */
+  /** Runs the CLI against the fleet's bucket. */
   readonly firedrill: (...args: readonly string[]) => Promise<Ended>;
   readonly install: (values: object) => Promise<void>;
   readonly start: (job?: string) => Promise<void>;
@@ -89,7 +89,7 @@ export interface FleetLab extends AsyncDisposable {
   readonly alarms: () => Promise<readonly string[]>;
 }
 
-/** A namespace that enforces restricted Pod Security, with `objects` in it, and a prefix of its own in the bucket. */
+/** Creates a namespace with restricted Pod Security and `objects` in it, and its own prefix in the bucket. */
 export async function fleetLab(...objects: readonly object[]): Promise<FleetLab> {
   const cli = tempCli();
   let logs = "";
@@ -172,7 +172,7 @@ export async function fleetLab(...objects: readonly object[]): Promise<FleetLab>
   };
 }
 
-/** Gives the address of a prefix that holds a fresh snapshot of the cluster's etcd. */
+/** Uploads a fresh snapshot of the cluster's etcd and returns the URL of its prefix. */
 export async function pushSnapshot({ cli, url }: FleetLab, cluster: string): Promise<string> {
   const tls = ["cacert=ca.crt", "cert=server.crt", "key=server.key"].map((pair) => `--${pair.replace("=", "=/etc/kubernetes/pki/etcd/")}`);
   const [node, file] = [`${cluster}-control-plane`, "/var/lib/etcd/backup.db"];
@@ -195,7 +195,7 @@ export function forProduction(name: string): string {
   );
 }
 
-/** Inside the management node, where only the fleet's pods match. */
+/** Kills the runner inside the management node, where only the fleet's pods match. */
 export async function killRunner(): Promise<void> {
   await program("docker", ["exec", "fleet-control-plane", "pkill", "-KILL", "-f", "^node .*firedrill fleet drill"]);
 }

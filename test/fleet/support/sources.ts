@@ -1,4 +1,4 @@
-// Playbooks in a git server that asks for a password, and in the registry.
+// Serves playbooks from a password-protected git server and from the registry.
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
@@ -7,7 +7,7 @@ import { webServer } from "../../support/web-server.ts";
 export const GIT_LOGIN = { username: "fleet", password: "of-the-git-server" };
 const basic = (login: string): string => `Basic ${Buffer.from(login).toString("base64")}`;
 
-/** Commits the folder, and serves it at the address that kind's nodes know this machine by. */
+/** Commits the folder and serves it at an address that kind's nodes can reach. */
 export async function serveGit(folder: string): Promise<Disposable & { readonly url: string }> {
   const git = ["-C", folder, "-c", "user.name=test", "-c", "user.email=test@example.org"];
   for (const args of [
@@ -42,7 +42,7 @@ export async function serveGit(folder: string): Promise<Disposable & { readonly 
   return { ...server, url: `http://${server.host}/.git` };
 }
 
-/** As `flux push artifact` does it. Gives the reference for pods. */
+/** Pushes the folder as `flux push artifact` does, and returns the reference for pods. */
 export async function pushArtifact(folder: string): Promise<string> {
   const base = "http://127.0.0.1:5001/v2/drills";
   const headers = { authorization: basic("testbed:testbed") };

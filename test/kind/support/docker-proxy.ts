@@ -1,11 +1,11 @@
-// The docker daemon behind a socket of the test's own, so that it can be away for a while: for whoever comes through here, and for nobody else.
+// A proxy socket for the docker daemon, so a test can simulate an outage for its own clients only.
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer, connect as dial, type Server, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Where the real one listens; null when it is not on a socket of this machine. */
+/** Path of the real daemon's socket; null if it is not a local socket. */
 export function daemonSocket(): string | null {
   const host = process.env["DOCKER_HOST"] ?? "unix:///var/run/docker.sock";
   return host.startsWith("unix://") ? host.slice("unix://".length) : null;
@@ -21,7 +21,7 @@ export class DockerProxy implements AsyncDisposable {
     this.#daemon = daemon;
   }
 
-  /** For the environment of what is to come through here. */
+  /** Environment for processes that should use the proxy. */
   get env(): { readonly DOCKER_HOST: string } {
     return { DOCKER_HOST: `unix://${this.#path}` };
   }
@@ -30,10 +30,10 @@ export class DockerProxy implements AsyncDisposable {
     return join(this.#dir, "docker.sock");
   }
 
-  /** Listens; does nothing when it does already. */
+  /** Starts listening. Idempotent. */
   async up(): Promise<void> {
     if (this.#server !== null) return;
-    // Half-open on both sides: docker says by it that there is no more standard input.
+    // Allow half-open connections on both sides, because docker signals the end of stdin that way.
     const server = createServer({ allowHalfOpen: true }, (client) => {
       const daemon = dial({ path: this.#daemon, allowHalfOpen: true });
       for (const [one, other] of [
@@ -42,7 +42,7 @@ export class DockerProxy implements AsyncDisposable {
       ] as const) {
         this.#open.add(one);
         one.on("error", () => other.destroy());
-        // The other one ends when all that came is written: that is the pipe's to do.
+        // The pipe ends the other side once all data is written.
         one.on("close", () => this.#open.delete(one));
         one.pipe(other);
       }
@@ -52,7 +52,7 @@ export class DockerProxy implements AsyncDisposable {
     await once(server, "listening");
   }
 
-  /** Drops every connection and takes no more, as a daemon that was stopped. */
+  /** Drops every connection and refuses new ones, like a stopped daemon. */
   async down(): Promise<void> {
     const server = this.#server;
     if (server === null) return;

@@ -1,11 +1,11 @@
 // Just enough gRPC for a driver in a test: unary calls over a socket, and messages whose fields are text or flags.
 import { createServer, type Http2Server, type ServerHttp2Stream } from "node:http2";
 
-/** By number. */
+/** Keyed by field number. */
 export type Fields = ReadonlyMap<number, string>;
 type Handler = (request: Fields) => Promise<Readonly<Record<number, string | readonly string[]>>>;
 
-/** Handlers by path, e.g. "/csi.v1.Node/NodeGetInfo". What has none is unimplemented. */
+/** Takes handlers by path, e.g. "/csi.v1.Node/NodeGetInfo". Other paths answer "unimplemented". */
 export function grpcServer(handlers: Readonly<Record<string, Handler>>): Http2Server {
   const server = createServer();
   server.on("stream", (stream: ServerHttp2Stream, headers) => {
@@ -52,7 +52,7 @@ function varint(value: number): Buffer {
   }
 }
 
-/** Fields that are text or messages; numbers are read over. */
+/** Decodes text and message fields, and skips numbers. */
 function decode(bytes: Buffer): Fields {
   const found = new Map<number, string>();
   let at = 0;

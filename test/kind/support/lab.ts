@@ -1,4 +1,4 @@
-// A real kind cluster that the tests of a file share, made and taken down through the command line.
+// A real kind cluster shared by the tests of a file, created and deleted through the CLI.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,14 +8,14 @@ import { type Cli, pause, root, tempCli } from "../../e2e/support/cli.ts";
 export const ALL: boolean = process.env["FIREDRILL_KIND_ALL"] === "1";
 const IMAGES = [process.env["FIREDRILL_KIND_IMAGE"], "kindest/node:v1.34.4"].filter((image) => image !== undefined && image !== "");
 
-/** The node image that is here; null when there is none, or no docker or kind. */
+/** The locally available node image; null if there is none, or no docker or kind. */
 export const image: string | null = IMAGES.find((each) => docker("image", "inspect", each ?? "").status === 0) ?? null;
 
 function docker(...args: readonly string[]): { readonly status: number | null; readonly stdout: string } {
   return spawnSync("docker", [...args], { encoding: "utf8" });
 }
 
-/** Why these tests cannot run here; null when they can. */
+/** The reason these tests cannot run here, or null. */
 export async function whyNoKind(): Promise<string | null> {
   const path = (process.env["PATH"] ?? "").split(":");
   for (const program of ["docker", "kind"]) if ((await findProgram(path, program)) === null) return `${program} is not on PATH`;
@@ -29,18 +29,18 @@ export interface KindLab extends AsyncDisposable {
   readonly name: string;
   /** For --target. */
   readonly target: string;
-  /** Containers of the cluster's nodes, by node name: how docker sees them. */
+  /** Container names of the cluster's nodes, as docker lists them. */
   readonly nodes: () => readonly string[];
   /** Runs a program on a node, outside of Firedrill. */
   readonly on: (node: string, ...argv: readonly string[]) => string;
-  /** `firedrill status` says 0, looked at until it does. */
+  /** Polls `firedrill status` until it exits with 0. */
   readonly whole: (withinMs?: number) => Promise<void>;
 }
 
 /**
- * Constants for tests: an etcd that is filled in seconds (32 MiB), leases that run out in 8 s instead of 15, nodes that are missed after 10 s instead
- * of 50 and renew their lease every 2 s, and a kubelet that has a container wait for a second at most (10 s to 5 min otherwise) when it ended again and
- * again, as here. The drills read what holds on the target, as they would anywhere.
+ * Faster settings for tests: an etcd that fills in seconds (32 MiB), leases that expire in 8 s instead of 15, nodes that renew their lease every 2 s
+ * and count as lost after 10 s instead of 50, and a crash-loop back-off of at most a second (otherwise 10 s to 5 min). The drills read these values
+ * from the target, as they would anywhere.
  */
 export const QUICK = `kubeadmConfigPatches:
   - |
@@ -68,7 +68,7 @@ export const QUICK = `kubeadmConfigPatches:
 
 let made = 0;
 
-/** Makes a cluster of a shipped layout; `more`: what its configuration says besides. */
+/** Creates a cluster from a shipped layout. `more` is appended to its configuration. */
 export async function startKindLab(layout: string, nodeImage: string = image ?? "", more = ""): Promise<KindLab> {
   const cli = tempCli();
   const name = `fdt-${process.pid}-${++made}`;
@@ -102,7 +102,7 @@ export async function startKindLab(layout: string, nodeImage: string = image ?? 
     },
     [Symbol.asyncDispose]: async () => {
       await cli.run(["down", target, "--force"]);
-      // Whatever became of the test: no container stays.
+      // Leave no container behind, whatever happened in the test.
       const left = docker("ps", "-aq", "--filter", `label=io.x-k8s.kind.cluster=${name}`).stdout.trim();
       if (left !== "") docker("rm", "-f", ...left.split("\n"));
       await cli[Symbol.asyncDispose]();

@@ -1,4 +1,4 @@
-// Volumes that any worker of a kind cluster can attach, one at a time: a CSI driver in this process, whose volumes are folders that the nodes share.
+// An in-process CSI driver whose volumes are folders shared by the nodes. Any worker of a kind cluster can attach them, one at a time.
 import { spawn, spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import type { Http2Server } from "node:http2";
@@ -9,21 +9,21 @@ import { type Fields, grpcServer } from "./grpc-server.ts";
 
 const DRIVER = "moving.firedrill.test";
 const PLUGIN = `/var/lib/kubelet/plugins/${DRIVER}`;
-/** Names of a kind cluster's workers, after the cluster's. */
+/** Name suffixes of a kind cluster's workers. */
 const WORKERS = ["worker", "worker2"];
-/** A claim that is gone leaves its volume behind. */
+/** A deleted claim leaves its volume behind. */
 const VOLUMES = 12;
 
 export interface MovingVolumes extends Disposable {
   /** Path of a configuration for kind: one control plane, two workers. */
   readonly config: string;
-  /** Starts the driver on the workers, with its volumes and whoever attaches them. */
+  /** Starts the driver on the workers, with its volumes and the attacher. */
   readonly start: (cluster: string) => void;
   /** Their storage class. */
   readonly storageClass: string;
 }
 
-/** Folders of this machine that the nodes mount; `start` once the cluster is there. `more`: what the configuration says besides. */
+/** Prepares local folders for the nodes to mount; call `start` once the cluster exists. `more` is appended to the configuration. */
 export function movingVolumes(more: string): MovingVolumes {
   const dir = mkdtempSync(join(tmpdir(), "fd-csi-"));
   const shared = join(dir, "shared");
@@ -93,7 +93,7 @@ function volumesText(): string {
   return JSON.stringify({ apiVersion: "v1", kind: "List", items: [driver, ...volumes] });
 }
 
-/** What kubelet asks before it uses a driver (k8s.io/kubelet, pluginregistration/v1). */
+/** The registration calls that kubelet makes before it uses a driver (k8s.io/kubelet, pluginregistration/v1). */
 function registrationOf(): Parameters<typeof grpcServer>[0] {
   return {
     "/pluginregistration.Registration/GetInfo": async () => ({ 1: "CSIPlugin", 2: DRIVER, 3: `${PLUGIN}/csi.sock`, 4: ["1.0.0"] }),
@@ -101,7 +101,7 @@ function registrationOf(): Parameters<typeof grpcServer>[0] {
   };
 }
 
-/** Identity and Node of CSI 1.x, with the numbers of the specification's messages. */
+/** The Identity and Node services of CSI 1.x, using the specification's field numbers. */
 function driverOn(node: string): Parameters<typeof grpcServer>[0] {
   const run = async (script: string, ...args: readonly string[]): Promise<Readonly<Record<number, string>>> =>
     new Promise((resolve, reject) => {
@@ -125,7 +125,7 @@ function driverOn(node: string): Parameters<typeof grpcServer>[0] {
   };
 }
 
-/** What a driver's external attacher does: says of each attachment that it is there. Kubernetes deletes those that are over. */
+/** Acts as the external attacher by marking each attachment as attached. Kubernetes deletes finished ones. */
 function attach(cluster: string, signal: AbortSignal): void {
   const columns = "custom-columns=NAME:.metadata.name,DONE:.status.attached,GOING:.metadata.deletionTimestamp";
   const argv = ["exec", `${cluster}-control-plane`, "kubectl", "--kubeconfig", "/etc/kubernetes/admin.conf"];

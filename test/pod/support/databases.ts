@@ -53,7 +53,7 @@ export const primary = (): string => admin("-n", "shop", "get", "pods", "-l", "r
 export const psql = (sql: string, pod = primary()): string => admin("-n", "shop", "exec", pod, "--", "psql", "-XAtc", sql);
 export const inPrimary = (...argv: readonly string[]): string => admin("-n", "shop", "exec", primary(), "--", ...argv);
 
-/** Throws while it starts. */
+/** Throws while the database is starting. */
 const standby = async (): Promise<string> => psql("SELECT sync_state FROM pg_stat_replication");
 
 export async function startPatroni(): Promise<void> {

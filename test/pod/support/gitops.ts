@@ -1,4 +1,4 @@
-// Argo CD's and Flux's own controllers as processes of this machine, on the cluster of the pod suite. Their definitions accept any field.
+// Runs the real Argo CD and Flux controllers as local processes against the pod suite's cluster. Their CRDs accept any field.
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { admin, applyIn, KUBECONFIG } from "./lab.ts";
 
 /** A folder with argocd and redis-server. */
 export const ARGOCD: string = process.env["FIREDRILL_ARGOCD"] ?? "";
-/** The program kustomize-controller. */
+/** Path of kustomize-controller. */
 export const FLUX: string = process.env["FIREDRILL_FLUX"] ?? "";
 
 function define(group: string, version: string, hasStatus: boolean, ...kinds: readonly string[]): void {

@@ -1,5 +1,5 @@
-// A kind cluster that Firedrill reaches by nothing but a kubeconfig, with no more than the roles that `firedrill rbac` prints. FIREDRILL_POD_KUBECONFIG is an
-// administrator's; the cluster has two workers, and busybox:1.35 on them. Only the tests use docker, as a cloud's console.
+// A kind cluster that Firedrill reaches only by kubeconfig, with just the roles that `firedrill rbac` prints. FIREDRILL_POD_KUBECONFIG is an admin
+// kubeconfig; the cluster has two workers with busybox:1.35. Only the tests use docker, in place of a cloud console.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -21,13 +21,13 @@ export const ourObjects = (kinds = "pods,secrets"): string => admin("get", kinds
 export const nodesWith = (selector: string): readonly string[] =>
   admin("get", "nodes", "-l", selector, "-o", "jsonpath={.items[*].metadata.name}").split(" ");
 
-/** Makes the namespace as well. */
+/** Also creates the namespace. */
 export function applyIn(namespace: string, ...objects: readonly object[]): void {
   const items = [{ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } }, ...objects];
   kubectl(KUBECONFIG, ["-n", namespace, "apply", "-f", "-"], JSON.stringify({ apiVersion: "v1", kind: "List", items }));
 }
 
-/** `playbooks`: what the roles are printed for; by default every drill that a pod can carry. */
+/** Roles are printed for `playbooks`, by default every drill that can run through a pod. */
 export async function startPodLab(
   playbooks?: readonly string[] | ((cli: Cli) => readonly string[]),
 ): Promise<DrillLab & { readonly workers: readonly string[] }> {
@@ -38,7 +38,7 @@ export async function startPodLab(
     start: (args, options) => base.start(args, { cwd: base.dir, ...options }),
   };
   const workers = nodesWith("!node-role.kubernetes.io/control-plane");
-  // A machine comes back from a reboot, and a container only if it is told to.
+  // A machine comes back from a reboot by itself; a container needs a restart policy.
   docker("update", "--restart=unless-stopped", ...workers);
   const items = demoWorkloads("registry.k8s.io/pause:3.10").map(({ object }) => object);
   kubectl(KUBECONFIG, ["apply", "-f", "-"], JSON.stringify({ apiVersion: "v1", kind: "List", items }));
@@ -68,7 +68,7 @@ export async function startPodLab(
     open: async (signal) => clusterType.open(host, { name: "shop" }, signal),
     whole: async () => {
       expect(ourObjects()).toBe("");
-      // Firedrill no longer looks at a node that it has left.
+      // Firedrill no longer checks a node it has left, so check it directly.
       const look =
         "systemctl is-active kubelet; ls -d /var/lib/firedrill /run/firedrill* 2>/dev/null; nft list tables | grep firedrill; true";
       for (const node of workers) expect(docker("exec", node, "sh", "-c", look)).toBe("active");

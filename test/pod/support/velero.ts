@@ -55,7 +55,7 @@ esac`;
   for (const node of nodesWith("kubernetes.io/os")) docker("exec", node, "sh", "-c", install, "sh", folder, driver);
 }
 
-/** Overwrites the files' contents in a namespace's kopia repository, and leaves its index whole. */
+/** Corrupts the file contents in a namespace's kopia repository, and leaves its index intact. */
 export function damageRepository(namespace: string): void {
   const bucket = admin("-n", VELERO, "get", "bsl/default", "-o", "jsonpath={.spec.config.publicUrl}/{.spec.objectStorage.bucket}");
   const s3 = (args: readonly string[], input = ""): string =>
@@ -84,7 +84,7 @@ export const leftovers = (): string =>
 
 export const TARGET = "cluster:shop";
 
-/** Its target has no more than the roles that `firedrill rbac` prints for the playbook, or for the shipped one. */
+/** The target has only the roles that `firedrill rbac` prints for the playbook, by default the shipped one. */
 export async function startVeleroLab(playbook?: string): Promise<Cli> {
   const base = tempCli();
   const cli: Cli = {
