@@ -52,7 +52,7 @@ export function appendExercise(dir: string, body: ExerciseEventBody, check?: (ev
   withFileLock(`${file}.lock`, () => {
     const { events, head } = readExercise(dir);
     check?.(events);
-    // The file is small, and replacing it whole means that no reader ever sees half a line.
+    // The file is small, and replacing it atomically keeps readers from seeing a partial line.
     writeFileAtomic(file, readFileSync(file, "utf8") + lineOf(body, events.length, head));
   });
 }

@@ -10,7 +10,7 @@ const ATTEMPTS = 200;
 export function withFileLock<T>(file: string, work: () => T): T {
   using held = takeLock(`${file}.kernel.lock`, ATTEMPTS);
   if (held === null) throw heldByAnother(file);
-  // The file with the pid is the lock that 0.1 and 0.2 know.
+  // Also take the pid file, which is the lock that 0.1 and 0.2 use.
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     let handle: number;
     try {
@@ -44,7 +44,7 @@ function isStale(file: string, hasWaited: boolean): boolean {
     return false;
   }
   const [pid, startTime] = text.split(" ");
-  // One that stays empty was left by a process killed before it wrote its pid.
+  // A file that stays empty was left by a process killed before it wrote its pid.
   if (pid === undefined || pid === "" || startTime === undefined) return hasWaited;
   return processStartTime(Number(pid)) !== startTime;
 }

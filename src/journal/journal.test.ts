@@ -25,7 +25,7 @@ function written(): string {
   return file;
 }
 
-test("a journal reads back whole, sealed, in order, and starts its chain at zero", () => {
+test("a journal reads back complete, sealed and in order, with its chain starting at zero", () => {
   const read = readJournal(written());
   expect(read.problem).toBeNull();
   expect(read.sealed).toBe(true);
@@ -37,7 +37,7 @@ test("a journal reads back whole, sealed, in order, and starts its chain at zero
   expect(read.events[0]?.prev).toBe(CHAIN_START);
 });
 
-test("an edited line is named by the line after it", () => {
+test("an edited line is detected at the next line", () => {
   const file = written();
   writeFileSync(file, readFileSync(file, "utf8").replace("one", "eno"));
   const read = readJournal(file);
@@ -46,7 +46,7 @@ test("an edited line is named by the line after it", () => {
   expect(read.events).toHaveLength(1);
 });
 
-test("each line has a salt of its own, so that its digest tells nothing about what is in it", () => {
+test("each line has its own salt, so its digest reveals nothing about its content", () => {
   const file = written();
   const salts = readFileSync(file, "utf8")
     .trim()
@@ -63,7 +63,7 @@ test("a removed line breaks the chain", () => {
   expect(readJournal(file).problem).toEqual(say`line ${2} does not follow from the line before it`);
 });
 
-test("a half-written last line is left out and said; going on cuts it off and the chain holds", () => {
+test("a half-written last line is reported, and continuing truncates it and keeps the chain intact", () => {
   const file = written();
   truncateSync(file, statSync(file).size - 5);
   const read = readJournal(file);
@@ -77,13 +77,13 @@ test("a half-written last line is left out and said; going on cuts it off and th
   expect([whole.problem, whole.sealed, whole.events.length]).toEqual([null, true, 4]);
 });
 
-test("lines behind the seal that do not chain are found", () => {
+test("an unchained line after the seal is detected", () => {
   const file = written();
   appendFileSync(file, `${JSON.stringify({ seq: 3, type: "note", prev: "0", data: {} })}\n`);
   expect(readJournal(file).problem).toEqual(say`line ${4} does not follow from the line before it`);
 });
 
-test("what looks like a secret never reaches the file", () => {
+test("secrets are redacted before they reach the file", () => {
   const file = join(dir, "events.jsonl");
   const journal = createJournal(file, monoMs(), () => undefined);
   journal.append(note("url https://admin:hunter2@etcd:2379 password=hunter3 Authorization: Bearer abcdefg"));

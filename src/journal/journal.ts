@@ -1,5 +1,5 @@
-// The journal: append-only, one JSON object a line, each carrying the SHA-256 of the line before. It is written before anything acts,
-// so writes are synchronous: when `append` returns, a durable line is on the disk.
+// The append-only journal: one JSON object per line, each with the SHA-256 of the previous line. It is written before every action, so writes are
+// synchronous and a durable line is on disk when `append` returns.
 
 import {
   closeSync,
@@ -26,10 +26,10 @@ import { randomHex } from "../util/random.ts";
 import { redactDeep } from "../util/redact.ts";
 
 export const CHAIN_START: string = "0".repeat(64);
-/** Space set aside so that undo can still be journaled when the disk fills up, bytes. */
+/** Disk space reserved so that an undo can still be journaled when the disk is full. */
 const RESERVE_BYTES = 256 * 1024;
 
-/** Events whose loss in a power cut would hide what was done; everything else is synced with the next of these. */
+/** Events whose loss in a power cut would hide what was done. Other events are synced with the next of these. */
 const DURABLE: ReadonlySet<EventBody["type"]> = new Set<EventBody["type"]>([
   "run.started",
   "plan.resolved",
@@ -50,7 +50,7 @@ const DURABLE: ReadonlySet<EventBody["type"]> = new Set<EventBody["type"]>([
 
 export interface Journal {
   readonly file: string;
-  /** Writes one event; durable ones are on the disk when this returns. Throws JOURNAL_UNWRITABLE when it cannot be written at all. */
+  /** Writes one event; durable ones are on disk when this returns. Throws JOURNAL_UNWRITABLE on failure. */
   readonly append: (body: EventBody) => RunEvent;
   /** Monotonic time that counts as 0. */
   readonly anchorMs: number;
@@ -59,7 +59,7 @@ export interface Journal {
   /** Digest of the last line. */
   readonly head: () => string;
   readonly count: () => number;
-  /** The disk ran full and the reserve was given up: end the run, undo, write nothing more than that. */
+  /** Whether the disk filled up and the reserve was released. If so, undo and end the run, writing nothing else. */
   readonly diskFull: () => boolean;
   readonly close: () => void;
 }
@@ -84,13 +84,13 @@ export function createJournal(file: string, anchorMs: number, onEvent: (event: R
   return open({ file, anchorMs, seq: 0, head: CHAIN_START, size: 0 }, "ax", onEvent);
 }
 
-/** Goes on with a journal that another process left; a torn last line is cut off first. */
+/** Continues a journal that another process left, after truncating a torn last line. */
 export function continueJournal(file: string, anchorMs: number, onEvent: (event: RunEvent) => void): Journal {
   const read = readJournal(file);
   return open({ file, anchorMs, seq: read.events.length, head: read.head, size: read.wholeBytes }, "r+", onEvent);
 }
 
-/** A CI job may wipe the workspace in mid-run, but the open handle still has every line. Gives the handle to go on with. */
+/** Recreates the file from the open handle if a CI job wiped the workspace mid-run. Returns the handle to use from now on. */
 function restoreIfDeleted(handle: number, file: string): number {
   if (existsSync(file)) return handle;
   try {
@@ -101,7 +101,7 @@ function restoreIfDeleted(handle: number, file: string): number {
     closeSync(handle);
     return restored;
   } catch {
-    // The undo must go on without it.
+    // The undo must continue even without the file.
     return handle;
   }
 }
@@ -185,17 +185,17 @@ function round(ms: number): number {
 
 export interface JournalRead<Event = RunEvent> {
   readonly events: readonly Event[];
-  /** Digest of the last whole line. */
+  /** Digest of the last valid line. */
   readonly head: string;
-  /** First thing that does not hold, naming the line; null when the chain is whole up to its end. */
+  /** The first problem found, with its line number; null if the chain is intact. */
   readonly problem: Message | null;
   /** The last line is `run.sealed` and counts the lines before it. */
   readonly sealed: boolean;
-  /** Bytes of the lines that hold; a torn last line is not counted. */
+  /** Bytes in the valid lines, excluding a torn last line. */
   readonly wholeBytes: number;
 }
 
-/** Reads a journal and checks its chain. A half-written last line is what a crash leaves: it is left out and said. Never throws for content. */
+/** Reads a journal and checks its chain. A half-written last line, as left by a crash, is dropped and reported. Bad content never throws. */
 export function readJournal<Event = RunEvent>(file: string): JournalRead<Event> {
   let bytes: Buffer;
   try {

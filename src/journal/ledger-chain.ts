@@ -1,5 +1,5 @@
-// Reads a ledger's lines and names what does not hold: a changed line, a gap, a torn tail, an attempt that was closed and never opened.
-// Every whole line is returned, also those around the damage: one changed line must not hide the rest.
+// Reads a ledger and reports damage: a changed line, a gap, a torn tail, or an attempt closed but never opened. Every complete line is returned, so
+// that one changed line doesn't hide the rest.
 import type { Outcome } from "../core/outcome.ts";
 import { isMarked, markOf } from "../core/records/redaction-mark.ts";
 import { type Message, say } from "../text/say.ts";
@@ -14,10 +14,10 @@ export interface LedgerEntry {
   readonly run: string;
   readonly playbook: string;
   readonly target: string;
-  /** The backup, database or service. Absent without one, where it is not known, and up to 0.3. */
+  /** The backup, database or service. Absent if there is none or it is unknown, and up to 0.3. */
   readonly subject?: string;
   readonly operator: string;
-  /** Only of closed ones. */
+  /** Only on "closed" entries. */
   readonly outcome: Outcome | null;
   readonly exitCode: number | null;
   readonly detail: string | null;
@@ -28,26 +28,26 @@ export interface LedgerEntry {
 
 export interface ReadLine {
   readonly entry: LedgerEntry;
-  /** Of the (original) line's bytes without its newline: what the next line's `prev` and a journal's `ledgerHead` name. */
+  /** Digest of the original line's bytes without the newline. The next line's `prev` and a journal's `ledgerHead` refer to it. */
   readonly digest: string;
 }
 
 export interface Chain {
-  /** Lines that can be read, in the file's order. */
+  /** Readable lines, in file order. */
   readonly lines: readonly ReadLine[];
   /** Digest of the last line that ends in a newline. */
   readonly head: string;
   /** Number of the next line. */
   readonly nextSeq: number;
-  /** What does not hold, first thing first. */
+  /** Problems, in the order found. */
   readonly problems: readonly Message[];
-  /** Characters behind the last newline: a line that its writer did not finish. */
+  /** Text after the last newline, from an unfinished write. */
   readonly torn: string;
-  /** Lines that count with the digest they state: nobody vouches for what they show. */
+  /** Number of redacted lines. Their stated digest is trusted, so their content is unverified. */
   readonly redactedLines: number;
 }
 
-/** Any chained file: `parse` gives a line's number, its `prev` and its value, or undefined when it is not such a line. */
+/** A parsed line of any chained file: its number, its `prev` and its value. */
 export interface Linked<T> {
   readonly seq: number;
   readonly prev: string;
@@ -55,14 +55,14 @@ export interface Linked<T> {
   readonly mark: LineMark;
 }
 
-/** What a line's mark of redaction, or its absence, comes to. */
+/** Result of checking a line's redaction mark. */
 export interface LineMark {
-  /** Digest of the line that this one stands for; null when it is whole. */
+  /** Digest of the original line; null if this line is not redacted. */
   readonly stated: string | null;
   readonly problem: ((line: number) => Message) | null;
 }
 
-/** Reads a line's mark. `redacted`: the file is a redacted copy; in any other a mark would make a changed line look right. */
+/** Reads a line's mark. Marks are valid only in a `redacted` copy; elsewhere they would make a changed line look valid. */
 export function lineMark(line: Readonly<Record<string, unknown>>, redacted: boolean): LineMark {
   if (!isMarked(line)) return { stated: null, problem: null };
   if (!redacted)
@@ -81,13 +81,13 @@ export interface Followed<T> {
   readonly redactedLines: number;
 }
 
-/** Whether a ledger is one merged from several: its lines carry the lines of their sources. */
+/** Whether a ledger was merged from several, in which case its lines wrap the source lines. */
 export function isMerged(text: string): boolean {
   const first = parseJson(text.split("\n", 1)[0] ?? "");
   return isObject(first) && typeof first["source"] === "string" && typeof first["line"] === "string";
 }
 
-/** Follows a chain from line to line. Line numbers in problems count from 1, as editors do. */
+/** Verifies a chain line by line. Line numbers in problems start at 1, as in editors. */
 export function followChain<T>(texts: readonly string[], parse: (text: string) => Linked<T> | undefined): Followed<T> {
   const lines: { value: T; digest: string }[] = [];
   const problems: Message[] = [];
@@ -120,7 +120,7 @@ interface Expected {
   readonly seq: number;
   readonly head: string;
   readonly first: boolean;
-  /** The line before could not be read, and has been named. */
+  /** The previous line was unreadable and has already been reported. */
   readonly unreadable: boolean;
 }
 
@@ -134,7 +134,7 @@ function breakAt(line: number, { seq, prev }: Linked<unknown>, expected: Expecte
     : say`line ${line} does not follow the line before it: one of them was edited or replaced`;
 }
 
-/** Reads a ledger's text. `redacted`: the ledger is a redacted copy. */
+/** Reads a ledger's text. Set `redacted` for a redacted copy. */
 export function readChain(text: string, redacted = false): Chain {
   const end = text.lastIndexOf("\n") + 1;
   const texts = end === 0 ? [] : text.slice(0, end - 1).split("\n");
@@ -151,7 +151,7 @@ export function readChain(text: string, redacted = false): Chain {
   return { lines, head: followed.head, nextSeq: followed.nextSeq, problems, torn, redactedLines: followed.redactedLines };
 }
 
-/** An attempt is opened once, and closed after that. Closed again is what a later `recover` does. */
+/** Checks that each attempt is opened once and closed afterwards. A later `recover` may close it again. */
 function pairProblems(lines: readonly ReadLine[]): readonly Message[] {
   const opened = new Map<string, LedgerEntry>();
   const problems: Message[] = [];

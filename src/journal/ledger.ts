@@ -1,5 +1,5 @@
-// reports/ledger.jsonl: two chained lines for every attempt, one before it starts and one when it ends. Refused and aborted ones too:
-// a list that only holds successes tells nobody anything.
+// reports/ledger.jsonl has two chained lines for every attempt, one before it starts and one when it ends. It includes refused and aborted attempts,
+// since a list of successes alone proves nothing.
 
 import { closeSync, existsSync, fsyncSync, ftruncateSync, mkdirSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import { join } from "node:path";
@@ -13,14 +13,14 @@ import { isMerged, type LedgerEntry, readChain } from "./ledger-chain.ts";
 
 export type LedgerInput = Omit<LedgerEntry, "seq" | "ts" | "prev">;
 
-/** Path of the ledger of a reports folder: what runs write to. */
+/** Path of the ledger in a reports folder. */
 export function ledgerFile(reportsDir: string): string {
   return join(reportsDir, "ledger.jsonl");
 }
 
 /**
- * Appends one line to `<reports>/ledger.jsonl`; several runners may do so at once. Returns the new head. What a writer that died left
- * half-written is cut off first: nothing was broken on the strength of it. Throws JOURNAL_UNWRITABLE when the line is not on the disk.
+ * Appends one line to `<reports>/ledger.jsonl` and returns the new head. Safe for concurrent runners. A line left half-written by a crash is
+ * truncated first, since no fault was injected based on it. Throws JOURNAL_UNWRITABLE if the line doesn't reach the disk.
  */
 export function appendLedger(reportsDir: string, entry: LedgerInput): string {
   mkdirSync(reportsDir, { recursive: true });
@@ -53,7 +53,7 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
   });
 }
 
-/** Writes a line at `offset`, which becomes the file's end when that fails half-way. */
+/** Writes a line at `offset`, and truncates the file back to it on failure. */
 function writeLine(file: string, offset: number, line: string): void {
   const handle = openSync(file, "a", 0o600);
   try {

@@ -14,7 +14,7 @@ import { parseJson } from "../util/json.ts";
 
 export interface Filing {
   readonly writer: string;
-  /** Null: each attempt goes under its own target. */
+  /** Null files each attempt under its own target. */
   readonly cluster: string | null;
   readonly round: string | null;
 }
@@ -27,7 +27,7 @@ export interface FiledAttempt {
 /** A page shows one sentence; the report has the rest. */
 const MAX_TEXT_LENGTH = 600;
 
-/** Until `isOver`, a run that has no reports yet counts as open, so that whoever finds it writes them. Times are this machine's. */
+/** Until `isOver`, a run without reports counts as open, so that the next process to find it writes them. Times use this machine's clock. */
 export function attemptsIn(reportsDir: string, ledger: string, filing: Filing, isOver: boolean): readonly FiledAttempt[] {
   const common = { writer: filing.writer, ...(filing.round !== null && { round: filing.round }) };
   const entries = readChain(ledger).lines.map(({ entry }) => entry);
@@ -86,25 +86,25 @@ function runAttempt(dir: string, first: LedgerEntry, lines: readonly LedgerEntry
   };
 }
 
-/** Of an attempt that ended before it had a folder. */
+/** For an attempt that ended before it had a folder. */
 function ledgerSubject({ subject, target }: LedgerEntry): Pick<Attempt, "subject" | "target"> {
   return { ...(subject !== undefined && { subject }), ...(lastingTarget(target) !== "" && { target }) };
 }
 
-/** A reason starts with what is wrong and ends with its cure, so a long one loses words in between. */
+/** Cuts from the middle, since a reason starts with the problem and ends with the fix. */
 function shortenMiddle(text: string): string {
   if (text.length <= MAX_TEXT_LENGTH) return text;
   const half = MAX_TEXT_LENGTH / 2;
   return `${text.slice(0, half).replace(/\s\S*$/, "")} … ${text.slice(-half).replace(/^\S*\s/, "")}`;
 }
 
-/** `recover --forget` closes a run without looking for leftovers. */
+/** `recover --forget` closes a run without scanning for leftovers. */
 function isGivenUp(dir: string): boolean {
   const [recovered, scanned] = [eventsOf(dir, "recover.started").at(-1), eventsOf(dir, "residue.scanned").at(-1)];
   return recovered !== undefined && recovered.seq > (scanned?.seq ?? 0);
 }
 
-/** Parses only the lines of that type: this runs while a fault is in. */
+/** Parses only the lines of that type, because this runs while a fault is active. */
 function eventsOf<Type extends RunEvent["type"]>(dir: string, type: Type): readonly Extract<RunEvent, { type: Type }>[] {
   const file = join(dir, "events.jsonl");
   const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n").slice(0, -1) : [];

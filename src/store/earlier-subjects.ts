@@ -1,4 +1,4 @@
-// Records of 0.3 name no subject. The runs' own files tell it.
+// Derives the subjects missing from 0.3 records from the runs' own files.
 
 import type { Bucket } from "../clients/s3/bucket.ts";
 import { type Attempt, type SubjectFields, subjectFields } from "../core/records/bucket-records.ts";
@@ -6,14 +6,14 @@ import type { RunRecord } from "../core/records/record.ts";
 import { mapAtOnce } from "../util/at-once.ts";
 import { isObject, parseJson } from "../util/json.ts";
 
-/** Several clusters are read at once as well. */
+/** Kept low because several clusters are also read concurrently. */
 const AT_ONCE = 4;
-/** `overdue --listen` reads the same bucket again and again, and a run's beginning never changes. */
+/** Cached because `overdue --listen` rereads the same bucket, and a run's start never changes. */
 const knownByBucket = new WeakMap<Bucket, Map<string, SubjectFields>>();
 
 /**
- * Each old run costs a request, so only playbooks that failed or restored a backup are read: there a pass could hide another subject.
- * A fleet runs each playbook on one subject, so of its many attempts only the newest result is read.
+ * Each old run costs a request, so this reads only playbooks that failed or restored a backup, where a pass could hide another subject. A fleet runs
+ * each playbook on one subject, so only its newest result is read.
  */
 export async function withSubjects(bucket: Bucket, attempts: readonly Attempt[], signal: AbortSignal): Promise<readonly Attempt[]> {
   const known = knownByBucket.get(bucket) ?? new Map<string, SubjectFields>();

@@ -1,4 +1,4 @@
-// A reports folder in Firedrill's home whose content is bound for a bucket. It has a ledger of its own, so writers never share a file.
+// A reports folder in Firedrill's home whose contents are uploaded to a bucket. It has its own ledger, so writers never share a file.
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
@@ -23,13 +23,13 @@ import { addAttempts } from "./records.ts";
 const labelShape = z.object({ bucket: z.string(), writer: z.string(), cluster: z.string().nullable(), round: z.string().nullable() });
 export type OutboxLabel = z.infer<typeof labelShape>;
 
-/** Held by one process at a time. Letting go of it deletes it, if all is sent and no run in it is open. */
+/** Held by one process at a time. Disposing of it deletes it if everything is sent and no run in it is open. */
 export interface Outbox extends Disposable {
   readonly reportsDir: string;
   readonly attempts: () => readonly FiledAttempt[];
-  /** Sends what has changed. Calls must not overlap. Throws BUCKET_UNREACHABLE. */
+  /** Uploads changes. Calls must not overlap. Throws BUCKET_UNREACHABLE. */
   readonly send: (isOver: boolean, signal: AbortSignal) => Promise<void>;
-  /** Where its files went because another machine has continued its runs; null while none has. */
+  /** Location that its files were diverted to because another machine continued its runs; otherwise null. */
   readonly setAsideAt: () => string | null;
 }
 
@@ -37,7 +37,7 @@ export function newWriter(): string {
   return newRunId("ledger");
 }
 
-/** Takes up another machine's ledger and runs, to go on with them. What this outbox has already is newer. */
+/** Downloads another machine's ledger and runs in order to continue them. Anything already in this outbox is newer. */
 export async function adoptWriter(
   bucket: Bucket,
   { reportsDir }: Outbox,
@@ -89,7 +89,7 @@ export function openOutbox(home: string, bucket: Bucket, filing: Filing): Outbox
     else if (!(await putLonger(bucket, key, body, isEvidence, etags, signal))) throw new Diverged();
   };
   const send: Outbox["send"] = async (isOver, signal) => {
-    // Read first and sent last: what the ledger and the records say is then in the bucket.
+    // The ledger is read first and sent last, so everything that it and the records mention is already in the bucket.
     const ledger = readLedger();
     const filed = attemptsIn(reportsDir, ledger.toString("utf8"), filing, isOver);
     try {
@@ -124,7 +124,7 @@ export function openOutbox(home: string, bucket: Bucket, filing: Filing): Outbox
 
 class Diverged extends Error {}
 
-/** Writes a journal or a ledger only over its own beginning. False when the bucket's copy went on differently. */
+/** Overwrites a journal or ledger only if the stored copy is a prefix of it. Returns false if they have diverged. */
 async function putLonger(
   bucket: Bucket,
   key: string,

@@ -1,4 +1,4 @@
-// S3 servers with habits of their own: each is either worked with, or refused before a drill begins.
+// S3 servers with quirks. Each is either supported or rejected before a drill begins.
 import type { IncomingMessage } from "node:http";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { attempt } from "../../test/support/attempts.ts";
@@ -41,7 +41,7 @@ test.each<[string, FakeBucket["trouble"], boolean]>([
   ["ignores If-Match", ignoring("if-match"), true],
   ["ignores If-None-Match", ignoring("if-none-match"), true],
   ["has no If-Match", ({ headers }) => ("if-match" in headers ? [501, "NotImplemented"] : null), true],
-])("on a server that %s, an update arrives and an outdated one doesn't", async (_habit, trouble, warns) => {
+])("on a server that %s, a current update succeeds and an outdated one fails", async (_habit, trouble, warns) => {
   server.trouble = trouble;
   expect((await proveBucket(bucket, signal)) !== null).toBe(warns);
   const put = (text: string, replaces: string | null) => bucket.put("a", Buffer.from(text), { replaces }, signal);
@@ -51,7 +51,7 @@ test.each<[string, FakeBucket["trouble"], boolean]>([
   expect(String(server.objects.get("a"))).toBe("second");
 });
 
-test("a command that proves nothing still learns how ETags are spelt", async () => {
+test("the server's ETag format is learned even without the bucket check", async () => {
   server.trouble = wantingBareEtags;
   for (const day of ["2026-12-14", "2026-12-21"]) await addAttempts(bucket, "shop", [attempt(day, "passed")], signal);
   expect(await readAttempts(bucket, "shop", signal)).toHaveLength(2);
@@ -71,14 +71,14 @@ test.each<[string, () => FakeBucket["trouble"], string]>([
   expect(requests).toBeLessThan(20);
 });
 
-test("a sign-in page is neither a bucket to write to nor an empty one", async () => {
+test("a sign-in page is rejected for both writing and listing", async () => {
   using page = await webServer((_request, response) => void response.end("<title>Sign in</title>"));
   using behind = openBucket(server.url, { ...server.env, AWS_ENDPOINT_URL_S3: `http://${page.host}` });
   await expect(proveBucket(behind, signal)).rejects.toThrow("does not give back");
   await expect(behind.list("", signal)).rejects.toThrow("not an S3 listing");
 });
 
-test("settings work with a byte order mark and a line end", async () => {
+test("settings with a byte order mark and a line ending are accepted", async () => {
   const settings = { ...server.env, AWS_REGION: "eu-west-1", AWS_SESSION_TOKEN: "session", FIREDRILL_S3_ENCRYPTION: "AES256" };
   const pasted = Object.entries(settings).map(([name, value]) => [name, `\uFEFF${value}\r\n`] as const);
   using opened = openBucket(`${server.url}\n`, Object.fromEntries(pasted));
@@ -89,7 +89,7 @@ test("settings work with a byte order mark and a line end", async () => {
   });
 });
 
-test("an identity provider that failed once is asked again", async () => {
+test("a failed identity provider request is retried", async () => {
   const answers = ['{"Code":"IDPCommunicationError"}', '{"AccessKeyId":"borrowed","SecretAccessKey":"s"}'];
   using issuer = await webServer((_request, response) => void response.writeHead(answers.length > 1 ? 400 : 200).end(answers.shift()));
   const env = { AWS_ENDPOINT_URL: server.env["AWS_ENDPOINT_URL_S3"], AWS_CONTAINER_CREDENTIALS_FULL_URI: `http://${issuer.host}` };
@@ -97,7 +97,7 @@ test("an identity provider that failed once is asked again", async () => {
   expect(await borrowing.get("a", signal)).toBeNull();
 });
 
-test("a read names an object that is archived, or no longer the listed one", async () => {
+test("a read reports an object that is archived or was replaced since listing", async () => {
   using reader = openBucketServer(server.env);
   const place = { bucket: "drills", key: "fleet/a" };
   server.objects.set("a", Buffer.from("new"));

@@ -1,4 +1,4 @@
-// Before any fault, a bucket has to show what journals and records rely on: create, update by ETag, read back, and list.
+// Verifies before any fault that a bucket supports what journals and records need: create, update by ETag, read back, and list.
 
 import type { Bucket } from "../clients/s3/bucket.ts";
 import { errorOf, type FiredrillError } from "../core/errors.ts";
@@ -9,10 +9,10 @@ import { randomHex } from "../util/random.ts";
 const MAX_TRIES = 4;
 const PAUSE_MS = 300;
 
-/** Gives a warning for a server that doesn't enforce conditions. Throws BUCKET_UNREACHABLE. */
+/** Returns a warning if the server doesn't enforce conditional writes. Throws BUCKET_UNREACHABLE. */
 export async function proveBucket(bucket: Bucket, signal: AbortSignal): Promise<Text | null> {
   for (let tries = 1; ; tries++) {
-    // Firedrill deletes nothing, so the checks reuse 256 keys. Two runners that meet on one try another.
+    // Firedrill deletes nothing, so the checks reuse 256 keys. Runners that collide on one try another.
     const problem = await findProblem(bucket, `write-checks/${randomHex(1)}.txt`, signal);
     if (problem === null) break;
     if (tries === MAX_TRIES) throw problem;

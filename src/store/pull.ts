@@ -1,4 +1,4 @@
-// Copies runs from a bucket into a folder, which every command can then read as it reads any reports folder.
+// Copies runs from a bucket into a folder that any command can read as a reports folder.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Bucket } from "../clients/s3/bucket.ts";
@@ -14,17 +14,17 @@ import { sha256 } from "../util/digest.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
 import { AT_ONCE, readAttempts, recordNames } from "./records.ts";
 
-/** Without `clusters`, `runs` and `period`: everything. */
+/** Without `clusters`, `runs` and `period`, everything is pulled. */
 export interface Wanted {
   readonly clusters?: readonly string[] | undefined;
-  /** Ids, or their ends. */
+  /** Run ids, or their suffixes. */
   readonly runs?: readonly string[] | undefined;
   readonly period?: Period | undefined;
-  /** Only what an index reads. */
+  /** Only the files that an index needs. */
   readonly summariesOnly?: boolean;
 }
 
-/** What each file was when it was copied. */
+/** ETag and digest of each file when it was copied. */
 export type Pulled = ReadonlyMap<string, { readonly etag: string; readonly digest: string }>;
 
 const SAFE_NAME = /^\w[\w.-]*$/;
@@ -35,7 +35,7 @@ export function ledgerKey(writer: string): string {
   return `ledgers/${writer}.jsonl`;
 }
 
-/** Runs come with all others of their writer, and so with their exercise. The ledgers become one. */
+/** Each run is pulled with all others from its writer, and so with its exercise. The ledgers are merged. */
 export async function pullReports(bucket: Bucket, dir: string, wanted: Wanted, signal: AbortSignal): Promise<Pulled> {
   const { folders, writers } = await choose(bucket, wanted, signal);
   const ledgers = await mapAtOnce(writers, AT_ONCE, async (writer) => ({
@@ -57,7 +57,7 @@ async function choose(
   { clusters, runs, period }: Wanted,
   signal: AbortSignal,
 ): Promise<{ readonly folders: readonly string[]; readonly writers: readonly string[] }> {
-  // An audit of everything doesn't rely on the records, which are only derived.
+  // A full audit doesn't rely on the records, which are only derived data.
   const allWriters = async (): Promise<readonly string[]> =>
     (await bucket.list("ledgers/", signal)).flatMap((name) => /^([\w-]+)\.jsonl$/.exec(name)?.[1] ?? []);
   if (clusters === undefined && runs === undefined && period === undefined)
@@ -79,7 +79,7 @@ async function choose(
   };
 }
 
-/** By the runner's clock, which packs go by. */
+/** Uses the runner's clock, as packs do. */
 function startOf(run: string, otherwise: string): string {
   const [, year, month, day] = /^(\d{4})(\d\d)(\d\d)T/.exec(run) ?? [];
   return day === undefined ? otherwise : `${year}-${month}-${day}T12:00:00Z`;
@@ -111,7 +111,7 @@ async function pullFiles(bucket: Bucket, dir: string, keys: readonly string[], s
   return new Map(pulled.flat());
 }
 
-/** Sends back what a command has written into the copy, such as a review. `rename` places its pages. */
+/** Uploads what a command wrote into the copy, such as a review. `rename` gives the keys of its pages. */
 export async function pushChanges(
   bucket: Bucket,
   dir: string,

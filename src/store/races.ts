@@ -1,4 +1,4 @@
-// Repeating a conditional write that another writer got ahead of.
+// Retries a conditional write that lost to another writer.
 
 import type { Bucket } from "../clients/s3/bucket.ts";
 import { errorOf } from "../core/errors.ts";
@@ -9,7 +9,7 @@ const MAX_RACES = 30;
 const MIN_PAUSE_MS = 50;
 const JITTER_MS = 300;
 
-/** `attempt` gives null when it lost. Throws BUCKET_UNREACHABLE. */
+/** `attempt` returns null if it lost the race. Throws BUCKET_UNREACHABLE. */
 export async function retryLostRaces<T>(bucket: Bucket, key: string, attempt: () => Promise<T | null>, signal: AbortSignal): Promise<T> {
   for (let race = 0; race < MAX_RACES; race++) {
     const result = await attempt();

@@ -1,4 +1,4 @@
-// The records of clusters and fleets in a bucket. Several writers may change one, so each writes only over what it has read.
+// Cluster and fleet records in a bucket. They can have several writers, so each write is conditional on the version that was read.
 import type { z } from "zod";
 import type { Bucket } from "../clients/s3/bucket.ts";
 import type { StoredObject } from "../clients/s3/conditions.ts";
@@ -15,7 +15,7 @@ import { say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { retryLostRaces } from "./races.ts";
 
-/** Requests at a time: enough to hide a bucket's latency. */
+/** Concurrent requests; enough to hide a bucket's latency. */
 export const AT_ONCE = 32;
 
 export async function recordNames(bucket: Bucket, kind: "clusters" | "fleets", signal: AbortSignal): Promise<readonly string[]> {

@@ -1,4 +1,4 @@
-// Keeps a bucket up to date while drills run. A bucket in trouble delays a fault by seconds at most, and ends nothing.
+// Keeps a bucket up to date while drills run. A failing bucket delays a fault by seconds at most, and never ends a run.
 import { errorWhat } from "../core/errors.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
@@ -8,13 +8,13 @@ import { serial } from "../util/serial.ts";
 import type { Outbox } from "./outbox.ts";
 
 export interface Sender extends OffsiteCopy, Disposable {
-  /** Sends the rest, trying for so long. Gives why it could not. */
+  /** Sends the rest, retrying for `withinMs`. Returns the reason if it failed. */
   readonly finish: (withinMs: number) => Promise<Text | null>;
 }
 
-/** After these, `recover` would do something else. */
+/** Events that change what `recover` would do. */
 const DECISIVE: ReadonlySet<RunEvent["type"]> = new Set(["run.started", "step.injected", "step.settled", "step.reopened", "step.undone"]);
-/** So much of the measurements dies with the runner. */
+/** At most this much measurement is lost if the runner dies. */
 const EVERY_MS = 30_000;
 const AGAIN_MS = 5_000;
 
@@ -22,7 +22,7 @@ export function startSender(outbox: Outbox): Sender {
   const inTurn = serial();
   const ended = new AbortController();
   let queued: Promise<Text | null> | null = null;
-  /** Whoever asks while a send is waiting for its turn shares it. */
+  /** Callers share a send that is still queued. */
   const sendSoon = (): Promise<Text | null> =>
     (queued ??= inTurn(() => {
       queued = null;
@@ -47,7 +47,7 @@ export function startSender(outbox: Outbox): Sender {
   };
 }
 
-/** Listens to no signal: an interrupted run has a report, too. */
+/** Takes no abort signal, because an interrupted run also has a report. */
 async function sendRest(outbox: Outbox, withinMs: number): Promise<Text | null> {
   using limit = deadline(say`sending the reports`, withinMs);
   let why: Text | null = null;

@@ -1,4 +1,4 @@
-// Reads where every cluster of a bucket stands: one small object for each, whatever the number of runs.
+// Reads the status of every cluster in a bucket from one small object each, regardless of the number of runs.
 
 import type { Bucket } from "../clients/s3/bucket.ts";
 import { errorAndCure, FiredrillError } from "../core/errors.ts";
@@ -20,7 +20,7 @@ const DAY_MS = 86_400_000;
 
 export const OWN_LIMITS: Limits = { withinMs: null, backupWithinMs: null };
 
-/** By the bucket's clock, as its records are. `only`: that cluster alone. */
+/** Uses the bucket's clock, as its records do. `only` restricts it to one cluster. */
 export async function readStanding(bucket: Bucket, limits: Limits, signal: AbortSignal, only?: string): Promise<FleetStatus> {
   const fleets = await mapAtOnce(await recordNames(bucket, "fleets", signal), AT_ONCE, (name) => readFleetRecord(bucket, name, signal));
   const expected = new Map<string, Expected>();
@@ -55,7 +55,7 @@ async function readRetirements(bucket: Bucket, signal: AbortSignal): Promise<rea
   return stored.flatMap((each) => parseRetirement(each?.body.toString("utf8") ?? "") ?? []);
 }
 
-/** What a cluster's own page needs to agree with the fleet's. */
+/** The schedule that a cluster's page needs to match the fleet's. */
 export async function readClusterSchedule(bucket: Bucket, name: string, signal: AbortSignal): Promise<ClusterSchedule> {
   const { clusters, nowMs } = await readStanding(bucket, OWN_LIMITS, signal, name);
   const schedules = (clusters[0]?.playbooks ?? []).map(({ playbook, recent, dueMs, withinMs }) => {
@@ -69,7 +69,7 @@ function describeInterval(ms: number): string {
   return ms % DAY_MS === 0 ? `${ms / DAY_MS}d` : formatDuration(ms);
 }
 
-/** Writes index.html and index.json, and a page in another language beside them. Gives the address of the page to read. */
+/** Writes index.html and index.json, plus a translated page if needed. Returns the address of the page to read. */
 export async function writeFleetPage(bucket: Bucket, standing: FleetStatus, language: Language, signal: AbortSignal): Promise<string> {
   const pages = new Set((await bucket.list("cluster-", signal)).map((rest) => `cluster-${rest}`));
   const withPage = new Set(standing.clusters.map(({ name }) => name).filter((name) => pages.has(clusterPage(name))));

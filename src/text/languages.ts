@@ -1,4 +1,4 @@
-// Apart from say.ts, so that only programs that print in another language load its dictionary.
+// Separate from say.ts, so that only programs that print another language load its dictionary.
 import type { Lang } from "./lang.ts";
 import { ENGLISH, type Language } from "./say.ts";
 import chinese from "./zh-cn.json" with { type: "json" };

@@ -1,7 +1,7 @@
-// Putting texts together and changing them, without knowing the language in which they will be printed.
+// Combines and transforms texts without knowing the output language.
 import { atPrint, type Language, type Message, messageText, say, type Text, translate } from "./say.ts";
 
-/** A template of layout alone, such as indents and line ends: nothing in it is translated but its values. */
+/** A template for pure layout, such as indents and newlines. Only its values are translated. */
 export function concat(parts: TemplateStringsArray, ...values: readonly (Text | number)[]): Text {
   return joinWith(
     parts.flatMap((part, index) => [part, values[index] ?? ""]),
@@ -34,7 +34,7 @@ export function known(english: string): Message {
   return atPrint((language) => translate(english, language));
 }
 
-/** With a capital and a full stop. etcd keeps its small letter. */
+/** Capitalizes and adds a full stop. "etcd" stays lower-case. */
 export function sentence(text: Text): Message {
   return atPrint((language) => {
     const words = messageText(text, language);
@@ -43,7 +43,7 @@ export function sentence(text: Text): Message {
   });
 }
 
-/** A sentence as it continues another one: "Failed: writes …". */
+/** Lower-cases a sentence so that it can continue another: "Failed: writes …". */
 export function continued(text: Text): Message {
   return atPrint((language) => {
     const words = messageText(text, language);
@@ -55,7 +55,7 @@ export function upperFirst(words: string): string {
   return words.slice(0, 1).toUpperCase() + words.slice(1);
 }
 
-/** What a table calls a word that was read from a file; that word itself if the table lacks it. */
+/** Looks up the label for a word read from a file, falling back to the word itself. */
 export function wordOf(table: Readonly<Record<string, Text>>, word: string): Text {
   return (Object.hasOwn(table, word) ? table[word] : undefined) ?? word;
 }

@@ -1,4 +1,4 @@
-// Several texts in one, punctuated as the reader's language does it.
+// Joins texts with the punctuation of the reader's language.
 import { type Message, messageText, say, type Text } from "./say.ts";
 
 const JOIN = {
@@ -7,7 +7,7 @@ const JOIN = {
   ".": (one: Text, other: Text): Message => say`${one}. ${other}`,
 };
 
-/** "a, b, c", "a; b; c" or "a. b. c". Names alone stay one plain text. */
+/** "a, b, c", "a; b; c" or "a. b. c". Plain strings joined by commas stay a plain string. */
 export function joinTexts(items: readonly Text[], by: keyof typeof JOIN = ","): Text {
   if (by === "," && items.every((item) => typeof item === "string")) return items.join(", ");
   return pairUp(items, JOIN[by]);
@@ -20,7 +20,7 @@ export function some(items: readonly Text[], shown = 3): Text {
   return more > 0 ? say`${names} and ${more} more` : names;
 }
 
-/** "a, b, c", of names: Chinese has a comma of its own for those. */
+/** "a, b, c" for names, which have their own comma in Chinese. */
 export function listNames(names: readonly Text[]): Text {
   return pairUp(names, (one, other) => say`${one}, ${other}{@names}`);
 }
@@ -32,7 +32,7 @@ export function joinNames(names: readonly Text[]): Text {
   return names.length < 2 ? last : say`${listNames(names.slice(0, -1))} and ${last}`;
 }
 
-/** Each text once. */
+/** Removes duplicate texts. */
 export function distinct(texts: readonly Text[]): readonly Text[] {
   return [...new Map(texts.map((text) => [messageText(text), text])).values()];
 }

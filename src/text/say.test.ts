@@ -8,11 +8,11 @@ import { storedMessage } from "./stored.ts";
 const found = say`${"events.jsonl"}: ${say`entries ${2} to ${3} are missing before line ${12_345}`}`;
 const stored = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-test("a sentence is data", () => {
+test("say returns the sentence and its values as plain data", () => {
   expect(say`node "${"cp-1"}" has ${counted(2, "pod")}`).toEqual({ say: 'node "{0}" has {1:# pod|# pods}', with: ["cp-1", 2] });
 });
 
-test("nested sentences are printed in one language, also after they were stored", () => {
+test("nested sentences are printed in one language, even after being stored", () => {
   expect(messageText(stored(found))).toBe("events.jsonl: entries 2 to 3 are missing before line 12345");
   expect(messageText(stored(found), CHINESE)).toBe("events.jsonl：第 12345 行之前缺少记录 2 至 3");
 });
@@ -25,23 +25,23 @@ test.each([
   expect(messageText(say`${counted(count, "pod")} ${oneOrMany(count, "is", "are")}`)).toBe(words);
 });
 
-test("a missing or empty translation gives English, around what is translated", () => {
+test("a missing or empty translation falls back to English, and nested messages are still translated", () => {
   expect(messageText(say`brand new: ${say`paused`}{@test}`, CHINESE)).toBe("brand new: 已暂停");
   expect(messageText(say`paused`, { lang: "zh-CN", words: { paused: "" } })).toBe("paused");
   expect(messageText(say`constructor`, CHINESE)).toBe("constructor");
 });
 
-test.each(["{1}", "{0:#}", "{@x}", "$&", "paused"])("the value %s stays as it is", (value) => {
+test.each(["{1}", "{0:#}", "{@x}", "$&", "paused"])("the value %s is inserted literally", (value) => {
   expect(messageText(say`${value}: ${"b"}`, CHINESE)).toBe(`${value}：b`);
 });
 
-test("a context separates sentences that are equal in English", () => {
+test("a context distinguishes sentences that are identical in English", () => {
   const both = [say`failed`, say`failed{@call}`];
   expect(both.map((each) => messageText(each))).toEqual(["failed", "failed"]);
   expect(both.map((each) => messageText(each, CHINESE))).toEqual(["未通过", "失败"]);
 });
 
-test("layout waits for the language, and is stored in English", () => {
+test("layout is rendered in the output language but stored in English", () => {
   const line = concat`- ${sentence(say`paused`)}`;
   expect([line, stored(line)].map((each) => messageText(each, CHINESE))).toEqual(["- 已暂停。", "- Paused."]);
 });
@@ -51,12 +51,12 @@ test("a long list does not overflow the stack", () => {
   expect(messageText(stored(joinTexts(items, ";")))).toBe(items.join("; "));
 });
 
-test("JSON has English in place of messages, and everything else as it is", () => {
+test("messageJson renders messages in English and leaves other values unchanged", () => {
   const value = { say: "hello", detail: found, names: ["a"], none: null };
   expect(JSON.parse(messageJson(value))).toEqual({ ...value, detail: messageText(found) });
 });
 
-test("codes of version 0.2 are read, with the English words that it left in their slots", () => {
+test("version 0.2 message codes are read, including English text in their slots", () => {
   const late = storedMessage({ code: "error.late", time: "500 ms", what: { code: "wait.undo", step: "Kill the leader" } }) ?? "";
   expect(messageText(late)).toBe('undoing "Kill the leader" took longer than 500 ms');
   expect(messageText(late, CHINESE)).toBe("回滚“终止 leader”用时超过 500 ms");

@@ -1,20 +1,20 @@
-// A sentence stands in English where it is said. It is data, so journals keep it whole and other languages find it by its English words.
+// Messages are written in English at the call site. They are data, so journals store them intact and translations are looked up by the English text.
 
 import { formatCount } from "./count.ts";
 import type { Lang } from "./lang.ts";
 
 /**
- * A sentence and what fills its slots. In the sentence:
+ * A sentence and the values for its slots. Slot syntax:
  *
  *     {0}                      the first value
  *     {0:#}                    a count, with its digits grouped
- *     {0:# member|# members}   the words for one, or for any other count
- *     {0:known}                English that was stored as plain text, translated if the dictionary has it
- *     {@timer}                 nothing: it separates sentences that are equal in English only
+ *     {0:# member|# members}   the singular or plural form
+ *     {0:known}                stored English text, translated if the dictionary has it
+ *     {@timer}                 prints nothing; distinguishes sentences that are identical only in English
  */
 export type Message = { readonly say: string; readonly with?: readonly (Text | number)[] };
 
-/** A message, or text that is shown as it is: names, and what other programs said. */
+/** A message, or literal text such as names and the output of other programs. */
 export type Text = string | Message;
 
 export interface Language {
@@ -31,7 +31,7 @@ export interface Counted {
   readonly forms: string;
 }
 
-/** say`node "${node}" is down` gives `{ say: 'node "{0}" is down', with: [node] }`. */
+/** say`node "${node}" is down` returns `{ say: 'node "{0}" is down', with: [node] }`. */
 export function say(parts: TemplateStringsArray, ...values: readonly (Text | number | Counted)[]): Message {
   const slots = values.map((value, index) => (isCounted(value) ? `{${index}:${value.forms}}` : `{${index}}`));
   const sentence = parts.map((part, index) => part + (slots[index] ?? "")).join("");
@@ -48,14 +48,14 @@ export function counted(count: number, one: string, many = `${one}s`): Counted {
   return oneOrMany(count, `# ${one}`, `# ${many}`);
 }
 
-/** For a slot of `say`: words that agree with a count, such as "is" and "are". `#` stands for the count. */
+/** For a slot of `say`: words that agree with a count, such as "is" and "are". `#` is replaced by the count. */
 export function oneOrMany(count: number, one: string, many: string): Counted {
   return { count, forms: `${one}|${many}` };
 }
 
 const printers = new WeakMap<Message, (language: Language) => string>();
 
-/** Text that depends on printed words, such as a padded column. It is meant for pages: as stored data it is English only. */
+/** Text computed at print time, such as a padded column. Meant for pages, since only the English survives storage. */
 export function atPrint(print: (language: Language) => string): Message {
   const message = { say: "{0}", with: [print(ENGLISH)] };
   printers.set(message, print);
@@ -64,7 +64,7 @@ export function atPrint(print: (language: Language) => string): Message {
 
 const SLOT = /\{(?:(\d+)(?::([^{}]*))?|@\w+)\}/g;
 
-/** Prints a message. A sentence that the language lacks is printed in English. */
+/** Renders a message, falling back to English if there is no translation. */
 export function messageText(message: Text, language: Language = ENGLISH): string {
   if (typeof message === "string") return message;
   const print = language.lang === "en" ? undefined : printers.get(message);
@@ -87,7 +87,7 @@ export function translate(english: string, { words }: Language): string {
   return (Object.hasOwn(words, english) && words[english]) || english;
 }
 
-/** JSON for programs: every message in `value` is printed in English. */
+/** Machine-readable JSON, with every message in `value` rendered in English. */
 export function messageJson(value: object, indent?: number): string {
   return JSON.stringify(value, (_key, inner: unknown) => (isMessage(inner) ? messageText(inner) : inner), indent);
 }

@@ -1,11 +1,11 @@
-// Messages read from a journal, a target's files or a supervisor. Version 0.2 stored them as a code with named values.
-// released-codes.json was generated from that version's catalogue and never changes: code, then the sentence and the name of each slot.
+// Reads messages from a journal, a target's files or a supervisor. Version 0.2 stored them as a code with named values. released-codes.json,
+// generated from that version's catalogue and frozen, maps each code to its sentence and slot names.
 import releasedCodes from "./released-codes.json" with { type: "json" };
 import { isMessage, type Message, type Text } from "./say.ts";
 
 const CODES: Readonly<Record<string, readonly string[]>> = releasedCodes;
 
-/** The message that any released version stored; undefined for anything else. */
+/** Parses a message stored by any released version; undefined for anything else. */
 export function storedMessage(stored: unknown): Message | undefined {
   if (isMessage(stored)) return stored;
   if (typeof stored !== "object" || stored === null || !("code" in stored)) return undefined;

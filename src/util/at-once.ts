@@ -1,4 +1,4 @@
-/** Like Promise.all over `items`, with at most `most` at work at a time. After a failure no more are begun. */
+/** Like Promise.all over `items`, with limited concurrency. Starts no new work after a failure. */
 export async function mapAtOnce<T, R>(items: readonly T[], most: number, work: (item: T) => Promise<R>): Promise<readonly R[]> {
   const results: R[] = [];
   const queue = [...items.entries()].toReversed();

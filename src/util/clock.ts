@@ -1,4 +1,4 @@
-// The only file that may read a clock or set a timer. Monotonic to subtract, wall only to show.
+// The only file that may read a clock or set a timer. Use monotonic time for durations, and wall time only for display.
 import { setMaxListeners } from "node:events";
 import { uptime } from "node:os";
 import { setTimeout as wait } from "node:timers/promises";
@@ -9,12 +9,12 @@ export function monoMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }
 
-/** Unlike `monoMs`, it goes on counting while the machine is suspended. */
+/** Unlike `monoMs`, this includes time during which the machine was suspended. */
 export function uptimeMs(): number {
   return uptime() * 1000;
 }
 
-/** The wall clock, for people; never subtract two of these. */
+/** The wall clock, for display. Never use it for durations. */
 export function wallNow(): Date {
   return new Date();
 }
@@ -32,11 +32,11 @@ export async function sleep(ms: number, signal: AbortSignal): Promise<void> {
 
 export interface Deadline extends Disposable {
   readonly signal: AbortSignal;
-  /** True once the time ran out, as opposed to the parent being aborted. */
+  /** True if the time ran out, as opposed to the parent being aborted. */
   readonly expired: () => boolean;
 }
 
-/** Thrown into a deadline's signal when the time is up. `budgetMs` is what was allowed. */
+/** The abort reason of a deadline that expired after `budgetMs`. */
 export class DeadlineError extends Error {
   readonly said: Message;
   readonly budgetMs: number;
@@ -53,10 +53,10 @@ function formatBudget(ms: number): string {
   return ms < 1000 ? `${Math.round(ms)} ms` : `${Number((ms / 1000).toFixed(1))} s`;
 }
 
-/** A signal that aborts after `ms`, or when `parent` does. Without a parent it is deaf to everything but time: undo uses that. */
+/** A signal that aborts after `ms`, or when `parent` does. Undo passes no parent, so that only the timeout can stop it. */
 export function deadline(what: Text, ms: number, parent?: AbortSignal): Deadline {
   const controller = new AbortController();
-  // Many deadlines within one are no leak, which Node 20 takes more than ten for.
+  // Node 20 warns of a leak above ten listeners, but many nested deadlines are normal.
   setMaxListeners(0, controller.signal);
   let expired = false;
   const timer = setTimeout(() => {

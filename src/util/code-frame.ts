@@ -2,7 +2,7 @@
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|\p{Emoji_Presentation}/u;
 const MAX_WIDTH = 120;
 
-/** Where a code frame points: line and columns from 1, `endColumn` exclusive, in UTF-16 units as editors count. */
+/** Position of a code frame. Line and columns start at 1, `endColumn` is exclusive, and columns are UTF-16 units, as in editors. */
 export interface FramePlace {
   readonly line: number;
   readonly column: number;
@@ -15,7 +15,7 @@ export function codeFrame(source: string, place: FramePlace): string | undefined
   if (line === undefined || line.trim() === "") return undefined;
   const start = Math.min(place.column - 1, line.length);
   const end = Math.max(start + 1, Math.min(place.endColumn - 1, line.length));
-  // Long lines are cut to a window that begins a little before the place.
+  // Long lines are cut to a window that starts just before the position.
   const from = line.length > MAX_WIDTH && start > MAX_WIDTH / 2 ? start - 30 : 0;
   const shown = line.slice(from, from + MAX_WIDTH);
   const before = from > 0 ? "…" : "";
@@ -28,7 +28,7 @@ export function codeFrame(source: string, place: FramePlace): string | undefined
   ].join("\n");
 }
 
-/** Control characters of a source line must not reach a terminal. */
+/** Replaces control characters, which must not reach a terminal. */
 export function printable(text: string): string {
   return text.replaceAll(/(?!\t)[\p{Cc}\p{Bidi_Control}]/gu, "\ufffd");
 }

@@ -2,16 +2,16 @@
 import { Cron } from "croner";
 import { parseDuration } from "./duration.ts";
 
-/** A schedule of every five minutes shows its weekend within so many runs. */
+/** Enough runs for a five-minute schedule to reach its weekend. */
 const MAX_RUNS = 2500;
 /** Any calendar pattern repeats within this time. */
 const HORIZON_MS = 400 * 86_400_000;
 
-/** The longest time between two runs. Null for a schedule that can't be read. */
+/** The longest gap between two runs; null for an invalid schedule. */
 export function longestIntervalMs(schedule: string): number | null {
   const [, every] = /^\s*(?:(?:CRON_)?TZ=\S+\s+)?@every\s+(\S+)\s*$/.exec(schedule) ?? [];
   if (every !== undefined) return parseDuration(every) ?? null;
-  // A time zone moves every run alike, and a fixed start gives the same answer on any day.
+  // A time zone shifts all runs equally, and a fixed start gives the same result on any day.
   const cron = parseCron(schedule.replace(/^\s*(CRON_)?TZ=\S+/, ""), { utcOffset: 0 });
   const first = cron?.nextRun(new Date(Date.UTC(2001, 0, 1))) ?? null;
   let [last, longestMs] = [first, 0];
@@ -23,7 +23,7 @@ export function longestIntervalMs(schedule: string): number | null {
   return longestMs === 0 ? null : longestMs;
 }
 
-/** The first run after `afterMs`. Null for a schedule or a time zone that can't be read. */
+/** The first run after `afterMs`; null for an invalid schedule or time zone. */
 export function nextRunMs(schedule: string, afterMs: number, timezone: string): number | null {
   try {
     return parseCron(schedule, { timezone })?.nextRun(new Date(afterMs))?.getTime() ?? null;

@@ -15,7 +15,7 @@ export function deferred<T>(): Deferred<T> {
   return { promise, resolve, reject };
 }
 
-/** The promise's outcome, or a throw of the signal's reason as soon as it is aborted; the promise itself goes on. */
+/** Awaits the promise, but throws the signal's reason as soon as it aborts. The promise itself is not cancelled. */
 export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   signal.throwIfAborted();
   const aborted = deferred<never>();

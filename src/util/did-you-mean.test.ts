@@ -13,6 +13,6 @@ test.each([
   ["kubernetes", undefined],
   ["", undefined],
   ["x".repeat(1000), undefined],
-])("%j means %j", (typed, meant) => {
+])("for %j it suggests %j", (typed, meant) => {
   expect(didYouMean(typed, KNOWN)).toBe(meant);
 });

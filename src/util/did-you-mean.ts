@@ -1,8 +1,8 @@
 import { distance } from "fastest-levenshtein";
 
-/** The known name that was probably meant by `typed`; undefined when none is near enough to be worth saying. */
+/** The known name closest to `typed`; undefined if none is close enough to suggest. */
 export function didYouMean(typed: string, known: readonly string[]): string | undefined {
-  // Names longer than this are not typing mistakes, and the distance costs length times length.
+  // Longer input is not a typo, and edit distance takes quadratic time.
   if (typed === "" || typed.length > 64) return undefined;
   const plain = normal(typed);
   const scored = known
@@ -18,8 +18,8 @@ function normal(text: string): string {
 
 function scoreOf(typed: string, known: string): number | undefined {
   const edits = distance(typed, known);
-  // Two in five letters, so that two swapped letters (two edits) count in a short word.
+  // Allow two edits per five letters, so that a swap (two edits) matches in a short word.
   if (edits <= Math.max(1, Math.floor(Math.min(typed.length, known.length) / 2.5))) return edits;
-  // "crash" for "etcd-member-crash": a part of the name, typed right.
+  // Also match an exact substring, such as "crash" for "etcd-member-crash".
   return typed.length >= 4 && known.includes(typed) ? 10 + edits : undefined;
 }

@@ -1,10 +1,10 @@
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const PART = /(\d+(?:\.\d+)?)(ms|s|m|h|d)/y;
 
-/** What the playbook accepts as a duration, for JSON Schema and help. */
+/** Duration syntax in playbooks, for JSON Schema and help. */
 export const DURATION_PATTERN = "^(\\d+(\\.\\d+)?(ms|s|m|h|d))+$";
 
-/** "1m30s" to milliseconds; `undefined` when it is not one or more numbers each with a unit (ms, s, m, h, d). */
+/** Parses "1m30s" to milliseconds; `undefined` unless every number has a unit (ms, s, m, h, d). */
 export function parseDuration(text: string): number | undefined {
   const source = text.trim();
   if (source === "") return undefined;
@@ -18,7 +18,7 @@ export function parseDuration(text: string): number | undefined {
   return Number.isFinite(total) ? total : undefined;
 }
 
-/** Milliseconds for people: "840 ms", "1.24 s", "2 min 5 s", "1 h 3 min". */
+/** Formats milliseconds for display: "840 ms", "1.24 s", "2 min 5 s", "1 h 3 min". */
 export function formatDuration(ms: number): string {
   if (!Number.isFinite(ms)) return "never";
   const sign = ms < 0 ? "-" : "";

@@ -4,7 +4,7 @@ import { poll } from "./poll.ts";
 
 const POLL_EVERY_MS = 20;
 
-/** Waits until `condition` is true, at most `ms`; false when it never was. Only an abort of `signal` is thrown. */
+/** Waits up to `ms` for `condition`, and returns whether it became true. Throws only if `signal` aborts. */
 export async function holdsWithin(ms: number, condition: () => boolean, signal: AbortSignal): Promise<boolean> {
   using limit = deadline(say`waiting`, ms, signal);
   try {

@@ -1,4 +1,4 @@
-// One GET on a connection of its own, with a limit for its time and its size. Follows no redirect and uses no proxy.
+// A single GET on its own connection, with time and size limits. Follows no redirect and uses no proxy.
 import { readFile } from "node:fs/promises";
 import { get as getHttp, type IncomingMessage } from "node:http";
 import { get as getHttps } from "node:https";
@@ -13,15 +13,15 @@ export interface PageRequest {
   readonly mostBytes?: number;
   /** Holds a bearer token. */
   readonly tokenFile?: string | null;
-  /** The authority to trust. */
+  /** The CA to trust. */
   readonly caFile?: string | null;
-  /** What to trust, and who we are, as PEM. */
+  /** CA and client credentials, as PEM. */
   readonly tls?: { readonly ca?: Buffer; readonly cert?: Buffer; readonly key?: Buffer };
 }
 
 const MAX_BYTES = 64 * 1024 ** 2;
 
-/** Status and text. Throws a DeadlineError when its time is up, and what the socket says for all else. */
+/** Returns the status and text. Throws DeadlineError on timeout, otherwise the socket's error. */
 export async function getPage(request: PageRequest, signal?: AbortSignal): Promise<{ readonly status: number; readonly text: string }> {
   const { url, deadlineMs, mostBytes = MAX_BYTES, tokenFile = null, caFile = null } = request;
   const headers = tokenFile === null ? {} : { Authorization: `Bearer ${savedText(await readFile(tokenFile)).trim()}` };
@@ -40,7 +40,7 @@ export async function getPage(request: PageRequest, signal?: AbortSignal): Promi
   }
 }
 
-/** The text of a page with one of the statuses that are `accepted`. For any other it throws what keeps somebody out, with the cure. */
+/** Returns a page's text if its status is `accepted`. Otherwise throws, with a hint if access was denied. */
 export async function getText(request: PageRequest, signal: AbortSignal, accepted: readonly number[] = [200]): Promise<string> {
   const { status, text } = await getPage(request, signal);
   if (accepted.includes(status)) return text;
@@ -48,7 +48,7 @@ export async function getText(request: PageRequest, signal: AbortSignal, accepte
   throw new Error(`HTTP ${status}${status >= 300 && status < 400 ? ", a redirect, perhaps to a login" : ""}`);
 }
 
-/** A whole body, or an error as soon as it is larger than it may be. */
+/** Reads an entire body, and throws as soon as it exceeds the limit. */
 export async function textOf(body: AsyncIterable<Buffer>, mostBytes: number): Promise<string> {
   const parts: Buffer[] = [];
   let size = 0;

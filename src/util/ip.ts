@@ -10,7 +10,7 @@ export function isNetwork(text: string): boolean {
   return isAddress(address) && more === undefined && /^(0|[1-9]\d*)$/.test(bits) && Number(bits) <= (isIP(address) === 4 ? 32 : 128);
 }
 
-/** A test for addresses that lie in one of these networks. IPv4 addresses also match in their IPv6 form. */
+/** Builds a predicate for addresses in these networks. IPv4 addresses also match in their IPv6 form. */
 export function inNetworks(networks: readonly string[]): (address: string) => boolean {
   const list = new BlockList();
   for (const network of networks) {

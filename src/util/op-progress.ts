@@ -1,4 +1,4 @@
-// Lines that a long operation shows while it works. They follow the call, so no target has to pass them on.
+// Progress lines from long operations. They travel in the async context, so targets need not pass them along.
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Text } from "../text/say.ts";
 
@@ -8,7 +8,7 @@ export async function withProgress<T>(onLine: (line: Text) => void, work: () => 
   return await listener.run(onLine, work);
 }
 
-/** Each line is journaled, so callers keep them few. Does nothing outside of `withProgress`. */
+/** Each line is journaled, so use it sparingly. Does nothing outside `withProgress`. */
 export function reportProgress(line: Text): void {
   listener.getStore()?.(line);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { opened } from "./opened.ts";
 
-test("what was opened goes last first, also when one of it fails to; what is kept goes when it is told to", async () => {
+test("resources are disposed in reverse order even if one fails, and kept ones only on request", async () => {
   const gone: string[] = [];
   const thing = (name: string, fails = false): AsyncDisposable => ({
     [Symbol.asyncDispose]: async () => {

@@ -1,7 +1,7 @@
-/** What was opened so far and goes together, last first, unless it is kept. Node has its own AsyncDisposableStack from 24 on only. */
+/** A stack of resources that are disposed together in reverse order, unless kept. Node only has AsyncDisposableStack from version 24. */
 export interface Opened extends AsyncDisposable {
   readonly use: <T extends Disposable | AsyncDisposable>(thing: T) => T;
-  /** From here on it is for the caller to let go of it all, by what this gives. */
+  /** Transfers ownership to the caller, and returns the function that disposes of everything. */
   readonly keep: () => () => Promise<void>;
 }
 

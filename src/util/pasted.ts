@@ -1,14 +1,14 @@
-// Values that people paste into variables and Secrets, where editors and shells add line ends and byte order marks.
+// Cleans values pasted into variables and Secrets, where editors and shells add line endings and byte order marks.
 import { pastedValue, savedText } from "./files/decode-text.ts";
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
-/** Leaves out variables that are empty. `trim` also removes a byte order mark. */
+/** Trims variables and drops empty ones. `trim` also removes a byte order mark. */
 export function trimVariables(env: Variables): Variables {
   return Object.fromEntries(Object.entries(env).flatMap(([name, value = ""]) => (value.trim() === "" ? [] : [[name, value.trim()]])));
 }
 
-/** UTF-8 or UTF-16, with Unix line ends, and no byte order mark or line end around it. */
+/** Decodes UTF-8 or UTF-16 to text with Unix line endings, stripping a byte order mark and surrounding newlines. */
 export function pastedText(bytes: Buffer): string {
   return pastedValue(savedText(bytes)).trimEnd();
 }

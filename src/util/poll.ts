@@ -1,12 +1,12 @@
 import { sleep } from "./clock.ts";
 
 export interface PollOptions {
-  /** Pause between two looks, in milliseconds. */
+  /** Pause between checks, in milliseconds. */
   readonly everyMs: number;
   readonly signal: AbortSignal;
 }
 
-/** Looks until `check` gives a value other than undefined; ends by the signal's reason. Errors of `check` pass through. */
+/** Repeats `check` until it returns something other than undefined. Throws the signal's reason on abort, and any error from `check`. */
 export async function poll<T>(check: (signal: AbortSignal) => Promise<T | undefined>, options: PollOptions): Promise<T> {
   for (;;) {
     options.signal.throwIfAborted();

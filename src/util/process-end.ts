@@ -14,8 +14,8 @@ export function ownProcess(): ProcessId {
 }
 
 /**
- * Sleeps for `ms`, or until the process that `watched` names has ended; a stopped process lives. True when its end cut the sleep short.
- * Rejects when `signal` aborts.
+ * Sleeps for `ms`, or until the `watched` process exits; a stopped process counts as alive. Returns true if its exit ended the sleep. Rejects when
+ * `signal` aborts.
  */
 export async function sleepWhileAlive(ms: number, watched: () => ProcessId | null, signal: AbortSignal): Promise<boolean> {
   signal.throwIfAborted();

@@ -1,4 +1,4 @@
-// A pid alone names nobody: numbers are used again. Pid and start time together do, within one boot (proc(5), field 22 of stat).
+// Pids are reused, so a process is identified by its pid and start time, within one boot (proc(5), field 22 of stat).
 import { readFileSync } from "node:fs";
 
 /** Field 22 of /proc/PID/stat: clock ticks since boot when the process started; null when there is no such process. */
@@ -11,7 +11,7 @@ export function processState(pid: number): string | null {
   return statField(pid, 3);
 }
 
-/** True while this very process lives; a zombie counts as gone. */
+/** Whether this exact process is alive. A zombie counts as gone. */
 export function isAlive(pid: number, startTime: string): boolean {
   return processStartTime(pid) === startTime && processState(pid) !== "Z";
 }
@@ -32,12 +32,12 @@ function statField(pid: number, field: number): string | null {
   } catch {
     return null;
   }
-  // The second field is the command in parentheses and may hold spaces: count from behind it.
+  // The second field is the command in parentheses and may contain spaces, so count from after it.
   const rest = text.slice(text.lastIndexOf(")") + 2).split(" ");
   return rest[field - 3] ?? null;
 }
 
-/** Sends a signal to exactly this process; false when it is gone, so that a pid that was used again is never hit. */
+/** Signals this exact process, never a reused pid. Returns false if it is gone. */
 export function signalExactly(pid: number, startTime: string, signal: NodeJS.Signals): boolean {
   if (!isAlive(pid, startTime)) return false;
   try {
@@ -57,7 +57,7 @@ export function residentBytes(pid: number): number | null {
   }
 }
 
-/** The arguments a process was started with; empty when there is no such process or it is not ours to see. */
+/** A process's arguments; empty if it doesn't exist or can't be read. */
 export function processArguments(pid: number): readonly string[] {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0").slice(0, -1);

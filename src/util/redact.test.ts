@@ -7,6 +7,6 @@ test.each([
   ["login with correct horse failed", "login with [redacted] failed"],
   ["REGISTRY_TOKEN=abc AWS_SECRET_ACCESS_KEY=a/b+c", "REGISTRY_TOKEN=[redacted] AWS_SECRET_ACCESS_KEY=[redacted]"],
   ["app reads TOKEN_FILE=/run/token in /home/someone", "app reads TOKEN_FILE=/run/token in /home/someone"],
-])("a program's output: %s", (printed, kept) => {
+])("redacts program output: %s", (printed, kept) => {
   expect(redactOutput(printed, env)).toBe(kept);
 });

@@ -1,4 +1,4 @@
-// Redaction belongs in the writer: what a hash chain has sealed cannot be taken out again.
+// Secrets are redacted on write, because nothing can be removed once a hash chain seals it.
 const PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(-----END [A-Z ]*PRIVATE KEY-----|$)/g, "[redacted private key]"],
   [/\b(authorization|proxy-authorization)(["']?\s*[:=]\s*["']?)(basic|bearer)\s+[A-Za-z0-9+/._~=-]+/gi, "$1$2$3 [redacted]"],
@@ -7,14 +7,14 @@ const PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/\beyJ[A-Za-z0-9_-]{8,}\.[A-Za-z0-9_-]{8,}\.[A-Za-z0-9_-]{8,}\b/g, "[redacted token]"],
 ];
 
-/** Replaces private keys, bearer and basic credentials, passwords in URLs and assignments by a marker. */
+/** Replaces private keys, bearer and basic credentials, and passwords in URLs and assignments with a marker. */
 export function redact(text: string): string {
   let clean = text;
   for (const [pattern, marker] of PATTERNS) clean = clean.replace(pattern, marker);
   return clean;
 }
 
-/** The same for every string inside a value; keys stay. */
+/** Redacts every string inside a value, leaving keys unchanged. */
 export function redactDeep<T>(value: T): T {
   if (typeof value === "string") return redact(value) as T;
   if (Array.isArray(value)) return value.map((inner: unknown) => redactDeep(inner)) as T;
@@ -24,12 +24,12 @@ export function redactDeep<T>(value: T): T {
   return value;
 }
 
-/** Whether a value has a marker of `redact` in it. */
+/** Whether a value contains a redaction marker. */
 export function wasRedacted(value: unknown): boolean {
   return JSON.stringify(value).includes("[redacted");
 }
 
-/** Whether `redactDeep` would take something out. */
+/** Whether `redactDeep` would redact anything. */
 export function holdsSecret(value: unknown): boolean {
   return wasRedacted(redactDeep(value));
 }
@@ -38,7 +38,7 @@ const SECRET_NAME = /PASSW(OR)?D|SECRET|TOKEN|CREDENTIALS?$|(API|ACCESS|PRIVATE)
 /** Shorter values are too likely to be an ordinary word as well. */
 const SHORTEST_SECRET = 8;
 
-/** For what a program printed: also variables such as DB_PASSWORD=…, and their values in `env` wherever they stand. */
+/** Redacts program output, including assignments such as DB_PASSWORD=… and any occurrence of a secret value from `env`. */
 export function redactOutput(text: string, env: Readonly<Record<string, string | undefined>>): string {
   const isSecret = (name: string): boolean => SECRET_NAME.test(name) && !/_(FILE|PATH|DIR|NAME|URL)$/.test(name);
   const values = Object.entries(env).flatMap(([name, value = ""]) => (isSecret(name) && value.length >= SHORTEST_SECRET ? [value] : []));

@@ -1,4 +1,4 @@
-/** Runs what it is given one after the other, in the order it was given; a failure does not keep the next from running. */
+/** Creates a queue that runs tasks one at a time, in order. A failure doesn't block the next task. */
 export function serial(): <T>(work: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {

@@ -1,6 +1,6 @@
 const UNIT: Readonly<Record<string, number>> = { B: 1, KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3, kB: 1e3, MB: 1e6, GB: 1e9 };
 
-/** What the playbook accepts as a size. */
+/** Size syntax in playbooks. */
 export const SIZE_PATTERN = "^\\d+(\\.\\d+)?(B|KiB|MiB|GiB|kB|MB|GB)$";
 
 /** "16MiB" to bytes; `undefined` without a known unit. */
@@ -9,7 +9,7 @@ export function parseSize(text: string): number | undefined {
   return match === null ? undefined : Math.round(Number(match[1]) * (UNIT[match[2] ?? ""] ?? 0));
 }
 
-/** Bytes for people, in binary units: "532 kB" never, "519.5 KiB" always. */
+/** Formats bytes for display, always in binary units: "519.5 KiB", not "532 kB". */
 export function formatSize(bytes: number): string {
   if (bytes < 1024) return `${bytes} B`;
   const units = ["KiB", "MiB", "GiB", "TiB"];
@@ -23,17 +23,17 @@ export function formatSize(bytes: number): string {
   return `${value >= 100 ? Math.round(value) : Number(value.toFixed(1))} ${unit}`;
 }
 
-/** Beneath it a disk or a link counts as broken, not as slow. */
+/** Below this rate, a disk or link counts as broken rather than slow. */
 const SLOWEST_BYTES_PER_SECOND = 10e6;
-/** For whatever does not depend on the size: a busy machine, a program's start. */
+/** Fixed allowance for a busy machine or program startup. */
 const ANY_SIZE_MS = 120_000;
 
-/** Longest that going through so many bytes once may take, ms. */
+/** Timeout in ms for one pass over this many bytes. */
 export function slowestPassMs(bytes: number): number {
   return Math.ceil((bytes / SLOWEST_BYTES_PER_SECOND) * 1000);
 }
 
-/** The same for a program that is started for it. */
+/** `slowestPassMs` plus the time to start a program. */
 export function timeForSize(bytes: number): number {
   return ANY_SIZE_MS + slowestPassMs(bytes);
 }

@@ -7,11 +7,11 @@ import { afterAll, expect, it } from "vitest";
 const dir = mkdtempSync(join(tmpdir(), "firedrill-thread-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-// A thread that is interrupted never gets to the end of its busy turn, and so leaves no file.
+// An interrupted thread never finishes its busy turn, and so leaves no file.
 it.each([
   ["end()", "await thread.end();"],
   ["the end of the process", "process.exit(0);"],
-])("%s lets a thread finish the turn that it is in", (name, ending) => {
+])("%s lets a thread finish its current event loop turn", (name, ending) => {
   const [script, finished] = [join(dir, `${name.length}.mjs`), join(dir, `${name.length}.finished`)];
   writeFileSync(
     script,

@@ -1,15 +1,15 @@
-// Threads that end themselves. `worker.terminate()` and the end of the process interrupt a thread anywhere, also inside Node's native code, which then aborts
-// the whole process: Node 20 does so while its HTTP parser reports a response that was cut off, as every closed watch is.
+// Threads that exit cooperatively. `worker.terminate()` and process exit can interrupt a thread inside Node's native code, which aborts the entire
+// process. Node 20 does this while its HTTP parser reports a truncated response, as it does for every closed watch.
 import { parentPort, Worker, type WorkerOptions } from "node:worker_threads";
 import { deadline } from "./clock.ts";
 import { deferred } from "./deferred.ts";
 
-/** A thread answers within one turn of its event loop; one that takes longer is blocked. */
+/** A thread responds within one event loop turn; one that takes longer than this is blocked. */
 const MAX_EXIT_MS = 5000;
 
 interface ExitRequest {
   readonly type: "exit";
-  /** Becomes 1 once the thread runs no more of its work. */
+  /** Set to 1 once the thread has stopped working. */
   readonly exiting: Int32Array;
 }
 
@@ -44,7 +44,7 @@ export function startThread(file: string, options: WorkerOptions): Thread {
   return { worker, end };
 }
 
-/** In a thread: exits when the parent asks for it, and hands every other message on. */
+/** Called in a thread. Exits when the parent requests it, and passes on all other messages. */
 export function listenToParent(onMessage?: (message: unknown) => void): void {
   parentPort?.on("message", (message: ExitRequest | { readonly type?: undefined }) => {
     if (message.type !== "exit") return onMessage?.(message);

@@ -1,4 +1,4 @@
-/** Several things to dispose as one, last first. */
+/** Combines disposables into one that disposes of them in reverse order. */
 export function together(disposables: readonly Disposable[]): Disposable {
   return {
     [Symbol.dispose]: () => {

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 
-/** RFC 9562, appendix of namespaces: names that are URLs. */
+/** The URL namespace id from RFC 9562. */
 const URL_NAMESPACE = "6ba7b8119dad11d180b400c04fd430c8";
 
-/** A version 5 UUID (RFC 9562, 5.5) of a name among Firedrill's own: the same name gives the same UUID everywhere. */
+/** A version 5 UUID (RFC 9562, 5.5) for a name in Firedrill's namespace. The same name always gives the same UUID. */
 export function uuidOf(name: string): string {
   const digest = createHash("sha1").update(Buffer.from(URL_NAMESPACE, "hex")).update(`https://firedrill.dev/ns/${name}`).digest();
   const bytes = digest.subarray(0, 16);

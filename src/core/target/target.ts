@@ -18,7 +18,7 @@ import type { Need } from "./need.ts";
 import type { Precautions } from "./precautions.ts";
 import type { ClusterView } from "./view.ts";
 
-/** What a target can do, by name. Decided before anything is touched. */
+/** Capabilities that a target may have. They are determined before anything is changed. */
 export const CAPABILITIES = {
   etcd: say`talk to etcd members as a client`,
   etcdProcess: say`stop, kill, pause and start an etcd member's process`,
@@ -44,22 +44,21 @@ export const CAPABILITIES = {
 } as const;
 export type Capability = keyof typeof CAPABILITIES;
 
-/** A key as it was read. */
 export interface ReadKey {
   readonly key: string;
   readonly value: string;
   readonly modRevision: number;
 }
 
-/** etcd as a client sees it. Every call has a deadline of its own besides the signal; times in ms. Member by name. */
+/** Client-side reads of etcd. Every call has its own deadline besides the signal. Times are in ms, and members are given by name. */
 export interface EtcdReader {
-  /** Hash of the key space of one member at `revision` (0: its newest), as etcd's HashKV computes it. */
+  /** etcd's HashKV of one member at `revision` (0 for the latest). */
   readonly hashKV: (
     member: string,
     revision: number,
     signal: AbortSignal,
   ) => Promise<{ readonly hash: string; readonly revision: number; readonly compactRevision: number }>;
-  /** Linearizable unless `serializable`; through any member that answers unless one is named. */
+  /** Linearizable unless `serializable`. Uses any responding member unless one is named. */
   readonly get: (
     key: string,
     options: { readonly member?: string; readonly serializable?: boolean },
@@ -73,43 +72,43 @@ export interface EtcdReader {
     readonly revision: number;
     readonly kvs: readonly ReadKey[];
   }>;
-  /** The same for gigabytes: one page after the other, so that they are never held together. */
+  /** Like `range`, but streams the pages, for prefixes too large to hold in memory. */
   readonly pages: (prefix: string, signal: AbortSignal) => AsyncIterable<{ readonly revision: number; readonly kvs: readonly ReadKey[] }>;
   /** Current revision of the key space, read through quorum. */
   readonly revision: (signal: AbortSignal) => Promise<number>;
   /** Number of keys under a prefix ("" is all), linearizable. */
   readonly count: (prefix: string, signal: AbortSignal) => Promise<number>;
-  /** Whether a client that goes on watching from `revision` is told that its history is gone (compacted), and so reads everything again. */
+  /** Whether a watch resumed from `revision` is rejected as compacted, forcing the client to relist. */
   readonly historyGone: (revision: number, signal: AbortSignal) => Promise<boolean>;
-  /** Writes a canary key and deletes it; ms it took. Throws when it is not acknowledged. */
+  /** Writes and deletes a canary key, and returns the time taken in ms. Throws if it is not acknowledged. */
   readonly canary: (signal: AbortSignal) => Promise<number>;
-  /** Effective settings read from /metrics and the process: name to value with its unit. */
+  /** A member's effective backend quota; null if unknown. */
   readonly quotaBytes: (member: string, signal: AbortSignal) => Promise<number | null>;
 }
 
-/** What is read on the machines of nodes, beyond what every look tells. Throws TARGET_UNREACHABLE for a machine that cannot be asked. */
+/** Reads details from nodes' machines beyond the cluster view. Throws TARGET_UNREACHABLE if a machine can't be reached. */
 export interface MachineReader {
-  /** Where nodes are reached by pod: starts the pods on these. Until then a view knows nothing of their processes. */
+  /** Starts the access pods on these nodes, if nodes are reached by pod. Until then, views lack their processes. */
   readonly enter?: (nodes: readonly string[], signal: AbortSignal) => Promise<void>;
   readonly traffic: TrafficReader;
-  /** Running containers of a node's pods, by the kubelet's own labels; also those of static pods. */
+  /** Running containers of a node's pods, including static pods, identified by the kubelet's labels. */
   readonly containers: (node: string, signal: AbortSignal) => Promise<readonly NodeContainer[]>;
-  /** Every certificate of kubeadm's on a control plane node, kubeconfigs' and the kubelet's included; no keys. */
+  /** Every kubeadm certificate on a control plane node, including those of kubeconfigs and the kubelet. No keys. */
   readonly certificates: (node: string, signal: AbortSignal) => Promise<readonly NodeCertificate[]>;
-  /** The service that looks after a node's network, with a mark that is another one after each start. Null when none does. */
+  /** The service that manages a node's network, with a marker that changes on each start. Null if there is none. */
   readonly networkService: (node: string, signal: AbortSignal) => Promise<{ readonly name: string; readonly start: string } | null>;
-  /** Addresses of those pods that answer a pod on another node within `withinMs`. */
+  /** Addresses of the pods that respond to a pod on another node within `withinMs`. */
   readonly reachesPods: (
     from: { readonly node: string; readonly namespace: string; readonly pod: string },
     pods: readonly PodAddress[],
     withinMs: number,
     signal: AbortSignal,
   ) => Promise<readonly string[]>;
-  /** Whether one node gets an answer from another's TCP port within `withinMs`, tried from the node itself. */
+  /** Whether one node gets a response from another's TCP port within `withinMs`, tested from the node itself. */
   readonly reaches: (from: string, to: string, port: number, withinMs: number, signal: AbortSignal) => Promise<boolean>;
 }
 
-/** Where a pod is reached; any port will do, because a refusal is an answer. */
+/** A pod's address. Any port works, because a refused connection also proves reachability. */
 export interface PodAddress {
   readonly address: string;
   readonly port: number;
@@ -120,7 +119,7 @@ export interface NodeContainer {
   readonly namespace: string;
   readonly pod: string;
   readonly container: string;
-  /** Of its first process, as the node counts. */
+  /** Pid of its first process, in the node's pid namespace. */
   readonly pid: number;
   /** Field 22 of /proc/PID/stat. */
   readonly startTime: string;
@@ -129,20 +128,20 @@ export interface NodeContainer {
 export interface NodeCertificate {
   /** As kubeadm names it: "apiserver", "etcd-server", "admin.conf", "kubelet-client". */
   readonly name: string;
-  /** On the node. */
+  /** Path on the node. */
   readonly file: string;
   /** RFC 3339. */
   readonly notAfter: string;
   /** Serial number as hex. */
   readonly serial: string;
-  /** True for an authority's own certificate: `kubeadm certs renew` leaves those. */
+  /** True for a CA certificate, which `kubeadm certs renew` doesn't renew. */
   readonly authority: boolean;
-  /** What a server at that certificate's port presents now: its serial, null when it has no port or does not answer. */
+  /** Serial currently served on that certificate's port; null if it has no port or the server doesn't respond. */
   readonly servedSerial: string | null;
   readonly servedNotAfter: string | null;
 }
 
-/** What the probe worker needs to connect; plain data. Key material by path only. */
+/** Plain data that the probe worker needs to connect. Keys are referenced by path only. */
 export interface Connection {
   readonly members: readonly { readonly name: string; readonly clientUrl: string }[];
   readonly tls: { readonly caFile: string; readonly certFile?: string | undefined; readonly keyFile?: string | undefined } | null;
@@ -154,13 +153,13 @@ export interface TargetFacts extends Limits {
   readonly versions: Readonly<Record<string, string>>;
   /** Effective constants that recovery times depend on, with units: { "etcd election timeout": "1000 ms" }. */
   readonly constants: Readonly<Record<string, string>>;
-  /** What containerd keeps the sandboxes of pods with: an image that every node has. Absent where no node could be asked. */
+  /** containerd's sandbox image, which every node has. Absent if no node could be queried. */
   readonly pauseImage?: string;
-  /** Where each program came from: { etcd: "PATH: /usr/bin/etcd" }. */
+  /** Origin of each program: { etcd: "PATH: /usr/bin/etcd" }. */
   readonly sources: Readonly<Record<string, string>>;
 }
 
-/** Something a drill left behind, found by looking rather than from a journal. */
+/** Something a drill left behind, found by inspecting the cluster rather than a journal. */
 export interface Residue extends FromMessage {
   /**
    * e.g. "member-down", "member-paused", "member-corrupt", "link-cut", "data-aside", "learner", "alarm", "filler-keys", "dead-man", "component-down",
@@ -168,17 +167,17 @@ export interface Residue extends FromMessage {
    */
   readonly kind: string;
   readonly what: string;
-  /** The step that left it, where `fix` does not say. */
+  /** Tag of the step that left it, if `fix` doesn't show that. */
   readonly tag?: string;
-  /** The machine, where it is one that is off or silent. */
+  /** The machine, if this is one that is off or unresponsive. */
   readonly machine?: string;
   /** Operations that would remove it, in order; empty when only a person can. */
   readonly fix: readonly Op[];
-  /** Nothing is broken by it, e.g. a run's own namespace that the cluster is still deleting: a remark, which blocks no run. */
+  /** It breaks nothing and blocks no run, e.g. a run's namespace that is still being deleted. */
   readonly harmless?: true;
 }
 
-/** What was broken and not put back, without remarks. */
+/** The residue that is not harmless. */
 export function damageIn(residue: readonly Residue[]): readonly Residue[] {
   return residue.filter(({ harmless }) => harmless !== true);
 }
@@ -192,95 +191,95 @@ export interface UndoTimer {
 }
 
 export interface UndoTimerState extends UndoTimer {
-  /** firing: it began and is not done. failed: it is done, and something of it did not work. */
+  /** firing: started but not finished. failed: finished with errors. */
   readonly state: "armed" | "firing" | "fired" | "failed";
   readonly detail: string;
 }
 
-/** When a backup's data is from: by its newest lease, or by the file's time, which a copy may have renewed. */
+/** Date of a backup's data, from its newest lease or from the file's time, which copying may have reset. */
 export type BackupDate = { readonly at: string; readonly by: "content" | "file" };
 
 /** A backup file that can be restored. */
 export interface Backup {
-  /** Null: it is a snapshot as etcd wrote it. */
+  /** Null for an uncompressed etcd snapshot. */
   readonly packing: Packing | null;
-  /** Of the snapshot itself, unpacked. */
+  /** Size of the unpacked snapshot. */
   readonly sizeBytes: number;
   readonly dated?: BackupDate;
 }
 
-/** Of a target whose Kubernetes API may refuse us. */
+/** Permissions on a target whose Kubernetes API may deny access. */
 export interface TargetPermissions {
-  /** What opening, looking, claiming and searching it ask for, whatever is drilled. */
+  /** Permissions needed to open, inspect, claim and scan the target in any run. */
   readonly own: readonly Permission[];
-  /** Those that the API would refuse. */
+  /** Returns the accesses that the API would deny. */
   readonly refused: (asked: readonly KubeAccess[], signal: AbortSignal) => Promise<readonly KubeAccess[]>;
 }
 
-/** A way to reach one cluster. Everything that touches a cluster goes through here; nothing else may. */
+/** Access to one cluster. Everything that touches a cluster must go through this interface. */
 export interface Target extends AsyncDisposable {
   readonly type: string;
   readonly name: string;
-  /** What the cluster is for. A disposable one is broken without asking anybody. */
+  /** The cluster's purpose. A disposable one needs no confirmation before a fault. */
   readonly environment: Environment;
-  /** Null where nothing was written down to compare with: a cluster that Firedrill made, or one without a profile. */
+  /** Null if no identity was recorded, as for a cluster that Firedrill created or one without a profile. */
   readonly identity: ClusterIdentity | null;
-  /** Absent where nobody but this runner can be at work on the cluster. */
+  /** Absent if only this runner can be using the cluster. */
   readonly precautions?: Precautions;
-  /** Who may approve a run on production; absent where nobody has to. */
+  /** People who may approve a production run; absent if no approval is needed. */
   readonly approvers?: Approvers;
-  /** Says which other name of this cluster makes its rules stricter than its own profile. */
+  /** Explains which alias of this cluster imposes stricter rules than its own profile. */
   readonly inheritedRules?: Message;
-  /** Firedrill runs in a pod of this very cluster. */
+  /** Firedrill itself runs in a pod of this cluster. */
   readonly hostsRunner?: true;
-  /** Who is told of each run. */
+  /** Webhooks to notify of each run. */
   readonly webhooks?: readonly WebhookSource[];
-  /** Of those whose end can be read. Absent where Firedrill issues its own. */
+  /** Expiry of the credentials that have a readable one. Absent if Firedrill issues its own. */
   readonly credentialEnds?: () => Promise<readonly CredentialEnd[]>;
-  /** Absent where no times are kept free of drills. */
+  /** Absent if there are no freeze windows. */
   readonly freeze?: FreezeWindows;
-  /** Absent where Firedrill is the administrator, and where there is no Kubernetes. */
+  /** Absent if Firedrill is the administrator or there is no Kubernetes. */
   readonly permissions?: TargetPermissions;
-  /** Same for the same cluster from any runner: a digest of its CA. */
+  /** A digest of the cluster's CA, so it is the same from any runner. */
   readonly fingerprint: string;
   readonly capabilities: ReadonlySet<Capability>;
-  /** Why it has not what other targets of its type have, as far as it was looked into: "cp-1 has no perl". */
+  /** Known reasons for lacking a capability that its type usually has: "cp-1 has no perl". */
   readonly lacks?: ReadonlyMap<Capability, Text>;
   readonly facts: (signal: AbortSignal) => Promise<TargetFacts>;
-  /** Looks, and changes nothing. Never throws because a member is down: that is data. */
+  /** Read-only. A member that is down is reported in the view and never throws. */
   readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
   readonly etcd: EtcdReader;
-  /** Null where there is no Kubernetes. */
+  /** Null without Kubernetes. */
   readonly kube: KubeClient | null;
-  /** What needs a look into the machines of nodes; null where Firedrill does not get there. */
+  /** Reads from inside nodes' machines; null if Firedrill has no access to them. */
   readonly machines: MachineReader | null;
-  /** What etcd and the Kubernetes processes count, however each is reached. */
+  /** Metrics of etcd and the Kubernetes processes, however each is reached. */
   readonly metrics: ReadMetrics;
   readonly connection: () => Connection;
-  /** Reads a whole backup. Throws SNAPSHOT_INVALID, saying what is wrong with it, when it cannot be restored. */
+  /** Reads an entire backup. Throws SNAPSHOT_INVALID with the reason if it cannot be restored. */
   readonly readBackup: (file: string, signal: AbortSignal) => Promise<Backup>;
-  /** Set where a snapshot is restored with `data.reset` and `data.rejoin`, in place of `data.restore`. */
+  /** Set if a snapshot is restored with `data.reset` and `data.rejoin` instead of `data.restore`. */
   readonly restoresByReset?: true;
-  /** Whether `data.restore` can raise the revision here. Where etcd's own tool cannot, a raised copy of the snapshot is made first. */
+  /** Whether `data.restore` can bump the revision. If etcd's own tool can't, a bumped copy of the snapshot is made first. */
   readonly restoreRaises: (signal: AbortSignal) => Promise<boolean>;
-  /** Carries out one operation. Idempotent for every operation that an undo may hold. Returns what was observed. */
+  /** Runs one operation and returns its evidence. Idempotent for every operation that can be part of an undo. */
   readonly perform: (op: Op, signal: AbortSignal) => Promise<Json>;
   /** The exact command line or API call that `perform` would make. */
   readonly describe: (op: Op) => string;
-  /** What these operations take besides the target: programs, files, free space. Looks, and changes nothing. */
+  /** Checks these operations' prerequisites besides the target: programs, files, free space. Read-only. */
   readonly needs: (ops: readonly Op[], signal: AbortSignal) => Promise<readonly Need[]>;
-  /** Who would hold a dead-man with these operations. Absent where the target's supervisor holds them all. */
+  /** The holders of an undo timer with these operations. Absent if the target's supervisor holds all timers. */
   readonly autoUndo?: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
   readonly armUndoTimer: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
-  /** Absent where timers only know their deadline. */
+  /** Absent if timers only fire at their deadline. */
   readonly runnerWatch?: RunnerWatch;
-  /** Takes an armed timer back; false when it already fired. */
+  /** Cancels an armed timer; returns false if it already fired. */
   readonly disarmUndoTimer: (id: string, signal: AbortSignal) => Promise<boolean>;
   readonly undoTimers: (signal: AbortSignal) => Promise<readonly UndoTimerState[]>;
-  /** Everything of ours that is found by looking. `ignoreTags` are things a run in progress still needs. */
+  /** Scans for everything that Firedrill left behind. `ignoreTags` marks things that a run in progress still needs. */
   readonly residue: (ignoreTags: readonly string[], signal: AbortSignal) => Promise<readonly Residue[]>;
   /** A folder on the target's side for snapshots. */
   readonly snapshotDir: string;
-  /** True when the whole target goes away with the run. */
+  /** True if the target is destroyed when the run ends. */
   readonly throwAway: boolean;
 }

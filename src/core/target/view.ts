@@ -1,26 +1,26 @@
 import { type Message, say } from "../../text/say.ts";
 import type { KubeRole, KubeView } from "../kube/client.ts";
 
-/** One etcd member as seen from outside just now: its process, its ports, and what it says of itself. */
+/** Current state of one etcd member: its process, its ports, and its self-reported status. */
 export interface MemberView {
   readonly name: string;
-  /** Member id as hex, from the member list; null when it is in no member list that can be read. */
+  /** Member id as hex; null if it is in no readable member list. */
   readonly id: string | null;
-  /** The member list was read and does not have it: it was removed, or belongs to another cluster. */
+  /** The member list was read and lacks this member, which was removed or belongs to another cluster. */
   readonly unlisted?: true;
   readonly clientUrl: string;
   readonly peerUrl: string;
-  /** Name of the machine it runs on, null where Firedrill does not get to it; absent where it runs on this one (local target). */
+  /** Name of its machine; null if Firedrill has no access to that, absent if it is this machine (local target). */
   readonly machine?: string | null;
   readonly running: boolean;
   readonly paused: boolean;
   readonly pid: number | null;
-  /** Field 22 of /proc/PID/stat: with the pid, the process's identity. */
+  /** Field 22 of /proc/PID/stat. Together with the pid, it identifies the process. */
   readonly startTime: string | null;
   /** Answered a status call within its deadline. */
   readonly answers: boolean;
   readonly learner: boolean;
-  /** Name of the member this one believes to lead; null when it knows none or does not answer. */
+  /** The leader according to this member; null if it knows none or does not respond. */
   readonly believesLeader: string | null;
   readonly term: number | null;
   readonly raftIndex: number | null;
@@ -31,13 +31,16 @@ export interface MemberView {
   readonly alarms: readonly string[];
 }
 
-/** An entry of etcd's member list that is none of the target's members: it never started, or its machine is unknown. No drill can act on it. */
+/**
+ * An entry in etcd's member list that matches none of the target's members, because it never started or its machine is unknown. No drill can act on
+ * it.
+ */
 export interface StrayMember {
-  /** Its id, unless it has a name of its own. */
+  /** Its name, or its id if it has none. */
   readonly name: string;
   readonly id: string;
   readonly peerUrl: string;
-  /** Null: it never started. */
+  /** Null if it never started. */
   readonly clientUrl: string | null;
   readonly learner: boolean;
   readonly answers: boolean;
@@ -50,57 +53,56 @@ export interface LinkView {
   readonly cut: boolean;
   readonly delayMs: number;
   readonly jitterMs: number;
-  /** Bytes a second; 0 is unlimited. */
+  /** Bytes per second; 0 is unlimited. */
   readonly rateBytes: number;
-  /** Bytes carried since the relay started; null where nothing of ours stands between members that could count. */
+  /** Bytes carried since the relay started; null without a relay. */
   readonly carriedBytes: number | null;
-  /** Chunks and connection attempts held back by a cut since the relay started; packets, where it is a packet filter that cuts. */
+  /** Chunks and connection attempts blocked by a cut since the relay started, or packets if a packet filter makes the cut. */
   readonly blocked: number;
-  /** Median time a chunk was held over the last two seconds; null without traffic, and where nothing that could hold one is in its way. */
+  /** Median delay of a chunk over the last two seconds; null without traffic or if nothing can delay it. */
   readonly heldMs: number | null;
 }
 
-/** The machine of a node, or of etcd alone, seen from outside Kubernetes. */
+/** A node's machine or a dedicated etcd host, seen from outside Kubernetes. */
 export interface MachineView {
   /** The node's name. */
   readonly name: string;
-  /** False for a host of etcd's that is no node; absent for nodes. */
+  /** False for an etcd host that is not a node; absent for nodes. */
   readonly isNode?: boolean;
   readonly controlPlane: boolean;
-  /** "silent": said to run, and does not answer. "gone": there is no such machine any more. */
+  /** "silent": reported as running but unresponsive. "gone": the machine no longer exists. */
   readonly power: "running" | "paused" | "stopped" | "gone" | "silent";
-  /** Other after every boot: the start time of its first process; null when it cannot be asked. */
+  /** Start time of its first process, which changes with every boot; null if it can't be read. */
   readonly boot: string | null;
   readonly address: string | null;
-  /** Of a silent one: why whoever powers it cannot be asked either. */
+  /** For an unresponsive machine, the reason that its power provider can't be queried either. */
   readonly why?: string;
-  /** Firedrill cannot get into it, so no drill picks it by chance. */
+  /** Firedrill has no access to it, so no drill picks it at random. */
   readonly closed?: true;
-  /** Rules of ours in it, by tag, with how many packets they have dropped. */
+  /** Firedrill's packet filter rules on it, by tag, with the number of packets dropped. */
   readonly cuts: readonly { readonly tag: string; readonly packets: number }[];
 }
 
 export interface ClusterView {
   readonly clusterId: string | null;
-  /** The leader that a quorum of answering voters agrees on. */
+  /** The leader that a quorum of responding voters agrees on. */
   readonly leader: string | null;
   readonly members: readonly MemberView[];
   /** Absent when there are none. */
   readonly strays?: readonly StrayMember[];
   readonly links: readonly LinkView[];
-  /** The Kubernetes layer; null where there is none. */
+  /** Null without Kubernetes. */
   readonly kube: KubeView | null;
-  /** Machines of nodes; absent where nodes have none (local target). */
+  /** Machines of nodes; absent if nodes have none (local target). */
   readonly machines?: readonly MachineView[];
-  /** Set where one service runs a server: the roles that stop on a node whenever any part of its control plane is stopped. */
+  /** Set if a single service runs a server: the roles that all stop when any part of a node's control plane is stopped. */
   readonly stopsTogether?: readonly (KubeRole | "etcd")[];
-  /** Set where only workers are among the machines: the port that they reach the API servers at. */
+  /** Set if the machines include only workers: the port on which they reach the API servers. */
   readonly hiddenApi?: { readonly port: number };
-  /** Nodes that were deleted while Firedrill was on them. They are no longer among machines and components. */
+  /** Nodes that were deleted while Firedrill was using them. They are omitted from machines and components. */
   readonly replaced?: readonly string[];
 }
 
-/** Member by name, or undefined. */
 export function memberOf(view: ClusterView, name: string): MemberView | undefined {
   return view.members.find((member) => member.name === name);
 }
@@ -110,7 +112,7 @@ export function databaseBytes({ members }: Pick<ClusterView, "members">): number
   return Math.max(0, ...members.map(({ dbSizeBytes }) => dbSizeBytes ?? 0));
 }
 
-/** Name of the machine that a member runs on; null where that is not known. */
+/** Name of the machine that a member runs on; null if unknown. */
 export function machineOfMember({ machine, name }: Pick<MemberView, "machine" | "name">): string | null {
   return machine === undefined ? name : machine;
 }
@@ -125,15 +127,14 @@ export function leadsOn(view: ClusterView, machine: string): boolean {
   return membersOn(view, machine).some(({ name }) => name === view.leader);
 }
 
-/** What a member's or a component's process is recognised by: pid and start time, "down" when there is none. */
+/** Identifies a member's or component's process by pid and start time; "down" if there is none. */
 export function processIdentity(process: Pick<MemberView, "pid" | "startTime"> | undefined): string {
   return process === undefined || process.pid === null ? "down" : `${process.pid}@${process.startTime ?? "?"}`;
 }
 
 /**
- * Raft entries a voter may be behind the furthest and still count as caught up. Members are asked at slightly different moments, so
- * under load some hundred entries apart is normal; etcd's leader keeps 5000 entries for slow followers
- * (DefaultSnapshotCatchUpEntries), beyond which one needs a whole snapshot.
+ * Raft entries by which a voter may lag and still count as caught up. Members are queried at slightly different times, so a few hundred is normal
+ * under load. The leader keeps 5000 for slow followers (DefaultSnapshotCatchUpEntries); beyond that they need a snapshot.
  */
 export const CAUGHT_UP_ENTRIES = 1000;
 

@@ -14,8 +14,8 @@ export function fsyncFolder(folder: string): void {
 }
 
 /**
- * Writes all bytes and syncs them; the file takes its name only when it is whole. Mode is 0600 unless given. Throws FileWriteError when the system
- * refuses; what was there before stays, and nothing is left beside it.
+ * Writes and syncs a temporary file, then renames it into place. Mode defaults to 0600. On a system error it throws FileWriteError, keeps the old
+ * file and leaves nothing behind.
  */
 export function writeFileAtomic(file: string, text: string | Uint8Array, mode = 0o600): void {
   const part = `${file}.part-${process.pid}`;
@@ -46,6 +46,6 @@ function removePart(part: string): void {
   try {
     unlinkSync(part);
   } catch {
-    // It was never made, or nothing can be taken away there either.
+    // It was never created, or can't be removed either.
   }
 }

@@ -5,7 +5,7 @@ const TEXT = "kind: Playbook\ntitle: “Größe” 数据\n";
 const little = (text: string): Buffer => Buffer.from(text, "utf16le");
 const big = (text: string): Buffer => little(text).swap16();
 
-test("reads what editors and shells write, with and without a byte-order mark", () => {
+test("decodes UTF-8 and UTF-16, with and without a byte-order mark", () => {
   for (const bytes of [Buffer.from(TEXT), little(TEXT), little(`\ufeff${TEXT}`), big(TEXT), big(`\ufeff${TEXT}`)])
     expect(decodeText(bytes)).toEqual({ text: TEXT });
   expect(decodeText(Buffer.from(`\ufeff${TEXT}`))).toEqual({ text: `\ufeff${TEXT}` });
@@ -13,7 +13,7 @@ test("reads what editors and shells write, with and without a byte-order mark", 
   expect(decodeText(Buffer.from("a: 1\r\nb: 2\r\n"))).toEqual({ text: "a: 1\r\nb: 2\r\n" });
 });
 
-test("an older encoding is not guessed, and the line is named", () => {
+test("a legacy encoding is rejected with its line number, not guessed", () => {
   expect(decodeText(Buffer.from("a: 1\nb: Größe\n", "latin1"))).toMatchObject({ problem: "the file is not UTF-8: see line 2" });
   expect(decodeText(Buffer.from([0xff, 0xfe, 0x61]))).toMatchObject({ hint: "save it as UTF-8" });
 });

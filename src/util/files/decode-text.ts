@@ -1,9 +1,9 @@
-/** What a file that a person saved says, or why nobody can tell, with what to do about it. */
+/** The text of a user-saved file, or the decoding problem and its fix. */
 export type DecodedText = { readonly text: string } | { readonly problem: string; readonly hint: string };
 
 /**
- * Reads UTF-8, and UTF-16 as editors and shells on Windows write it, with a byte-order mark and without. A mark of UTF-8 stays: digests are of the text.
- * An older encoding is not guessed: the same bytes are different names in each.
+ * Decodes UTF-8, and UTF-16 as Windows editors and shells write it, with or without a byte-order mark. A UTF-8 mark is kept because digests cover
+ * the text. Legacy encodings are not guessed, since the same bytes spell different names in each.
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
   const wide = utf16Of(bytes);
@@ -19,7 +19,7 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   };
 }
 
-/** By its mark, or because the first character is one of ASCII in two bytes: no text of ours begins with another. */
+/** Detects UTF-16 by its byte-order mark or by leading two-byte ASCII, since Firedrill's inputs always start with ASCII. */
 function utf16Of(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
   const [first = 0, second = 0, third = 0, fourth = 0] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";
@@ -37,7 +37,7 @@ function decode(encoding: "utf-8" | "utf-16le" | "utf-16be", bytes: Uint8Array):
   }
 }
 
-/** A carriage return alone ended a line once, and does in YAML. */
+/** Converts legacy CR-only line endings, which YAML also accepts. */
 function withLines(text: string): string {
   return text.includes("\n") ? text : text.replaceAll("\r", "\n");
 }
@@ -53,19 +53,19 @@ function firstBadLine(bytes: Uint8Array): number {
   return line;
 }
 
-/** A file that a person saved, as programs expect it: UTF-8 without a mark, lines ending in LF. Binary content and older encodings stay as they are. */
+/** Normalizes a user-saved file to UTF-8 with LF and no byte-order mark. Binary content and legacy encodings are unchanged. */
 export function savedBytes(bytes: Buffer): Buffer {
   const decoded = decodeText(bytes);
   if (!("text" in decoded) || decoded.text.includes("\0")) return bytes;
   return Buffer.from(decoded.text.replace(/^\ufeff/, "").replaceAll("\r\n", "\n"));
 }
 
-/** The same as text. */
+/** `savedBytes` as a string. */
 export function savedText(bytes: Buffer): string {
   return savedBytes(bytes).toString("utf8");
 }
 
-/** A value without the mark and the line ends that came along when it was pasted. Spaces stay: they may belong to a password. */
+/** Strips the byte-order mark and line endings from a pasted value. Spaces are kept, since they may be part of a password. */
 export function pastedValue(value: string): string {
   return value.replace(/^[\ufeff\r\n]+/, "").replace(/(?<![\r\n])[\r\n]+$/, "");
 }

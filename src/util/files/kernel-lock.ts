@@ -1,5 +1,5 @@
-// A lock that the kernel drops when its process dies. Unlike a pid, it means the same in every container that shares the folder.
-// Node has no flock(2), so flock(1) locks a descriptor that it inherits; the lock stays with our copy of it.
+// A lock that the kernel releases when its process dies. Unlike a pid, it works across containers that share the folder. Node has no flock(2), so
+// flock(1) locks an inherited descriptor, and the lock stays with this process's copy.
 import { spawnSync } from "node:child_process";
 import { closeSync, existsSync, fstatSync, openSync, rmSync, statSync } from "node:fs";
 import { isAlive, processStartTime } from "../process-identity.ts";
@@ -7,8 +7,8 @@ import { isAlive, processStartTime } from "../process-identity.ts";
 const RETRY_MS = 10;
 
 /**
- * Holds `file` until it is disposed of; null while another process does. Where the machine or the file system has no such locks it succeeds without
- * one, so callers check the pid as well. It tries several times because `isLocked` holds the file for a moment.
+ * Locks `file` until disposed; null if another process holds it. Succeeds without a lock if the system doesn't support them, so callers also check
+ * the pid. Retries because `isLocked` briefly holds the file.
  */
 export function takeLock(file: string, attempts = 20): Disposable | null {
   for (let attempt = 0; attempt < attempts; attempt++) {
@@ -19,7 +19,7 @@ export function takeLock(file: string, attempts = 20): Disposable | null {
       let held = true;
       return {
         [Symbol.dispose]: () => {
-          // After the first time, the handle may be another file's.
+          // On a second call, the descriptor may belong to another file.
           if (!held) return;
           held = false;
           if (isCurrent()) rmSync(file, { force: true });
@@ -33,7 +33,7 @@ export function takeLock(file: string, attempts = 20): Disposable | null {
   return null;
 }
 
-/** Whether a living process holds `file`. */
+/** Whether a live process holds `file`. */
 export function isLocked(file: string): boolean {
   let handle: number;
   try {
@@ -48,7 +48,7 @@ export function isLocked(file: string): boolean {
   }
 }
 
-/** Whether a process lives, in whichever container. /proc comes first: a killed process keeps its lock until its last thread has ended. */
+/** Whether a process is alive in any container. /proc is checked first, because a killed process keeps its lock until its last thread exits. */
 export function livesAnywhere({ pid, startTime }: { readonly pid: number; readonly startTime: string }, lockFile: string): boolean {
   return processStartTime(pid) === startTime ? isAlive(pid, startTime) : isLocked(lockFile);
 }

@@ -3,8 +3,8 @@ import { dirname } from "node:path";
 import { systemCode } from "./write-error.ts";
 
 /**
- * Makes a folder and those above it, each with `mode`. Node's own `recursive` never comes back where a folder that is there takes no new one and
- * says ENOENT, as /proc does; here that is the error it is.
+ * Creates a folder and its parents, each with `mode`. Node's `recursive` option hangs if an existing folder rejects new ones with ENOENT, as /proc
+ * does; this throws instead.
  */
 export function makeFolder(folder: string, mode = 0o777): void {
   const parent = dirname(folder);
@@ -12,7 +12,7 @@ export function makeFolder(folder: string, mode = 0o777): void {
   try {
     mkdirSync(folder, { mode });
   } catch (error) {
-    // There already: also when somebody else made it a moment ago.
+    // It may already exist, or another process may have just created it.
     if (systemCode(error) !== "EEXIST") throw error;
     if (!statSync(folder).isDirectory())
       throw Object.assign(new Error(`ENOTDIR: not a directory, mkdir '${folder}'`, { cause: error }), { code: "ENOTDIR" });

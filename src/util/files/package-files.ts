@@ -2,10 +2,10 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** Running from the sources: what is built lies elsewhere in the package, and several modules to a file. */
+/** Whether this is running from source. The build has different paths and bundles several modules per file. */
 const FROM_SOURCE = import.meta.url.endsWith(".ts");
 
-/** The nearest folder above with a package.json, which is that of Firedrill itself. */
+/** The nearest ancestor folder with a package.json, which is Firedrill's own. */
 const packageFolder = above(dirname(fileURLToPath(import.meta.url)));
 
 function above(folder: string): string {
@@ -17,14 +17,14 @@ export function packageFile(path: string): string {
   return join(packageFolder, path);
 }
 
-/** What runs as a process or a thread of its own; `scripts/prepare.js` builds each of them. */
+/** Entry points that run as their own process or thread; `scripts/prepare.js` builds each one. */
 export type Program = "probes/worker" | "targets/guardian" | "targets/kube/flood" | "targets/local/supervisor";
 
-/** The file to start a program of ours from. */
+/** The entry file of one of Firedrill's programs. */
 export function programFile(program: Program): string {
   const source = program === "targets/kube/flood" ? "operations/kube/flood/main" : program;
   return packageFile(FROM_SOURCE ? `src/${source}.ts` : `dist/${program}.js`);
 }
 
-/** What reports and plans put in front of the file of a playbook that comes with Firedrill: wherever that is installed, it is the same there. */
+/** Path prefix of shipped playbooks in reports and plans, independent of the install location. */
 export const SHIPPED_PREFIX = "firedrill/playbooks/";

@@ -1,6 +1,6 @@
 import { open } from "node:fs/promises";
 
-/** The first `bytes` of a file, or for a negative number its last. */
+/** Reads the first `bytes` of a file, or the last if negative. */
 export async function readPart(file: string, bytes: number): Promise<Buffer> {
   await using handle = await open(file);
   const length = Math.abs(bytes);

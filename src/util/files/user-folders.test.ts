@@ -4,7 +4,7 @@ import { cacheFolder, stateFolder, withoutEmpty } from "./user-folders.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
-test("an empty or relative XDG folder is as good as none, and FIREDRILL_HOME is made absolute", () => {
+test("an empty or relative XDG folder is ignored, and FIREDRILL_HOME is made absolute", () => {
   vi.stubEnv("HOME", "/home/me");
   const state = "/home/me/.local/state/firedrill";
   for (const env of [{}, { XDG_STATE_HOME: "" }, { XDG_STATE_HOME: "state" }, { FIREDRILL_HOME: "" }])
@@ -19,7 +19,7 @@ test("an empty HOME does not put state into the working folder", () => {
   expect(stateFolder({}, "/work")).toBe(`${userInfo().homedir}/.local/state/firedrill`);
 });
 
-test("only variables of ours and of XDG's are dropped when they are empty", () => {
+test("only FIREDRILL_ and XDG_ variables are dropped when empty", () => {
   expect(withoutEmpty({ FIREDRILL_REPORTS: "", XDG_CACHE_HOME: "", FIREDRILL_LANG: "en", CI: "" })).toEqual({
     FIREDRILL_LANG: "en",
     CI: "",

@@ -1,5 +1,5 @@
-// Where a user's files go, by the XDG Base Directory Specification: a variable that is empty counts as not set, and one with a relative path is invalid and
-// ignored. Keys of targets are among them, and must never land in whatever folder a command was started in.
+// User folders per the XDG Base Directory Specification, which ignores empty variables and relative paths. They hold targets' keys, which must never
+// end up in the working folder.
 
 import { existsSync } from "node:fs";
 import { homedir, tmpdir, userInfo } from "node:os";
@@ -8,9 +8,9 @@ import { pastedValue } from "./decode-text.ts";
 
 type Env = Readonly<Record<string, string | undefined>>;
 
-/** The environment as it was meant: our variables, XDG's and KUBECONFIG without pasted line ends, and ours and XDG's left out when empty. */
+/** Strips pasted line endings from FIREDRILL_, XDG_ and KUBECONFIG variables, and drops empty FIREDRILL_ and XDG_ ones. */
 export function withoutEmpty(env: Env): Env {
-  // A passphrase stays as it is, because a key may have been encrypted with its line end.
+  // The passphrase is left alone, because a key may have been encrypted with its line ending.
   const isSetting = (name: string): boolean => /^(?:FIREDRILL_(?!KEY_PASSPHRASE$)|XDG_|KUBECONFIG$)/.test(name);
   const pasted = Object.entries(env).map(
     ([name, value]) => [name, isSetting(name) && value !== undefined ? pastedValue(value) : value] as const,
@@ -18,15 +18,15 @@ export function withoutEmpty(env: Env): Env {
   return Object.fromEntries(pasted.filter(([name, value]) => value !== "" || !/^(?:FIREDRILL|XDG)_/.test(name)));
 }
 
-/** For programs that were downloaded. */
+/** Folder for downloaded programs. */
 export function cacheFolder(env: Env): string {
   const usual = join(xdgFolder(env, "XDG_CACHE_HOME", ".cache"), "firedrill");
   const home = env["FIREDRILL_HOME"] ?? "";
-  // Containers give a user without a name HOME=/, which only root may write.
+  // Containers set HOME=/ for a nameless user, and only root can write there.
   return usual === "/.cache/firedrill" && home !== "" && !existsSync(usual) ? resolve(home, "cache") : usual;
 }
 
-/** For Firedrill's own state: FIREDRILL_HOME, which may be relative like any path on a command line, else where state goes. */
+/** Folder for Firedrill's state: FIREDRILL_HOME, which may be relative, or else the XDG state folder. */
 export function stateFolder(env: Env, cwd: string): string {
   const named = env["FIREDRILL_HOME"] ?? "";
   return named === "" ? join(xdgFolder(env, "XDG_STATE_HOME", ".local/state"), "firedrill") : resolve(cwd, named);
@@ -37,7 +37,7 @@ function xdgFolder(env: Env, variable: string, otherwise: string): string {
   return isAbsolute(named) ? named : join(homeFolder(), otherwise);
 }
 
-/** HOME, else what the machine knows; both can be missing, as for a user id that a container was given. */
+/** HOME, or else the user's passwd entry. Both can be missing, as for an arbitrary uid in a container. */
 function homeFolder(): string {
   for (const home of [homedir, () => userInfo().homedir]) {
     try {

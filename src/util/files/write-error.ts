@@ -1,16 +1,16 @@
-// A file that could not be written: which one, why, and what to do about that cause.
+// File write errors, with advice for each cause.
 import { type Message, messageText, say } from "../../text/say.ts";
 
 const NO_ROOM: ReadonlySet<string> = new Set(["ENOSPC", "EDQUOT", "EFBIG"]);
 const NOT_ALLOWED: ReadonlySet<string> = new Set(["EACCES", "EPERM", "EROFS"]);
 
-/** The code of an error of the system's ("ENOSPC"); null for any other. */
+/** The code of a system error ("ENOSPC"); null for any other error. */
 export function systemCode(error: unknown): string | null {
   const code = error instanceof Error && "code" in error ? error.code : null;
   return typeof code === "string" && /^E[A-Z0-9]+$/.test(code) ? code : null;
 }
 
-/** What helps against a system's error while writing. `another` names what can be chosen instead. */
+/** Advice for a system error during a write. `another` names the alternative to choose. */
 export function writeHint(code: string | null, another = say`another path`): Message {
   if (code !== null && NO_ROOM.has(code)) return say`free some space, or name ${another}`;
   if (code !== null && NOT_ALLOWED.has(code)) return say`writing there is not allowed: check permissions and mount, or name ${another}`;
@@ -20,15 +20,15 @@ export function writeHint(code: string | null, another = say`another path`): Mes
   return say`check the path, or name ${another}`;
 }
 
-/** Whether the system refused for want of space or permission. */
+/** Whether the error is due to lack of space or permission. */
 export function isSystemRefusal(error: unknown): error is Error {
   const code = systemCode(error) ?? "";
   return NO_ROOM.has(code) || NOT_ALLOWED.has(code);
 }
 
-/** Not a bug: the disk, or whoever named the path. Nothing half-written has the name. */
+/** A write that failed because of the disk or the path, not a bug. No partial file is left under that name. */
 export class FileWriteError extends Error {
-  /** As the system's own errors have it. */
+  /** The system error code. */
   readonly code: string;
   readonly said: Message;
   readonly cure: Message;

@@ -1,9 +1,9 @@
-// What was counted between two looks at one process.
+// Counter growth between two scrapes of one process.
 import { labelsText, type Sample } from "./text.ts";
 
 /**
- * How much each counter grew. A process that was started again counts from 0, so all of its counters do when one of them is smaller than it was:
- * what it counted between the first look and its end is lost. A series that is new began at 0.
+ * The increase of each counter. If any counter decreased, the process restarted and all are counted from 0, which loses the counts between the first
+ * scrape and the restart. New series start at 0.
  */
 export function increaseOf(before: readonly Sample[], after: readonly Sample[], restarted = false): readonly Sample[] {
   const earlier = new Map(before.map(({ labels, value }) => [labelsText(labels), value]));
@@ -12,7 +12,7 @@ export function increaseOf(before: readonly Sample[], after: readonly Sample[], 
   return now.map(({ sample, was }) => ({ labels: sample.labels, value: sample.value - was }));
 }
 
-/** All of them together; NaN when one is. */
+/** Sum of all values; NaN if any is NaN. */
 export function sumOf(samples: readonly Sample[]): number {
   return samples.reduce((sum, { value }) => sum + value, 0);
 }

@@ -1,11 +1,11 @@
-// Limits for metrics as people write them, in the unit that the metric has.
+// Parses human-readable metric limits into the metric's unit.
 import { formatDuration, parseDuration } from "../duration.ts";
 import { formatSize, parseSize } from "../size.ts";
 
-/** "share": 0 to 1. "percent": 0 to 100. "any": whatever a query answers with. */
+/** "share": 0 to 1. "percent": 0 to 100. "any": whatever unit a query returns. */
 export type MetricUnit = "seconds" | "milliseconds" | "bytes" | "share" | "percent" | "number" | "any";
 
-/** The unit in a metric's name, as Prometheus' naming rules put it. */
+/** The unit implied by a metric's name, per Prometheus naming conventions. */
 export function unitOf(name: string): MetricUnit {
   const base = name.replace(/_(total|sum|count|bucket)$/, "");
   const unit = /_(seconds|milliseconds|bytes)$/.exec(base)?.[1] as MetricUnit | undefined;
@@ -23,7 +23,7 @@ const SHOULD_BE: Readonly<Record<MetricUnit, string>> = {
   any: 'a number, or "10ms", "2GiB", "1%"',
 };
 
-/** In the metric's own unit; a string says what is wrong. */
+/** Parses a limit into the metric's unit. Returns a string on error. */
 export function parseLimit(given: string | number, unit: MetricUnit): number | string {
   const text = String(given).trim();
   const plain = text === "" ? Number.NaN : Number(text);
@@ -44,7 +44,7 @@ export function parseLimit(given: string | number, unit: MetricUnit): number | s
   return wrong;
 }
 
-/** For people, with three digits. */
+/** Formats a value for display, with three significant digits. */
 export function formatMetric(value: number, unit: MetricUnit): string {
   if (unit === "seconds") return value < 1 ? `${digits(value * 1000)} ms` : formatDuration(value * 1000);
   if (unit === "milliseconds") return formatMetric(value / 1000, "seconds");

@@ -18,7 +18,7 @@ const histogram = (counts: Readonly<Record<string, number>>): string =>
     .join("\n");
 const samplesOf = (text: string, name: string): readonly Sample[] => parseMetrics(text).samples.get(name) ?? [];
 
-test("reads both text formats: escapes, times, exemplars, blanks, NaN and infinities", () => {
+test("parses both text formats, including escapes, timestamps, exemplars, blanks, NaN and infinities", () => {
   const page = parseMetrics(
     [
       "# HELP a x",
@@ -52,11 +52,11 @@ test.each([
   ['a 1\na{c="d 1', /line 2 is not a metric/],
   ["a one", /line 1 is not a metric/],
   ["a", /line 1 is not a metric/],
-])("refuses what is not metrics: %j", (text, why) => {
+])("rejects text that is not metrics: %j", (text, why) => {
   expect(() => parseMetrics(text)).toThrow(why);
 });
 
-test("reads only the labels of what is wanted, and still every name", () => {
+test("parses samples only for wanted metrics, but collects every name", () => {
   const page = parseMetrics('a{b="1"} 1\na_count 2\nc 3', (name) => name === "c");
   expect([...page.samples.keys()]).toEqual(["c"]);
   expect([...page.names]).toEqual(["a", "a_count", "c"]);
@@ -77,10 +77,10 @@ test("selects by labels as PromQL does", () => {
   expect(parseSelector("rate(r[5m])")).toMatch(/not a metric's name/);
 });
 
-test("counts what is new, and from 0 after a restart", () => {
+test("counter increases count new series, and start from 0 after a restart", () => {
   const before = samplesOf('c{a="1",b="2"} 10\nc{a="2"} 5', "c");
   expect(sumOf(increaseOf(before, samplesOf('c{b="2",a="1"} 12\nc{a="2"} 5\nc{a="3"} 1', "c")))).toBe(3);
-  // One of them fell, so the process is another: all of them began at 0, also the one that is larger than it was.
+  // One counter fell, so the process restarted and all began at 0, including the one that grew.
   expect(sumOf(increaseOf(before, samplesOf('c{a="1",b="2"} 11\nc{a="2"} 1', "c")))).toBe(12);
   expect(sumOf(increaseOf(before, samplesOf('c{a="1",b="2"} 11\nc{a="2"} 6', "c"), true))).toBe(17);
 });
@@ -98,7 +98,7 @@ test("interpolates quantiles as histogram_quantile does", () => {
   expect(of({ "-1": 5, "1": 5, "+Inf": 5 }, 0.5)?.value).toBe(-1);
 });
 
-test("adds up the buckets of several series, whatever way a bound is written", () => {
+test("sums the buckets of several series regardless of how a bound is written", () => {
   const text = 'h_bucket{v="1",le="1"} 3\nh_bucket{v="2",le="1.0"} 4\nh_bucket{v="1",le="+Inf"} 5\nh_bucket{v="2",le="+Inf"} 6';
   expect(bucketsOf(samplesOf(text, "h_bucket"))).toEqual([
     { le: 1, count: 7 },
@@ -106,7 +106,7 @@ test("adds up the buckets of several series, whatever way a bound is written", (
   ]);
 });
 
-test("knows a metric by its names in other versions", () => {
+test("lists a metric's names in other versions", () => {
   expect(otherNames("apiserver_storage_objects")).toEqual([
     "apiserver_storage_objects",
     "apiserver_resource_objects",
@@ -115,7 +115,7 @@ test("knows a metric by its names in other versions", () => {
   expect(otherNames("up")).toEqual(["up"]);
 });
 
-test("a metric in percent holds 0 to 100", () => {
+test("a percent metric uses the range 0 to 100", () => {
   const unit = unitOf("elasticsearch_os_cpu_percent");
   expect([parseLimit("80%", unit), parseLimit(80, unit), formatMetric(45, unit)]).toEqual([80, 80, "45 %"]);
 });

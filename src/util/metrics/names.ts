@@ -1,4 +1,4 @@
-// Metrics that have other names in other versions of the same program; same unit, same meaning.
+// Metrics that were renamed between versions, with the same unit and meaning.
 
 /** Newest name first. From the changelogs of etcd 3.4 and of Kubernetes 1.23 to 1.34. */
 const RENAMED: readonly (readonly string[])[] = [

@@ -1,7 +1,7 @@
 // Quantiles of a histogram, as PromQL's histogram_quantile computes them.
 import type { Sample } from "./text.ts";
 
-/** How many observations were at most `le`. */
+/** The number of observations at or below `le`. */
 export interface Bucket {
   readonly le: number;
   readonly count: number;
@@ -9,11 +9,11 @@ export interface Bucket {
 
 export interface Quantile {
   readonly value: number;
-  /** It lies above the highest bound that the histogram has, which is `value`: nobody knows how far. */
+  /** The quantile is an unknown amount above the highest finite bound, which is `value`. */
   readonly beyond: boolean;
 }
 
-/** Buckets of all series together, by rising bound. Counts never fall: scrapes are not atomic. */
+/** Sums the buckets of all series, by ascending bound. Counts are forced to be monotonic, since scrapes are not atomic. */
 export function bucketsOf(samples: readonly Sample[]): readonly Bucket[] {
   const counts = new Map<number, number>();
   for (const { labels, value } of samples) {
@@ -30,7 +30,7 @@ export function bucketsOf(samples: readonly Sample[]): readonly Bucket[] {
     });
 }
 
-/** Interpolated within its bucket. Null without observations, and for buckets that end before +Inf. */
+/** Interpolates a quantile within its bucket. Null without observations or without a +Inf bucket. */
 export function quantileOf(buckets: readonly Bucket[], quantile: number): Quantile | null {
   const last = buckets.at(-1);
   if (last === undefined || last.le !== Number.POSITIVE_INFINITY || buckets.length < 2 || !(last.count > 0)) return null;

@@ -7,7 +7,7 @@ interface Matcher {
 }
 
 export interface Selector {
-  /** As it was written. */
+  /** The original text. */
   readonly text: string;
   readonly name: string;
   readonly matchers: readonly Matcher[];
@@ -16,7 +16,7 @@ export interface Selector {
 const WHOLE = /^\s*([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(?:\{(.*)\})?\s*$/s;
 const ONE = /^\s*([a-zA-Z_][a-zA-Z0-9_]*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)')\s*(?:,|$)/s;
 
-/** Reads a selector; a string says what is wrong with it. */
+/** Parses a selector. Returns a string on error. */
 export function parseSelector(text: string): Selector | string {
   const whole = WHOLE.exec(text);
   if (whole === null) return "it is not a metric's name with labels in braces";
@@ -36,13 +36,13 @@ export function parseSelector(text: string): Selector | string {
   return { text: text.trim(), name: whole[1] ?? "", matchers };
 }
 
-/** The samples that a selector means; `suffix` for the parts of a histogram, e.g. "_bucket". */
+/** The samples that match a selector. `suffix` selects a part of a histogram, e.g. "_bucket". */
 export function selectSamples({ samples }: Scrape, { name, matchers }: Selector, suffix = ""): readonly Sample[] {
   const found = samples.get(name + suffix) ?? [];
   return matchers.length === 0 ? found : found.filter(({ labels }) => isMatch(labels, matchers));
 }
 
-/** A label that is absent is an empty one, as in PromQL. */
+/** A missing label counts as empty, as in PromQL. */
 function isMatch(labels: Labels, matchers: readonly Matcher[]): boolean {
   return matchers.every(({ label, matches }) => matches(labels.get(label) ?? ""));
 }

@@ -1,6 +1,6 @@
-// Metrics as processes serve them: the Prometheus text format 0.0.4 and OpenMetrics 1.0.
+// Parses the Prometheus text format 0.0.4 and OpenMetrics 1.0.
 
-/** Labels by name. A map, since a label may have any name, also "__proto__". */
+/** Labels by name. A Map, since a label may have any name, even "__proto__". */
 export type Labels = ReadonlyMap<string, string>;
 
 export interface Sample {
@@ -8,7 +8,7 @@ export interface Sample {
   readonly value: number;
 }
 
-/** One page. A histogram is its `_bucket`, `_sum` and `_count`. */
+/** One metrics page. A histogram appears as its `_bucket`, `_sum` and `_count`. */
 export interface Scrape {
   /** Every name on the page. */
   readonly names: ReadonlySet<string>;
@@ -16,7 +16,7 @@ export interface Scrape {
   readonly samples: ReadonlyMap<string, readonly Sample[]>;
 }
 
-/** Thrown for a page that holds no metrics; says what is there instead. */
+/** Thrown for a page without metrics; the message describes what it has instead. */
 export class MetricsTextError extends Error {
   constructor(message: string) {
     super(message);
@@ -24,13 +24,13 @@ export class MetricsTextError extends Error {
   }
 }
 
-/** Every process says so of itself. Another one is another process, which counts from 0. */
+/** Every process exports this. A different value means a new process, whose counters start at 0. */
 export const PROCESS_START = "process_start_time_seconds";
 
 const NAME = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
 const SHOWN = 60;
 
-/** Reads a page. `wanted` spares the labels of all other names, which is most of the time that 10 MB take. */
+/** Parses a page. Skipping the labels of names that aren't `wanted` saves most of the time on a 10 MB page. */
 export function parseMetrics(text: string, wanted: (name: string) => boolean = () => true): Scrape {
   if (/^\uFEFF?\s*<(?:!doctype|html|\?xml|head|body)/i.test(text.slice(0, 1000))) {
     throw new MetricsTextError("it is a web page, not metrics");
@@ -46,7 +46,7 @@ export function parseMetrics(text: string, wanted: (name: string) => boolean = (
     const from = start;
     start = end + 1;
     number += 1;
-    // Lines of the same name follow one another.
+    // Lines with the same name are consecutive.
     if (last !== "" && text.startsWith(last, from) && isNameEnd(text.charCodeAt(from + last.length))) {
       if (list !== null) list.push(sampleOf(text.slice(from + last.length, end), number));
       continue;
@@ -66,12 +66,12 @@ export function parseMetrics(text: string, wanted: (name: string) => boolean = (
   return { names, samples };
 }
 
-/** The only sample of a name without labels, such as PROCESS_START; undefined when the page does not have it. */
+/** Value of an unlabelled metric, such as PROCESS_START; undefined if the page lacks it. */
 export function valueOf({ samples }: Scrape, name: string): number | undefined {
   return samples.get(name)?.find(({ labels }) => labels.size === 0)?.value;
 }
 
-/** Same text for the same labels, in whichever order they came. */
+/** Canonical text of labels, independent of their order. */
 export function labelsText(labels: Labels): string {
   const pairs = [...labels].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   return pairs.length === 0 ? "" : `{${pairs.join(",")}}`;
@@ -81,7 +81,7 @@ function isNameEnd(code: number): boolean {
   return code === 0x7b || code === 0x20 || code === 0x09;
 }
 
-/** The name in front; or, as Prometheus 3 writes names of other characters, quoted inside the braces. */
+/** Parses the leading name, or the quoted name inside braces that Prometheus 3 uses for special characters. */
 function nameOf(line: string, number: number): { readonly name: string; readonly rest: string } {
   const quoted = /^\{\s*"((?:[^"\\]|\\.)*)"\s*,?/.exec(line);
   if (quoted !== null) return { name: unescape(quoted[1] ?? ""), rest: `{${line.slice(quoted[0].length)}` };
@@ -90,7 +90,7 @@ function nameOf(line: string, number: number): { readonly name: string; readonly
   return { name, rest: line.slice(name.length) };
 }
 
-/** What follows a name: labels, value, and perhaps a time and an exemplar. */
+/** Parses the rest of a line: labels, value, and an optional timestamp and exemplar. */
 function sampleOf(rest: string, number: number): Sample {
   const labels = new Map<string, string>();
   let at = skipBlanks(rest, 0);
@@ -116,7 +116,7 @@ function sampleOf(rest: string, number: number): Sample {
   return { labels, value };
 }
 
-/** NaN is a value here; null is none. */
+/** NaN is a valid value; null means that the word is not a number. */
 function numberOf(word: string): number | null {
   if (/^[+-]?inf(inity)?$/i.test(word)) return word.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   if (/^nan$/i.test(word)) return Number.NaN;
