@@ -7,14 +7,14 @@ import type { Json } from "../../util/json.ts";
 import { formatSize } from "../../util/size.ts";
 import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying, STATUS_DEADLINE_MS, standings } from "./context.ts";
 
-/** Defragmenting copies the whole database, while the member serves nothing. */
+/** Defragmenting copies the entire database, and the member serves nothing meanwhile. */
 const DEFRAG_DEADLINE_MS = 110_000;
 const COMPACT_DEADLINE_MS = 60_000;
 const PAGE_KEYS = 500;
-/** Writes of filler on their way at once: etcd syncs them to its disk together. */
+/** Concurrent filler writes, which etcd syncs to disk together. */
 const FILL_AT_ONCE = 8;
 
-/** Writes random values under `prefix` until etcd raises NOSPACE. Raised before: nothing is written. */
+/** Writes random values under `prefix` until etcd raises NOSPACE. Writes nothing if the alarm is already raised. */
 export async function fill(
   op: { readonly prefix: string; readonly maxBytes: number; readonly valueBytes: number },
   context: EtcdOpContext,
@@ -51,7 +51,7 @@ export async function fill(
   });
 }
 
-/** Compacts to the newest revision. Already compacted there is fine. */
+/** Compacts to the newest revision. Succeeds if that was already done. */
 export async function compact(physical: boolean, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   return retrying(say`compacting`, signal, async () => {
     const leader = (await leaderOf(context)).client;
@@ -76,7 +76,7 @@ export async function defrag(member: string, context: EtcdOpContext, signal: Abo
   });
 }
 
-/** Takes every alarm of that kind back, on each member that raised it, and looks whether it stays away. */
+/** Disarms this alarm on every member that raised it, and verifies that it stays cleared. */
 export async function disarm(alarm: AlarmName, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   const disarmed = new Set<string>();
   return retrying(say`disarming ${alarm}`, signal, async () => {

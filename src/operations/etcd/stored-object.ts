@@ -1,10 +1,10 @@
-// What etcd holds of an object of Kubernetes, as far as a restore needs to understand it: protobuf behind a mark of four bytes, JSON for custom resources.
-// Source: apimachinery pkg/runtime/serializer/protobuf/protobuf.go; generated.proto of runtime, meta/v1 and the API groups.
+// Decodes just enough of a stored Kubernetes object for a restore: protobuf after a four-byte prefix, or JSON for custom resources. Source:
+// apimachinery pkg/runtime/serializer/protobuf/protobuf.go; generated.proto of runtime, meta/v1 and the API groups.
 import { sha256 } from "../../util/digest.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 
 const MARK = Buffer.from("k8s\0");
-/** Kinds whose third field is no status. */
+/** Kinds whose third field is not a status. */
 const WITHOUT_STATUS: ReadonlySet<string> = new Set(["ConfigMap", "Secret", "ServiceAccount", "RoleBinding", "ControllerRevision"]);
 const METADATA = 1;
 const STATUS = 3;
@@ -13,15 +13,15 @@ const OWNER_REFERENCES = 13;
 const IS_CONTROLLER = 6;
 
 export interface StoredObject {
-  /** A controller made it, and makes another when it is gone. */
+  /** Owned by a controller, which recreates it if it disappears. */
   readonly controlled: boolean;
   /** It is being deleted. */
   readonly going: boolean;
-  /** Digest of what people decide: all but metadata and status. */
+  /** Digest of the desired state, meaning everything but metadata and status. */
   readonly content: string;
 }
 
-/** What is encrypted at rest is compared as it is. */
+/** Values encrypted at rest are hashed as opaque bytes. */
 export function readStored(value: Buffer): StoredObject {
   if (value.subarray(0, MARK.length).equals(MARK)) return fromProtobuf(value.subarray(MARK.length));
   const json = value[0] === 0x7b ? parseJson(value.toString("utf8")) : undefined;
@@ -56,7 +56,7 @@ function fromJson(object: Readonly<Record<string, unknown>>): StoredObject {
 
 interface Field {
   readonly number: number;
-  /** Of a number; 0 for what has bytes. */
+  /** The value of a varint field, or 0 for a bytes field. */
   readonly value: number;
   readonly bytes: Buffer;
 }
@@ -82,7 +82,7 @@ export function* fieldsOf(message: Buffer): Generator<Field> {
   }
 }
 
-/** The bytes at a path of field numbers; empty where there are none. */
+/** The bytes at a path of field numbers, or an empty buffer. */
 export function bytesAt(message: Buffer, path: readonly number[]): Buffer {
   return path.reduce((outer, wanted) => [...fieldsOf(outer)].find(({ number }) => number === wanted)?.bytes ?? Buffer.alloc(0), message);
 }

@@ -1,4 +1,4 @@
-// A run's canaries in a namespace that the playbook names: found and taken away by their label, as the namespace itself stays.
+// Finds and removes a run's canaries by label, in a namespace that the playbook names and that must stay.
 
 import { passesByItself, retryingCall } from "../../clients/kube/retry.ts";
 import { type KubeClient, RUN_LABEL } from "../../core/kube/client.ts";
@@ -11,7 +11,7 @@ import { counted, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import type { Json } from "../../util/json.ts";
 
-/** Deployments before the pods that they would make again. */
+/** Deployments come before pods, which they would otherwise recreate. */
 const KINDS = ["deployments", "pods", "configmaps"] as const;
 
 export async function deleteCanaries(op: OpOf<"kube.deleteCanaries">, kube: KubeClient, signal: AbortSignal): Promise<Json> {
@@ -29,7 +29,7 @@ export async function deleteCanaries(op: OpOf<"kube.deleteCanaries">, kube: Kube
   return { namespace, deleted };
 }
 
-/** Canaries outside of a run's own namespace, by namespace and run. Whoever may not list them has made none. */
+/** Canaries outside a run's own namespace, by namespace and run. Without list permission we cannot have created any. */
 export async function findStrayCanaries(kube: KubeClient, signal: AbortSignal): Promise<readonly (readonly [string, string, number])[]> {
   const lists = await Promise.all(
     KINDS.map(async (resource) => {
@@ -56,7 +56,7 @@ function placeOf({ metadata }: KubeObject): string {
   return `${metadata.namespace ?? ""}/${metadata.labels?.[RUN_LABEL] ?? ""}`;
 }
 
-/** Nothing is broken by them, and the next sweep takes them away. */
+/** Stray canaries are harmless, and the next sweep removes them. */
 export function strayResidue([namespace, run, count]: readonly [string, string, number]): Residue {
   const what = recorded("what", say`${counted(count, "canary", "canaries")} of the run ${run} in namespace ${namespace}`);
   return { kind: "canaries", ...what, fix: [{ op: "kube.deleteCanaries", namespace, run }], harmless: true };

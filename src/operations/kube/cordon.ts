@@ -10,8 +10,8 @@ import type { Json } from "../../util/json.ts";
 type CordonOp = OpOf<"kube.cordon">;
 
 /**
- * Cordons a node and puts the step's tag on it in one write, or takes both off. A node that somebody else cordoned stays theirs: it gets
- * no label, and without our label nothing is taken off.
+ * Cordons a node and labels it with the step's tag in one write, or undoes both. A node that was already cordoned gets no label, and a node without
+ * our label is never uncordoned.
  */
 export async function cordon(op: CordonOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   return retryingCall(op.unschedulable ? say`cordoning node ${op.node}` : say`uncordoning node ${op.node}`, signal, async (limit) => {

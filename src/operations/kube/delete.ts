@@ -6,7 +6,7 @@ import type { Json } from "../../util/json.ts";
 
 const AT_ONCE = 32;
 
-/** Deletes pods, each only if it is still that very one. */
+/** Deletes pods, each only if its uid still matches. */
 export async function deletePods(op: OpOf<"kube.deletePods">, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const { namespace, gracePeriodSeconds } = op;
   const grace = gracePeriodSeconds === null ? {} : { gracePeriodSeconds };

@@ -1,4 +1,4 @@
-// What saving, checking and raising a snapshot take on the runner's machine.
+// Prerequisites on the runner's machine for saving, verifying and raising a snapshot.
 
 import { stat } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -21,10 +21,9 @@ export interface SnapshotNeeds {
 /** etcdutl, or etcdctl up to 3.5. */
 export const RESTORE_TOOL = say`etcd's restore tool`;
 
-/** Two segments of write-ahead log of a throw-away member, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
+/** Two fully preallocated WAL segments of a disposable member (etcd's SegmentSizeBytes, 64 MB). */
 export const SCRATCH_LOG_BYTES: number = 128 * 1024 * 1024;
 
-/** What the operation needs. */
 export function snapshotNeeds(
   op: SnapshotOp,
   before: readonly Op[],
@@ -51,7 +50,7 @@ export function snapshotNeeds(
   }
 }
 
-/** Size of a snapshot; of one that an operation `before` is to make, what it will be at most. */
+/** A snapshot's size, or an upper bound if an operation in `before` has yet to create it. */
 export async function snapshotBytes(
   file: string,
   before: readonly Op[],
@@ -66,7 +65,7 @@ export async function snapshotBytes(
   return databaseBytes(await look(signal));
 }
 
-/** What restores a snapshot on this machine. */
+/** Requires a snapshot restore tool on this machine. */
 export function needsRestoreTool(tools: SnapshotNeeds["tools"]): NeedCheck {
   return needsTools(RESTORE_TOOL, say`restore a snapshot`, tools, snapshotTool);
 }

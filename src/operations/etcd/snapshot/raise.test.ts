@@ -53,7 +53,7 @@ const raise = (change: Partial<RaiseOp>, find: () => Promise<EtcdTools> = async 
   return raiseSnapshot(op, join(etcd.dir, "scratch"), find, never);
 };
 
-test("the revision of a database is that of its newest record, or what it is compacted to when everything newer is gone", async () => {
+test("a database's revision is its newest record's, or the compacted revision if that is higher", async () => {
   expect(await readRevisions(young)).toEqual({ revision: KEYS + 1, compacted: null });
   expect(await readRevisions(compacted)).toEqual({ revision: KEYS + 2, compacted: KEYS + 2 });
 });
@@ -80,30 +80,30 @@ test.each([
     const seen = await readScratch(member, "", false, never);
     expect(seen.count).toBe(keys);
     expect(seen.revision).toBeGreaterThan(1_000_000);
-    // 5001: where a client goes on that had seen 5000.
+    // A client that had seen revision 5000 resumes at 5001.
     const watch = await member.ctl(["watch", "--rev=5001", "--prefix", "/"], 10_000, never).catch((error: Error) => error.message);
     expect(JSON.stringify(watch)).toContain("compacted");
   },
   60_000,
 );
 
-test("one that was compacted before takes no etcd at all", async () => {
+test("raising a previously compacted snapshot needs no etcd", async () => {
   const file = join(etcd.dir, "alone.db");
   await raise({ snapshot: compacted, file }, () => Promise.reject(new Error("there is no etcd")));
   expect(existsSync(file)).toBe(true);
 });
 
-test("without a known revision it is raised by what the playbook says", async () => {
+test("without a last seen revision, it is raised by the playbook's bumpRevision", async () => {
   const evidence = await raise({ snapshot: compacted, lastSeen: null });
   expect(evidence).toMatchObject({ revisionWas: KEYS + 2, revision: KEYS + 72 });
 });
 
-test("the longer ago the old cluster was seen, the further it may have come", async () => {
+test("the revision is raised further the longer ago the old cluster was seen", async () => {
   const far = await raise({ snapshot: compacted, lastSeen: { revision: 5000, atMonoMs: monoMs() - 60_000 } });
   expect(far).toMatchObject({ revision: expect.toSatisfy((revision: number) => revision > 60_000_000) as number });
 });
 
-test("a snapshot that is cut short or not one at all is refused, and nothing is left", async () => {
+test("a truncated or invalid snapshot is refused, leaving no files", async () => {
   const cut = join(etcd.dir, "cut.db");
   writeFileSync(cut, readFileSync(compacted));
   truncateSync(cut, 9000);

@@ -1,5 +1,5 @@
-// Raising the revision of a snapshot, for every etcd whose own tool cannot do it while it restores. Without that, a client that watched the old cluster is
-// never told that history has changed: it waits for revisions that come to mean something else.
+// Raises a snapshot's revision, for etcd versions whose restore tool can't. Otherwise clients that watched the old cluster never learn that history
+// changed, and wait for revisions that now mean something else.
 
 import { constants } from "node:fs";
 import { copyFile, open, rename, rm, stat } from "node:fs/promises";
@@ -25,14 +25,14 @@ type RestoreOp = OpOf<"data.restore">;
 export type RaiseOp = OpOf<"snapshot.raise">;
 
 /**
- * More than any etcd writes: its guide has a three-member cluster "complete more than 30,000 requests per second under heavy load". Raising costs the same
- * however far it goes, so nothing is won by being close.
+ * Far above any real write rate: etcd's guide has a three-member cluster "complete more than 30,000 requests per second under heavy load". A larger
+ * bump costs nothing extra.
  */
 const MAX_WRITES_PER_SECOND = 1_000_000;
-/** A restored folder and the member's next segment of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
+/** Room for a restored folder and the member's next preallocated WAL segment (etcd's SegmentSizeBytes, 64 MB). */
 const HEADROOM_BYTES = 128 * 1024 * 1024;
 
-/** Makes the raised snapshot; done again it makes it anew. `tools` are asked for only when the database was never compacted. */
+/** Writes the raised copy, replacing an earlier one. `tools` is called only if the database was never compacted. */
 export async function raiseSnapshot(
   op: RaiseOp,
   scratchDir: string,
@@ -75,9 +75,7 @@ export async function raiseSnapshot(
   };
 }
 
-/**
- * What a restore is made of: as it is where the tool that restores can raise the revision, else from a raised copy, which `part` is to hold meanwhile.
- */
+/** Plans a restore. If the restore tool can't raise the revision, adds a step that first writes a raised copy to `part`. */
 export function raisedFirst(
   op: RestoreOp,
   part: string,
@@ -96,7 +94,7 @@ export function raisedFirst(
   };
 }
 
-/** What is done, for a plan: the same words every time, since a plan is approved by them. */
+/** Describes the operation for a plan. The text must be stable, since plans are approved by it. */
 export function describeRaise(op: RaiseOp): string {
   const past =
     op.lastSeen === null
@@ -106,12 +104,12 @@ export function describeRaise(op: RaiseOp): string {
 }
 
 function pastEverything(seen: { readonly revision: number; readonly atMonoMs: number }, own: number): number {
-  // The clock starts again with the machine.
+  // The monotonic clock restarts on reboot.
   const seconds = Math.ceil(Math.max(0, monoMs() - seen.atMonoMs) / 1000) + 1;
   return Math.max(seen.revision, own) + seconds * MAX_WRITES_PER_SECOND;
 }
 
-/** Only a database that was compacted once has a place for that revision: a throw-away member does it, and saves what it has then to `part`. */
+/** Only a previously compacted database has a compacted-revision entry. A disposable member compacts it and saves the result to `part`. */
 async function compactOnce(snapshot: string, part: string, scratchDir: string, tools: EtcdTools, signal: AbortSignal): Promise<void> {
   await using scratch = await openScratchFolder(scratchDir);
   await requireSpace(scratch.path, 2 * (await stat(snapshot)).size + HEADROOM_BYTES);

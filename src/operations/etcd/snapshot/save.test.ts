@@ -12,7 +12,7 @@ const body = randomBytes(512 * 5000);
 const snapshot = Buffer.concat([body, createHash("sha256").update(body).digest()]);
 const sha256 = createHash("sha256").update(snapshot).digest("hex");
 
-/** Writes as etcdctl does: piece by piece under one name, and renamed at the end. */
+/** Writes like etcdctl: in pieces under a temporary name, then renames. */
 async function write(name: string, bytes: Buffer, finish: (growing: string, whole: string) => void = renameSync): Promise<unknown> {
   const [growing, whole] = [join(dir, `${name}.part`), join(dir, name)];
   const writing = (async () => {
@@ -21,15 +21,15 @@ async function write(name: string, bytes: Buffer, finish: (growing: string, whol
       appendFileSync(growing, bytes.subarray(at, at + 700_001));
       await new Promise((resolve) => setTimeout(resolve, 30));
     }
-    // A reader on a busy machine has caught up by then.
+    // Gives a reader on a busy machine time to catch up.
     await new Promise((resolve) => setTimeout(resolve, 500));
     finish(growing, whole);
   })();
   return readAsWritten(growing, whole, writing, never);
 }
 
-test("a snapshot is judged while it is written", async () => {
-  // The finished file differs, so that only what was read on the way can be right.
+test("a snapshot is verified while it is written", async () => {
+  // The finished file differs, so only the bytes read during the write can pass.
   const keepInode = (growing: string, whole: string): void => {
     renameSync(growing, whole);
     writeFileSync(whole, "read again");
@@ -38,14 +38,14 @@ test("a snapshot is judged while it is written", async () => {
   expect(await write("cut", snapshot.subarray(0, -512))).toMatchObject({ ok: false });
 });
 
-test("one that was written under another name is read when it is finished", async () => {
+test("a snapshot written under another name is read once it is finished", async () => {
   expect(await write("copied", snapshot, copyFileSync)).toMatchObject({ ok: true, sha256 });
   const file = join(dir, "at-once");
   writeFileSync(file, snapshot);
   expect(await readAsWritten(`${file}.part`, file, Promise.resolve(), never)).toMatchObject({ ok: true, sha256 });
 });
 
-test("a writer that fails is told as it failed", async () => {
+test("a writer's error is passed on", async () => {
   const failing = Promise.reject(new Error("no such member"));
   const reading = readAsWritten(join(dir, "none.part"), join(dir, "none"), failing, never);
   await expect(Promise.all([failing, reading])).rejects.toThrow("no such member");

@@ -1,5 +1,5 @@
-// Saving a snapshot. That is left to etcdctl: the command in the report is then the one an operator would type. Its file is hashed while it grows, so that
-// checking it costs no second pass over a database of many gigabytes.
+// Saves a snapshot with etcdctl, so that the report shows the command an operator would type. The file is hashed while it grows, which avoids a
+// second pass over many gigabytes.
 
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -20,17 +20,17 @@ import { readTrailer, type Trailer, trailerTally } from "./trailer.ts";
 
 type SaveOp = OpOf<"snapshot.save">;
 
-/** Without asking first, a member that is down would hold the save until its limit: `snapshot save` waits for a connection for ever. */
+/** Check the member's status first, because `snapshot save` would wait for a stopped member until the timeout. */
 const STATUS_MS = 15_000;
 const PIECE_BYTES = 1 << 20;
 const POLL_EVERY_MS = 20;
 
-/** The command line that does the same, for a plan. */
+/** The equivalent command line, for a plan. */
 export function describeSave({ member, file }: SaveOp, context: SnapshotContext): string {
   return printArgv(saveArgv(member, file, context));
 }
 
-/** Saves to `file`, which appears only when it is whole and on disk. `takenAtMonoMs` is a moment before the snapshot's own. */
+/** Saves to `file`, which appears only once it is complete and on disk. `takenAtMonoMs` is just before the snapshot was taken. */
 export async function saveSnapshot({ member, file }: SaveOp, context: SnapshotContext, signal: AbortSignal): Promise<Json> {
   const part = `${file}.part`;
   const [program = "", ...args] = saveArgv(member, part, context);
@@ -39,7 +39,7 @@ export async function saveSnapshot({ member, file }: SaveOp, context: SnapshotCo
   const takenAtMonoMs = monoMs();
   try {
     const saving = runTool(program, args, { timeoutMs: timeForSize(dbSizeBytes), env: etcdToolEnv(), ownGroup: true }, signal);
-    // etcdctl writes to a file with another ".part" behind its name, and renames it at its end.
+    // etcdctl appends another ".part" while writing, and renames the file at the end.
     const [result, trailer] = await Promise.all([saving, readAsWritten(`${part}.part`, part, saving, signal)]);
     if (!trailer.ok) {
       const broken: Message = say`the snapshot of "${member}" that was just saved is broken: ${trailer.detail}`;
@@ -54,7 +54,7 @@ export async function saveSnapshot({ member, file }: SaveOp, context: SnapshotCo
     const { sizeBytes, sha256 } = trailer;
     return { argv: result.argv, tookMs: result.tookMs, member, file, sizeBytes, sha256, takenAtMonoMs };
   } finally {
-    // Only etcdctl's own unfinished file can be left beside ours, when it was ended early.
+    // An interrupted etcdctl leaves its own unfinished file next to ours.
     for (const left of [part, `${part}.part`]) await rm(left, { force: true });
   }
 }
@@ -71,8 +71,8 @@ function saveArgv(member: string, file: string, context: SnapshotContext): reado
 }
 
 /**
- * Judges a snapshot while a program writes it from its first byte to its last, under a name that it changes to `whole` at its end. When that is not how it was
- * written, the finished file is read.
+ * Verifies a snapshot while a program writes it sequentially to `growing` and then renames it to `finished`. If it was written any other way, reads
+ * the finished file instead.
  */
 export async function readAsWritten(growing: string, whole: string, writing: Promise<unknown>, signal: AbortSignal): Promise<Trailer> {
   const tally = trailerTally();
@@ -91,7 +91,7 @@ export async function readAsWritten(growing: string, whole: string, writing: Pro
   }
 }
 
-/** Reads what has come since, up to the end that the file has now. */
+/** Reads newly appended bytes, up to the current end of the file. */
 async function readOn(handle: FileHandle, piece: Buffer, add: (piece: Buffer) => void): Promise<void> {
   for (let read = piece.length; read === piece.length; ) {
     read = (await handle.read(piece, 0, piece.length, null)).bytesRead;

@@ -40,7 +40,7 @@ afterAll(async () => {
   await etcd[Symbol.asyncDispose]();
 });
 
-// What a test left that ran out of time must not fail the next one, nor its own second try.
+// Leftovers of a timed-out test must not fail the next test or a retry.
 beforeEach(() => {
   for (const name of existsSync(scratchDir) ? readdirSync(scratchDir) : [])
     rmSync(join(scratchDir, name), { recursive: true, force: true });
@@ -52,7 +52,7 @@ const verify = async (file: string, sentinelPrefix: string | null = PREFIX, over
 const okOf = (report: SnapshotReport): readonly string[] => report.steps.map((step) => `${step.name} ${step.ok}`);
 const detailOf = (report: SnapshotReport, name: string): string =>
   messageText(report.steps.find((step) => step.name === name)?.detail ?? "");
-/** A good trailer for bytes that are no good, so that the rungs above the first are reached. */
+/** Appends a valid trailer to invalid bytes, so that verification gets past its first step. */
 const sealed = (body: Buffer): Buffer => Buffer.concat([body, createHash("sha256").update(body).digest()]);
 
 function variant(name: string, bytes: Buffer): string {
@@ -61,7 +61,7 @@ function variant(name: string, bytes: Buffer): string {
   return file;
 }
 
-/** A program that does the same as the one that checks and restores snapshots, but for one kind of call. */
+/** Wraps the snapshot tool, overriding one kind of call. */
 function lying(when: string, then: string): string {
   // The sandbox shows a program's bin folder, wherever the real tool is installed.
   const bin = join(etcd.dir, "bin");
@@ -77,7 +77,7 @@ function lying(when: string, then: string): string {
   return file;
 }
 
-test("save gives the exact command, a private whole file and no unfinished one", async () => {
+test("save returns the exact command and leaves one private, complete file", async () => {
   const file = join(etcd.dir, "saved.db");
   const evidence = await performSnapshotOp({ op: "snapshot.save", member: "m1", file }, context, never);
   expect(evidence).toMatchObject({
@@ -112,7 +112,7 @@ test("saving from a member that does not answer fails and leaves nothing", async
   });
 }, 30_000);
 
-test("a good snapshot climbs all five rungs", async () => {
+test("a good snapshot passes all five steps", async () => {
   const report = await verify(good);
   expect(okOf(report)).toEqual(["trailer true", "status true", "restore true", "contents true", "sentinel true"]);
   expect(report).toMatchObject({ keys: 6, revision: 10, sentinelHighest: 12 });
@@ -128,7 +128,7 @@ test.each([
   ["cut short", () => readFileSync(good).subarray(0, -1000)],
   ["cut to whole pages", () => readFileSync(good).subarray(0, 8192)],
   ["one bit off", () => flipMiddle(readFileSync(good))],
-])("rung 1: a file that is %s", async (name, make) => {
+])("step 1 fails for a file that is %s", async (name, make) => {
   const file = variant(name.replaceAll(" ", "-"), make());
   const report = await verify(file);
   expect(okOf(report)).toEqual(["trailer false", "status false", "restore false", "contents false", "sentinel false"]);
@@ -140,17 +140,17 @@ test.each([
   });
 });
 
-test("rung 1: a file that is not there", async () => {
+test("step 1 fails for a missing file", async () => {
   expect(okOf(await verify(join(etcd.dir, "nothing.db")))[0]).toBe("trailer false");
 });
 
-test("rung 2: whole and with a good trailer, but no database", async () => {
+test("step 2 fails for a file with a valid trailer but no database", async () => {
   const report = await verify(variant("junk", sealed(Buffer.alloc(8192, "no database"))));
   expect(okOf(report).slice(0, 3)).toEqual(["trailer true", "status false", "restore false"]);
   expect(detailOf(report, "status")).toMatch(/^exit code [12]: /);
 });
 
-test("rung 3: a tool that cannot restore it, and a member that does not serve what was restored", async () => {
+test("step 3 fails if the restore does, or if the member does not serve the result", async () => {
   const refusing = await verify(good, PREFIX, { etcdutl: lying("*restore*", "echo refused >&2; exit 1") });
   expect(okOf(refusing).slice(1, 4)).toEqual(["status true", "restore false", "contents false"]);
   expect(detailOf(refusing, "restore")).toBe("exit code 1: refused");
@@ -164,7 +164,7 @@ test("rung 3: a tool that cannot restore it, and a member that does not serve wh
   expect(readdirSync(scratchDir)).toEqual([]);
 }, 60_000);
 
-test("rung 4: more keys or another revision than the file says", async () => {
+test("step 4 fails on more keys or a different revision than the file reports", async () => {
   const less = lying("*status*", `echo '{"revision":10,"totalKey":5}'`);
   const later = lying("*status*", `echo '{"revision":11,"totalKey":6}'`);
   const more = await verify(good, PREFIX, { etcdutl: less });
@@ -175,7 +175,7 @@ test("rung 4: more keys or another revision than the file says", async () => {
   expect(okOf(await verify(good, PREFIX, { etcdutl: later })).slice(2, 4)).toEqual(["restore true", "contents false"]);
 }, 60_000);
 
-test("rung 4: the newest record is compacted away, and the tool names the one before it", async () => {
+test("step 4 passes when the newest record was compacted away and the tool reports the previous one", async () => {
   const file = join(etcd.dir, "just-compacted.db");
   await etcd.ctl("put", "/other/c", "gone");
   await etcd.ctl("del", "/other/c");
@@ -188,7 +188,7 @@ test("rung 4: the newest record is compacted away, and the tool names the one be
   expect(report.revision).toBe(12);
 }, 60_000);
 
-test("rung 5: no sentinel, or keys that are none", async () => {
+test("step 5 fails on missing or malformed sentinel keys", async () => {
   const absent = await verify(good, "/firedrill/run-2/s/");
   expect(okOf(absent).slice(3)).toEqual(["contents true", "sentinel false"]);
   expect(detailOf(absent, "sentinel")).toBe('no key under "/firedrill/run-2/s/" is in it');
@@ -198,7 +198,7 @@ test("rung 5: no sentinel, or keys that are none", async () => {
 
 test("aborting throws the reason and leaves no folder and no process", async () => {
   const controller = new AbortController();
-  // Stands in for an etcd that never answers, and aborts while it is waited for.
+  // A fake etcd that never answers. The test aborts while waiting for it.
   const hung = join(etcd.dir, "hung-etcd");
   writeFileSync(hung, `#!/bin/sh\ntouch started\nwhile sleep 1; do :; done\n`);
   chmodSync(hung, 0o755);
@@ -212,14 +212,14 @@ test("aborting throws the reason and leaves no folder and no process", async () 
   await expect.poll(() => processesNaming(hung), { timeout: 10_000 }).toEqual([]);
 }, 60_000);
 
-test("what a killed runner left in the scratch folder goes away, what a living one uses stays", async () => {
+test("a killed runner's scratch folder is removed, and one in use is kept", async () => {
   mkdirSync(join(scratchDir, "scratch-999999999-1-abcd"), { recursive: true });
   mkdirSync(join(scratchDir, "mine"), { recursive: true });
   await verify(good, null);
   expect(readdirSync(scratchDir)).toEqual(["mine"]);
 }, 60_000);
 
-test("remove takes one file, twice is fine, a folder is refused", async () => {
+test("remove deletes one file, is idempotent and refuses a folder", async () => {
   const file = join(etcd.dir, "to-remove.db");
   copyFileSync(good, file);
   expect(await performSnapshotOp({ op: "snapshot.remove", file }, context, never)).toEqual({ file, did: "removed" });

@@ -18,7 +18,7 @@ import { type SnapshotReport, verifySnapshot } from "./verify.ts";
 
 export type SnapshotOp = Extract<Op, { op: `snapshot.${string}` }>;
 
-/** Carries out one snapshot operation; gives what was done. `snapshot.verify` throws SNAPSHOT_INVALID naming the first rung that fails. */
+/** Performs a snapshot operation and returns its evidence. `snapshot.verify` throws SNAPSHOT_INVALID, naming the first step that fails. */
 export async function performSnapshotOp(op: SnapshotOp, context: SnapshotContext, signal: AbortSignal): Promise<Json> {
   signal.throwIfAborted();
   switch (op.op) {
@@ -35,7 +35,7 @@ export async function performSnapshotOp(op: SnapshotOp, context: SnapshotContext
   }
 }
 
-/** The command lines that do the same as `performSnapshotOp`, for a plan. */
+/** The command lines equivalent to `performSnapshotOp`, for a plan. */
 export function describeSnapshotOp(op: SnapshotOp, context: SnapshotContext): string {
   switch (op.op) {
     case "snapshot.save":

@@ -1,4 +1,4 @@
-// The moment that a snapshot of Kubernetes is from. Nodes and controllers renew their leases every few seconds, so the last renewal dates the data.
+// Determines when a Kubernetes snapshot was taken. Nodes and controllers renew their leases every few seconds, so the last renewal dates the data.
 // Source: etcd api/mvccpb/kv.proto; k8s.io/api coordination/v1/generated.proto.
 
 import { openDatabase } from "../../../clients/etcd/database.ts";
@@ -7,11 +7,11 @@ import { isObject, parseJson } from "../../../util/json.ts";
 import { KUBE_PREFIXES } from "../namespace-objects.ts";
 import { bytesAt, fieldsOf } from "../stored-object.ts";
 
-/** A cluster that wrote this much without renewing a lease has none that dates it. */
+/** Give up after this many records without a lease renewal. */
 const MAX_RECORDS = 50_000;
 const KEY = 1;
 const VALUE = 5;
-/** Behind the mark "k8s\0": the envelope's object, its spec, its renewTime. */
+/** Field path after the "k8s\0" prefix: the envelope's object, its spec, its renewTime. */
 const RENEW_TIME = [2, 2, 4];
 
 /** Null for an etcd without Kubernetes, for encrypted leases, and for a damaged file. */

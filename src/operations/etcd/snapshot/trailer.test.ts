@@ -10,7 +10,7 @@ const dir = mkdtempSync(join(tmpdir(), "firedrill-trailer-"));
 afterAll(() => rmSync(dir, { recursive: true }));
 const never = new AbortController().signal;
 
-// Larger than one read, so that the trailer and the hold-back cross a border.
+// Larger than one read, so that the trailer and the held-back bytes span two reads.
 const pages = Buffer.alloc(512 * 4100, "etcd");
 const good = Buffer.concat([pages, createHash("sha256").update(pages).digest()]);
 
@@ -31,7 +31,7 @@ test.each([
   ["byte in the middle flipped", flipped(1 << 20), false, /was changed or cut/],
   ["trailer flipped", flipped(good.length - 1), false, /was changed or cut/],
   ["no snapshot", Buffer.from("hello\n"), false, /not whole pages/],
-])("a file that is %s", async (name, bytes, ok, detail) => {
+])("checks a file that is %s", async (name, bytes, ok, detail) => {
   const file = join(dir, name.replaceAll(" ", "-"));
   writeFileSync(file, bytes);
   const trailer = await readTrailer(file, never);
@@ -49,7 +49,7 @@ test("a missing file and a folder are findings", async () => {
   expect(await readTrailer(dir, never)).toMatchObject({ ok: false, detail: say`"${dir}" is not a file` });
 });
 
-test("reading is given up with the reason that was given", async () => {
+test("aborting throws the signal's reason", async () => {
   const controller = new AbortController();
   controller.abort(new Error("enough"));
   await expect(readTrailer(import.meta.filename, controller.signal)).rejects.toThrow("enough");

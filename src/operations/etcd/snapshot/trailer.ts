@@ -1,22 +1,22 @@
-// The SHA-256 that etcd puts behind a snapshot. `snapshot status` never looks at it: a file cut short passes there with exit code 0.
+// The SHA-256 that etcd appends to a snapshot. `snapshot status` never checks it, and exits with 0 for a truncated file.
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { open, stat } from "node:fs/promises";
 import { type Message, say } from "../../../text/say.ts";
 import { formatSize } from "../../../util/size.ts";
 
-/** What a look at the bytes of a snapshot file shows. */
+/** The result of checking a snapshot file's trailer. */
 export interface Trailer {
   readonly sizeBytes: number;
-  /** Of the whole file, trailer included, as sha256sum prints it; empty when there is no file. */
+  /** Digest of the entire file including the trailer, as sha256sum prints it. Empty if the file is missing. */
   readonly sha256: string;
   readonly ok: boolean;
-  /** One sentence: what holds, or what does not. */
+  /** The result in one sentence. */
   readonly detail: Message;
 }
 
 const TRAILER_BYTES = 32;
-/** A database is whole pages and a page is a multiple of this, so a remainder of 32 shows that a trailer is there (etcd's hasChecksum). */
+/** Page sizes are multiples of this, so a remainder of 32 indicates a trailer (etcd's hasChecksum). */
 const ALIGN_BYTES = 512;
 
 /** Reads the file once and compares its trailer with the SHA-256 of everything before it. A missing file is a finding, not an error. */
@@ -29,7 +29,7 @@ export async function readTrailer(file: string, signal: AbortSignal): Promise<Tr
   return tally.end();
 }
 
-/** A file up to and with byte `end`. Throws the signal's reason when aborted, where a stream throws an error of its own. */
+/** Reads a file through byte `end`, inclusive. On abort, throws the signal's reason instead of the stream's own error. */
 async function* piecesOf(file: string, end: number, signal: AbortSignal): AsyncGenerator<Buffer> {
   try {
     for await (const piece of createReadStream(file, { end, highWaterMark: 1 << 20, signal })) yield piece as Buffer;
@@ -39,7 +39,7 @@ async function* piecesOf(file: string, end: number, signal: AbortSignal): AsyncG
   }
 }
 
-/** Judges a snapshot that comes in pieces, without keeping it. */
+/** Verifies a streamed snapshot without buffering it. */
 export function trailerTally(): { readonly add: (piece: Buffer) => void; readonly end: () => Trailer } {
   const body = createHash("sha256");
   let held: Buffer = Buffer.alloc(0);
@@ -66,7 +66,7 @@ export function trailerTally(): { readonly add: (piece: Buffer) => void; readonl
   };
 }
 
-/** Writes the trailer anew, after the content was changed. */
+/** Rewrites the trailer after the content has changed. */
 export async function renewTrailer(file: string, signal: AbortSignal): Promise<void> {
   await using handle = await open(file, "r+");
   const end = (await handle.stat()).size - TRAILER_BYTES;

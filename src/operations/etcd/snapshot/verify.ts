@@ -1,5 +1,5 @@
-// The verify ladder: five rungs, each of which can fail on a file that passes the ones below it. Only the third shows that a snapshot
-// can be restored, and only the fifth that what a client was told is in it.
+// Snapshot verification in five steps, each of which can fail on a file that passed the earlier ones. Only the third proves that it can be restored,
+// and only the fifth that it contains acknowledged writes.
 
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -20,19 +20,19 @@ import { type ScratchMember, startScratchMember } from "../scratch/member.ts";
 import { failureOf, readSnapshot, restoreScratch } from "../scratch/restore.ts";
 import { readTrailer } from "./trailer.ts";
 
-/** One rung. A rung that was not tried because a lower one failed is not ok, and says so. */
+/** One verification step. A step skipped after an earlier failure is not ok, and its detail explains why. */
 export interface LadderStep {
   readonly name: string;
   readonly ok: boolean;
   readonly detail: Message;
-  /** The program that was run, if any, exactly. */
+  /** The exact command that was run, if any. */
   readonly argv?: readonly string[];
 }
 
 export interface SnapshotReport {
   readonly file: string;
   readonly sizeBytes: number;
-  /** Of the whole file, as sha256sum prints it; empty when there is no file. */
+  /** Digest of the entire file, as sha256sum prints it. Empty if the file is missing. */
   readonly sha256: string;
   readonly revision: number | null;
   /** Keys that a client of the restored snapshot can read; null when it was not restored. */
@@ -41,7 +41,7 @@ export interface SnapshotReport {
   readonly steps: readonly LadderStep[];
   /** Highest sequence number found under the sentinel prefix. */
   readonly sentinelHighest: number | null;
-  /** When a member served what was restored, on the monotonic clock; null: none did. */
+  /** Monotonic time at which a member served the restored data. Null if none did. */
   readonly servedAtMs: number | null;
   /** Null when no program read the file. */
   readonly isolation: Isolation | null;
@@ -49,20 +49,20 @@ export interface SnapshotReport {
 
 export interface VerifyOptions {
   readonly tools: EtcdTools;
-  /** Where the temporary member lives; needs room for the database. */
+  /** Folder for the temporary member. Needs room for the database. */
   readonly scratchDir: string;
   readonly sentinelPrefix: string | null;
-  /** Called when the ladder holds up to the contents, while a member still serves them. */
+  /** Called once the contents step has passed, while the member is still running. */
   readonly whileServed?: (member: ScratchMember) => Promise<void>;
 }
 
-/** Two segments of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB): the restored one and the next. */
+/** Two fully preallocated WAL segments (etcd's SegmentSizeBytes, 64 MB): the restored one and the next. */
 const HEADROOM_BYTES = 128 * 1024 * 1024;
 const RUNGS = ["trailer", "status", "restore", "contents", "sentinel"] as const;
 
 /**
- * Climbs the ladder and reports every rung. A bad snapshot is a report, never an error; throws when the fault is not the snapshot's
- * (no tool, no room, aborted). Leaves no process and no file behind.
+ * Runs and reports every verification step. A bad snapshot yields a report; only other problems throw (no tool, no space, abort). Leaves no process
+ * or file behind.
  */
 export async function verifySnapshot(file: string, options: VerifyOptions, signal: AbortSignal): Promise<SnapshotReport> {
   const tool = snapshotTool(options.tools);
@@ -82,7 +82,7 @@ export async function verifySnapshot(file: string, options: VerifyOptions, signa
   await requireSpace(scratch.path, (await stat(file)).size + HEADROOM_BYTES);
   const data = join(scratch.path, "data");
   const restored = await restore(tool, file, data, signal);
-  // A database too damaged for this fails at its start, with etcd's own words.
+  // A database too damaged for this will fail at start-up, with etcd's own message.
   if (restored.ok) await orLine(signal, async () => ({ done: await disableAuthentication(join(data, "member", "snap", "db")) }));
   const started = restored.ok ? await startScratchMember(options.tools, scratch.path, data, signal) : { why: "" };
   if (!("member" in started)) {
@@ -123,8 +123,8 @@ async function readStatus(tool: string, file: string, folder: string, signal: Ab
   const newest = isObject(answer) ? answer["revision"] : undefined;
   const totalKey = isObject(answer) ? answer["totalKey"] : undefined;
   if (typeof newest !== "number" || typeof totalKey !== "number") return failed(say`it does not name a revision and a number of keys`);
-  // Up to 3.4.33 and 3.5.15 a compaction that ends on a deletion takes its record away, and the one before it is named here. A member goes on from what is
-  // compacted.
+  // Up to 3.4.33 and 3.5.15, a compaction that ends on a deletion removes its record, so the tool reports the previous one. A member resumes from
+  // the compacted revision.
   const own = await orLine(signal, () => readRevisions(file));
   const revision = Math.max(newest, "why" in own ? 0 : (own.compacted ?? 0));
   return {
@@ -146,8 +146,8 @@ async function restore(tool: string, file: string, data: string, signal: AbortSi
 }
 
 /**
- * `totalKey` is an upper bound, not a count of live keys: up to 3.5 it counts every record, and 3.6.16 was seen to count a key deleted at
- * the revision that a restore had marked compacted. The revision must be the same; fewer keys than the file has records are no fault.
+ * The revision must match, but `totalKey` is only an upper bound on live keys. Up to 3.5 it counts every record, and 3.6.16 was seen to count a key
+ * deleted at the revision that a restore had marked compacted.
  */
 async function compareContents(
   member: ScratchMember,
@@ -183,7 +183,7 @@ async function readSentinel(
   return { step: { name: "sentinel", ok: true, detail, argv: found.argv }, highest };
 }
 
-/** The result, or why there is none. */
+/** Returns the result, or the reason for a FiredrillError. */
 async function orLine<T extends object>(signal: AbortSignal, look: () => Promise<T>): Promise<T | { readonly why: Text }> {
   try {
     return await look();

@@ -20,7 +20,7 @@ import { monoMs, sleep } from "../../../util/clock.ts";
 import { drainNodes } from "./drain.ts";
 
 describe("budgets", () => {
-  test("one that allows one at a time is woken by its news and hardly ever refuses", async () => {
+  test("a budget that allows one at a time is followed by watch, with few refusals", async () => {
     const kube = cluster(many(12));
     const kept = keepBudget(kube, "web", 1, 15);
     // Without the watch this would take a minute for each of them.
@@ -30,11 +30,11 @@ describe("budgets", () => {
     expect(kept.lowest()).toBe(0);
     expect(kept.refused()).toBeLessThan(6);
     expect(result.budgets).toEqual([{ pdb: "demo/web", minHealthySeen: 5, desiredHealthy: 5 }]);
-    // Which comes first is up to the watch and the answer to the call.
+    // The watch event and the call's response can arrive in either order.
     for (const { acceptedMs, goneMs } of result.pods) expect([typeof acceptedMs, typeof goneMs]).toEqual(["number", "number"]);
   });
 
-  test("evictions of one budget do not run into each other, unless one takes so long that it must be asleep", async () => {
+  test("evictions under one budget run one at a time, unless one stalls", async () => {
     const kube = cluster(many(6), [budget("web", { disruptionsAllowed: 6 })]);
     let [flying, most] = [0, 0];
     const slow: FakeKube = {
@@ -53,7 +53,7 @@ describe("budgets", () => {
     expect(most).toBe(2);
   });
 
-  test("one that allows nothing is asked again and again; the time ends it, with its name and its arithmetic, and nothing is thrown", async () => {
+  test("a budget that allows nothing is retried until the timeout, then reported with its numbers without throwing", async () => {
     const kube = cluster(
       [pod("web-1"), pod("other", { meta: { labels: {} } })],
       [budget("web", { currentHealthy: 6, desiredHealthy: 6, disruptionsAllowed: 0 })],
@@ -71,7 +71,7 @@ describe("budgets", () => {
     expect(left(kube)).toEqual(["web-1"]);
   });
 
-  test("one that begins to allow is noticed by its news, long before it would be asked again", async () => {
+  test("a budget that starts to allow evictions is noticed by watch, long before the next retry", async () => {
     const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 0 })]);
     const draining = drainNodes(kube, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 });
     await sleep(100, never);
@@ -83,7 +83,7 @@ describe("budgets", () => {
     expect(result).toMatchObject({ complete: true, refusedOnce: 0 });
   });
 
-  test("what a budget says at the start of its watch counts as news", async () => {
+  test("a budget's state at the start of its watch counts as an update", async () => {
     const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 1 })]);
     const stale: FakeKube = {
       ...kube,
@@ -96,7 +96,7 @@ describe("budgets", () => {
     expect(result).toMatchObject({ complete: true, refusedOnce: 0 });
   });
 
-  test("one that the controller has not looked at yet is not believed", async () => {
+  test("a budget that the controller has not observed yet is not trusted", async () => {
     const kube = cluster(many(1), [
       { ...budget("web", { disruptionsAllowed: 1 }), metadata: { name: "web", namespace: "demo", generation: 2 } },
     ]);
@@ -104,12 +104,12 @@ describe("budgets", () => {
       throw overBudget(10);
     };
     const result = await drain(kube, { timeoutMs: 300 });
-    // Asked once, after a while; it said to come back in 10 s.
+    // Tried once after a delay, and the response asked for a retry in 10 s.
     expect(result.refusedOnce).toBe(1);
     expect(result.blocked[0]?.why).toBe("PodDisruptionBudget demo/web has not been looked at by the controller manager");
   });
 
-  test("two budgets over one pod: not tried again, both named, and the others go", async () => {
+  test("a pod under two budgets is not retried, both are named, and other pods are evicted", async () => {
     const kube = cluster([pod("web-1"), pod("db", { meta: { labels: { app: "db" } } })], [budget("web", {}), budget("web-too", {})]);
     kube.onEvict = ({ name }) => {
       if (name === "web-1")
@@ -126,7 +126,7 @@ describe("budgets", () => {
     expect(evictions(kube).filter((call) => call.endsWith("web-1"))).toHaveLength(1);
   });
 
-  test("a pod that is not ready goes although its budget allows nothing, as the API lets it", async () => {
+  test("an unready pod is evicted although its budget allows nothing, as the API permits", async () => {
     const notReady = { status: { phase: "Running", conditions: [{ type: "Ready", status: "False" }] } } as const;
     const kube = cluster([pod("sick", notReady)], [budget("web", { currentHealthy: 5, desiredHealthy: 5, disruptionsAllowed: 0 })]);
     expect((await drainNodes(kube, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 }))[0]).toMatchObject({ complete: true });
@@ -137,7 +137,7 @@ describe("budgets", () => {
     expect((await drainNodes(always, ["node-1"], OPTIONS, never, { ...QUICK, askAgainMs: 60_000 }))[0]).toMatchObject({ complete: true });
   });
 
-  test("budgets that may not be read are found out by asking", async () => {
+  test("unreadable budgets are discovered by attempting evictions", async () => {
     const kube = cluster(many(2));
     let refused = 0;
     kube.onEvict = () => {
@@ -155,7 +155,7 @@ describe("budgets", () => {
     expect(await drain(blind)).toMatchObject({ complete: true, evicted: 2, refusedOnce: 3 });
   });
 
-  test("a budget that comes while the drain goes on is kept from then on", async () => {
+  test("a budget created during the drain is respected from then on", async () => {
     const kube = cluster(many(1));
     let asked = 0;
     kube.onEvict = () => {
@@ -182,7 +182,7 @@ describe("admission webhooks", () => {
     [429, DENIED],
     [500, `Internal error occurred: ${DENIED}`],
     [500, 'Internal error occurred: failed calling webhook "cleaner.example.org": failed to call webhook: connection refused'],
-  ])("one that says not now, by status %d, is asked until it says yes: %s", async (code, message) => {
+  ])("a denial with status %d is retried until accepted: %s", async (code, message) => {
     const kube = cluster(many(3), [budget("web", { disruptionsAllowed: 3 })]);
     const untilMs = monoMs() + 200;
     kube.onEvict = () => {
@@ -192,7 +192,7 @@ describe("admission webhooks", () => {
     expect(left(kube)).toEqual([]);
   });
 
-  test("when the time is up it is named, and not the budget that would let the pod go", async () => {
+  test("on timeout the webhook is named, not the budget that would allow the eviction", async () => {
     const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 1 })]);
     kube.onEvict = () => {
       throw refusal(403, { message: `pods "web-0" is forbidden: ${DENIED}` });
@@ -202,7 +202,7 @@ describe("admission webhooks", () => {
     expect(blocked).toEqual([{ pod: "demo/web-0", why: expect.stringMatching(/^admission webhook "cleaner.*later \(asked \d+ times\)$/) }]);
   });
 
-  test("one that lets the API server wait is named as the likely reason", async () => {
+  test("a hanging webhook is named as the likely cause", async () => {
     const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 1 })]);
     const hanging: FakeKube = {
       ...kube,
@@ -216,7 +216,7 @@ describe("admission webhooks", () => {
   });
 });
 
-test("pods that are not ready go by their budget's policy, or are told with what would let them", async () => {
+test("unready pods follow their budget's policy, or are reported with the setting that would allow eviction", async () => {
   const unready = (): readonly Pod[] =>
     many(2).map((each) => ({ ...each, status: { phase: "Running", conditions: [{ type: "Ready", status: "False" }] } }));
   const none = { currentHealthy: 0, desiredHealthy: 2, disruptionsAllowed: 0 };

@@ -1,21 +1,21 @@
-// The PodDisruptionBudgets a drain has to do with, followed while it lasts.
+// Watches the PodDisruptionBudgets relevant to a drain.
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../core/kube/objects.ts";
 import { together } from "../../../util/together.ts";
 
 export interface Budgets extends Disposable {
-  /** Those that guard a pod, by their labels. */
+  /** The budgets whose selectors match a pod. */
   readonly guarding: (pod: Pod) => readonly PodDisruptionBudget[];
-  /** As it is now; undefined when it is gone. */
+  /** The current budget, or undefined if it is gone. */
   readonly get: (name: string) => PodDisruptionBudget | undefined;
   /** Fewest healthy pods the disruption controller counted since the start. */
   readonly minHealthy: (name: string) => number | null;
 }
 
-/** Called when a budget's numbers changed (`name`), or when there are other budgets or other selectors (null). */
+/** Called with a budget's name when its numbers change, or with null when the budgets or their selectors do. */
 export type BudgetChange = (name: string | null) => void;
 
-/** Follows the budgets of these namespaces. `known` is what was listed before; null when they may not be read. */
+/** Follows the budgets in these namespaces. `known` is the initial list, or null if they may not be read. */
 export function followBudgets(
   kube: KubeClient,
   namespaces: readonly string[],
@@ -63,7 +63,7 @@ export function followBudgets(
   };
 }
 
-/** Why a budget lets nobody go, with its arithmetic. */
+/** Explains, with its numbers, why a budget blocks eviction. */
 export function whyNot(budget: PodDisruptionBudget): string {
   const name = `PodDisruptionBudget ${objectName(budget)}`;
   const { observedGeneration = -1, disruptionsAllowed = 0, currentHealthy = 0, desiredHealthy = 0, expectedPods = 0 } = budget.status ?? {};

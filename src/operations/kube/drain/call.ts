@@ -1,33 +1,32 @@
-// One call that asks a pod to go, and what its answer means for the drain.
+// Sends one eviction and interprets the response for the drain.
 import { errorLine, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { type KubeStatus, kubeStatusOf } from "../../../core/kube/status.ts";
 
 /**
- * Longest one call may take. A webhook has up to 30 s (timeoutSeconds), and after it the API server itself tries an eviction that collides with another
- * writer of the budget up to twenty times, 500 ms apart (EvictionsRetry in pkg/registry/core/pod/storage/eviction.go): both are to give up before we
- * do, as an eviction that we break off is not carried out.
+ * Timeout of one call. A webhook gets up to 30 s (timeoutSeconds), and the API server then retries a budget conflict up to 20 times, 500 ms apart
+ * (EvictionsRetry in pkg/registry/core/pod/storage/eviction.go). We must outlast both, because an aborted eviction is not carried out.
  */
 const CALL_DEADLINE_MS = 45_000;
 
 export type Answer =
   | { readonly kind: "accepted" }
-  /** Not there any more, or another pod of that name is. */
+  /** The pod is gone, or was replaced by one with the same name. */
   | { readonly kind: "gone" }
   /** A budget does not allow it now. */
   | { readonly kind: "budget"; readonly says: string; readonly afterMs: number | null }
-  /** An admission webhook refuses it now, or does not answer the API server. Those that move data first say so until they are done, each with a status of its own. */
+  /** An admission webhook denied it or did not respond. Webhooks that move data first keep denying until they finish, with any status code. */
   | { readonly kind: "denied"; readonly says: string; readonly afterMs: number | null }
-  /** The API server asks everybody to wait. */
+  /** The API server is throttling all requests. */
   | { readonly kind: "busy"; readonly says: string; readonly afterMs: number }
-  /** This one call failed by something that passes. */
+  /** This call hit a transient error. */
   | { readonly kind: "again"; readonly says: string }
-  /** Nobody answered; it may have been done all the same. */
+  /** No response. The eviction may still have happened. */
   | { readonly kind: "silence"; readonly says: string }
-  /** It will not be done however often we ask. */
+  /** A permanent failure, which retries won't fix. */
   | { readonly kind: "never"; readonly says: string };
 
-/** Asks once. Throws what ends the whole drain: no permission, credentials that are not accepted, an abort. */
+/** Makes one attempt. Throws errors that end the entire drain: no permission, rejected credentials or an abort. */
 export async function askToGo(
   kube: KubeClient,
   pod: { readonly namespace: string; readonly name: string; readonly uid: string },
@@ -53,7 +52,7 @@ function meaningOf(error: FiredrillError, status: KubeStatus): Answer {
   const says = status.message === "" ? errorLine(error) : status.message;
   const afterMs = status.retryAfterS === null ? null : status.retryAfterS * 1000;
   const cause = (reason: string): { readonly message: string } | undefined => status.causes.find((each) => each.reason === reason);
-  // Before all codes, which a webhook chooses as it likes.
+  // Check this first, because a webhook can return any status code.
   const denied = /(admission webhook "[^"]*" denied the request|failed calling webhook ).*/s.exec(says);
   if (denied !== null) return { kind: "denied", says: denied[0], afterMs };
   if (status.code === 404) return { kind: "gone" };
@@ -62,7 +61,7 @@ function meaningOf(error: FiredrillError, status: KubeStatus): Answer {
     if (budget !== undefined || /disruption budget/.test(says)) return { kind: "budget", says: budget?.message ?? says, afterMs };
     return { kind: "busy", says, afterMs: afterMs ?? 1000 };
   }
-  // Passes as soon as the disruption controller has caught up.
+  // Clears once the disruption controller catches up.
   if (status.code === 403 && /disruptions allowed is negative|DisruptedPods map too big/.test(says))
     return { kind: "budget", says, afterMs };
   // The namespace controller is going to delete the pod itself.

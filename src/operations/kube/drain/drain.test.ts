@@ -19,7 +19,7 @@ import type { Pod } from "../../../core/kube/objects.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { drainNodes } from "./drain.ts";
 
-describe("which pods go", () => {
+describe("pod selection", () => {
   const daemon = pod("agent", { meta: { ownerReferences: owner("DaemonSet", "agent") } });
   const emptyDir = pod("scratch", { spec: { nodeName: "node-1", volumes: [{ name: "cache", emptyDir: {} }] } });
   const lone = pod("lone", { meta: { ownerReferences: [] } });
@@ -27,7 +27,7 @@ describe("which pods go", () => {
     meta: { annotations: { "kubernetes.io/config.mirror": "x" }, ownerReferences: owner("Node", "node-1") },
   });
 
-  test("pods of DaemonSets and static pods stay where they are, and are named", async () => {
+  test("DaemonSet and static pods are skipped and listed", async () => {
     const kube = cluster([daemon, mirror, pod("web-1")]);
     kube.put("daemonsets", { metadata: { name: "agent", namespace: "demo" } });
     const result = await drain(kube);
@@ -44,7 +44,7 @@ describe("which pods go", () => {
     { what: "a pod whose DaemonSet is gone", pods: [daemon], options: {}, consent: "force", daemonSet: false },
     { what: "a pod with an emptyDir", pods: [emptyDir], options: {}, consent: "deleteEmptyDirData", daemonSet: false },
     { what: "a pod without a controller", pods: [lone], options: {}, consent: "force", daemonSet: false },
-  ])("$what is refused without $consent, before anything is evicted, and goes with it", async ({ pods, options, consent, daemonSet }) => {
+  ])("$what is refused up front without $consent, and accepted with it", async ({ pods, options, consent, daemonSet }) => {
     const kube = cluster([pod("web-1"), ...pods]);
     if (daemonSet) kube.put("daemonsets", { metadata: { name: "agent", namespace: "demo" } });
     await expect(drain(kube, options)).rejects.toMatchObject({
@@ -58,7 +58,7 @@ describe("which pods go", () => {
     expect(left(kube)).toEqual(daemonSet ? ["agent"] : []);
   });
 
-  test("finished pods go without anybody's consent", async () => {
+  test("finished pods are evicted without any consent flag", async () => {
     const done = { phase: "Succeeded" } as const;
     const kube = cluster([
       { ...daemon, status: done },
@@ -68,13 +68,13 @@ describe("which pods go", () => {
     expect(await drain(kube, { ignoreDaemonSets: false })).toMatchObject({ complete: true, evicted: 3 });
   });
 
-  test("a node without pods is drained; pods of other nodes are none of its business", async () => {
+  test("an empty node counts as drained, and pods on other nodes are untouched", async () => {
     const kube = cluster([pod("elsewhere", { spec: { nodeName: "node-2" } })]);
     expect(await drain(kube)).toMatchObject({ complete: true, evicted: 0, podCount: 0 });
     expect(left(kube)).toEqual(["elsewhere"]);
   });
 
-  test("deletes instead of evictions, when that is asked for, go past budgets", async () => {
+  test("disableEviction deletes pods, bypassing budgets", async () => {
     const kube = cluster(many(3), [budget("web", { disruptionsAllowed: 0 })]);
     const options = { ...OPTIONS, disableEviction: true };
     const [result] = await drainNodes(kube, ["node-1"], options, never, { ...QUICK, askAgainMs: 60_000 });
@@ -84,7 +84,7 @@ describe("which pods go", () => {
   });
 });
 
-describe("trouble", () => {
+describe("errors", () => {
   test.each([
     ["409", () => refusal(409, { reason: "Conflict" })],
     ["500", () => refusal(500, { reason: "InternalError", message: "etcdserver: leader changed" })],
@@ -105,20 +105,20 @@ describe("trouble", () => {
     expect(await drain(kube)).toMatchObject({ complete: true, evicted: 2, refusedOnce: 0 });
   });
 
-  test("Retry-After is honoured by everybody, not only by the one who was told", async () => {
+  test("Retry-After delays all evictions, not only the one that received it", async () => {
     const kube = cluster(many(4));
     const atMs: number[] = [];
     kube.onEvict = () => {
       atMs.push(monoMs());
       if (atMs.length === 1) throw refusal(429, { retryAfterS: 0.3 });
     };
-    // One at a time, so that nobody is under way yet.
+    // One at a time, so that no other call is in flight yet.
     await drainNodes(kube, ["node-1"], OPTIONS, never, { ...QUICK, free: 1 });
     expect(atMs).toHaveLength(5);
     expect((atMs[1] ?? 0) - (atMs[0] ?? 0)).toBeGreaterThanOrEqual(290);
   });
 
-  test("no permission ends it at once, with the API's sentence", async () => {
+  test("a missing permission ends the drain at once, with the API's message", async () => {
     const kube = cluster(many(3));
     kube.onEvict = () => {
       throw refusal(403, { message: 'pods "web-0" is forbidden: User "x" cannot create resource "pods/eviction"' }, "KUBE_FORBIDDEN");
@@ -130,7 +130,7 @@ describe("trouble", () => {
     expect(left(kube)).toHaveLength(3);
   });
 
-  test("an answer that no repetition would change is told for that pod, and the others go", async () => {
+  test("a permanent error is reported for its pod, and the others are evicted", async () => {
     const kube = cluster(many(3));
     kube.onEvict = ({ name }) => {
       if (name === "web-1") throw refusal(422, { message: "not so" });
@@ -142,7 +142,7 @@ describe("trouble", () => {
     });
   });
 
-  test("an API that goes silent half-way is asked until the time is over, and said to be silent", async () => {
+  test("an API that stops responding midway is retried until the timeout, then reported", async () => {
     const kube = cluster(many(5));
     let done = 0;
     kube.onEvict = () => {
@@ -157,7 +157,7 @@ describe("trouble", () => {
     expect(tries).toBeLessThan(20);
   });
 
-  test("an API that is back half-way is gone on with", async () => {
+  test("the drain continues when the API comes back", async () => {
     const kube = cluster(many(5));
     let asked = 0;
     kube.onEvict = () => {
@@ -169,13 +169,13 @@ describe("trouble", () => {
     expect(await drain(kube)).toMatchObject({ complete: true, evicted: 5 });
   });
 
-  test("an API that never answered has nothing to say about the node: that is thrown", async () => {
+  test("the drain throws if the API never responded", async () => {
     const kube = cluster(many(1));
     for (const server of kube.servers) kube.down.add(server);
     await expect(drain(kube, { timeoutMs: 300 })).rejects.toMatchObject({ code: "KUBE_UNREACHABLE" });
   });
 
-  test("an abort ends it by its own reason, and leaves no call behind", async () => {
+  test("an abort ends the drain with its reason and leaves no call running", async () => {
     const kube = cluster(many(2));
     const stop = new AbortController();
     const hanging: FakeKube = {
@@ -191,7 +191,7 @@ describe("trouble", () => {
     await expect(draining).rejects.toThrow("enough");
   });
 
-  test("a mistake of ours is not taken for an answer", async () => {
+  test("an internal error is not mistaken for an API response", async () => {
     const kube = cluster(many(1));
     kube.onEvict = () => {
       throw new TypeError("a bug");
@@ -199,7 +199,7 @@ describe("trouble", () => {
     await expect(drain(kube)).rejects.toThrow("a bug");
   });
 
-  test("a node that vanishes is drained, and the evidence says why", async () => {
+  test("a node that vanishes counts as drained, and the evidence records why", async () => {
     const kube = cluster(many(2), [budget("web", { disruptionsAllowed: 0 })]);
     const draining = drain(kube);
     await sleep(30, never);
@@ -212,8 +212,8 @@ describe("trouble", () => {
   });
 });
 
-describe("until they are gone", () => {
-  /** A kube whose evicted pods stay, terminating, until they are dropped. */
+describe("waiting for termination", () => {
+  /** A fake API whose evicted pods stay terminating until they are dropped. */
   function slowly(kube: FakeKube, finalizers: readonly string[] = []): FakeKube {
     return {
       ...kube,
@@ -230,7 +230,7 @@ describe("until they are gone", () => {
     };
   }
 
-  test("an accepted pod is waited for, and not asked again", async () => {
+  test("an evicted pod is waited for, and not evicted again", async () => {
     const kube = cluster(many(2));
     const draining = drain(slowly(kube));
     await sleep(200, never);
@@ -242,7 +242,7 @@ describe("until they are gone", () => {
     expect(evictions(kube)).toHaveLength(2);
   });
 
-  test("a pod that somebody else deletes meanwhile is waited for like ours", async () => {
+  test("a pod deleted by another client is also waited for", async () => {
     const kube = cluster(many(1), [budget("web", { disruptionsAllowed: 0 })]);
     const draining = drain(kube, { timeoutMs: 250 });
     await sleep(20, never);
@@ -263,7 +263,7 @@ describe("until they are gone", () => {
     expect(result.blocked[0]?.why).toBe("is being deleted, and its kubelet has not ended it yet (its grace period is 30 s)");
   });
 
-  test("a pod that was terminating already is waited for, and asked only to be quicker", async () => {
+  test("an already terminating pod is waited for, and evicted only to shorten its grace period", async () => {
     const leaving = pod("web-0", { meta: { deletionTimestamp: "2026-01-01T00:00:00Z" } });
     const kube = cluster([leaving]);
     expect(await drain(slowly(kube), { timeoutMs: 150 })).toMatchObject({ complete: false });
@@ -272,7 +272,7 @@ describe("until they are gone", () => {
     expect(evictions(kube)).toEqual(["evict pods demo/web-0 grace 1"]);
   });
 
-  test("a pod of the same name that comes back to the node is another: told, not evicted", async () => {
+  test("a new pod with the same name on the node is reported, not evicted", async () => {
     const kube = cluster(many(2));
     kube.onChange = (type, resource, object) => {
       if (type === "DELETED" && resource === "pods" && object.metadata.name === "web-0") kube.put("pods", pod("web-0"));
@@ -283,13 +283,13 @@ describe("until they are gone", () => {
     expect(left(kube)).toEqual(["web-0"]);
   });
 
-  test("a pod whose place was taken by another one before it was asked counts as gone", async () => {
+  test("a pod that was replaced before its eviction counts as gone", async () => {
     const kube = cluster(many(1));
     const late: FakeKube = { ...kube, watch: () => ({ [Symbol.dispose]: () => undefined }), evict: async () => false };
     expect(await drain(late)).toMatchObject({ complete: true, evicted: 1 });
   });
 
-  test("a watch that is lost is helped out by lists", async () => {
+  test("a lost watch falls back to lists", async () => {
     const kube = cluster(many(1));
     const deaf: FakeKube = {
       ...slowly(kube),
@@ -305,7 +305,7 @@ describe("until they are gone", () => {
   });
 });
 
-test("several nodes are drained at once, share a budget's lane, and are told apart", async () => {
+test("several nodes drain concurrently, share a budget's lane and get separate results", async () => {
   const kube = cluster([
     ...many(4),
     ...many(4).map((each) => ({ ...each, metadata: { ...each.metadata, name: `b-${each.metadata.name}` }, spec: { nodeName: "node-2" } })),

@@ -1,4 +1,4 @@
-// Draining nodes as kubectl drain does, with its rules and refusals, driven by watches instead of sleeps.
+// Drains nodes with the rules and refusals of kubectl drain, but driven by watches instead of sleeps.
 
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { DrainConsent } from "../../../core/kube/drain-filter.ts";
@@ -14,9 +14,9 @@ import { type DrainResult, type NodeDrained, resultOf } from "./result.ts";
 export type { DrainResult } from "./result.ts";
 
 export interface DrainOptions extends DrainConsent {
-  /** Plain deletes, which no budget is asked about. */
+  /** Use plain deletes, which bypass budgets. */
   readonly disableEviction: boolean;
-  /** Null: each pod's own. */
+  /** Null uses each pod's own. */
   readonly gracePeriodSeconds: number | null;
   readonly timeoutMs: number;
 }
@@ -33,9 +33,9 @@ export async function drainNode(
 }
 
 /**
- * Evicts what is on these nodes, all at once and within the budgets, and waits until it is gone. Ends at `timeoutMs` with what is left in
- * the result. Throws when it may not begin (DRAIN_REFUSED: nothing was evicted), when the API refuses us (KUBE_FORBIDDEN,
- * KUBE_UNAUTHORIZED), when it never answered at all, or by the signal's reason.
+ * Evicts the pods on these nodes concurrently, within their budgets, and waits until they are gone. At `timeoutMs` it returns, listing the remaining
+ * pods. Throws DRAIN_REFUSED before evicting anything, KUBE_FORBIDDEN or KUBE_UNAUTHORIZED if the API refuses us, an error if the API never
+ * responded, or the signal's reason.
  */
 export async function drainNodes(
   kube: KubeClient,
@@ -49,7 +49,7 @@ export async function drainNodes(
   const namespaces = [...new Set(plan.nodes.flatMap(({ evict }) => evict.map(({ metadata }) => metadata.namespace ?? "")))];
   const bell = openBell();
   let news: (budget: string | null) => void = () => undefined;
-  // Plain deletes ask no budget.
+  // Plain deletes bypass budgets.
   using budgets = followBudgets(kube, namespaces, options.disableEviction ? null : plan.budgets, (budget) => {
     news(budget);
     bell.ring();
@@ -79,7 +79,7 @@ interface Work {
   readonly options: DrainOptions;
 }
 
-/** Until all are over or the time is. */
+/** Runs until every pod is finished or the timeout is reached. */
 async function evictAll({ kube, all, lanes, isOver, bell, endsMs, options }: Work, signal: AbortSignal): Promise<void> {
   const calls = new AbortController();
   const flying = new Set<Promise<void>>();
@@ -98,7 +98,7 @@ async function evictAll({ kube, all, lanes, isOver, bell, endsMs, options }: Wor
       note(one, answer);
       lanes.answered(one, answer);
     } catch (error) {
-      // Calls that are broken off by the end of the drain have nothing to say.
+      // Ignore errors from calls aborted by the end of the drain.
       if (!calls.signal.aborted) broken ??= error instanceof Error ? error : new Error(String(error));
     }
     bell.ring();
@@ -155,7 +155,7 @@ function note(one: Leaver, answer: Answer): void {
 
 interface Bell {
   readonly ring: () => void;
-  /** Until it rings, also if it has rung since the last wait, or the time is over. */
+  /** Waits for a ring or the timeout. Returns immediately if it has rung since the last wait. */
   readonly wait: (ms: number) => Promise<void>;
 }
 
@@ -164,7 +164,7 @@ function openBell(): Bell {
   return {
     ring: () => rung.abort(),
     wait: async (ms) => {
-      // An aborted sleep is the bell.
+      // Ringing aborts the sleep.
       await sleep(ms, rung.signal).catch(() => undefined);
       rung = new AbortController();
     },
