@@ -1,18 +1,18 @@
 // For every drill: the runner dies by SIGKILL while the fault is in, and `recover` makes the cluster what it was.
 import { appendFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { root } from "./support/cli.ts";
 import { type EtcdLab, heldStep, killedPlaybook, type Seen, startEtcdLab } from "./support/etcd-lab.ts";
 import { expectBrokenThenRestored, holding, killAt } from "./support/killing.ts";
+import { shareLab } from "./support/share-lab.ts";
 
 let lab: EtcdLab;
 let before: Seen;
-beforeAll(async () => {
-  lab = await startEtcdLab();
+shareLab(startEtcdLab, async (started) => {
+  lab = started;
   before = await lab.see();
 });
-afterAll(() => lab?.[Symbol.asyncDispose]());
 
 interface Case {
   readonly drill: string;

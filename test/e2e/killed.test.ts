@@ -1,18 +1,18 @@
 // The central promise on a real cluster: the runner dies by SIGKILL, and what it broke is put back, by `recover` or by nobody at all.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { pause } from "./support/cli.ts";
 import { type EtcdLab, heldStep, killedPlaybook, type Seen, startEtcdLab } from "./support/etcd-lab.ts";
 import { expectBrokenThenRestored, holding, killAt } from "./support/killing.ts";
+import { shareLab } from "./support/share-lab.ts";
 
 let lab: EtcdLab;
 let before: Seen;
-beforeAll(async () => {
-  lab = await startEtcdLab();
+shareLab(startEtcdLab, async (started) => {
+  lab = started;
   before = await lab.see();
 });
-afterAll(() => lab?.[Symbol.asyncDispose]());
 
 test("while the quorum is lost: recover restores it, once, and the report says so", async () => {
   await killAt(lab.cli, holding, killedPlaybook("killed", heldStep("etcd-quorum-loss")));

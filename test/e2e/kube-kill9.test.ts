@@ -1,13 +1,14 @@
 // For every drill of a Kubernetes control plane: the runner dies by SIGKILL while the fault is in, and `recover` makes the cluster what it was.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { Capability } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import { needs } from "../support/needs.ts";
 import { eventsOf, pause } from "./support/cli.ts";
 import { expectBrokenThenRestored, holding, KILLED_HOLD, killAt } from "./support/killing.ts";
 import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
+import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
@@ -54,11 +55,10 @@ const cases: readonly (readonly [drill: string, what: string, method: string])[]
 describe("kill -9 while the fault is in, then recover", needs(missing), () => {
   let lab: KubeLab;
   let before: Seen;
-  beforeAll(async () => {
-    lab = await startKubeLab();
+  shareLab(startKubeLab, async (started) => {
+    lab = started;
     before = await lab.see();
   });
-  afterAll(() => lab?.[Symbol.asyncDispose]());
 
   test.each(cases)("%s, %s", async (_drill, _what, method) => {
     await pause(1000);

@@ -1,22 +1,25 @@
 // Every playbook that is shipped for a Kubernetes control plane, run on the real programs as its reader would: on one target that stays.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
 import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 import { expectPassed, KUBE_PLAYBOOKS, runShipped } from "./support/playbooks.ts";
+import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
 describe("playbooks of Kubernetes", needs(missing), () => {
   let lab: KubeLab;
   let before: Seen;
-  beforeAll(async () => {
-    // api-nospace fills it: as small as that playbook asks for.
-    lab = await startKubeLab(["--quota", "32MiB"]);
-    before = await lab.see();
-  });
-  afterAll(() => lab?.[Symbol.asyncDispose]());
+  // api-nospace fills it: as small as that playbook asks for.
+  shareLab(
+    () => startKubeLab(["--quota", "32MiB"]),
+    async (started) => {
+      lab = started;
+      before = await lab.see();
+    },
+  );
 
   test.each(KUBE_PLAYBOOKS)("%s passes, its effects proved, everything put back", { timeout: 300_000 }, async (name) => {
     const ended = await runShipped(lab.cli, name, "--target", "local:lab");

@@ -5,13 +5,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { openKube } from "../../src/clients/kube/client.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
 import { pause } from "./support/cli.ts";
 import { holding, KILLED_HOLD, killAt } from "./support/killing.ts";
 import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
+import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
@@ -32,11 +33,10 @@ describe("trouble", needs(missing), () => {
   let lab: KubeLab;
   let before: Seen;
   const signal = AbortSignal.timeout(1_500_000);
-  beforeAll(async () => {
-    lab = await startKubeLab();
+  shareLab(startKubeLab, async (started) => {
+    lab = started;
     before = await lab.see();
   });
-  afterAll(() => lab?.[Symbol.asyncDispose]());
 
   const act = async (op: "component.stop" | "component.start" | "component.pause" | "component.resume"): Promise<void> => {
     await using target = await openLocal({ home: lab.cli.home, name: "lab" }, signal);

@@ -1,5 +1,5 @@
 // What drills of a control plane may not do: pass without having happened, or pass with a promise broken.
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { loadRegistry } from "../../src/app/registry.ts";
 import type { Drill } from "../../src/core/drill.ts";
 import { drills } from "../../src/drills/index.ts";
@@ -9,6 +9,7 @@ import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
 import { eventsOf, pause } from "./support/cli.ts";
 import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
+import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
@@ -25,11 +26,10 @@ describe("verdicts", needs(missing), () => {
   let lab: KubeLab;
   let before: Seen;
   const signal = AbortSignal.timeout(1_500_000);
-  beforeAll(async () => {
-    lab = await startKubeLab();
+  shareLab(startKubeLab, async (started) => {
+    lab = started;
     before = await lab.see();
   });
-  afterAll(() => lab?.[Symbol.asyncDispose]());
 
   /** Nothing of the drill happens, everything around it does. */
   const idle = (drill: Drill): Drill => ({
