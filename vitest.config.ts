@@ -1,41 +1,50 @@
 import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
+import { UNIT_FILES } from "./scripts/tests/unit-files.ts";
 
 const e2e = (...names: readonly string[]): string[] => names.map((name) => `test/e2e/${name}.test.ts`);
 
-/** A handful of real drills, which `npm test` runs: everything of the demo, a leader's crash, a restore, `kill -9` and `recover`. */
+/** The real drills that `npm test` runs: the demo, a leader's crash, a restore, `kill -9` and `recover`. */
 const DRILLS = e2e("demo", "killed", "leader-crash", "total-loss");
-/** Of those, what another etcd does another way: CI has an old one for `npm test`, and the newest for all else. */
-const AGAIN: ReadonlySet<string> = new Set(e2e("total-loss"));
+/** Drills that differ between etcd versions. CI runs `npm test` with an old etcd, and these again with the newest. */
+const ON_BOTH_ETCDS: ReadonlySet<string> = new Set(e2e("total-loss"));
 
-/**
- * What is compared with a clock, or with somebody who measured it without us. With something beside it on two cores it would measure that, and runs would end
- * as inconclusive, because this machine stood still: rightly, and no test of what they are for.
- */
+/** Files that compare times with a clock or an independent prober. Other load on two cores would make their runs inconclusive. */
 const ALONE = e2e("independent-prober", "kube-outage", "probes");
 
-/** What needs a cluster of its own for a few minutes, or none. */
+/** Files that need their own cluster for only a few minutes, or none. */
 const KIND_SMALL = ["delay", "target", "volumes"].map((name) => `test/kind/${name}.test.ts`);
 
 /** Files that start a Kubernetes control plane or build a package. Two of them at once starve each other on two cores, and drills miss their limits. */
 const HEAVY = e2e("kube-*", "local-kubernetes", "check", "permissions", "rehearse-backup", "bad-snapshots", "installed", "standalone");
 
-/** Files of the suites e2e and e2e-heavy whose turn it is not in CI. */
+/** Files of e2e and e2e-heavy that this CI run leaves out. */
 const LEFT_OUT = e2e(...(process.env["FIREDRILL_TEST_WITHOUT"]?.match(/\S+/g) ?? []));
 
-/** Real processes and elections on a shared machine: in CI a test that failed is tried once more, and the reporter says that it was. */
-const TRIES_AGAIN = process.env["CI"] === undefined ? 0 : 1;
+/** Real elections on a shared machine can miss a limit, so CI retries once. scripts/test.ts names such a test as flaky. */
+const RETRIES = process.env["CI"] === undefined ? 0 : 1;
 
 /** Tests on real clusters: one file at a time unless said otherwise. */
 const real = {
   globalSetup: ["test/setup-etcd.ts", "test/e2e/setup.ts"],
   pool: "forks" as const,
   maxWorkers: 1,
-  retry: TRIES_AGAIN,
-  // A whole cluster is compared with what it was: a failure has to say which part of it differs, also where only its message is kept.
+  retry: RETRIES,
+  // Tests compare entire cluster states, and the failure message alone must show the difference.
   chaiConfig: { truncateThreshold: 0 },
   testTimeout: 180_000,
   hookTimeout: 180_000,
+};
+
+/** These tests are never retried: in this product a race is a bug. */
+const withoutCluster = {
+  sequence: { groupOrder: 0 },
+  globalSetup: ["test/setup-etcd.ts"],
+  pool: "forks" as const,
+  // Much of the time is spent waiting for processes and polls.
+  maxWorkers: 2 * availableParallelism(),
+  // Generous, because a busy machine must not fail a test.
+  testTimeout: 30_000,
 };
 
 const pages = { pool: "forks" as const, maxWorkers: 1, testTimeout: 60_000, hookTimeout: 60_000 };
@@ -46,15 +55,18 @@ export default defineConfig({
       {
         test: {
           name: "unit",
-          sequence: { groupOrder: 0 },
+          include: UNIT_FILES,
+          ...withoutCluster,
+          // Importing the source again for each file would cost more than the tests themselves.
+          isolate: false,
+        },
+      },
+      {
+        test: {
+          name: "integration",
           include: ["src/**/*.test.ts", "test/*.test.ts"],
-          pool: "forks",
-          globalSetup: ["test/setup-etcd.ts"],
-          // Much of the time is waiting: for processes, and for looks some time apart.
-          maxWorkers: 2 * availableParallelism(),
-          // Some start real processes: on a busy machine they take their time, and that is not what they test.
-          testTimeout: 30_000,
-          retry: TRIES_AGAIN,
+          exclude: UNIT_FILES,
+          ...withoutCluster,
         },
       },
       {
@@ -63,7 +75,7 @@ export default defineConfig({
           sequence: { groupOrder: 5 },
           include: DRILLS,
           ...real,
-          // Of newcomers, on whatever else their machine does: a drill that could not be measured is run again, and the reporter says so.
+          // A developer's machine may be too busy to measure a drill, so these are also retried outside CI.
           retry: 1,
         },
       },
@@ -72,7 +84,7 @@ export default defineConfig({
           name: "e2e",
           sequence: { groupOrder: 1 },
           include: ["test/e2e/**/*.test.ts"],
-          exclude: [...DRILLS.filter((name) => !AGAIN.has(name)), ...HEAVY, ...ALONE, ...LEFT_OUT],
+          exclude: [...DRILLS.filter((name) => !ON_BOTH_ETCDS.has(name)), ...HEAVY, ...ALONE, ...LEFT_OUT],
           ...real,
         },
       },

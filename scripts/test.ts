@@ -1,12 +1,12 @@
 // Runs test suites, each in its own process, and prints the skipped tests, the failures and the totals.
-//   npm test                           the quick ones: units, the report in a browser, a handful of real drills
-//   npm run test:all                   every one (--full)
+//   npm test                           the quick suites: unit, integration, the report in a browser, a few real drills
+//   npm run test:all                   every suite (--full)
 //   npm test -- --project e2e          one, or several
 //   npm test -- --project kind --all   kind, or ssh, with every control of every drill
-//   npm test -- --minutes 75           no more than so long in all: what does not get its turn has failed
-//   npm test -- --failed lint          something before them failed: counted, and the whole has failed
-//   npm test -- --sums FILE            counts in what the file holds, and leaves the sums there for the next one
-//   npm test -- --label TEXT           is said with each suite, for runs that are summed up
+//   npm test -- --minutes 75           total time limit; a suite that gets no time fails
+//   npm test -- --failed lint          counts an earlier step as failed
+//   npm test -- --sums FILE            adds the results in the file to the totals, and writes them back
+//   npm test -- --label TEXT           is printed after each suite's name
 // Everything else goes to vitest, such as a file's name or -t, and is looked for in every suite.
 import { type ChildProcess, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { measureStolenPercent } from "./tests/cpu.ts";
-import { linesOf, type Sum } from "./tests/results.ts";
+import { type Sum, summaryLines } from "./tests/results.ts";
 import { runSuite } from "./tests/run-suite.ts";
 import { ALL_OF_KIND, SUITES, type Suite } from "./tests/suites.ts";
 
@@ -58,7 +58,7 @@ let interrupted = false;
 for (const signal of ["SIGINT", "SIGTERM"] as const) {
   process.on(signal, () => {
     interrupted = true;
-    // Ctrl-C on a terminal reaches vitest by itself; a second one would keep it from tidying up.
+    // Ctrl-C on a terminal reaches vitest by itself; a second one would abort its cleanup.
     if (signal !== "SIGINT" || process.stdin.isTTY !== true) for (const child of running) child.kill(signal);
   });
 }
@@ -68,11 +68,11 @@ const sums: Sum[] = file !== undefined && existsSync(file) ? (JSON.parse(readFil
 const before = (values.failed as readonly string[] | undefined) ?? [];
 if (before.length > 0) sums.push({ suite: "before the tests", passed: 0, failed: before, skipped: [], tookMs: 0, busyPercent: 0 });
 const chosen = SUITES.filter(({ name }) => wanted.includes(name));
-// Two suites that build at the same time would take dist away from one another. When it fails, each of them tries again, and says what is wrong.
+// Build once, because concurrent builds would delete each other's dist. If this fails, each suite builds again and prints the error.
 const prepare = fileURLToPath(new URL("prepare.js", import.meta.url));
 const isBuilt = chosen.some(({ built }) => built === true) && spawnSync(process.execPath, [prepare]).status === 0;
 
-/** `output`: a file for what it prints; null for the terminal. */
+/** `output` is a log file, or null for the terminal. */
 async function run({ name: suite, minutes, maxStolenPercent }: Suite, output: string | null): Promise<Sum> {
   const stolenPercent = maxStolenPercent === undefined ? 0 : await measureStolenPercent();
   if (stolenPercent > (maxStolenPercent ?? 0)) {
@@ -103,18 +103,18 @@ for (const suite of chosen) {
   if (interrupted) break;
   if (suite.beside !== undefined && wanted.includes(suite.beside)) continue;
   const others = chosen.filter(({ beside }) => beside === suite.name);
-  const outputOf = ({ name }: Suite): string => join(folder, `${name}.log`);
+  const logFile = ({ name }: Suite): string => join(folder, `${name}.log`);
   const runOthers = async (): Promise<readonly Sum[]> => {
     const done: Sum[] = [];
-    for (const other of others) if (!interrupted) done.push(await run(other, outputOf(other)));
+    for (const other of others) if (!interrupted) done.push(await run(other, logFile(other)));
     return done;
   };
   const [sum, besides] = await Promise.all([run(suite, null), runOthers()]);
-  // Two that print at once cannot be read.
-  for (const file of others.map(outputOf)) if (existsSync(file)) console.log(readFileSync(file, "utf8"));
+  // Interleaved output is unreadable, so these logs are printed afterwards.
+  for (const file of others.map(logFile)) if (existsSync(file)) console.log(readFileSync(file, "utf8"));
   sums.push(sum, ...besides);
 }
 rmSync(folder, { recursive: true, force: true });
 if (file !== undefined) writeFileSync(file, JSON.stringify(sums));
-console.log(linesOf(sums).join("\n"));
+console.log(summaryLines(sums).join("\n"));
 process.exitCode = interrupted || sums.some(({ failed }) => failed.length > 0) ? 1 : 0;

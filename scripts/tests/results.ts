@@ -1,9 +1,9 @@
-// What vitest wrote down of a suite, and how it is told at the end.
+// Reads vitest's report of a suite, and formats the final summary.
 
 import { formatDuration } from "../../src/util/duration.ts";
 import { groupBy } from "../../src/util/group-by.ts";
 
-/** Of each failure at the end, so that the end of a log that was cut still says what was wrong: what a program printed says it in its last lines. */
+/** Lines of each failure that the summary repeats, so that the tail of a truncated log still explains it. */
 const FIRST_LINES = 4;
 const LAST_LINES = 12;
 
@@ -26,43 +26,49 @@ export interface Report {
 export interface Skipped {
   readonly name: string;
   readonly file: string;
-  /** Null when it did not say. */
+  /** Null if the test gave no reason. */
   readonly why: string | null;
 }
 
 export interface Results {
   readonly passed: number;
-  /** Each with what is to be said of it. */
+  /** Name and shortened message of each failure. */
   readonly failed: readonly string[];
   readonly skipped: readonly Skipped[];
+  /** Tests that passed only on their retry, with the first failure. They also count as passed. */
+  readonly flaky?: readonly string[];
 }
 
 export interface Sum extends Results {
   readonly suite: string;
   readonly tookMs: number;
-  /** Of all cores, also for others; 0 to 100. */
+  /** Load of all cores, including other processes; 0 to 100. */
   readonly busyPercent: number;
   /** CPU time that a virtual machine's host gave to others. Much of it makes real drills miss their limits. */
   readonly stolenPercent?: number;
 }
 
-export function resultsOf(suite: string, { numPassedTests, testResults }: Report): Results {
+export function readResults(suite: string, { numPassedTests, testResults }: Report): Results {
   const failed: string[] = [];
+  const flaky: string[] = [];
   const skipped: Skipped[] = [];
   for (const file of testResults) {
-    for (const { fullName, status, failureMessages, meta } of file.assertionResults) {
-      if (status === "failed") failed.push(`${suite}: ${fullName}\n${shortened(failureMessages?.map(withoutStack).join("\n") ?? "")}`);
+    for (const { fullName, status, failureMessages = [], meta } of file.assertionResults) {
+      const failure = `${suite}: ${fullName}\n${shortened(failureMessages.map(withoutStack).join("\n"))}`;
+      if (status === "failed") failed.push(failure);
       else if (status !== "passed") skipped.push({ name: fullName, file: file.name, why: meta?.why ?? null });
+      // vitest keeps the errors of earlier attempts on a test that passed in the end.
+      else if (failureMessages.length > 0) flaky.push(failure);
     }
-    // One that could not be loaded, or whose hooks failed, has no failed test.
+    // A file that could not be loaded, or whose hooks failed, has no failed test.
     if (file.status === "failed" && !file.assertionResults.some(({ status }) => status === "failed")) {
       failed.push(`${suite}: ${file.name}\n${shortened(file.message)}`);
     }
   }
-  return { passed: numPassedTests, failed, skipped };
+  return { passed: numPassedTests, failed, skipped, flaky };
 }
 
-/** All of it but where it was called from, beyond the test itself. */
+/** Drops all stack frames but the first. */
 function withoutStack(text: string): string {
   const lines = text.split("\n");
   const isFrame = (line: string): boolean => /^\s+at .*:\d+:\d+\)?$/.test(line);
@@ -76,17 +82,20 @@ function shortened(text: string): string {
   return (leftOut > 1 ? [...lines.slice(0, FIRST_LINES), `     … ${leftOut} lines …`, ...lines.slice(-LAST_LINES)] : lines).join("\n");
 }
 
-/** What was skipped, a line for each reason; what failed; a line for each suite; and on the last line the sum of all of it. */
-export function linesOf(sums: readonly Sum[]): readonly string[] {
+/** Skipped, flaky and failed tests, then a line for each suite. The last line is the total, in a fixed format that CI reads. */
+export function summaryLines(sums: readonly Sum[]): readonly string[] {
   const total = (pick: (sum: Sum) => number): number => sums.reduce((sum, each) => sum + pick(each), 0);
+  const allFlaky = sums.flatMap(({ flaky = [] }) => flaky);
   return [
     ...sums.flatMap(skippedLines),
+    ...allFlaky.map((text) => `!! FLAKY: ${text}`),
     ...sums.flatMap(({ failed }) => failed.map((text) => `!! FAILED: ${text}`)),
-    ...sums.map(({ suite, passed, failed, skipped, tookMs, busyPercent, stolenPercent = 0 }) => {
+    ...sums.map(({ suite, passed, failed, skipped, flaky = [], tookMs, busyPercent, stolenPercent = 0 }) => {
       const stolen = stolenPercent < 1 ? "" : `, ${stolenPercent.toFixed(0)} % taken by the host`;
-      const counts = `${passed} passed, ${failed.length} failed, ${skipped.length} skipped`;
+      const counts = `${passed} passed${flaky.length === 0 ? "" : ` (${flaky.length} flaky)`}, ${failed.length} failed, ${skipped.length} skipped`;
       return `   ${suite}: ${counts} in ${formatDuration(tookMs)}, CPUs ${busyPercent.toFixed(0)} % busy${stolen}`;
     }),
+    ...(allFlaky.length === 0 ? [] : [`${allFlaky.length} flaky: passed only on a retry`]),
     `${total((sum) => sum.passed)} passed, ${total((sum) => sum.failed.length)} failed, ${total((sum) => sum.skipped.length)} skipped`,
   ];
 }

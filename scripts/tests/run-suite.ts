@@ -1,23 +1,23 @@
-// One suite in a process of its own, with a limit after which it hangs.
+// Runs one suite in its own process, with a time limit.
 import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, closeSync, existsSync, openSync, readdirSync, readFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { cpuTicks } from "./cpu.ts";
-import { type Report, resultsOf, type Sum } from "./results.ts";
+import { type Report, readResults, type Sum } from "./results.ts";
 
 const vitest = fileURLToPath(new URL("../../node_modules/vitest/vitest.mjs", import.meta.url));
 
 export interface SuiteRun {
   readonly suite: string;
   readonly limitMs: number;
-  /** Where vitest's results go. */
+  /** Folder for vitest's results. */
   readonly folder: string;
   /** For vitest: a file's name, -t. */
   readonly args: readonly string[];
   readonly env: NodeJS.ProcessEnv;
-  /** A file for what it prints; null for the terminal. */
+  /** Output file; null for the terminal. */
   readonly output: string | null;
   readonly onStart: (child: ChildProcess) => void;
 }
@@ -54,7 +54,7 @@ export async function runSuite({ suite, limitMs, folder, args, env, output, onSt
   const busyPercent = (100 * (used.busy - ticks.busy)) / Math.max(1, used.all - ticks.all);
   const stolenPercent = (100 * (used.stolenMs - ticks.stolenMs)) / (tookMs * cpus().length);
   const read = existsSync(results)
-    ? resultsOf(suite, JSON.parse(readFileSync(results, "utf8")) as Report)
+    ? readResults(suite, JSON.parse(readFileSync(results, "utf8")) as Report)
     : { passed: 0, failed: [], skipped: [] };
   const failed = [...read.failed];
   if (hung) failed.push(`${suite}: did not end within ${Math.round(limitMs / 60_000)} min`);
@@ -63,7 +63,7 @@ export async function runSuite({ suite, limitMs, folder, args, env, output, onSt
   return { suite, ...read, failed, tookMs, busyPercent, stolenPercent };
 }
 
-/** Pids and command lines of what a process has started, as far as its parents still live; nothing where there is no /proc. */
+/** Pids and command lines of a process and its descendants; empty without /proc. */
 function descendants(root: number): readonly string[] {
   if (!existsSync("/proc")) return [];
   const all = readdirSync("/proc")

@@ -1,12 +1,12 @@
-// The suites there are: projects of vitest.config.ts, in the order in which they run.
+// The test suites, in running order. Each is a project of vitest.config.ts.
 
 export interface Suite {
   readonly name: string;
-  /** After which it hangs for sure: about three times what it takes on two cores. */
+  /** Time limit: about three times what the suite takes on two cores. */
   readonly minutes: number;
   /** Part of `npm test`. */
   readonly quick?: true;
-  /** Starts what is built in dist, which is built once for all of them. */
+  /** Needs dist, which is built once for all suites. */
   readonly built?: true;
   /** A suite that this one runs beside, when both are asked for. */
   readonly beside?: string;
@@ -16,6 +16,7 @@ export interface Suite {
 
 export const SUITES: readonly Suite[] = [
   { name: "unit", minutes: 15, quick: true },
+  { name: "integration", minutes: 15, quick: true },
   { name: "browser", minutes: 10, quick: true },
   { name: "drills", minutes: 15, quick: true, built: true },
   { name: "samples", minutes: 10 },
@@ -29,5 +30,5 @@ export const SUITES: readonly Suite[] = [
   { name: "fleet", minutes: 20, built: true },
 ];
 
-/** `--all` of kind, ssh, pod or fleet, minutes. */
+/** Time limit in minutes of kind, ssh, pod or fleet with `--all`. */
 export const ALL_OF_KIND = 180;
