@@ -1,5 +1,6 @@
 // The gRPC channel to one etcd member.
 import type { EtcdCallError } from "./errors.ts";
+import type { Service } from "./wire.ts";
 
 /** A streaming call. `onEnd` receives the error, or null if the server ended the stream, and may fire more than once. */
 export interface EtcdStream<T> extends AsyncIterable<T> {
