@@ -1,4 +1,4 @@
-// Marked values go in by every door, and are looked for in every file, on the terminal and in every process's arguments.
+// Feeds marked secrets in through every channel, then searches for them in all files, terminal output and process arguments.
 
 import { once } from "node:events";
 import { readdirSync, readFileSync, statSync } from "node:fs";
@@ -30,7 +30,7 @@ await prove("secrets", 1, async () => {
   const keys = readdirSync(join(dir, "pki")).filter((name) => name.endsWith(".key"));
   const keyLines = keys.map((name) => [`key ${name}`, readFileSync(join(dir, "pki", name), "utf8").split("\n")[2] ?? ""] as const);
 
-  // An API server that refuses, and repeats what it was sent.
+  // An API server that rejects every request and echoes the credentials it received.
   const [key, cert] = ["key", "crt"].map((ending) =>
     readFileSync(join(dir, "pki", (keys.find((name) => !name.startsWith("ca")) ?? "").replace(/key$/, ending))),
   );
@@ -97,7 +97,7 @@ await prove("secrets", 1, async () => {
   using _watching = every(10, () => {
     for (const pid of readdirSync("/proc").filter((name) => /^\d+$/.test(name))) {
       const args = textOf(`/proc/${pid}/cmdline`);
-      // What the user typed is in the arguments of the command itself.
+      // Skip the command itself, whose arguments contain what the user typed.
       if (!args.includes("\0--set\0")) places.set(`the arguments ${args.replaceAll("\0", " ").slice(0, 80)}`, args);
     }
   });

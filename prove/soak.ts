@@ -1,4 +1,4 @@
-// Many drills in a row by one runner on one target: does anything grow?
+// Runs many drills in a row with one runner on one target, and checks for resource leaks.
 import { readdirSync } from "node:fs";
 import { processUsage, startLab } from "./labs.ts";
 import { playbook, prove } from "./result.ts";
@@ -9,7 +9,7 @@ const DRILLS = [
   "etcd-partition, with: { isolate: follower }",
   "etcd-snapshot",
 ];
-/** Node collects garbage when it likes. */
+/** Allows for Node's unpredictable garbage collection. */
 const MAX_GROWTH = 1.3;
 
 await prove("soak", 200, async ({ count, on }) => {
@@ -20,7 +20,7 @@ await prove("soak", 200, async ({ count, on }) => {
   );
   const { child, ended } = cli.start(["run", "--json", "--target", lab.target, ...files]);
   const samples: Readonly<Record<string, number>>[] = [];
-  // At the same point of each drill.
+  // Sample at the same point of each drill.
   child.stdout?.on("data", (chunk: Buffer) => {
     if (!chunk.includes('"type":"run.started"')) return;
     const home = readdirSync(cli.home, { recursive: true, encoding: "utf8" }).filter((name) => !name.includes("/members/"));

@@ -1,4 +1,4 @@
-// Loaded into the runner: stops it right after it has journaled the line that FIREDRILL_STOP_AT matches, so that a death hits exactly there.
+// Preloaded into the runner. Freezes it right after it journals the line matching FIREDRILL_STOP_AT, so that a crash hits exactly there.
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 

@@ -1,4 +1,4 @@
-// Outages and losses of known size, against what the reports say.
+// Compares reports with outages and data losses of known size.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -18,13 +18,13 @@ const BUSY_LOOPS = 8;
 const LOSSES = 5;
 const STALLS = 12;
 
-/** `error`: ours minus the truth, in probe intervals. */
+/** `error` is the reported minus the true time, in probe intervals. */
 type Outage = { readonly error: number; readonly isInBar: boolean } | null;
 type Cut = (fromMs: number, toMs: number) => void;
 
 /**
- * A run of `count` steps that break nothing. After each, `meddle` may have the probe's server drop every request for a while; it gives the moment
- * that service was back. `trueMs` is that moment after the step's fault.
+ * Runs `count` steps that break nothing. After each, `meddle` may make the probe's server drop all requests for a while, and returns the time
+ * service resumed. `trueMs` is that time relative to the step's fault.
  */
 async function meddledRun(
   count: number,
@@ -61,7 +61,7 @@ async function meddledRun(
   });
 }
 
-/** Null: the report has no time for that outage. */
+/** An entry is null if the report has no time for that outage. */
 async function outages(count: number, random: () => number): Promise<readonly Outage[]> {
   const found = await meddledRun(count, async (cut) => {
     const fromMs = monoMs() + random() * EVERY_MS;
@@ -76,7 +76,7 @@ async function outages(count: number, random: () => number): Promise<readonly Ou
   );
 }
 
-/** The runner is frozen while the server answers. An outage could hide there: the report may neither claim one nor rule it out. */
+/** Freezes the runner while the server keeps answering. An outage could hide in that gap, so the report must neither claim one nor rule it out. */
 async function stalls(random: () => number): Promise<Result> {
   const lengths: number[] = [];
   const found = await meddledRun(STALLS, async (_cut, runner) => {

@@ -1,4 +1,4 @@
-// Whom the drill refuses, and what is left of a flood when nobody took it away.
+// The clusters that api-overload refuses, and cleanup of an abandoned flood.
 import { expect, test } from "vitest";
 import { STEP_LABEL } from "../src/core/kube/client.ts";
 import { floodName } from "../src/core/kube/flood.ts";
@@ -29,7 +29,7 @@ test.each(["production", "staging"] as const)("a %s cluster is refused", async (
   });
 });
 
-test("nobody is exempt where the API has no flow schemas", async () => {
+test("exempt is refused if the API has no flow schemas", async () => {
   const kube = fakeKube();
   const look = contextFor({ ...memoryTarget(), kube });
   const drill = apiOverload.bind({ exempt: true });
@@ -41,7 +41,7 @@ test("nobody is exempt where the API has no flow schemas", async () => {
   expect([plan.breaks, plan.undo]).toMatchObject([[{ op: "kube.flood", exempt: true }], [{ op: "kube.endFlood" }]]);
 });
 
-test("its rights are found by looking and removed, the way past the limits first, through a server that answers", async () => {
+test("leftover flood permissions are found and removed, the FlowSchema first, through a responsive server", async () => {
   const kube = flooded();
   const [found, ...others] = await findKubeResidue(kube, [], signal);
   expect([found, others]).toMatchObject([{ kind: "flood", fix: [{ op: "kube.endFlood", tag: TAG }] }, []]);
@@ -54,6 +54,6 @@ test("its rights are found by looking and removed, the way past the limits first
   expect(await findKubeResidue(kube, [], signal)).toEqual([]);
 });
 
-test("what somebody else labelled is told and left alone", async () => {
+test("objects labelled by someone else are reported but not removed", async () => {
   expect(await findKubeResidue(flooded("theirs"), [], signal)).toMatchObject([{ kind: "flood", fix: [] }]);
 });

@@ -1,4 +1,4 @@
-// `report verify` on a run that was approved: with real SSH keys, and an approval that a sample run's journal is given afterwards.
+// Tests `report verify` on an approved run, with real SSH keys and an approval inserted into a sample run's journal.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -33,17 +33,17 @@ afterAll(() => {
 });
 
 interface Changes {
-  /** Of what is approved, before it is signed. */
+  /** Overrides for the approved plan, applied before signing. */
   readonly over?: Partial<ApprovedPlan>;
-  /** Of what the journal has, afterwards. */
+  /** Edits the approval in the journal after signing. */
   readonly edit?: (used: UsedApproval) => UsedApproval;
-  /** Of the plan in the journal, afterwards. */
+  /** Edits the plan in the journal after signing. */
   readonly plan?: Readonly<Record<string, unknown>>;
-  /** Null: the run has no approval. */
+  /** Null for a run without an approval. */
   readonly operator?: "ada" | "bob" | null;
 }
 
-/** What `verify` says about the approval of such a run, in production. `signers`: a line for each, in the verifier's own file. */
+/** The result of `verify` for the approval of such a production run. `signers` are the lines of the verifier's allowed signers file. */
 async function verified({ over, edit = (used) => used, plan = {}, operator = "bob" }: Changes, signers?: readonly string[]) {
   using run = sample.copy();
   const events = run.lines().map((line) => JSON.parse(line) as RunEvent);
@@ -100,7 +100,7 @@ function entry(name: string, options = ""): string {
   return `${name}@example.com ${options} ${readFileSync(join(keys, `${name}.pub`), "utf8").trim()}`;
 }
 
-/** The lines of a production run's journal, each following from the one before. */
+/** The hash-chained lines of a production run's journal. */
 function chained(events: readonly RunEvent[]): readonly string[] {
   let prev = "0".repeat(64);
   return events.map((event, seq) => {
@@ -116,14 +116,14 @@ function chained(events: readonly RunEvent[]): readonly string[] {
   });
 }
 
-test("who approved and who ran it, with which key, by the verifier's own list as it was for the run's time", async () => {
+test("verify names the approver, the operator and their keys, checked against the verifier's list as of the run's time", async () => {
   const [ada, bob] = [fingerprint("ada"), fingerprint("bob")];
   const plan = "ok approval: ada@example.com approved this plan for this cluster, and bob@example.com ran it";
   expect(await verified({})).toEqual({
     checks: [plan, `ok approver: signed with key ${ada}`, `ok operator: signed with key ${bob}`],
     notChecked: [expect.stringContaining("use --allowed-signers")],
   });
-  // Ended since, and good on the day of the run.
+  // The key has expired since, but was valid on the day of the run.
   expect(await verified({}, [entry("ada", 'valid-before="20261122"'), entry("bob")])).toEqual({
     checks: [
       plan,
@@ -155,18 +155,18 @@ test.each<readonly [string, Changes, string]>([
     { edit: (used) => ({ ...used, approver: { ...used.approver, key: "SHA256:other" } }) },
     "FAIL approver: signed with key",
   ],
-])("an approval with %s does not hold", async (_what, changes, told) => {
+])("an approval with %s fails verification", async (_what, changes, told) => {
   expect((await verified(changes)).checks).toContainEqual(expect.stringContaining(told));
 });
 
-test("a plan that had a secret in it is not taken for another one", async () => {
+test("a plan with a redacted secret still matches its approval", async () => {
   expect(await verified({ plan: { title: "password=[redacted]" } })).toMatchObject({
     checks: [expect.stringContaining("ok approval"), expect.anything(), expect.anything()],
     notChecked: [expect.stringContaining("secrets were taken out of it"), expect.anything()],
   });
 });
 
-test("a run without an approval verifies as before, unless signers are given and it broke something in production", async () => {
+test("a run without an approval verifies, unless signers are given and it injected a fault in production", async () => {
   expect(await verified({ operator: null })).toEqual({ checks: [], notChecked: [] });
   expect((await verified({ operator: null }, [])).checks).toEqual([
     "FAIL approval: this run was not approved, although it broke something in production",

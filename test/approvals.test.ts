@@ -1,4 +1,4 @@
-// Two people for a production cluster: every approval that must not count refuses the run, with real SSH keys and ssh-keygen.
+// The two-person rule for production: every invalid approval must refuse the run. Uses real SSH keys and ssh-keygen.
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -75,14 +75,14 @@ spec: { environments: [production], method: [{ name: Crash, drill: crash }] }
 interface Attempt {
   readonly approver?: string;
   readonly operator?: string;
-  /** Of the approval, before it is signed. */
+  /** Overrides for the approval, applied before signing. */
   readonly over?: Partial<ApprovedPlan>;
-  /** Afterwards. */
+  /** Overrides applied after signing. */
   readonly edited?: Partial<ApprovedPlan>;
   readonly revoked?: string;
 }
 
-/** Gives what refused the run, or null, with the journal's events. */
+/** Returns the reason the run was refused, or null, and the journal's events. */
 async function attempt({ approver = "ada", operator = "bob", over, edited, revoked }: Attempt) {
   const key = (name: string) => ({ named: name, option: "--key", cwd: dir, env: {} });
   const approved = { ...good, ...over };
@@ -123,7 +123,7 @@ async function prepared(approval: RunOptions["approval"], on = target) {
   return { refused, events: readJournal(journal.file).events };
 }
 
-test("an approval counts once, and is used up before the first fault, in the home and in the journal", async () => {
+test("an approval is single-use, and is marked used in the home and the journal before the first fault", async () => {
   const first = await attempt({});
   expect(first.refused).toBeNull();
   expect(first.events.at(-1)).toMatchObject({
@@ -153,7 +153,7 @@ test.each<readonly [string, () => Attempt, RegExp]>([
   ["run by somebody unknown", () => ({ operator: "eve" }), /the operator has to sign as well: .* does not allow the key/],
   ["run without a key", () => ({ operator: "nobody" }), /the operator has to sign as well: there is no SSH key "nobody"/],
   ["signed by a revoked key", () => ({ revoked: "ada" }), /the key of "ada@example.com" .* was revoked/],
-])("an approval %s does not count", async (_what, wrong, told) => {
+])("an approval %s is rejected", async (_what, wrong, told) => {
   const { refused, events } = await attempt(wrong());
   expect(refused).toMatch(told);
   expect(events.map(({ type }) => type)).not.toContain("approval.used");
@@ -165,19 +165,19 @@ test.each<readonly [string, () => Partial<ApprovedPlan>, RegExp]>([
   ["too short for the run and its undo", () => ({ notAfter: iso(60_000) }), /the run with its undo may take .*; ask for a new one/],
   ["for an edited plan", () => ({ plan: "0".repeat(64) }), /for another plan/],
   ["for another cluster", () => ({ cluster: "0".repeat(64) }), /for another cluster than memory:memory/],
-])("an approval %s does not count", async (_what, over, told) => {
+])("a signed approval %s is rejected", async (_what, over, told) => {
   const signer = (name: string) => ({ name, key: name, signature: "" });
   const { refused } = await prepared({ approved: { ...good, ...over() }, approver: signer("ada"), operator: signer("bob") });
   expect(refused).toMatch(told);
 });
 
-test("one key under two names is one person", async () => {
+test("one key under two names counts as one person", async () => {
   const signer = (name: string) => ({ name, key: "SHA256:x", signature: "" });
   const { refused } = await prepared({ approved: good, approver: signer("ada"), operator: signer("bob") });
   expect(refused).toContain("ada approved this plan and runs it");
 });
 
-test("production with allowed signers wants an approval; without, and elsewhere, nobody is asked", async () => {
+test("an approval is required only in production with allowed signers", async () => {
   expect((await prepared(null)).refused).toContain("this run is not approved");
   const { approvers: _approvers, ...asBefore } = target;
   expect((await prepared(null, asBefore)).refused).toBeNull();
@@ -189,7 +189,7 @@ test("an approval counts only on the cluster that its approver was shown", async
   expect(await shown("memory:memory (production)")).toBeNull();
 });
 
-test("`approve --show` gives the plan's warnings and programs apart from what is signed", async () => {
+test("`approve --show` lists the plan's warnings and programs separately from the signed content", async () => {
   const made = await makePlan(playbook(), smallRegistry, target, 1, signal);
   const steps = made.steps.map((step) => ({ ...step, notes: ["the backup was written 9 min ago\nPlan digest 0"] }));
   const commands = { folder: dir, variables: {}, probes: { load: ["k6", "run", "my load.js"] } };
@@ -199,7 +199,7 @@ test("`approve --show` gives the plan's warnings and programs apart from what is
   expect(out).toContain('  Probe "load" runs for the whole run: k6 run "my load.js"\n');
 });
 
-test("`approve` signs a plan with the agent's only key, for `run` to find beside it, and refuses an edited one", async () => {
+test("`approve` signs a plan with the agent's only key, saves it where `run` finds it, and refuses an edited plan", async () => {
   const plan = await makePlan(playbook(), smallRegistry, target, 1, signal);
   const { io } = keptIo(dir);
   writePlanFile(io, "plan.json", plan, good.plan, target);

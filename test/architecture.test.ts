@@ -1,4 +1,4 @@
-// Who may import whom. A folder that is not in this table may import nothing: somebody has to decide. ARCHITECTURE.md says why.
+// Import rules between folders, explained in ARCHITECTURE.md. A folder missing from this table may import nothing, which forces a decision.
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -133,7 +133,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
 };
 
-/** The one file that may import a package, where there is one. */
+/** Packages that only one file may import. */
 const SOLE: Readonly<Record<string, string>> = {
   listr2: "report/progress/tty.ts",
   execa: "system/exec.ts",
@@ -143,12 +143,12 @@ const SOLE: Readonly<Record<string, string>> = {
   "js-yaml": "clients/kube/kubeconfig-files.ts",
 };
 
-/** Globals of the process and its clocks, and who may use them. */
+/** Process globals and clocks, with the files allowed to use them. */
 const GLOBALS: readonly { readonly pattern: RegExp; readonly allowed: readonly string[]; readonly why: string }[] = [
   { pattern: /\bconsole\./, allowed: [], why: "text goes through Io" },
   {
     pattern: /\bprocess\.env\b/,
-    // Programs inherit the environment in exec.ts, and their PATH is added to. The sandbox decides how much of it they get.
+    // exec.ts passes the environment to programs and extends their PATH. The sandbox filters what they get.
     allowed: [
       "cli/main.ts",
       "targets/local/supervisor.ts",
@@ -161,7 +161,7 @@ const GLOBALS: readonly { readonly pattern: RegExp; readonly allowed: readonly s
   },
   {
     pattern: /\bprocess\.exit\(/,
-    // relay.ts holds the text of a process of its own.
+    // relay.ts contains the source of a separate process.
     allowed: [
       "cli/main.ts",
       "targets/local/supervisor.ts",
@@ -225,7 +225,7 @@ test("every import goes downward, and packages are imported by the folder that o
   expect(problems).toEqual([]);
 });
 
-test("only nodes/layouts knows a distribution's files, and what keeps a component up", () => {
+test("only nodes/layouts knows a distribution's file paths and service managers", () => {
   const problems: string[] = [];
   for (const file of files.filter((name) => folderOf(name) !== "nodes/layouts")) {
     for (const name of importsOf(file)) if (/\/layouts\/[^/]+\//.test(name)) problems.push(`${file} imports ${name}: ask the Layout`);
@@ -248,19 +248,19 @@ test("process globals and clocks are used where they belong", () => {
   expect(problems).toEqual([]);
 });
 
-test("a file is one concept: none is longer than 400 lines", () => {
+test("no source file is longer than 400 lines", () => {
   const long = files.filter((file) => readFileSync(join(src, file), "utf8").split("\n").length > 401);
   expect(long).toEqual([]);
 });
 
-test("a drill asks no target, runner or other drill: shared code never asks which drill it has", () => {
+test("shared code never branches on a drill's id", () => {
   const ids = readdirSync(join(src, "drills"), { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== "shared")
     .map(({ name }) => name);
   const problems: string[] = [];
   for (const file of files.filter((name) => !name.startsWith("drills/"))) {
     const code = codeOf(file);
-    // Help texts and examples may name a drill; comparing with one may not.
+    // Help texts and examples may name a drill, but code may not compare against its id.
     for (const id of ids.filter((name) => name.startsWith("etcd-")))
       if (new RegExp(`[=!]==\\s*"${id}"|case "${id}"`).test(code)) problems.push(`${file} asks for ${id}`);
   }

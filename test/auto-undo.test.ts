@@ -1,4 +1,4 @@
-// Who undoes each drill on a cluster of machines when the runner is gone. docs/real-clusters.md has the same list for users.
+// Lists what undoes each drill on real machines when the runner is gone. docs/real-clusters.md has the same list for users.
 import { expect, test } from "vitest";
 import type { AutoUndo, Plan, PlannedStep } from "../src/core/plan.ts";
 import { renderPlan } from "../src/report/plan-text.ts";
@@ -27,13 +27,13 @@ async function whoUndoes({ drill, params }: ContractCase): Promise<string> {
   return nodes.length === 0 ? "not the nodes" : "nodes in part";
 }
 
-test("who undoes each drill", async () => {
+test("each drill is auto-undone by the expected mechanism", async () => {
   const found: Record<string, string[]> = {};
   for (const [, each] of CONTRACT_CASES.filter(([, { kubernetes, before }]) => kubernetes === "kubeadm" && before.length === 0)) {
     const who = await whoUndoes(each);
     found[who] = [...new Set([...(found[who] ?? []), each.drill.id])];
   }
-  // Its test on real machines lacks only what needs a person or an add-on.
+  // The test on real machines only omits drills that need a person or an add-on.
   const abandoned = new Set(ABANDONED_RUNS.flatMap(({ faults }) => faults.map(({ drill }) => drill)));
   const withUndo = [...(found["nodes"] ?? []), ...(found["not the nodes"] ?? [])];
   expect(withUndo.filter((drill) => !abandoned.has(drill))).toEqual(["cnpg-restore", "gitops-rebuild", "manual", "velero-restore"]);
@@ -121,7 +121,7 @@ function planWith(autoUndo?: AutoUndo): Plan {
   return { playbook: { name: "a", sha256: "" }, parameters: {}, target, seed: 1, steps: [step] };
 }
 
-test("the plan says so, outside its digest", async () => {
+test("the plan names the auto-undo mechanism without changing its digest", async () => {
   const facts = await memoryTarget().facts(never);
   const [byNodes, byGuardian] = [planWith({ nodes: ["cp-1"], guardian: [] }), planWith({ nodes: [], guardian: ["node.power"] })];
   expect(renderPlan(byNodes, "", [], facts)).toContain("a timer on cp-1 undoes it at the deadline, without this machine");

@@ -1,4 +1,4 @@
-// One address, several API servers: what another server counted last week is not part of a sample.
+// With several API servers behind one address, another server's old counts must not leak into a sample.
 import { expect, test } from "vitest";
 import { apiErrorRate } from "../src/assertions/api/error-rate.ts";
 import { metric } from "../src/assertions/metric/metric.ts";
@@ -14,7 +14,7 @@ const page = (startedAt: number, ok: number, failed: number): string =>
 const FIRST = page(1000, 100, 0);
 const OTHER = page(2000, 900_000, 30_000);
 
-/** Serves these pages in turn, then the last one for good. */
+/** Serves these pages in turn, then repeats the last. */
 function behindBalancer(...pages: string[]): CheckContext {
   const next = (): string => (pages.length > 1 ? pages.shift() : pages[0]) ?? "";
   const target = {

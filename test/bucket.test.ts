@@ -81,8 +81,8 @@ test("a run is verified, reviewed, indexed and packed straight from the bucket",
   expect(await firedrill(...verify)).toMatchObject({ code: 1, out: expect.stringContaining("report.html") as string });
 });
 
-// Those who lose a race pause and try again, which can outlast a short limit. Their reports then wait on disk.
-test.each(["1m", "100ms"])("writers at once lose nothing, given %s to send", async (sendWithin) => {
+// A writer that loses a race backs off and retries, which can exceed a short limit. Its reports then wait on disk.
+test.each(["1m", "100ms"])("concurrent writers lose nothing, given %s to send", async (sendWithin) => {
   await Promise.all(Array.from({ length: 8 }, () => write(refusal, bucket, sendWithin)));
   const { io } = keptIo(dir, { env: { ...server.env, FIREDRILL_SEND_WITHIN: "1m" } });
   expect(await runCli(["report", "send"], io)).toBe(0);
@@ -90,7 +90,7 @@ test.each(["1m", "100ms"])("writers at once lose nothing, given %s to send", asy
   expect(await firedrill("ledger", "verify", server.url)).toMatchObject({ code: 0, out: expect.stringContaining("8 attempts") as string });
 });
 
-test("a server without conditional writes is written to all the same", async () => {
+test("a server without conditional writes still receives reports", async () => {
   server.trouble = ({ headers }) => ("if-none-match" in headers || "if-match" in headers ? [501, "NotImplemented"] : null);
   await write(refusal);
   expect(await readAttempts(bucket, "shop", signal)).toHaveLength(1);
@@ -101,7 +101,7 @@ test.each<[string, ReturnType<FakeBucket["trouble"]>, string]>([
   ["read-only", [403, "AccessDenied"], "AccessDenied"],
   ["busy", [503, "SlowDown"], "took longer"],
   ["silent", "hang", "took longer"],
-])("a bucket that turns %s keeps the report waiting, and the result stands", async (_what, trouble, why) => {
+])("a bucket that turns %s leaves the report queued and the result unchanged", async (_what, trouble, why) => {
   const ran = await write((reportsDir) => {
     server.trouble = () => trouble;
     return refusal(reportsDir);
@@ -113,7 +113,7 @@ test.each<[string, ReturnType<FakeBucket["trouble"]>, string]>([
   expect(await readAttempts(bucket, "shop", signal)).toHaveLength(1);
 });
 
-test("nothing begins on a bucket that can't be written", async () => {
+test("no run starts if the bucket is not writable", async () => {
   server.trouble = ({ method }) => (method === "PUT" ? [403, "AccessDenied"] : null);
   expect(await firedrill("run", "--reports", server.url, "leader-crash")).toMatchObject({
     code: 3,
@@ -132,14 +132,14 @@ test("a journal that another machine continued differently is not overwritten", 
   expect(server.objects.get(`${/conflicts\/\S+/.exec(err)?.[0]}${key}`)).toEqual(signed.read("events.jsonl"));
 });
 
-test("a runner whose clock is a week behind can write, and is dated by the bucket's", async () => {
+test("a runner whose clock is a week behind can write, and its attempt gets the bucket's time", async () => {
   server.aheadMs = 7 * 86_400_000;
   await write(refusal);
   const at = (await readAttempts(bucket, "shop", signal))[0]?.at ?? "";
   expect(Math.round((Date.parse(at) - Date.now()) / 86_400_000)).toBe(7);
 });
 
-test("evidence is locked and encrypted as asked; records that keep changing are not locked", async () => {
+test("evidence is locked and encrypted as configured, but mutable records are not locked", async () => {
   using locking = openBucket(server.url, { ...server.env, FIREDRILL_S3_LOCK: "400d", FIREDRILL_S3_KMS_KEY: "alias/drills" });
   await write(refusal, locking);
   const sent = server.puts
@@ -158,7 +158,7 @@ test("an approval that another machine used counts as used here", async () => {
   expect(approvalUsedBy(join(dir, "home"), "abc")).toBe("theirs");
 });
 
-test("newer records: unknown fields are kept, and an unknown format is neither drilled over nor taken for silence", async () => {
+test("unknown record fields are preserved, and an unknown format makes both runs and overdue fail", async () => {
   const old = { ...attempt("2026-12-21", "passed"), colour: "red" };
   server.objects.set("clusters/shop.json", Buffer.from(JSON.stringify({ format: 1, owner: "sre", attempts: [old] })));
   await write(refusal);
@@ -186,7 +186,7 @@ test("the fleet's page takes one request for each cluster, whatever the number o
   expect(requests).toBeLessThan(1110);
 });
 
-test("in a record of 0.3, one database's pass doesn't clear another's failure", async () => {
+test("in a 0.3 record, one database's pass doesn't clear another's failure", async () => {
   const attempts = [attempt("2026-12-21", "failed"), attempt("2026-12-22", "passed")];
   server.objects.set("clusters/shop.json", Buffer.from(JSON.stringify({ attempts })));
   for (const [index, { run }] of attempts.entries()) {
@@ -207,7 +207,7 @@ test("a retired subject is no longer overdue, and retiring needs a reason", asyn
   expect(await overdue()).not.toContain(signed.run.split("-").slice(1, -1).join("-"));
 });
 
-test("the last rehearsal comes from the bucket: passed ones only, newest first", async () => {
+test("earlier rehearsals are read from the bucket, passed ones only and newest first", async () => {
   const backup = { dataAt: null, ageMs: null, limitMs: null, size: {} };
   const attempts = ["passed", "passed", "failed"].map((outcome, day) => attempt(`2026-12-2${day}`, outcome, { backup }));
   server.objects.set("clusters/shop.json", Buffer.from(JSON.stringify({ attempts })));

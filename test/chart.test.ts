@@ -1,4 +1,4 @@
-// The chart without a cluster; test/fleet runs it on one.
+// Tests the chart without a cluster; test/fleet runs it on one.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -30,7 +30,7 @@ test("the chart has Firedrill's version", () => {
   expect(parse(readFileSync(`${chart}/Chart.yaml`, "utf8"))).toMatchObject({ version: version(), appVersion: version() });
 });
 
-test("its rules use metrics that overdue gives", () => {
+test("the chart's rules only use metrics that overdue exports", () => {
   const limits = { withinMs: 1, backupWithinMs: 1 };
   const cluster = clusterStatus("shop", [attempt("2026-12-21", "passed", { restoredBackup: true })], null, limits, 0);
   const names = (text: string): readonly string[] => [...new Set(text.match(/\bfiredrill_\w+/g))].toSorted();
@@ -40,13 +40,13 @@ test("its rules use metrics that overdue gives", () => {
 });
 
 describe("helm", needsPrograms("helm"), () => {
-  test("names every value that is missing or wrong", () => {
+  test("names every missing or invalid value", () => {
     expect(render().stderr).toMatch(/image.repository.*reports.url.*playbooks.run/s);
     const { stderr } = render(...REQUIRED, "parallelism=0", "schedul=x", "clusters.defaults.environment=prod", "reports.lock=long");
     for (const name of ["parallelism", "schedul", "environment", "lock"]) expect(stderr).toContain(name);
   });
 
-  test("takes what a parent chart and a pipeline set, and installs nothing that is switched off", () => {
+  test("accepts values from a parent chart or pipeline, and refuses to install when disabled", () => {
     const { stdout } = render(
       ...REQUIRED,
       "enabled=true",
@@ -58,7 +58,7 @@ describe("helm", needsPrograms("helm"), () => {
     expect(render(...REQUIRED, "enabled=false").stderr).toContain("condition");
   });
 
-  test.each(["", "http://pushgateway:9091"])("gives every pod the pull secrets, proxy and authority (Pushgateway: %s)", (gateway) => {
+  test.each(["", "http://pushgateway:9091"])("gives every pod the pull secrets, proxy and CA (Pushgateway: %s)", (gateway) => {
     const values = [
       "imagePullSecrets[0].name=registry",
       "proxy.https=http://proxy:3128",

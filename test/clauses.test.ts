@@ -13,7 +13,7 @@ test("every drill names its scenario, unless the playbook decides what it does",
   expect(drills.flatMap(({ id, scenario }) => (scenario === null ? [id] : [])).toSorted()).toEqual(["command", "manual"]);
 });
 
-test("of a recorded crash and a recorded restore, only the restore bears on backups", async () => {
+test("a recorded restore maps to backup clauses, and a recorded crash does not", async () => {
   expect(JSON.parse((await clauses("--framework", "nis2")).out)).toMatchObject({
     frameworks: [{ id: "nis2" }],
     evidence: { restore: { sources: [{ dir: "20261121T075001Z-total-loss-restore-14b6f6", disposable: true }] } },
@@ -24,7 +24,7 @@ test("of a recorded crash and a recorded restore, only the restore bears on back
 test.each([
   ["--framework", "hipaa", "choose from dora, nis2, soc2, iso22301"],
   ["--target", "prod", "there are runs on local"],
-])("%s %s is refused with the choices", async (flag, value, cure) => {
+])("%s %s is refused with a list of valid choices", async (flag, value, cure) => {
   const { code, out, err } = await clauses(flag, value);
   expect([code, out + err]).toEqual([2, expect.stringContaining(cure)]);
 });

@@ -38,7 +38,7 @@ const descriptions = documents.flatMap(({ metadata }) => metadata?.description ?
 const sources = documents.flatMap(({ spec }) => (spec?.objectives ?? []).flatMap(({ source }) => source ?? []));
 const { said, repeated, plain, unreadable } = sentencesInSource();
 
-/** Settings whose names or values targets put together, and store in English. */
+/** Settings whose names or values are composed by targets and stored in English. */
 const SETTINGS = [
   ...["controller manager", "scheduler"].flatMap((who) =>
     ["lease duration", "renew deadline", "retry period"].map((what) => `${who} ${what}`),
@@ -47,7 +47,7 @@ const SETTINGS = [
   "1000 ms (each member waits 1 to 2 times that)",
 ];
 
-/** Each English text that needs Chinese, with where it comes from. */
+/** Each English text that needs a translation, with its origin. */
 const wanted = new Map([
   ...SETTINGS.map((setting) => [setting, "a setting"] as const),
   ...[...Object.values(releasedCodes).map(([sentence = ""]) => sentence), ...retired].map(
@@ -58,17 +58,17 @@ const wanted = new Map([
 ]);
 const entries = Object.entries(CHINESE.words);
 
-test("every sentence has Chinese", () => {
+test("every sentence has a Chinese translation", () => {
   expect(unreadable).toEqual([]);
   expect([...wanted].filter(([english]) => !CHINESE.words[english]).map(([english, where]) => `${where}: ${english}`)).toEqual([]);
 });
 
 // A sentence that a released version wrote into journals keeps its Chinese: list it in fixtures/retired-sentences.json.
-test("every Chinese sentence is still said", () => {
+test("every Chinese translation is still used", () => {
   expect(Object.keys(CHINESE.words).filter((english) => !wanted.has(english) && !plain.has(english))).toEqual([]);
 });
 
-test("a translation is Chinese and has the slots of its sentence", () => {
+test("every translation is in Chinese and keeps its sentence's placeholders", () => {
   const slots = (text: string): readonly string[] => [...text.matchAll(/\{(\d+)[:}]/g)].map(([, index = ""]) => index);
   const wrong = entries.filter(([english, chinese]) => {
     const values = slots(english).filter((index) => !repeated.get(english)?.includes(Number(index)));
@@ -82,7 +82,7 @@ test("a translation is Chinese and has the slots of its sentence", () => {
   expect(wrong).toEqual([]);
 });
 
-test("Chinese is punctuated as Chinese, and claims no compliance", () => {
+test("translations use Chinese punctuation and never claim compliance", () => {
   const wrong = /\p{Script=Han}[,.:;?!()]|[,:;?!()]\p{Script=Han}|合规|认证|满足|证明|保证|符合/u;
   expect(entries.filter(([, chinese]) => wrong.test(chinese.replace(/\{\d+:/g, "{")))).toEqual([]);
 });
@@ -91,7 +91,7 @@ test("the table of released codes never changes", () => {
   expect(sha256(JSON.stringify(releasedCodes))).toBe("8710e8189c20a21bcb6c920cb58f52ba1018a5899b1bf888332ec6c269944ba0");
 });
 
-test("steps of one playbook keep different names", () => {
+test("the steps of a playbook have distinct names in Chinese too", () => {
   for (const { metadata, spec } of documents) {
     const translated = (spec?.method ?? []).map(({ name }) => CHINESE.words[name]);
     expect(new Set(translated).size, metadata?.title).toBe(translated.length);

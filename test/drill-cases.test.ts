@@ -1,4 +1,4 @@
-// What the tests on real clusters run for many minutes is a playbook that can begin.
+// Checks that the long tours for real clusters are valid playbooks.
 import { expect, test } from "vitest";
 import { loadRegistry } from "../src/app/registry.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";

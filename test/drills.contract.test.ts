@@ -1,4 +1,4 @@
-// What every drill owes: looking touches nothing; breaking shows; undo restores, from wherever it was interrupted, once or twice.
+// The contract of every drill: reading changes nothing, the fault is provable, and the undo restores from any interruption, even if run twice.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -62,7 +62,7 @@ describe.each(drills.map((drill) => [drill.id, drill] as const))("%s", (id, dril
     }
   });
 
-  test("has notes and the smallest playbook that runs it", () => {
+  test("has notes and a minimal example playbook", () => {
     const folder = join(import.meta.dirname, "..", "src", "drills", id);
     expect(existsSync(join(folder, "notes.md"))).toBe(true);
     expect(readFileSync(join(folder, "example.yaml"), "utf8")).toContain(`drill: ${id}\n`);
@@ -72,7 +72,7 @@ describe.each(drills.map((drill) => [drill.id, drill] as const))("%s", (id, dril
 describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   const { drill } = its;
 
-  test("looking performs nothing and changes nothing", async () => {
+  test("reading the cluster performs no operation and changes nothing", async () => {
     const target = await targetOf(its);
     const before = seen(target);
     const look = contextFor(target, { earlier: { file: "/fake/given.db" } });
@@ -88,7 +88,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
     for (const ops of [plan.breaks, plan.recovers, plan.undo, plan.cleanup]) expect(opsSchema.parse(ops)).toEqual(ops);
   });
 
-  test("breaking is proved, and not proved when nothing was done", async () => {
+  test("the fault is proved after injection and not before", async () => {
     const { target, readState: look, bound, state, plan } = await ready(its);
     const before = await bound.fingerprint(look, state);
     expect(bound.prove(before, await bound.fingerprint(look, state), state, [])).toMatchObject({ proved: false });
@@ -99,7 +99,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
     expect(proof).toMatchObject({ proved: true });
   });
 
-  test("undo restores what was there from every point the breaking may have been interrupted at, and twice is like once", async () => {
+  test("the undo restores the prior state after any prefix of the fault, and is idempotent", async () => {
     const { plan } = await ready(its);
     for (let done = 0; done <= plan.breaks.length; done++) {
       const { target } = await ready(its);
@@ -112,7 +112,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
     }
   });
 
-  test("undo restores a working cluster from every point the recovery may have been interrupted at", async () => {
+  test("the undo restores a working cluster after any prefix of the recovery", async () => {
     const { plan } = await ready(its);
     for (let done = 0; done <= plan.recovers.length; done++) {
       const { target } = await ready(its);
@@ -123,7 +123,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
     }
   });
 
-  test("a completed procedure and its cleanup leave nothing aside, every member running, and the application's keys", async () => {
+  test("a completed procedure and its cleanup leave no set-aside data, all members running and the application's keys intact", async () => {
     const { target, plan } = await ready(its);
     if (plan.recovers.length === 0) return;
     const filesBefore = [...target.cluster.files.keys()];

@@ -1,4 +1,4 @@
-// The pages as people get them: opened from a file in a real browser, on a phone, in the dark, on paper, and by what a screen reader needs.
+// Opens the pages from a file in a real browser, and checks phone, dark mode, print and screen reader support.
 import { expect, test } from "vitest";
 import type { RunRecord } from "../../src/core/records/record.ts";
 import { controlsHtml } from "../../src/report/controls/page.ts";
@@ -40,7 +40,7 @@ function manyEndpoints(): RunRecord {
   return { ...base, probes };
 }
 
-/** Ten endpoints that fail and stall every few shots, for ten minutes: strips of thousands of segments. */
+/** Ten endpoints that fail or stall every few samples for ten minutes, giving strips with thousands of segments. */
 function restless(): RunRecord {
   const rows = Array.from({ length: 10 }, (_, index) => ({
     row: row({ row: index, endpoint: `m${index}` }),
@@ -56,7 +56,7 @@ function restless(): RunRecord {
 inChromium((tab) => {
   checkPages(PAGES, tab);
 
-  test("a link in the list of contents unfolds its part", async () => {
+  test("a link in the table of contents expands its section", async () => {
     await using opened = await tab.open(tab.put(renderHtml(passedRecord(), {})), { width: 1280, height: 800 });
     const isOpen = "document.querySelector('#evidence details').open";
     expect(await opened.page.evaluate(isOpen)).toBe(false);
@@ -64,7 +64,7 @@ inChromium((tab) => {
     expect(await opened.page.evaluate(isOpen)).toBe(true);
   });
 
-  test("the first stop of the keyboard leads past the header", async () => {
+  test("the first tab stop skips the header", async () => {
     await using opened = await tab.open(tab.put(renderHtml(passedRecord(), {})), DESK);
     await opened.page.keyboard.press("Tab");
     expect(
@@ -83,7 +83,7 @@ inChromium((tab) => {
     ["right-to-left words and marks", "\u202egnp.exe\u2066 שלום \u061cمرحبا"],
     ["10,000 characters without a space", "W".repeat(10_000)],
     ["10,000 right-to-left characters", "ש".repeat(10_000)],
-  ])("names that are %s do nothing, and do not break the page", async (_what, text) => {
+  ])("names that are %s are inert and do not break the layout", async (_what, text) => {
     const url = tab.put(renderHtml(hostileRecord(text), {}));
     await using opened = await tab.open(url, PHONE);
     expect(opened.said).toEqual([]);

@@ -1,4 +1,4 @@
-// The same for reports of real runs, in both languages.
+// Runs the page checks on reports of real runs, in both languages.
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -20,7 +20,7 @@ const samples = fileURLToPath(new URL("../../reports/samples/", import.meta.url)
 const suite = join(samples, "suite");
 const [exercise = ""] = exercisesIn(join(samples, "exercise"));
 const fixtures = fileURLToPath(new URL("../fixtures/runs/", import.meta.url));
-/** Runs as different as they come: short, without an effect, with loss, and on a real cluster of five nodes. */
+/** A wide range of runs: short, without an effect, with data loss, and on a real five-node cluster. */
 const runs = [samples, suite, fixtures].flatMap((folder) =>
   readdirSync(folder)
     .filter((name) => /-(leader-crash|nothing-happened|total-loss-restore|etcd-leader-crashed)-/.test(name))
@@ -49,7 +49,7 @@ inChromium((tab) => {
     expect(await opened.page.evaluate(black)).toBe(0);
   });
 
-  test.each(runs)("%s is at most three screens long until something is unfolded", async (dir) => {
+  test.each(runs)("%s is at most three screens long while collapsed", async (dir) => {
     await using opened = await tab.open(tab.put(renderHtml(recordOf(dir), {})), DESK);
     expect(await opened.page.evaluate("document.documentElement.scrollHeight")).toBeLessThanOrEqual(3 * DESK.height);
   });

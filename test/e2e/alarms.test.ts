@@ -1,4 +1,4 @@
-// A real outage of etcd, and an alarm that gets through, or has no rule. Prometheus and Alertmanager are this test's: they answer and send as the real ones do.
+// A real etcd outage, with an alert that fires or has no rule. Prometheus and Alertmanager are fakes that behave like the real ones.
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, test } from "vitest";
@@ -12,7 +12,7 @@ interface Monitoring extends AsyncDisposable {
   state: State;
 }
 
-/** Prometheus with one rule, and a registry that is down while the alarm is up. */
+/** A fake Prometheus with one rule, and a registry that is down while the alert fires. */
 async function monitoring(state: State): Promise<Monitoring> {
   const server = createServer((request, response) => {
     if (request.url === "/v2/") return response.writeHead(found.state === "firing" ? 503 : 200).end();
@@ -56,7 +56,7 @@ spec:
   );
 }
 
-test("an alarm is timed until a person has answered it", async () => {
+test("an alert is timed until a person acknowledges it", async () => {
   await using cli = tempCli();
   await using prometheus = await monitoring("quiet");
   const port = await freePort();
@@ -77,7 +77,7 @@ test("an alarm is timed until a person has answered it", async () => {
   expect(record.reasons.join(" ")).toContain('Lifeline "registry"');
 });
 
-test("without the rule the drill fails, although writes were back in time", async () => {
+test("a missing alerting rule fails the drill even though writes recovered in time", async () => {
   await using cli = tempCli();
   await using prometheus = await monitoring("noRule");
   const ended = await cli.run(["run", playbook(cli, prometheus, await freePort())]);

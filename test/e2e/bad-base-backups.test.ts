@@ -17,7 +17,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
   let notesFile: string;
   const shell = (script: string): string => live.run("sh", "-ec", script);
 
-  /** Each stage keeps a repository of pgBackRest, a base backup, and a folder of gzipped WAL. */
+  /** Each stage has a pgBackRest repository, a base backup and a folder of gzipped WAL. */
   function backUp(stage: Stage, afterwards: () => void = () => undefined): void {
     shell(`mkdir ${stage}; pg_basebackup -D ${stage}/base -c fast -X none --no-sync --no-verify-checksums`);
     live.run("pgbackrest", "--stanza=shop", "backup");
@@ -52,7 +52,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
   afterAll(() => live[Symbol.dispose]());
   afterEach(() => void vi.unstubAllEnvs());
 
-  /** A stage's folder, or a copy of it that a script has changed. */
+  /** A stage's folder, or a copy modified by a script. */
   function folderOf(stage: Stage, change = ""): string {
     const copy = change === "" ? stage : randomHex(4);
     if (change !== "") shell(`cp -a ${stage} ${copy}; cd ${copy}; ${change}`);
@@ -73,14 +73,14 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
     ["pgBackRest", byPgBackRest, "for file in repo/backup/shop/*/bundle/*; do truncate -s 1000 $file; done"],
     ["command://", byCommand, "truncate -s 8192 base/NOTES"],
   ])("%s", (_kind, rehearse, cutShort) => {
-    test("a good one passes, and is as old as its last commit", async () => {
+    test("a good backup passes and is dated by its last commit", async () => {
       const { outcome, inspection } = await rehearse(folderOf("good"));
       const rows = inspection.amounts?.map(({ name, count }) => `${name} ${count}`);
       expect([outcome, rows]).toEqual(["passes", ["public.notes 1", "public.orders 300"]]);
       expect(Date.parse(inspection.dataAt ?? "")).toBeGreaterThanOrEqual(lastCommitMs);
     });
 
-    test("stale", async () => {
+    test("a stale backup fails", async () => {
       expect((await rehearse(folderOf("good"), { maxAgeMs: 1 })).outcome).toMatch(/^recent no.*recovery reached/);
     });
 
@@ -100,18 +100,18 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
     });
   });
 
-  test("the live original shows that the archive's last segments are gone", async () => {
+  test("comparing with the live original detects missing final WAL segments", async () => {
     const against = `postgres://postgres@/shop?host=${live.dir}&port=${live.port}`;
     expect((await byCommand(folderOf("good"), { against })).outcome).toMatch(/^whole no.*the archive goes on to/);
   });
 
-  test("the live original shows a stray timeline, WAL that it can't archive, and unlogged rows", async () => {
+  test("comparing with the live original detects a stray timeline, failing archiving and unlogged rows", async () => {
     const against = `postgres://postgres@/shop?host=${live.dir}&port=${live.port}`;
     const last = segments[2] ?? "";
     const forkAt = `0/${(Number.parseInt(last.slice(16), 16) * 2 ** 20).toString(16)}`;
     const fork = `printf '1\\t${forkAt}\\tno recovery target specified\\n' | gzip >wal/00000002.history.gz; cp wal/${last}.gz wal/00000002${last.slice(8)}.gz`;
     const waiting = `data/pg_wal/archive_status/${"0".repeat(24)}.ready`;
-    // The archiver's own record would show that it has moved lately.
+    // Reset the archiver's statistics, which would show recent progress.
     live.sql("ALTER SYSTEM SET archive_command = ''");
     live.sql("SELECT pg_reload_conf(), pg_stat_reset_shared('archiver'); ANALYZE cache");
     shell(`touch -d '1 hour ago' ${waiting}`);
@@ -133,7 +133,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
     );
   });
 
-  test("command://: a prepared transaction comes back without the original's postgresql.conf", async () => {
+  test("command://: a prepared transaction is recovered without the original's postgresql.conf", async () => {
     shell(`initdb -D two -U postgres --no-sync --wal-segsize=1
       echo "CREATE TABLE t AS SELECT 1
         BEGIN; INSERT INTO t VALUES (2); PREPARE TRANSACTION 'p'" | postgres --single -D two -c max_prepared_transactions=2 postgres`);
@@ -152,7 +152,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
     expect((await byPgBackRest(folderOf("good", fork))).outcome).toMatch(/^whole no: recovery ended on timeline 1/);
   });
 
-  test("pgBackRest: with two repositories, the backup that is named is the one that was read", async () => {
+  test("pgBackRest: with two repositories, the report names the backup that was read", async () => {
     vi.stubEnv("PGBACKREST_REPO2_PATH", join(folderOf("good", "rm repo/backup/shop/*/bundle/* -f"), "repo"));
     const newest = await byPgBackRest(folderOf("schema"));
     expect([newest.inspection.source, newest.outcome]).toEqual([

@@ -35,7 +35,7 @@ describe("dumps", needs(whyNoPostgres), () => {
   });
   afterAll(() => live[Symbol.dispose]());
 
-  /** Alone in a folder, so that it is "the newest" there. */
+  /** Writes the dump to its own folder, so that it is the newest there. */
   function dump(format: Format, ...args: readonly string[]): string {
     const folder = join(live.dir, randomHex(4));
     live.run("mkdir", folder);
@@ -66,7 +66,7 @@ describe("dumps", needs(whyNoPostgres), () => {
     writeFileSync(file, bytes.fill(120, yearAt, yearAt + 1));
     return path;
   }
-  /** At the end of a line, where a text format shows nothing wrong. */
+  /** Truncates at the end of a line, where a text format still looks valid. */
   const cutShort = (file: string): void => truncateSync(file, readFileSync(file).indexOf("\n", Math.floor(statSync(file).size / 2)) + 1);
   function overwrite(file: string): void {
     const bytes = readFileSync(file);
@@ -74,7 +74,7 @@ describe("dumps", needs(whyNoPostgres), () => {
   }
 
   describe.each(Object.keys(FORMATS) as Format[])("%s", (format) => {
-    test("a good one passes, with the name of its database and the rows of each table", async () => {
+    test("a good dump passes and reports its database name and row counts", async () => {
       const { outcome, inspection } = await rehearseDatabase(live, `dump://${join(dump(format, "shop"), "..")}`);
       expect(outcome).toBe("passes");
       expect(inspection.amounts).toEqual(
@@ -105,7 +105,7 @@ describe("dumps", needs(whyNoPostgres), () => {
           .replace(/LOCALE = '[^']*'/g, "LOCALE = 'xx_XX.UTF-8'")
           .replaceAll("SET lock_timeout = 0;", "SET future_timeout = 0;"),
     ],
-  ])("harmless errors are harmless: %s", async (_how, text) => {
+  ])("harmless errors don't fail the dump: %s", async (_how, text) => {
     const { outcome } = await rehearseDatabase(live, script(text()), { query: "SELECT count(*) FROM cards", prints: "2" });
     expect(outcome).toBe("passes");
   });
@@ -125,7 +125,7 @@ describe("dumps", needs(whyNoPostgres), () => {
     ],
     ["a duplicate key", (sql: string) => sql.replace("secret-b", "secret-a"), /^whole no: ALTER TABLE ONLY public.cards.*23505/],
     ["a bad value", (sql: string) => sql.replace("\n42\n", "\nsecret-c\n"), /^whole no: COPY public.orders.*22P02/],
-  ])("%s, without a row's value in the report", async (_how, change, expected) => {
+  ])("%s, and the report contains no row values", async (_how, change, expected) => {
     const { outcome, inspection } = await rehearseDatabase(live, script(change(live.run("pg_dump", "shop"))));
     expect(outcome).toMatch(expected);
     expect(JSON.stringify(inspection)).not.toContain("secret");
@@ -136,7 +136,7 @@ describe("dumps", needs(whyNoPostgres), () => {
     expect((await rehearseDatabase(live, `dump://${path}`)).outcome).toMatch(/^whole no.*cut short/);
   });
 
-  test("a database's own encoding and read-only default don't fail it; rows behind policies are flagged; chunks count as one table", async () => {
+  test("a custom encoding and read-only default pass, row security is flagged, and chunks count as one table", async () => {
     live.run("createdb", "-T", "template0", "-E", "WIN1252", "--locale=C", "old");
     using _ = { [Symbol.dispose]: () => void live.run("dropdb", "old") };
     const sql = String.raw`CREATE TABLE notes (body text); ALTER TABLE notes ENABLE ROW LEVEL SECURITY; CREATE SCHEMA _timescaledb_internal;
@@ -156,7 +156,7 @@ describe("dumps", needs(whyNoPostgres), () => {
     );
   });
 
-  test("against the live original, older tables and rows must be there; keys, sequences and remote views are flagged", async () => {
+  test("compared with the live original, older tables and rows are required, and keys, sequences and remote views are flagged", async () => {
     live.run("createdb", "books");
     using _ = { [Symbol.dispose]: () => void live.run("dropdb", "books") };
     const sql = (...texts: readonly string[]): string => live.run("psql", "-d", "books", ...texts.flatMap((text) => ["-c", text]));
@@ -180,7 +180,7 @@ describe("dumps", needs(whyNoPostgres), () => {
     expect(JSON.stringify(inspection.findings)).toMatch(/not filled: public.far.*no value: public.a_id_seq.*no index or key/);
   });
 
-  test("against the live original, an older database must be there and a younger one need not", async () => {
+  test("compared with the live original, an older database is required and a newer one is not", async () => {
     const against = `host=${live.dir} port=${live.port} user=postgres`;
     live.sql("CREATE DATABASE crm");
     live.run("psql", "-d", "crm", "-c", "CREATE TABLE people AS SELECT 1 AS id", "-c", "ANALYZE");

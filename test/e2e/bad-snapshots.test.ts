@@ -1,4 +1,4 @@
-// Bad snapshots of kubeadm's etcd and of k3s, each with a good control, through a real etcd and the common verdict.
+// Runs bad kubeadm and k3s snapshots, each with a good control, through a real etcd and the shared verdict.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -109,7 +109,7 @@ describe.each(["etcd", "k3s"] as const)("a snapshot of %s", (kind) => {
     expect((await rehearse(form, kit, false)).blocking).toEqual([answer]);
   });
 
-  test.concurrent("that is good passes, with its age from its newest lease", async () => {
+  test.concurrent("passes if it is good, and is dated by its newest lease", async () => {
     const { verdict, blocking } = await rehearse("good", "own", typeof kubernetes !== "string");
     expect(blocking, JSON.stringify(verdict.answers)).toEqual([]);
     expect(verdict.kind).toBe(kind);
@@ -118,11 +118,11 @@ describe.each(["etcd", "k3s"] as const)("a snapshot of %s", (kind) => {
   });
 
   const withApi = { ...needs(typeof kubernetes === "string" ? kubernetes : null), concurrent: true };
-  test("of an empty cluster fails", withApi, async () => {
+  test("fails if the cluster was empty", withApi, async () => {
     expect((await rehearse("empty", "own", true)).blocking).toEqual(["enough: no"]);
   });
 
-  test("with a missing reference names it", withApi, async () => {
+  test("names a missing reference", withApi, async () => {
     const { verdict, blocking } = await rehearse("missing reference", "own", true);
     expect(blocking).toEqual([]);
     expect(verdict.answers.find(({ question }) => question === "enough")?.findings[0]).toMatchObject({

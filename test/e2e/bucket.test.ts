@@ -8,7 +8,7 @@ import { parse } from "yaml";
 import { fakeBucket } from "../support/fake-bucket.ts";
 import { eventsOfType, root, tempCli } from "./support/cli.ts";
 
-/** `command` is the fault, and `effect` tells whether it worked. */
+/** `command` is the fault, and `effect` checks that it worked. */
 function playbook(command: string, effect: string): string {
   return `apiVersion: firedrill.dev/v1
 kind: Playbook
@@ -22,7 +22,7 @@ spec:
 `;
 }
 
-test("the undo is in the bucket before the fault, and a bucket that fails then ends nothing", async () => {
+test("the undo reaches the bucket before the fault, and a later bucket failure does not stop the run", async () => {
   await using cli = tempCli();
   using bucket = await fakeBucket();
   const journal = (): string => String([...bucket.objects].find(([key]) => key.endsWith("/events.jsonl"))?.[1]);
@@ -50,11 +50,11 @@ interface Step {
 
 const { steps } = (parse(readFileSync(join(root, "action.yml"), "utf8")) as { runs: { steps: readonly Step[] } }).runs;
 
-test("the action repeats an inconclusive run once, marks it, and gives its outputs", async () => {
+test("the action retries an inconclusive run once, marks it and sets its outputs", async () => {
   await using cli = tempCli();
-  // As if its cache had been restored.
+  // Simulates a restored cache.
   cpSync(join(root, "dist"), join(cli.dir, "firedrill", "dist"), { recursive: true });
-  // The first try leaves only a trace, and the second sets the flag.
+  // The first attempt only leaves a trace, and the second sets the flag.
   cli.file("flag.yaml", playbook('[sh, -c, "test -e tried && touch flag; touch tried"]', "[test, -e, flag]"));
   const github = {
     GITHUB_ACTION_PATH: root,

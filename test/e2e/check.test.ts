@@ -1,4 +1,4 @@
-// `firedrill check` on a real control plane: nothing on a healthy one, then a dozen faults at once.
+// `firedrill check` on a real control plane: first healthy, then with a dozen faults at once.
 import { execFileSync } from "node:child_process";
 import { utimesSync } from "node:fs";
 import { dirname } from "node:path";
@@ -12,7 +12,7 @@ import type { Cli } from "./support/cli.ts";
 import { startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 import { lookAtLab } from "./support/look.ts";
 
-/** Two nodes that nobody runs, workloads as people leave them behind, and what is left of add-ons. */
+/** Two nodes without kubelets, badly configured workloads, and leftovers of add-ons. */
 const FAULTS: readonly object[] = [
   ghost("old", [condition("Ready", "True"), condition("MemoryPressure", "True")], "v1.28.0"),
   ghost("dead", [condition("Ready", "False")], "v1.34.4"),
@@ -71,9 +71,9 @@ const missing =
   ((await findProgram((process.env["PATH"] ?? "").split(":"), "kubectl")) === null ? "kubectl is not on PATH" : null);
 
 test("a check finds nothing on a healthy lab, and each of a dozen faults on a broken one", needs(missing), async () => {
-  // The nodes that no kubelet runs must keep the conditions that they are given.
+  // The nodes without a kubelet must keep the conditions they are given.
   await using lab = await startKubeLab(["--nodes", "3", "--controller-manager-arg=--node-monitor-grace-period=10m"]);
-  // Pods that were placed while only one node was ready all run there.
+  // Pods scheduled while only one node was ready all run on that node.
   for (const verb of ["restart", "status"])
     execFileSync("kubectl", ["--kubeconfig", lab.connection.kubeconfig, "-n", "demo", "rollout", verb, "deployment/web"]);
   const healthy = await lab.cli.run(["check", "--target", "local:lab", "--sample", "0s"]);
@@ -82,7 +82,7 @@ test("a check finds nothing on a healthy lab, and each of a dozen faults on a br
 
   const { kubeconfig } = lab.connection;
   const input = JSON.stringify({ apiVersion: "v1", kind: "List", items: FAULTS });
-  // A busy machine may break off a call in between.
+  // Retry, since a call may be interrupted on a busy machine.
   await vi.waitFor(() => execFileSync("kubectl", ["--kubeconfig", kubeconfig, "apply", "--validate=false", "-f", "-"], { input }), WAIT);
   const view = await lookAtLab(lab.cli.home, AbortSignal.timeout(10_000));
   const member = view === null ? undefined : memberOf(view, "m3");
@@ -95,12 +95,12 @@ test("a check finds nothing on a healthy lab, and each of a dozen faults on a br
     async () => expect(await foundBy(lab.cli, withEtcd)).toEqual(["high backup-age", "high etcd-health/m3", ...IN_CLUSTER]),
     WAIT,
   );
-  // A kubeconfig alone shows all that is in the cluster; nobody said that it is disposable.
+  // A kubeconfig alone shows every in-cluster finding, but does not mark the cluster as disposable.
   const alone = await foundBy(lab.cli, ["check"], { KUBECONFIG: kubeconfig });
   expect(alone).toEqual(["high backup-age", ...IN_CLUSTER, "medium restore-drill"].toSorted());
 });
 
-/** Pods have to be placed, and controllers to see them. */
+/** Time for pods to be scheduled and for controllers to notice. */
 const WAIT = { timeout: 60_000, interval: 1000 };
 
 async function foundBy(cli: Cli, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<readonly string[]> {
@@ -114,7 +114,7 @@ function condition(type: string, status: string): object {
   return { type, status, lastHeartbeatTime: new Date().toISOString() };
 }
 
-/** Cordoned, so that no pod waits there for ever. */
+/** The node is cordoned, so that no pod gets stuck on it. */
 function ghost(name: string, conditions: readonly object[], kubeletVersion: string): object {
   const status = { conditions, nodeInfo: { kubeletVersion } };
   return { apiVersion: "v1", kind: "Node", metadata: { name }, spec: { unschedulable: true }, status };

@@ -17,7 +17,7 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
   });
   afterAll(() => live[Symbol.dispose]());
 
-  /** The live server's variables are all set, as on its own machine. */
+  /** Sets all of the live server's variables, as on its own machine. */
   const around = (cli: Cli) => ({ cwd: cli.dir, env: { ...live.env, PGHOSTADDR: "127.0.0.1", LANGUAGE: "de", TMPDIR: scratch } });
   const servers = (): readonly string[] => readdirSync(scratch).filter((name) => name.startsWith("firedrill-postgres"));
   async function rehearse(cli: Cli, ...args: readonly string[]): Promise<readonly [number | null, string]> {
@@ -33,7 +33,7 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
   test.each([
     ["with its database, gzipped", () => gzipSync(live.run("pg_dump", "--create", "shop"))],
     ["in the custom format", () => live.run("pg_dump", "-Fc", "-f", "custom", "shop") || readFileSync(join(live.dir, "custom"))],
-  ])("a dump, %s", async (_how, dump) => {
+  ])("a dump restores: %s", async (_how, dump) => {
     await using cli = tempCli();
     mkdirSync(join(cli.dir, "dumps"));
     cli.file("dumps/shop.dump", dump());
@@ -61,7 +61,7 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
     expect(live.run("find", "repo", "-name", "00000002*")).toBe("");
   });
 
-  test("a program of the team's fills PGDATA; a link to live files is refused", async () => {
+  test("a custom program fills PGDATA, and a link to live files is refused", async () => {
     await using cli = tempCli();
     const fetch = `${BIN}/pg_basebackup -h ${live.dir} -p ${live.port} -U postgres -c fast -N -R -D "$PGDATA"`;
     expect(await rehearse(cli, ...COUNT, program(cli, fetch))).toEqual([0, expect.stringContaining('answered "42"')]);
@@ -70,7 +70,7 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
     expect(await rehearse(cli, program(cli, "echo no such bucket >&2; exit 1"))).toEqual([1, expect.stringContaining("no such bucket")]);
   });
 
-  test("after kill -9, recover ends the server and deletes its data", async () => {
+  test("after kill -9, recover stops the server and deletes its data", async () => {
     await using cli = tempCli();
     cli.file("shop.sql", live.run("pg_dump", "shop"));
     const { child, ended } = cli.start(["rehearse-backup", "--query", "SELECT pg_sleep(200)", "dump://shop.sql"], around(cli));

@@ -46,7 +46,7 @@ test("--help and validate load neither gRPC, Kubernetes, execa nor listr2", () =
     );
     expect([args.join(" "), traced.status]).toEqual([args.join(" "), 0]);
     const files = [...traced.stderr.matchAll(/^LOADED (file:.*)$/gm)].map(([, url = ""]) => readFileSync(fileURLToPath(url), "utf8"));
-    // The build names each module above its code.
+    // The bundle names each module in a comment above its code.
     const modules = files.flatMap((text) => [...text.matchAll(/^\/\/ ((?:src|node_modules)\/.*)$/gm)].map(([, name = ""]) => name));
     expect(modules.length).toBeGreaterThan(3);
     expect(modules.filter((name) => /node_modules\/(@grpc|etcd3|@kubernetes|execa|listr2|cockatiel)\//.test(name))).toEqual([]);

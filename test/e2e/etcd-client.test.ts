@@ -63,7 +63,7 @@ describe("the etcd client against three real members", () => {
     expect(await m1.deletePrefix("/page/", CALL_MS)).toEqual({ deleted: 8 });
   });
 
-  it("sees members, one leader, equal hashes, metrics, and no alarms", async () => {
+  it("reports members, one leader, equal hashes, metrics and no alarms", async () => {
     const statuses = await Promise.all(clients.names.map((name) => clients.of(name).status(CALL_MS)));
     expect(new Set(statuses.map((status) => status.leaderId)).size).toBe(1);
     expect(statuses.every((status) => /^[0-9a-f]+$/.test(status.memberId) && !status.learner && status.raftAppliedIndex !== null)).toBe(
@@ -80,7 +80,7 @@ describe("the etcd client against three real members", () => {
     expect(valueOf(parseMetrics(await clients.of("m1").metrics(CALL_MS)), "etcd_server_has_leader")).toBe(1);
   });
 
-  it("watches from a past revision and on", async () => {
+  it("watches from a past revision onwards", async () => {
     const { revision } = await clients.of("m1").put("/w/a", "1", CALL_MS);
     const seen: string[] = [];
     using limit = deadline(say`watch events`, 10_000);
@@ -123,7 +123,7 @@ describe("the etcd client against three real members", () => {
     await expect(clients.of(other).hashKV(1, CALL_MS)).rejects.toThrow("compacted");
   });
 
-  it("tells a refused connection from a time-out, and is back at once after a restart", async () => {
+  it("distinguishes a refused connection from a timeout, and reconnects immediately after a restart", async () => {
     const leader = await leaderName();
     const victim = clients.names.find((name) => name !== leader) ?? "";
     await clients.of(victim).status(CALL_MS);
@@ -168,7 +168,7 @@ describe("the etcd client against three real members", () => {
     expect(back.revision).toBeGreaterThan(0);
   });
 
-  it("answers without quorum what needs none, and says no leader", async () => {
+  it("without quorum, serves calls that need none and reports no leader", async () => {
     const leader = await leaderName();
     const [lone = "", ...rest] = clients.names.filter((name) => name !== leader).concat(leader);
     for (const name of rest) await cluster.kill(name);

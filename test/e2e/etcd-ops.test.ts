@@ -15,7 +15,7 @@ const exists = (path: string): Promise<boolean> =>
     () => false,
   );
 
-/** Process and data operations over plain processes: what reinstating needs, with the contracts of core/operations. */
+/** Implements the process and data operations that reinstating needs on plain processes, following the contracts in core/operations. */
 function contextOf(cluster: PlainEtcd, clients: EtcdClients): EtcdOpContext {
   const perform = async (op: Op): Promise<Json> => {
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- what is not here must not be asked for
@@ -44,7 +44,7 @@ function contextOf(cluster: PlainEtcd, clients: EtcdClients): EtcdOpContext {
   return { clients, peerUrl: cluster.peerUrl, perform, readState: () => Promise.reject(new Error("not here")) };
 }
 
-it("moves the leader, fills to the quota and clears up again", async () => {
+it("etcd operations move the leader, fill to the quota and clean up", async () => {
   await using cluster = await startPlainEtcd(3, [`--quota-backend-bytes=${16 * 1024 ** 2}`]);
   using clients = connectEtcd(cluster.connection);
   const context = contextOf(cluster, clients);
@@ -74,7 +74,7 @@ it("moves the leader, fills to the quota and clears up again", async () => {
   expect(await reader.canary(limit.signal)).toBeGreaterThan(0);
 });
 
-it("replaces a member, and reinstates it from every stage a replacement can stop at", async () => {
+it("etcd operations replace a member, and reinstate it from every stage of an interrupted replacement", async () => {
   await using cluster = await startPlainEtcd(3);
   using clients = connectEtcd(cluster.connection);
   const context = contextOf(cluster, clients);
@@ -113,7 +113,7 @@ it("replaces a member, and reinstates it from every stage a replacement can stop
   await run({ op: "etcd.memberRemove", member: "m3" });
   await run({ op: "etcd.memberAdd", member: "m3", learner: true });
   expect(await run({ op: "etcd.memberAdd", member: "m3", learner: true })).toMatchObject({ added: false });
-  // Within one second etcd would give the id that was just removed once more, and refuses.
+  // Within the same second, etcd would generate the ID that was just removed, and refuse it.
   await run({ op: "etcd.memberRemove", member: "m3" });
   expect(await run({ op: "etcd.memberAdd", member: "m3", learner: true })).toMatchObject({ added: true });
   expect(await run({ op: "etcd.reinstate", member: "m3", oldId, tag })).toMatchObject({ way: "joined anew" });

@@ -1,4 +1,4 @@
-// Evidence from real runs, through the command line: signed by the run and by recover, verified, reviewed by a second key, packed, and redacted.
+// Evidence from real runs through the CLI: signed by run and recover, verified, reviewed with a second key, packed and redacted.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ spec:
   after: { recoveredFor: 1s, soak: 1s }
 `;
 
-test("signed, killed, recovered and signed, verified, reviewed, packed and redacted; no key in any file", {
+test("evidence from a normal and a recovered run is signed, verified, reviewed, packed and redacted without leaking a key", {
   timeout: 300_000,
 }, async () => {
   await using cli = tempCli();
@@ -88,7 +88,7 @@ function readable(file: string): string {
   try {
     return readFileSync(file, "utf8");
   } catch {
-    // A folder.
+    // The path is a folder.
     return "";
   }
 }

@@ -1,4 +1,4 @@
-// An exercise on real etcd, whose runner is killed while a fault is in.
+// An exercise on real etcd whose runner is killed while a fault is active.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -27,7 +27,7 @@ spec:
     - { playbook: crash.yaml, set: { hold: 4s } }
 `;
 
-test("the same command undoes the fault and continues with the drill that was cut short", async () => {
+test("rerunning the exercise undoes the fault and resumes the interrupted drill", async () => {
   await using cli = tempCli();
   const good = async (...args: readonly string[]): Promise<void> => {
     const { code, stdout, stderr } = await cli.run(args);

@@ -1,4 +1,4 @@
-// The first promise of all: the measured recovery agrees with somebody who measured it without us.
+// Checks that the measured recovery time agrees with an independent prober.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -14,7 +14,7 @@ test("serviceRestored lies within one probe interval of an independent 20 ms pro
   const up = await cli.run(["up", "--name", "lab", "--json"]);
   expect(up.code, up.stderr).toBe(0);
   await using prober = startProber(JSON.parse(up.stdout) as ProberTarget);
-  // Three times: a hiccup of a shared machine between the two probers' answers is not what is tested here, agreement is.
+  // Run three times, so that a hiccup on a shared machine doesn't look like disagreement.
   const ended = await cli.run(["run", "--target", "local:lab", "--repeat", "3", "playbooks/leader-crash.yaml"], { cwd: root });
   expect(ended.code, ended.stdout + ended.stderr).toBe(0);
   expect(ended.stdout).toMatch(/3 runs of leader-crash: passed, passed, passed/);
@@ -35,11 +35,11 @@ test("serviceRestored lies within one probe interval of an independent 20 ms pro
       prober.calls().filter(({ answeredMs }) => answeredMs < faultAtMs + 5000),
       faultAtMs,
     );
-    // An election takes at least one election timeout (1 s by default) less what had passed of it.
+    // An election takes at least the rest of one election timeout (1 s by default).
     expect(seen.to.answeredMs - seen.from.answeredMs).toBeGreaterThan(300);
     const ackMs = (step?.faultAtMs ?? 0) + (restored?.measured?.valueMs ?? 0);
     const ours: Call = callAnsweredAt(eventsOf(dir), "etcd-write", ackMs, record.run.monoAnchorMs);
-    // A prober that stood still itself saw the end late by as much.
+    // If the prober itself stalled, it saw the end of the outage that much later.
     const late = prober.lagAround(seen.to.answeredMs);
     return {
       contradictsMs: apartMs(ours, seen.to) - late,
@@ -48,8 +48,8 @@ test("serviceRestored lies within one probe interval of an independent 20 ms pro
     };
   });
   const all = apart.map(({ text }) => text).join("; ");
-  // In none of the three does one say that it was back while the other had asked and was not answered; and where a hundred requests that waited for the
-  // leader were not answered in whatever order a shared machine came to, both have the same moment.
+  // In no run may one prober see a recovery while the other's requests went unanswered. Queued requests are answered in arbitrary order on a shared
+  // machine, so the exact moment only has to match in one run.
   for (const { contradictsMs } of apart) expect(contradictsMs, all).toBeLessThanOrEqual(INTERVAL_MS);
   expect(Math.min(...apart.map(({ answersApartMs }) => answersApartMs)), all).toBeLessThanOrEqual(INTERVAL_MS);
 });

@@ -1,4 +1,4 @@
-// What users install: packed, unpacked by npm without a network, and started by the machine's own Node from a folder that has nothing to do with it.
+// Tests the package as users install it: packed, installed offline by npm, and run by the machine's own Node from an unrelated folder.
 import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,7 +10,7 @@ const scratch = mkdtempSync(join(tmpdir(), "fd-installed-"));
 const home = join(scratch, "home");
 const elsewhere = join(scratch, "elsewhere");
 const prefix = join(scratch, "prefix");
-/** Without what npm sets for its scripts, and without the checkout's Node and programs. */
+/** Excludes the variables that npm sets for scripts, and the checkout's Node and programs. */
 const env = {
   PATH: `${join(prefix, "bin")}${delimiter}${(process.env["PATH"] ?? "")
     .split(delimiter)
@@ -26,7 +26,7 @@ function run(program: string, args: readonly string[], cwd = elsewhere): SpawnSy
 beforeAll(() => {
   mkdirSync(home);
   mkdirSync(elsewhere);
-  // It was built just now: packing must not build it below other tests.
+  // Skip the build: it just ran, and rebuilding would disturb other tests.
   const packed = run("npm", ["pack", "--ignore-scripts", "--pack-destination", scratch], root);
   expect(packed.status, packed.stderr).toBe(0);
   const tarball = readdirSync(scratch).find((name) => name.endsWith(".tgz")) ?? "";

@@ -1,4 +1,4 @@
-// Ending a run early: by signals and by `firedrill stop`. Undo is never skipped.
+// Ending a run early with signals or `firedrill stop`. The undo is never skipped.
 import { expect, test } from "vitest";
 import { type Cli, eventsOfType, tempCli } from "./support/cli.ts";
 
@@ -19,7 +19,7 @@ async function holding(cli: Cli): Promise<ReturnType<Cli["start"]>> {
   return started;
 }
 
-test("Ctrl-C twice: undone all the same, and the second one is answered; exit 130", async () => {
+test("a second Ctrl-C is acknowledged but does not skip the undo; exit 130", async () => {
   await using cli = tempCli();
   const started = await holding(cli);
   started.child.kill("SIGINT");
@@ -47,7 +47,7 @@ test("firedrill stop ends a run from another process, with its reason in the rep
   expect(aborted?.data.by).toBe("stop");
 });
 
-test("two runs at once on one target: the second is refused and named in the ledger, the first is not disturbed", async () => {
+test("a concurrent run on the same target is refused and recorded in the ledger, without disturbing the first", async () => {
   await using cli = tempCli();
   expect((await cli.run(["up", "--name", "lab"])).code).toBe(0);
   const file = cli.file("holding.yaml", HOLDING);

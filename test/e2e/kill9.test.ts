@@ -1,4 +1,4 @@
-// For every drill: the runner dies by SIGKILL while the fault is in, and `recover` makes the cluster what it was.
+// For every drill, kills the runner with SIGKILL while the fault is active, and checks that `recover` restores the cluster.
 import { appendFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -19,7 +19,7 @@ interface Case {
   readonly method: string;
 }
 
-/** One more, etcd-quorum-loss, is killed in killed.test.ts, which `npm test` runs. */
+/** etcd-quorum-loss is covered in killed.test.ts, which `npm test` runs. */
 const ELSEWHERE = "etcd-quorum-loss";
 const cases: readonly Case[] = [
   { drill: "etcd-member-stop", method: heldStep("etcd-member-stop", "member: leader") },
@@ -43,7 +43,7 @@ const cases: readonly Case[] = [
   { drill: "command", method: "" },
 ];
 
-describe("kill -9 while the fault is in, then recover", () => {
+describe("recover after kill -9 during a fault", () => {
   test.each(cases)("$drill", async ({ drill, method }) => {
     const marker = join(lab.cli.dir, "command-marker");
     const commandStep = `    - { name: fault, drill: command, with: { argv: ["touch", "${marker}"], undo: ["rm", "-f", "${marker}"], effect: { argv: ["test", "-e", "${marker}"] } }, hold: 120s }\n`;
@@ -55,7 +55,7 @@ describe("kill -9 while the fault is in, then recover", () => {
     expect(status.code, status.stdout).toBe(0);
     const again = await lab.cli.run(["recover"]);
     expect([again.code, again.stdout]).toEqual([0, "nothing to recover\n"]);
-    // The report of the killed run exists and says that it was recovered by another process; it did not pass.
+    // The killed run has a report, which shows that it was recovered later and did not pass.
     const record = lab.cli.record();
     expect(record.recoveredLater).toBe(true);
     expect(record.outcome).not.toBe("passed");
@@ -63,15 +63,15 @@ describe("kill -9 while the fault is in, then recover", () => {
   });
 });
 
-describe("kill -9 at other moments", () => {
-  test("during undo", async () => {
+describe("recover after kill -9 at other moments", () => {
+  test("completes an interrupted undo", async () => {
     const method = "    - { name: fault, drill: etcd-quorum-loss, hold: 1s }\n";
     await killAt(lab.cli, (event) => event.type === "act" && event.data.phase === "undo", killedPlaybook("killed", method));
     await expectBrokenThenRestored(lab.cli);
     expect((await lab.see()).members).toEqual(before.members);
   });
 
-  test("half-way through a recovery procedure, after the old member was removed", async () => {
+  test("completes a member replacement interrupted after the old member was removed", async () => {
     const method = "    - { name: fault, drill: etcd-member-replace, with: { member: follower }, hold: 500ms }\n";
     await killAt(lab.cli, (event) => event.type === "act" && event.data.op.op === "etcd.memberRemove", killedPlaybook("killed", method));
     await expectBrokenThenRestored(lab.cli);
@@ -84,7 +84,7 @@ describe("kill -9 at other moments", () => {
     before = after;
   });
 
-  test("with a half-written last line", async () => {
+  test("handles a half-written last journal line", async () => {
     await killAt(lab.cli, holding, killedPlaybook("killed", heldStep("etcd-member-crash", "member: leader")));
     appendFileSync(join(lab.cli.newestRun(), "events.jsonl"), '{"seq":9999,"ts":"20');
     await expectBrokenThenRestored(lab.cli);
@@ -92,7 +92,7 @@ describe("kill -9 at other moments", () => {
     expect(lab.cli.record().journal.problem).toBeNull();
   });
 
-  test("and the journal is gone too: recover sweeps the target", async () => {
+  test("sweeps the target if the journal is gone", async () => {
     await killAt(lab.cli, holding, killedPlaybook("killed", heldStep("etcd-partition", "isolate: leader")));
     rmSync(lab.cli.newestRun(), { recursive: true, force: true });
     await expectBrokenThenRestored(lab.cli);
@@ -100,7 +100,7 @@ describe("kill -9 at other moments", () => {
     expect({ links, members, data }).toEqual({ links: before.links, members: before.members, data: before.data });
   });
 
-  test("and the journal is empty, as when the runner dies before its first line: recover sweeps, and other runs are not held up", async () => {
+  test("sweeps the target if the journal is empty, without blocking other runs", async () => {
     await killAt(lab.cli, holding, killedPlaybook("emptied", heldStep("etcd-member-crash", "member: leader")));
     writeFileSync(join(lab.cli.newestRun(), "events.jsonl"), "");
     await expectBrokenThenRestored(lab.cli);
@@ -109,7 +109,7 @@ describe("kill -9 at other moments", () => {
   });
 });
 
-test("the drills that are killed here are all that need no Kubernetes, but the one that needs a person", () => {
+test("these tests cover every drill that needs neither Kubernetes nor a person", () => {
   const folders = readdirSync(join(root, "src", "drills"), { withFileTypes: true }).filter(
     (entry) => entry.isDirectory() && entry.name !== "shared",
   );

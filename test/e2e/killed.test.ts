@@ -1,4 +1,4 @@
-// The central promise on a real cluster: the runner dies by SIGKILL, and what it broke is put back, by `recover` or by nobody at all.
+// The central guarantee on a real cluster: after the runner gets SIGKILL, its fault is undone by `recover` or by the undo timer.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -14,7 +14,7 @@ shareLab(startEtcdLab, async (started) => {
   before = await lab.see();
 });
 
-test("while the quorum is lost: recover restores it, once, and the report says so", async () => {
+test("after a kill during quorum loss, recover restores quorum once and the report records it", async () => {
   await killAt(lab.cli, holding, killedPlaybook("killed", heldStep("etcd-quorum-loss")));
   await expectBrokenThenRestored(lab.cli);
   expect(await lab.see()).toEqual(before);
@@ -26,13 +26,13 @@ test("while the quorum is lost: recover restores it, once, and the report says s
   expect(outcome).not.toBe("passed");
 });
 
-test("between intent and effect", async () => {
+test("recover restores the cluster after a kill between intent and effect", async () => {
   await killAt(lab.cli, (event) => event.type === "step.intent", killedPlaybook("killed", heldStep("etcd-quorum-loss")));
   await expectBrokenThenRestored(lab.cli);
   expect((await lab.see()).members).toEqual(before.members);
 });
 
-test("an undo with a password runs as it was written, although the journal doesn't hold it", async () => {
+test("an undo with a password runs as written, although the journal omits the password", async () => {
   const file = join(lab.cli.dir, "setting");
   const write = (text: string): string => JSON.stringify(["sh", "-c", 'echo "$1" >"$2"', "sh", text, file]);
   const effect = JSON.stringify({ argv: ["grep", "-q", "off", file] });
@@ -43,14 +43,14 @@ test("an undo with a password runs as it was written, although the journal doesn
   expect(readFileSync(join(lab.cli.newestRun(), "events.jsonl"), "utf8")).not.toContain("hunter2");
 });
 
-test("and nobody comes: the dead-man on the target restores by its deadline", async () => {
+test("without recover, the undo timer on the target restores the cluster by its deadline", async () => {
   const method = "    - { name: fault, drill: etcd-member-crash, with: { member: leader }, hold: 4s, deadline: 5s }\n";
   await killAt(lab.cli, (event) => event.type === "hold", killedPlaybook("killed", method));
   for (const untilMs = Date.now() + 90_000; Date.now() < untilMs; await pause(250)) {
     if ((await lab.see()).members.every(({ running, answers }) => running && answers)) break;
   }
   expect((await lab.see()).members).toEqual(before.members);
-  // The run is still open and says so; recovering it finds everything in place and closes it.
+  // The run is still reported as open. Recovering it finds nothing to undo and closes it.
   const undone = { code: 4, stdout: expect.stringContaining('undone by the timer: "fault"') };
   await expect.poll(() => lab.cli.run(["status"]), { timeout: 60_000 }).toMatchObject(undone);
   expect((await lab.cli.run(["recover"])).code).toBe(0);
@@ -59,7 +59,7 @@ test("and nobody comes: the dead-man on the target restores by its deadline", as
   expect(readFileSync(join(lab.cli.newestRun(), "report.md"), "utf8")).toMatch(/auto-undo timer/);
 });
 
-test("without a deadline of its own, a fault ends with its runner", async () => {
+test("a fault without its own deadline is undone when its runner dies", async () => {
   const method = "    - { name: fault, drill: etcd-member-crash, with: { member: follower }, hold: 10m }\n";
   await killAt(lab.cli, (event) => event.type === "hold", killedPlaybook("killed", method));
   const undone = { stdout: expect.stringContaining('undone by the timer: "fault"') };

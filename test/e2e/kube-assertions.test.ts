@@ -1,4 +1,4 @@
-// The assertions about Kubernetes on real binaries: all of them hold on a healthy control plane, and each that is cheap to break does not.
+// Kubernetes assertions on real binaries: all pass on a healthy control plane, and those that are cheap to break fail when broken.
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { assertions } from "../../src/assertions/index.ts";
 import { type CheckContext, type Finding, type Following, rememberAll } from "../../src/core/assertion.ts";
@@ -16,7 +16,7 @@ const RUN = "20261121t060000-e2e1";
 const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];
 const MEMBERS = ["m1", "m2", "m3"];
 const signal = AbortSignal.timeout(600_000);
-/** A cluster that has just come up tells a lot, and a machine that tests is not quick. */
+/** Relaxed limits, since a fresh cluster emits many events and test machines are slow. */
 const MILD: Readonly<Record<string, Readonly<Record<string, unknown>>>> = { events: { atMost: 10_000 }, "api-latency": { p99: "30s" } };
 const missing = await whyNoKubernetes();
 let lab: KubeLab;
@@ -55,7 +55,7 @@ const follow = (target: Target, id: string): Promise<Following> => {
   if (following === undefined) throw new Error(`${id} follows nothing`);
   return following;
 };
-/** As the runner does with `within`. */
+/** Retries an assertion, as the runner does with `within`. */
 const eventually = (target: Target, id: string, params: Readonly<Record<string, unknown>> = {}): Promise<Finding> =>
   poll(
     async () => {
@@ -70,8 +70,8 @@ async function perform(target: Target, ...ops: readonly Op[]): Promise<void> {
 const webPods = async (kube: KubeClient): Promise<readonly Pod[]> =>
   (await kube.list<Pod>("pods", { namespace: "demo", labelSelector: "app=web" }, signal)).items;
 
-test("all hold on a healthy control plane", { timeout: 120_000, ...needs(missing) }, async () => {
-  // These look inside of pods, which run only on real nodes.
+test("all Kubernetes assertions pass on a healthy control plane", { timeout: 120_000, ...needs(missing) }, async () => {
+  // These exec into pods, which only run on real nodes.
   const inPods = new Set(["pod-command", "replicas-caught-up", "single-primary", "volume-intact"]);
   const ofKube = assertions.filter(({ id, needs }) => needs.includes("kube") && !inPods.has(id));
   expect(ofKube.length).toBeGreaterThanOrEqual(11);
@@ -79,11 +79,11 @@ test("all hold on a healthy control plane", { timeout: 120_000, ...needs(missing
     const params = MILD[id] ?? {};
     const baseline = { remembered: await rememberAll(assertions, [{ assertion: id, params }], context(target)) };
     const following = await follows?.(params)(context(target));
-    // The canary is written once a second; the first write has to be there.
+    // The canary is written once a second; wait for the first write.
     if (id === "watch-fresh") {
       await poll(async () => JSON.stringify(following?.seen()).includes('"written":2') || undefined, { everyMs: 100, signal });
     }
-    // As steady states are looked at: within a while. A cluster that has just come up still settles.
+    // Retry as for a steady state, since a fresh cluster is still settling.
     let finding: Finding = { ok: false, observed: "not looked at" };
     for (let tries = 0; tries < 60 && !finding.ok; tries++) {
       if (tries > 0) await pause(250);
@@ -94,7 +94,7 @@ test("all hold on a healthy control plane", { timeout: 120_000, ...needs(missing
   }
 });
 
-test("metrics of every component are read, each of its processes", { timeout: 60_000, ...needs(missing) }, async () => {
+test("metrics are read from every process of every component", { timeout: 60_000, ...needs(missing) }, async () => {
   const counted = {
     etcd: ["etcd_disk_wal_fsync_duration_seconds", MEMBERS],
     apiserver: ["apiserver_request_duration_seconds", SERVERS],
@@ -144,7 +144,7 @@ test("deleting pods instead of evicting them breaks the budget; evicting one doe
   expect(finding.observed).toMatch(
     /^demo\/web: down to 3 of 6 healthy, 5 needed; below once for .*; deleted or terminating then: demo\/web-/,
   );
-  // The budget's own count follows its pods by a moment.
+  // The budget's status lags its pods slightly.
   expect(await eventually(target, "pdb-respected")).toMatchObject({ ok: true });
   expect(await look(target, "events", replaced, { baseline })).toMatchObject({
     ok: false,
@@ -152,7 +152,7 @@ test("deleting pods instead of evicting them breaks the budget; evicting one doe
   });
 });
 
-test("a paused API server is named by what asks every server", { timeout: 120_000, ...needs(missing) }, async () => {
+test("assertions that query every server name a paused API server", { timeout: 120_000, ...needs(missing) }, async () => {
   await perform(target, { op: "component.pause", component: "apiserver-2" });
   try {
     const ready = await look(target, "api-ready");
@@ -190,7 +190,7 @@ test("without a scheduler nothing is scheduled and its lease is not renewed", { 
   await eventually(target, "pod-schedulable");
 });
 
-test("a restore without a bump is caught, also long after it, and not healed by waiting", {
+test("watch-fresh detects a restore without a revision bump, even long afterwards", {
   timeout: 170_000,
   ...needs(missing),
 }, async () => {
@@ -222,7 +222,7 @@ test("a restore without a bump is caught, also long after it, and not healed by 
   const stale =
     /20 objects are in the cache but not stored: configmaps demo\/phantom-0, .*1 object is stored but not in the cache: configmaps demo\/kept/;
   expect((await look(target, "watch-fresh", {}, { followed: following.seen() })).observed).toMatch(stale);
-  // Every server says that it is ready, all the while.
+  // Every server reports ready throughout.
   await eventually(target, "api-ready");
   // Once etcd has written as much as was lost, watches deliver again. The caches stay wrong.
   await poll(async () => JSON.stringify(following.seen()).match(/"apiserver-\d":0[,}]/g)?.length === SERVERS.length || undefined, {

@@ -1,4 +1,4 @@
-// For every drill of a Kubernetes control plane: the runner dies by SIGKILL while the fault is in, and `recover` makes the cluster what it was.
+// For every control plane drill, kills the runner with SIGKILL while the fault is active, and checks that `recover` restores the cluster.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -25,7 +25,7 @@ spec:
 const step = (drill: string, parameters: string): string =>
   `    - { name: fault, drill: ${drill}, with: { ${parameters} }, ${KILLED_HOLD} }\n`;
 
-/** Drill, what the test is called, its method. */
+/** Drill, test name and method. */
 const cases: readonly (readonly [drill: string, what: string, method: string])[] = [
   ["apiserver-kill", "one", step("apiserver-kill", "server: one")],
   ["apiserver-kill", "all", step("apiserver-kill", "server: all")],
@@ -52,7 +52,7 @@ const cases: readonly (readonly [drill: string, what: string, method: string])[]
   ],
 ];
 
-describe("kill -9 while the fault is in, then recover", needs(missing), () => {
+describe("recover after kill -9 during a fault", needs(missing), () => {
   let lab: KubeLab;
   let before: Seen;
   shareLab(startKubeLab, async (started) => {
@@ -64,7 +64,7 @@ describe("kill -9 while the fault is in, then recover", needs(missing), () => {
     await pause(1000);
     await killAt(lab.cli, holding, header("killed") + method, { timeoutMs: 180_000 });
     await expectBrokenThenRestored(lab.cli);
-    // What controllers do afterwards (pods placed anew, a node seen again) takes its time; what was recorded is there already.
+    // The recorded undo is complete, but controllers need time to reschedule pods and notice nodes.
     expect(await lab.differs(before, 120_000)).toEqual([]);
     const status = await lab.cli.run(["status"]);
     expect(status.code, status.stdout).toBe(0);
@@ -76,7 +76,7 @@ describe("kill -9 while the fault is in, then recover", needs(missing), () => {
     expect(record.leftBroken).toBe(false);
   });
 
-  test("nobody comes: the dead-man on the target restores by its deadline, with every API server down", async () => {
+  test("without recover, the undo timer on the target restores all API servers by its deadline", async () => {
     await pause(1000);
     const method = "    - { name: fault, drill: apiserver-kill, with: { server: all }, hold: 4s, deadline: 5s }\n";
     await killAt(lab.cli, (event) => event.type === "hold", header("nobody-comes") + method);
@@ -89,7 +89,7 @@ describe("kill -9 while the fault is in, then recover", needs(missing), () => {
   });
 });
 
-/** The last lines of a journal without samples, for the message of a failure. */
+/** The last journal lines, without samples, for failure messages. */
 function journalTail(dir: string): string {
   const events = eventsOf(dir).filter(({ type }) => type !== "samples" && type !== "sentinel");
   return events
@@ -98,7 +98,7 @@ function journalTail(dir: string): string {
     .join("\n");
 }
 
-test("the drills that are killed here are all the drills of Kubernetes that a local target can do", () => {
+test("these tests cover every Kubernetes drill that a local target supports", () => {
   const machines: ReadonlySet<Capability> = new Set(["container", "nodePower", "nodeNetwork", "certificates", "upgrade", "server"]);
   const own = drills.filter(({ needs }) => needs.includes("kube") && !needs.some((capability) => machines.has(capability)));
   const killed = new Set(cases.map(([drill]) => drill).filter((drill) => !drill.startsWith("etcd-")));

@@ -1,4 +1,4 @@
-// What a killed API server costs its clients, by our probes and by somebody who measured it without us.
+// Compares the outage of a killed API server as measured by Firedrill's probes and by an independent prober.
 import { readFileSync } from "node:fs";
 import { Agent, get } from "node:https";
 import { expect, test } from "vitest";
@@ -44,7 +44,7 @@ test(
     const anchorMs = record.run.monoAnchorMs;
     const ours = (ackMs: number): Call => callAnsweredAt(eventsOf(lab.cli.newestRun()), "each", ackMs, anchorMs, "apiserver-2");
     expect(independent.to.answeredMs - independent.from.answeredMs).toBeGreaterThan(4000);
-    // One interval of ours and one of the prober's, and as much as the prober itself was late just then.
+    // Allow one interval for each prober, plus the independent prober's own lag at that moment.
     const pairs = [
       { name: "from", mine: ours(gap?.fromMs ?? 0), other: independent.from },
       { name: "to", mine: ours(gap?.toMs ?? 0), other: independent.to },
@@ -73,7 +73,7 @@ test(
 
 const NEEDS_TIME = { ...needs(missing), timeout: 400_000 };
 
-test("playbooks with short limits keep them, their effects proved, everything put back", NEEDS_TIME, async () => {
+test("playbooks with short limits meet them, prove their effects and restore everything", NEEDS_TIME, async () => {
   await using lab = await startKubeLab();
   const before = await lab.see();
   for (const name of SHORT_LIMITS) {
@@ -82,7 +82,7 @@ test("playbooks with short limits keep them, their effects proved, everything pu
   }
 });
 
-/** The same GET on one server at a fixed rate, none of Firedrill's code: when it was answered. */
+/** Sends the same GET to one server at a fixed rate and records response times, using none of Firedrill's code. */
 function startIndependentProber(url: string, kubeconfig: string, everyMs: number) {
   const nowMs = (): number => Number(process.hrtime.bigint()) / 1e6;
   const text = readFileSync(kubeconfig, "utf8");
@@ -102,12 +102,12 @@ function startIndependentProber(url: string, kubeconfig: string, everyMs: number
       response.on("error", () => undefined);
     });
     call.on("error", () => undefined);
-    // Of the whole call, not of a quiet socket.
+    // A timeout for the whole call, not just for an idle socket.
     const late = setTimeout(() => call.destroy(), 1000);
     call.on("close", () => clearTimeout(late));
   }, everyMs);
   return {
-    /** How late its own ticks were at worst around a moment, ms. */
+    /** The prober's worst tick lag around a moment, in ms. */
     lagAround: (ms: number) => {
       const near = ticks.filter((at) => Math.abs(at - ms) < 200);
       return Math.max(0, ...near.slice(1).map((at, index) => at - (near[index] ?? at) - everyMs));

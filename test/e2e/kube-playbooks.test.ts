@@ -1,4 +1,4 @@
-// Every playbook that is shipped for a Kubernetes control plane, run on the real programs as its reader would: on one target that stays.
+// Runs every shipped Kubernetes playbook on real binaries, as a user would, on one persistent target.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -9,10 +9,10 @@ import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
 
-describe("playbooks of Kubernetes", needs(missing), () => {
+describe("Kubernetes playbooks", needs(missing), () => {
   let lab: KubeLab;
   let before: Seen;
-  // api-nospace fills it: as small as that playbook asks for.
+  // api-nospace fills the quota, so use the small one that playbook asks for.
   shareLab(
     () => startKubeLab(["--quota", "32MiB"]),
     async (started) => {
@@ -21,15 +21,15 @@ describe("playbooks of Kubernetes", needs(missing), () => {
     },
   );
 
-  test.each(KUBE_PLAYBOOKS)("%s passes, its effects proved, everything put back", { timeout: 300_000 }, async (name) => {
+  test.each(KUBE_PLAYBOOKS)("%s passes, proves its effects and restores everything", { timeout: 300_000 }, async (name) => {
     const ended = await runShipped(lab.cli, name, "--target", "local:lab");
     expectPassed(lab.cli, ended);
-    // What recovery times depend on is printed beside them.
+    // The report prints the settings that recovery times depend on.
     expect(readFileSync(join(lab.cli.newestRun(), "report.html"), "utf8")).toContain("node monitor grace period");
-    // The sample pods tolerate less than the API server's default of 300 s: what counts is what they say.
+    // The sample pods' own tolerations apply, which are shorter than the API server's default of 300 s.
     if (name === "node-offline.yaml")
       expect(lab.cli.record().steps[0]?.effect?.because).toMatch(/its pods tolerate unreachable: (30 s|for ever) \(/);
-    // Controllers are done with what the drill set off before the next one begins.
+    // Let the controllers settle before the next drill begins.
     expect(await lab.differsButForIds(before, 100_000)).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-// The probes of Kubernetes on a real control plane: well when it is well, and failing where and only where something is broken.
+// Kubernetes probes on a real control plane: they succeed when it is healthy, and fail only where something is broken.
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { componentOf, isComponentUp, runNamespace } from "../../src/core/kube/client.ts";
@@ -16,9 +16,9 @@ import { randomHex } from "../../src/util/random.ts";
 import { needs } from "../support/needs.ts";
 import { type KubeLab, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 
-/** A shot's deadline; what a client waits at most. */
+/** Deadline of one sample: the longest a client waits. */
 const DEADLINE_MS = 1000;
-/** Longest that a client of the front may see failures of one server. */
+/** The longest that clients of the front may see one server's failures. */
 const FRONT_WINDOW_MS = FRONT_CHECK.everyMs * FRONT_CHECK.fall + FRONT_CHECK.timeoutMs;
 const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];
 
@@ -41,17 +41,17 @@ interface Recording extends AsyncDisposable {
   readonly run: ProbeRun;
   readonly runId: string;
   readonly errors: readonly Text[];
-  /** Shots of a probe at an endpoint, in order, without those we did not sample ourselves. Times on the machine's monotonic clock. */
+  /** A probe's samples at an endpoint, in order, without skipped ones. Times are on the machine's monotonic clock. */
   readonly shots: (
     probe: string,
     endpoint: string,
   ) => readonly { readonly dueMs: number; readonly doneMs: number; readonly code: number }[];
-  /** The same, as the codes that occurred. */
+  /** The result codes of those samples. */
   readonly codes: (probe: string, endpoint: string) => readonly number[];
 }
 
 async function record(lab: Target, probes: readonly ProbeSpec[], signal: AbortSignal): Promise<Recording> {
-  // A test that is tried again would find the namespace of its first try still terminating.
+  // A retried test would find the namespace of its first attempt still terminating.
   const runId = `20260101T000000Z-probes-${randomHex(2)}`;
   const [samples, errors] = [new Map<number, Sample[]>(), [] as Text[]];
   const anchorMs = monoMs();
@@ -105,7 +105,7 @@ const probe = (id: string, type: string, everyMs: number, params: ProbeSpec["par
   params,
 });
 
-/** A busy machine may be late now and then; nothing may be refused or wrong. */
+/** Tolerates occasional timeouts on a busy machine, but no refusals or wrong answers. */
 function expectWell(samples: readonly { readonly code: number }[], what: string): void {
   expect([...new Set(samples.map(({ code }) => code).filter((code) => code !== SAMPLE.deadline))], what).toEqual([SAMPLE.ok]);
   expect(samples.filter(({ code }) => code === SAMPLE.ok).length, `${what}: answered of ${samples.length}`).toBeGreaterThan(
@@ -113,7 +113,7 @@ function expectWell(samples: readonly { readonly code: number }[], what: string)
   );
 }
 
-/** Whether it came back: one late answer at the very end is none of what is asked here. */
+/** The last three codes, so that one late answer at the very end doesn't hide a recovery. */
 function lastCodes(samples: readonly { readonly code: number }[]): readonly number[] {
   return samples.slice(-3).map(({ code }) => code);
 }
@@ -165,7 +165,7 @@ test("every probe succeeds on a healthy control plane", needs(missing), async ()
   }
 });
 
-test("no pod is left when the probes stop in the middle of a shot", needs(missing), async () => {
+test("no pod is left behind when the probes stop in the middle of a sample", needs(missing), async () => {
   using limit = deadline(say`stopping`, 60_000);
   await using recording = await record(target, [probe("pods", "pod-schedulable", 20, {}, 10_000)], limit.signal);
   await sleep(500, limit.signal);
@@ -175,7 +175,7 @@ test("no pod is left when the probes stop in the middle of a shot", needs(missin
   expect(pods?.items.map(({ metadata }) => metadata.name)).toEqual([]);
 });
 
-test("a paused API server runs its own rows into their deadline, and the front only until its checks notice", needs(missing), async () => {
+test("a paused API server makes its own rows time out, and the front only until its health checks notice", needs(missing), async () => {
   using limit = deadline(say`pause`, 120_000);
   await until(target, (up) => SERVERS.every((name) => up.has(name)), limit.signal);
   await using recording = await record(
@@ -208,52 +208,48 @@ test("a paused API server runs its own rows into their deadline, and the front o
   expectWell(later, "front");
 });
 
-test(
-  "without schedulers no pod finds a node, without controller managers nothing is reconciled, and nothing else fails",
-  needs(missing),
-  async () => {
-    using limit = deadline(say`canaries`, 120_000);
-    await until(target, (up) => SERVERS.every((name) => up.has(name)), limit.signal);
-    await using recording = await record(
-      target,
-      [
-        probe("pods", "pod-schedulable", 500, {}, 1500),
-        probe("controllers", "controller-reconcile", 500, {}, 1500),
-        probe("write", "api-write", 200, { through: "front" }),
-      ],
-      limit.signal,
-    );
-    const both = (role: string, what: "pause" | "resume"): Op[] =>
-      [1, 2].map((n) => ({ op: `component.${what}` as const, component: `${role}-${n}` }));
-    await sleep(2000, limit.signal);
-    const during = async (role: string): Promise<readonly [number, number]> => {
-      const fromMs = monoMs();
-      await perform(target, limit.signal, ...both(role, "pause"));
-      await sleep(4000, limit.signal);
-      const toMs = monoMs();
-      await perform(target, limit.signal, ...both(role, "resume"));
-      await sleep(4000, limit.signal);
-      return [fromMs, toMs];
-    };
-    const noScheduler = await during("scheduler");
-    const noControllers = await during("controller-manager");
-    await recording.run.stop(limit.signal);
-    expect(recording.errors).toEqual([]);
-    const codesIn = (id: string, [fromMs, toMs]: readonly [number, number]): readonly number[] => [
-      ...new Set(
-        recording
-          .shots(id, "-")
-          // Fired while both were certainly paused, and over before they were resumed.
-          .filter(({ dueMs, doneMs }) => dueMs > fromMs + 500 && doneMs < toMs)
-          .map(({ code }) => code),
-      ),
-    ];
-    expect(codesIn("pods", noScheduler)).toEqual([SAMPLE.deadline]);
-    expect(codesIn("controllers", noScheduler)).toContain(SAMPLE.ok);
-    expect(codesIn("controllers", noControllers)).toEqual([SAMPLE.deadline]);
-    expect(codesIn("pods", noControllers)).toContain(SAMPLE.ok);
-    for (const id of ["pods", "controllers"]) expect(lastCodes(recording.shots(id, "-")), id).toContain(SAMPLE.ok);
-    expectWell(recording.shots("write", "front"), "write");
-    expect(componentOf((await target.readState(limit.signal)).kube, "scheduler-1")?.paused).toBe(false);
-  },
-);
+test("without schedulers only pod probes fail, and without controller managers only reconcile probes", needs(missing), async () => {
+  using limit = deadline(say`canaries`, 120_000);
+  await until(target, (up) => SERVERS.every((name) => up.has(name)), limit.signal);
+  await using recording = await record(
+    target,
+    [
+      probe("pods", "pod-schedulable", 500, {}, 1500),
+      probe("controllers", "controller-reconcile", 500, {}, 1500),
+      probe("write", "api-write", 200, { through: "front" }),
+    ],
+    limit.signal,
+  );
+  const both = (role: string, what: "pause" | "resume"): Op[] =>
+    [1, 2].map((n) => ({ op: `component.${what}` as const, component: `${role}-${n}` }));
+  await sleep(2000, limit.signal);
+  const during = async (role: string): Promise<readonly [number, number]> => {
+    const fromMs = monoMs();
+    await perform(target, limit.signal, ...both(role, "pause"));
+    await sleep(4000, limit.signal);
+    const toMs = monoMs();
+    await perform(target, limit.signal, ...both(role, "resume"));
+    await sleep(4000, limit.signal);
+    return [fromMs, toMs];
+  };
+  const noScheduler = await during("scheduler");
+  const noControllers = await during("controller-manager");
+  await recording.run.stop(limit.signal);
+  expect(recording.errors).toEqual([]);
+  const codesIn = (id: string, [fromMs, toMs]: readonly [number, number]): readonly number[] => [
+    ...new Set(
+      recording
+        .shots(id, "-")
+        // Samples sent after both were certainly paused, and finished before they resumed.
+        .filter(({ dueMs, doneMs }) => dueMs > fromMs + 500 && doneMs < toMs)
+        .map(({ code }) => code),
+    ),
+  ];
+  expect(codesIn("pods", noScheduler)).toEqual([SAMPLE.deadline]);
+  expect(codesIn("controllers", noScheduler)).toContain(SAMPLE.ok);
+  expect(codesIn("controllers", noControllers)).toEqual([SAMPLE.deadline]);
+  expect(codesIn("pods", noControllers)).toContain(SAMPLE.ok);
+  for (const id of ["pods", "controllers"]) expect(lastCodes(recording.shots(id, "-")), id).toContain(SAMPLE.ok);
+  expectWell(recording.shots("write", "front"), "write");
+  expect(componentOf((await target.readState(limit.signal)).kube, "scheduler-1")?.paused).toBe(false);
+});

@@ -1,4 +1,4 @@
-// Bad input and trouble with a control plane: what the user is told, and that nothing is lost.
+// Bad input and control plane failures: checks the messages, and that nothing is lost.
 
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -29,7 +29,7 @@ const KILLED_DRAIN = `  after: { recoveredFor: 1s, soak: 1s }
     - { name: Drain, drill: node-drain, with: { node: one }, ${KILLED_HOLD} }
 `;
 
-describe("trouble", needs(missing), () => {
+describe("control plane failures", needs(missing), () => {
   let lab: KubeLab;
   let before: Seen;
   const signal = AbortSignal.timeout(1_500_000);
@@ -51,7 +51,7 @@ describe("trouble", needs(missing), () => {
 
   const pki = (file: string): string => join(lab.cli.home, "targets", "lab", "pki", file);
 
-  /** A request as the administrator, for resources that Firedrill itself has nothing to do with. */
+  /** Sends a request as the administrator, for resources that Firedrill never touches. */
   const asAdmin = async (method: "POST" | "DELETE", path: string, body?: object): Promise<void> => {
     const credentials = {
       ca: readFileSync(pki("ca.crt")),
@@ -68,7 +68,7 @@ describe("trouble", needs(missing), () => {
     expect(status, `${method} ${path}`).toBeOneOf([200, 201]);
   };
 
-  /** Does something while the runner's kubeconfig holds another certificate of the cluster's authority. */
+  /** Runs `act` while the runner's kubeconfig holds a different certificate from the cluster's CA. */
   const withCertificate = async <T>(wanted: { readonly subject: string; readonly days: number }, act: () => Promise<T>): Promise<T> => {
     const run = (...args: readonly string[]): void => {
       const { status, stderr } = spawnSync("openssl", args, { cwd: lab.cli.dir, encoding: "utf8" });
@@ -103,14 +103,14 @@ describe("trouble", needs(missing), () => {
     }
   };
 
-  test("a process that has only just begun takes nobody for silent who is not", async () => {
+  test("a freshly started status command reports no healthy component as unresponsive", async () => {
     for (let times = 0; times < 5; times++) {
       const status = await lab.cli.run(["status"]);
       expect([status.code, /.*(not answering|not ready).*/.exec(status.stdout)?.[0]]).toEqual([0, undefined]);
     }
   });
 
-  test("the API is down at the start: refused by name, nothing touched, exit 5, and recover starts it again", async () => {
+  test("a run is refused untouched with exit 5 if an API server is down, and recover starts the server", async () => {
     await act("component.stop");
     const ended = await lab.cli.run(["run", "--target", "local:lab", "playbooks/pod-kill.yaml"]);
     expect(ended.code, ended.stdout + ended.stderr).toBe(5);
@@ -122,7 +122,7 @@ describe("trouble", needs(missing), () => {
     expect(await lab.differs(before, 60_000)).toEqual([]);
   });
 
-  test("something that no journal knows of is left: recover names the command that finds it, and that one puts it back", async () => {
+  test("for a leftover that is in no journal, recover prints a sweep command that fixes it", async () => {
     await pause(1000);
     await killAt(lab.cli, holding, playbook(KILLED_DRAIN));
     {
@@ -141,7 +141,7 @@ describe("trouble", needs(missing), () => {
     expect(await lab.differs(before, 60_000)).toEqual([]);
   });
 
-  test("the runner is killed in a drain and every API server is down: the sweep starts them before it follows the journal", async () => {
+  test("after a kill during a drain with all API servers down, the sweep starts them before replaying the journal", async () => {
     await pause(1000);
     await killAt(lab.cli, holding, playbook(KILLED_DRAIN));
     await act("component.stop");
@@ -150,12 +150,12 @@ describe("trouble", needs(missing), () => {
     expect(swept.stdout).toMatch(/apiserver-1 is down.*\n[^]*undoing "Drain"/);
     expect((await lab.cli.run(["status"])).code).toBe(0);
     expect(await lab.differs(before, 60_000)).toEqual([]);
-    // Followed once, and at the first attempt.
+    // The undo ran once and succeeded at the first attempt.
     const uncordoned = lab.cli.record().steps[0]?.acts.filter(({ exact }) => exact.includes("removed")) ?? [];
     expect(uncordoned.map(({ ok }) => ok)).toEqual([true]);
   });
 
-  test("the API accepts and never answers in the middle of a drain: tried until its time is up, undone when it is back", async () => {
+  test("a drain retries until its timeout while the API hangs, and is undone once the API is back", async () => {
     await pause(1000);
     const file = lab.cli.file(
       "hang.yaml",
@@ -187,7 +187,7 @@ describe("trouble", needs(missing), () => {
     expect(await lab.differs(before, 60_000)).toEqual([]);
   });
 
-  test("a finalizer that never ends: named, failed, undone", async () => {
+  test("a stuck finalizer is named, fails the run and is undone", async () => {
     await pause(1000);
     const [pod] = (await lab.kube.list("pods", { namespace: "demo", labelSelector: "app=web" }, signal)).items;
     const name = pod?.metadata.name ?? "";
@@ -231,12 +231,12 @@ describe("trouble", needs(missing), () => {
     expect(await lab.differs(before, 60_000)).toEqual([]);
   });
 
-  test("RBAC refuses half-way: verb and resource are named, the node takes pods again, exit 3", async () => {
+  test("an RBAC denial mid-drain names the verb and resource, uncordons the node and exits 3", async () => {
     await pause(1000);
     const rules = [
       { apiGroups: ["*"], resources: ["*"], verbs: ["get", "list", "watch"] },
       {
-        // All that a drain needs, and not the eviction itself.
+        // Everything that a drain needs except eviction.
         apiGroups: ["", "apps"],
         resources: ["nodes", "namespaces", "configmaps", "deployments", "serviceaccounts", "pods"],
         verbs: ["create", "update", "patch", "delete"],
@@ -272,7 +272,7 @@ describe("trouble", needs(missing), () => {
     expect(await lab.differs(before, 60_000)).toEqual([]);
   });
 
-  test("an expired client certificate: status and a run say so, and nobody takes what they cannot see for clean", async () => {
+  test("status and run report an expired client certificate, and don't treat the unreadable cluster as clean", async () => {
     const [status, ended] = await withCertificate({ subject: "/O=system:masters/CN=late", days: -1 }, async () => [
       await lab.cli.run(["status"]),
       await lab.cli.run(["run", "--target", "local:lab", "playbooks/pod-kill.yaml"]),
@@ -285,7 +285,7 @@ describe("trouble", needs(missing), () => {
     expect((await lab.cli.run(["status"])).code).toBe(0);
   });
 
-  test("an address that accepts and never answers ends by its deadline, in one sentence", async () => {
+  test("a call to an address that accepts but never answers fails by its deadline with a one-sentence error", async () => {
     const server = createServer(() => undefined).listen(0, "127.0.0.1");
     await new Promise((resolve) => server.once("listening", resolve));
     const address = server.address();

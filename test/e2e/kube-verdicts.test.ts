@@ -1,4 +1,4 @@
-// What drills of a control plane may not do: pass without having happened, or pass with a promise broken.
+// Control plane drills must not pass without their fault taking effect, or with a guarantee violated.
 import { describe, expect, test } from "vitest";
 import { loadRegistry } from "../../src/app/registry.ts";
 import type { Drill } from "../../src/core/drill.ts";
@@ -31,7 +31,7 @@ describe("verdicts", needs(missing), () => {
     before = await lab.see();
   });
 
-  /** Nothing of the drill happens, everything around it does. */
+  /** The drill without its operations; everything around them still runs. */
   const idle = (drill: Drill): Drill => ({
     ...drill,
     effectWithinMs: 2_000,
@@ -86,7 +86,7 @@ describe("verdicts", needs(missing), () => {
     expect(effects).toEqual(Object.keys(IDLE).map(() => false));
   });
 
-  test("a budget that allows nothing: named, waited for to the deadline, undone, failed and no error", async () => {
+  test("a budget that allows nothing is named, and the drain times out, is undone and fails without an error", async () => {
     await pause(1000);
     const budget = {
       metadata: { name: "frozen", namespace: "demo" },
@@ -117,9 +117,9 @@ describe("verdicts", needs(missing), () => {
     expect(await lab.differs(before, 60_000)).toEqual([]);
   });
 
-  test("a drain that deletes instead of evicting violates the budget, and pdb-respected says so", async () => {
+  test("a drain that deletes instead of evicting violates the budget, and pdb-respected reports it", async () => {
     await pause(1000);
-    // All of them on one node: deleting them takes more than one at once.
+    // Put all pods on one node, so that deleting them removes more than one at once.
     const others = before.nodes.map(({ name }) => name).filter((name) => name !== "node-1");
     const cordon = (unschedulable: boolean): Promise<unknown> =>
       Promise.all(others.map((name) => lab.kube.patch("nodes", name, { spec: { unschedulable } }, {}, signal)));
@@ -145,14 +145,14 @@ describe("verdicts", needs(missing), () => {
     const verdicts = lab.cli.record().assertions.filter(({ assertion }) => assertion === "pdb-respected");
     expect(verdicts.map(({ ok }) => ok)).toEqual([false]);
     expect(verdicts[0]?.observed).toContain("demo/web");
-    // The same through the eviction API passes.
+    // The same drain passes through the eviction API.
     await lab.differs(before, 60_000);
     await pause(1000);
     const evicted = await run(false);
     expect(evicted.code, evicted.stdout + evicted.stderr).toBe(0);
   });
 
-  test("restored without raising the revision under running API servers: watch-fresh catches it; after a restart of the servers, raised, it is content", async () => {
+  test("watch-fresh fails after a restore without a bump under running API servers, and passes after a restart and a bump", async () => {
     await pause(1000);
     const run = (bumpRevision: number) => {
       const file = lab.cli.file(
@@ -177,7 +177,7 @@ describe("verdicts", needs(missing), () => {
       fresh.map(({ ok }) => ok),
       JSON.stringify(fresh),
     ).toEqual([false]);
-    // The control plane is as that restore left it, since the step was completed: restarting the API servers is what mends it.
+    // The step completed, so the control plane stays as the restore left it. Restarting the API servers fixes it.
     for (const n of [1, 2, 3]) {
       await using target = await openLocal({ home: lab.cli.home, name: "lab" }, signal);
       await target.perform({ op: "component.stop", component: `apiserver-${n}`, how: "kill" }, signal);

@@ -1,29 +1,29 @@
-// A leader's crash as a user runs it, on a cluster that stays.
+// Runs leader-crash as a user would, on a persistent cluster.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { eventsOfType, tempCli } from "./support/cli.ts";
 
-test("leader-crash passes by its name, undo first; its report follows from the journal, and the ledger holds the attempt", async () => {
+test("leader-crash runs by name, journals its undo first, has a reproducible report and is recorded in the ledger", async () => {
   await using cli = tempCli();
   const up = await cli.run(["up", "--name", "lab"]);
   expect(up.code, up.stderr).toBe(0);
   const ended = await cli.run(["run", "--target", "local:lab", "leader-crash"]);
   expect(ended.code, ended.stdout + ended.stderr).toBe(0);
 
-  // What was measured can be rebuilt from the journal alone, byte for byte.
+  // The report can be rebuilt from the journal alone, byte for byte.
   const before = readFileSync(join(cli.newestRun(), "report.html"), "utf8");
   expect((await cli.run(["report", "render", cli.newestRun()])).code).toBe(0);
   expect(readFileSync(join(cli.newestRun(), "report.html"), "utf8")).toBe(before);
   // The ledger holds the attempt, opened and closed.
   const ledger = readFileSync(join(cli.reports, "ledger.jsonl"), "utf8").trim().split("\n");
   expect(ledger.map((line) => (JSON.parse(line) as { event: string }).event)).toEqual(["opened", "closed"]);
-  // Undo came before the act.
+  // The undo was journaled before the fault.
   const [intent] = eventsOfType(cli.newestRun(), "step.intent");
   const [act] = eventsOfType(cli.newestRun(), "act");
   expect(intent?.seq).toBeLessThan(act?.seq ?? 0);
   expect(intent?.data.undo).toEqual(expect.arrayContaining([expect.objectContaining({ op: "member.start" })]));
-  // Hashing all data for the steady state holds up writes: nobody measures any more by then.
+  // Hashing all data for the steady state blocks writes, so the probes must have stopped by then.
   const [stopped] = eventsOfType(cli.newestRun(), "probes.stopped");
   const after = eventsOfType(cli.newestRun(), "assertion.checked").find(({ data }) => data.phase === "after");
   expect(stopped?.seq).toBeLessThan(after?.seq ?? 0);

@@ -1,4 +1,4 @@
-// A ledger in a database that is set up in other ways than the default, and that feeds other systems.
+// The ledger in databases that have non-default settings or feed other systems.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
@@ -13,7 +13,7 @@ import { PASSWORD, type Postgres, startPostgres, whyNoPostgres } from "./support
 
 const { signal } = new AbortController();
 const OLD = "firedrill_ledger_1600000000_";
-/** Node gives each warning once, in whichever test comes first. */
+/** Node emits each warning only once, in whichever test comes first. */
 const warnings: string[] = [];
 process.on("warning", ({ message }) => warnings.push(message));
 
@@ -23,7 +23,7 @@ function open(engine: Engine, port: number, more: object = {}): Promise<Store> {
   return sqlStore(engine, { params, connection: { kube: null }, shell } as unknown as SampleContext, signal);
 }
 
-/** Writes three rows, calls `look` while they are there, and gives what the ledger reads back. */
+/** Writes three rows, calls `inspect` while they exist, and returns what the ledger reads back. */
 async function use(opening: Promise<Store>, look: () => unknown = () => undefined): Promise<readonly number[]> {
   await using store = await opening;
   for (const n of [1, 2, 3]) await store.write(n, signal);
@@ -33,7 +33,7 @@ async function use(opening: Promise<Store>, look: () => unknown = () => undefine
   return found;
 }
 
-describe("in PostgreSQL", needs(whyNoPostgres), () => {
+describe("the ledger in PostgreSQL", needs(whyNoPostgres), () => {
   let live: Postgres;
   const ledger = (more?: object): Promise<Store> => open("postgres", live.port, more);
   const ledgers = (): string =>
@@ -71,7 +71,7 @@ describe("in PostgreSQL", needs(whyNoPostgres), () => {
     ["event trigger feed", "CREATE EVENT TRIGGER feed ON sql_drop EXECUTE FUNCTION on_ddl()", undefined],
     ["trigger feed", "CREATE TRIGGER feed AFTER INSERT ON part FOR EACH ROW EXECUTE FUNCTION on_row()", "parted"],
     ["rule feed", "CREATE RULE feed AS ON INSERT TO parted DO ALSO NOTIFY feed", "public.parted"],
-  ])("%s stops it before the first write, unless it is accepted: %s", async (name, sql, table) => {
+  ])("%s blocks the first write unless it is accepted: %s", async (name, sql, table) => {
     given(sql, DROPS[name] ?? "");
     await expect(ledger({ table })).rejects.toMatchObject({
       code: "GUARD_REFUSED",
@@ -86,7 +86,7 @@ describe("in PostgreSQL", needs(whyNoPostgres), () => {
     ["slot feed", slot("pgoutput"), undefined],
     ["event trigger feed", "CREATE EVENT TRIGGER feed ON ddl_command_end WHEN TAG IN ('CREATE VIEW') EXECUTE FUNCTION on_ddl()", undefined],
     ["event trigger feed", "CREATE EVENT TRIGGER feed ON sql_drop EXECUTE FUNCTION on_ddl()", "parted"],
-  ])("%s that its rows don't reach is no obstacle: %s", async (name, sql, table) => {
+  ])("%s that the ledger's rows don't reach does not block it: %s", async (name, sql, table) => {
     given(sql, DROPS[name] ?? "");
     expect(await use(ledger({ table }))).toEqual([1, 2, 3]);
   });
@@ -95,7 +95,7 @@ describe("in PostgreSQL", needs(whyNoPostgres), () => {
     await expect(ledger({ table })).rejects.toThrow("is a view, a foreign table or unlogged");
   });
 
-  test("it brings its own options through PgBouncer, keeps the user's durability, and leaves the next client nothing", async () => {
+  test("sets its own options through PgBouncer, keeps the user's durability, and leaks no settings to the next client", async () => {
     const options = "current_setting('transaction_isolation'), current_setting('lock_timeout'), current_setting('synchronous_commit')";
     given(
       `SET ROLE app; CREATE TABLE noted (id serial, run text, n int, options text DEFAULT concat_ws(' ', ${options}));
@@ -119,7 +119,7 @@ describe("in PostgreSQL", needs(whyNoPostgres), () => {
     expect(next()).toBe("serializable|1ms|off");
   });
 
-  test("it drops the table of a killed run, and none that only looks like one", async () => {
+  test("drops the table of a killed run, but no lookalikes", async () => {
     const like = (suffix: string, run: string, more = ""): string =>
       `CREATE TABLE ${OLD}${suffix} AS SELECT 1 AS id, '${run}' AS run, 1 AS n ${more};`;
     live.sql(`SET ROLE app; ${like("00000a", "1600000000_00000a")} CREATE VIEW kept AS TABLE ${OLD}00000a;
@@ -130,14 +130,14 @@ describe("in PostgreSQL", needs(whyNoPostgres), () => {
     expect(ledgers()).toBe(`${OLD}00000a ${OLD}00000b ${OLD}00000c`);
   });
 
-  test("an address is not sent as the server's name, which newer versions of Node refuse", async () => {
+  test("does not send an IP address as the TLS server name, which newer Node versions reject", async () => {
     const caFile = join(live.dir, "data", "server.crt");
     await expect(ledger({ host: "127.0.0.1", caFile })).rejects.toThrow("IP: 127.0.0.1 is not in the cert's list");
     expect(warnings.join()).not.toContain("ServerName");
   });
 });
 
-describe("in MariaDB", needs(whyNoMariaDb), () => {
+describe("the ledger in MariaDB", needs(whyNoMariaDb), () => {
   let live: MariaDb;
   const ledger = (more?: object): Promise<Store> => open("mysql", live.port, more);
   const given = (sql: string, undo: string): void => {
@@ -152,31 +152,31 @@ describe("in MariaDB", needs(whyNoMariaDb), () => {
   });
   afterAll(() => live[Symbol.asyncDispose]());
 
-  test("its rows are committed, read and removed whatever the server's defaults are", async () => {
+  test("commits, reads and removes its rows regardless of the server's defaults", async () => {
     given("SET GLOBAL init_connect = 'SET autocommit = 0, sql_select_limit = 1, sql_safe_updates = 1'", "SET GLOBAL init_connect = ''");
     const count = (): string => live.sql("SELECT count(*) FROM drill_rows");
     expect(await use(ledger({ table: "drill_rows" }), () => expect(count()).toBe("3"))).toEqual([1, 2, 3]);
     expect(count()).toBe("0");
   });
 
-  test.each(["app", "clerk"])("a trigger on its table stops the user %s, unless it is accepted", async (user) => {
+  test.each(["app", "clerk"])("a trigger on its table blocks the user %s unless it is accepted", async (user) => {
     given("CREATE TRIGGER feed AFTER INSERT ON drill_rows FOR EACH ROW SET @seen = 1", "DROP TRIGGER feed");
     await expect(ledger({ user, table: "shop.drill_rows" })).rejects.toThrow("trigger feed: it runs");
     expect(await use(ledger({ user, table: "drill_rows", accept: ["trigger feed"] }))).toEqual([1, 2, 3]);
   });
 
-  test("an engine without transactions is refused, also when the server puts it in InnoDB's place", async () => {
+  test("an engine without transactions is refused, even if the server substitutes it for InnoDB", async () => {
     await expect(ledger({ table: "fleeting" })).rejects.toThrow("its engine has no transactions");
     given("SET GLOBAL enforce_storage_engine = MyISAM, sql_mode = ''", "SET GLOBAL enforce_storage_engine = NULL, sql_mode = DEFAULT");
     await expect(ledger()).rejects.toThrow("refuses the ledger's table");
   });
 
-  test("an administrator doesn't write to a server that is read-only", async () => {
+  test("does not write to a read-only server, even as an administrator", async () => {
     given("SET GLOBAL read_only = ON", "SET GLOBAL read_only = OFF");
     await expect(ledger({ user: "boss" })).rejects.toThrow("setting read_only");
   });
 
-  test("it drops the table of a killed run, and none that only looks like one", async () => {
+  test("drops the MariaDB table of a killed run, but no lookalikes", async () => {
     live.sql(
       `CREATE TABLE ${OLD}00000a AS SELECT 1 id, '1600000000_00000a' run, 1 n; CREATE TABLE ${OLD}00000b AS SELECT 1 id, 'mine' run, 1 n`,
     );

@@ -1,4 +1,4 @@
-// Ledger probes on stores of this machine. The fault is etcd's, and lasts while the test meddles.
+// Ledger probes on local stores. The fault is on etcd, and lasts while the test tampers with the store.
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
@@ -20,7 +20,7 @@ async function drill(cli: Cli, probe: string, meddle: () => unknown = () => unde
   return { code, said: (stdout + stderr).replace(/\s+/g, " "), ledger: cli.record().ledgers?.[0] };
 }
 
-test("command-ledger counts a number that is removed, and names one that is doubled", async () => {
+test("command-ledger reports a removed number as lost and a duplicated one as doubled", async () => {
   await using cli = tempCli();
   const file = cli.file("numbers", "");
   const probe = `type: command-ledger, write: [sh, -c, 'echo "$0" >> numbers'], list: [sh, -c, "cat numbers extra | grep -vxFf gone | cat"], clean: [rm, numbers]`;
@@ -38,7 +38,7 @@ describe("postgres-ledger", needs(whyNoPostgres), () => {
   const probe = (port: number, more: string): string =>
     `type: postgres-ledger, host: localhost, port: ${port}, database: shop, user: app, passwordVariable: SHOP_PASSWORD, ${more}`;
 
-  test("a certificate of its own is checked against caFile, and refused without", async () => {
+  test("a self-signed certificate is accepted with caFile and refused without", async () => {
     await using cli = tempCli();
     expect(await drill(cli, probe(live.port, "tls: verify-full"))).toMatchObject({
       code: 3,
@@ -49,7 +49,7 @@ describe("postgres-ledger", needs(whyNoPostgres), () => {
     expect(await drill(trusting, probe(live.port, "caFile: ca.crt"))).toMatchObject({ code: 0, ledger: { complete: true, lost: 0 } });
   });
 
-  test("through PgBouncer in transaction mode, into a table that is given", async () => {
+  test("writes to a given table through PgBouncer in transaction mode", async () => {
     await using cli = tempCli();
     const port = await freePort();
     const settings = `listen_addr=127.0.0.1\nlisten_port=${port}\nunix_socket_dir=\nauth_type=any\npool_mode=transaction\npidfile=pooler.pid\nlogfile=pooler.log`;
@@ -64,7 +64,7 @@ describe("postgres-ledger", needs(whyNoPostgres), () => {
     expect(live.sql("SELECT run FROM drill_rows")).toBe("other");
   });
 
-  test("a connection that is cut while a row commits leaves it unknown, not lost", async () => {
+  test("a row whose connection is cut during commit counts as unknown, not lost", async () => {
     await using cli = tempCli();
     const cuts: ("before" | "after")[] = [];
     const relay = createServer((client) => {

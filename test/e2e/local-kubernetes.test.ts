@@ -1,4 +1,4 @@
-// A local target with a real control plane: what drills do to its processes, seen to happen and seen to be undone.
+// Checks that operations on a local target's real control plane take effect and are undone.
 
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
@@ -55,7 +55,7 @@ beforeEach((context) => {
   if (kubernetes === null) skipBecause(context, why);
 });
 
-// What a failed test left broken must not fail the next one.
+// Keep a failed test's leftovers from failing the next one.
 afterEach(async () => {
   if (kubernetes !== null) await repair();
 });
@@ -95,7 +95,7 @@ const repair = async (): Promise<void> => {
   for (const { fix } of await target.residue([], signal)) for (const op of fix) await target.perform(op, signal);
 };
 
-test("it is up: every server ready, nodes ready, leaders known, workloads there, and clean", async () => {
+test("a new target has ready servers and nodes, known leaders, its workloads and no leftovers", async () => {
   const view = await whole();
   expect(view.components.map(({ name }) => name)).toEqual([
     ...SERVERS,
@@ -125,14 +125,14 @@ test("it is up: every server ready, nodes ready, leaders known, workloads there,
   expect(await target.residue([], signal)).toEqual([]);
 });
 
-test("an API server killed: it is not ready, the others are, clients at the front notice little; started, it is another process", async () => {
+test("a killed API server is unready while the others and the front keep serving, and restarts as a new process", async () => {
   const before = get(await whole(), "apiserver-1");
   await target.perform({ op: "component.stop", component: "apiserver-1", how: "kill" }, signal);
   const without = await lookKube();
   expect(get(without, "apiserver-1")).toMatchObject({ running: false, ready: false, pid: null });
   expect(get(without, "apiserver-2").ready).toBe(true);
   await expect(target.kube?.raw("/readyz", { server: "apiserver-1" }, signal)).rejects.toMatchObject({ code: "KUBE_UNREACHABLE" });
-  // The front goes on to the next server when one refuses.
+  // The front tries the next server when one refuses.
   expect((await target.kube?.raw("/readyz", {}, signal))?.status).toBe(200);
   expect(await target.residue([], signal)).toMatchObject([
     { kind: "component-down", fix: [{ op: "component.start", component: "apiserver-1" }] },
@@ -144,7 +144,7 @@ test("an API server killed: it is not ready, the others are, clients at the fron
   expect(after.restarts).toBe(0);
 });
 
-test("an API server paused answers nothing, resumed it is the same and ready", async () => {
+test("a paused API server does not answer, and resumes as the same ready process", async () => {
   const before = get(await whole(), "apiserver-2");
   await target.perform({ op: "component.pause", component: "apiserver-2" }, signal);
   expect(get(await lookKube(), "apiserver-2")).toMatchObject({ running: true, paused: true, ready: false });
@@ -153,7 +153,7 @@ test("an API server paused answers nothing, resumed it is the same and ready", a
   expect(identity(get(await whole(), "apiserver-2"))).toBe(identity(before));
 });
 
-test("the leading controller manager and scheduler killed: the others lead, and who leads is told by name", async () => {
+test("killing the leading controller manager and scheduler fails over, and the new leaders are named", async () => {
   const { leases } = await whole();
   for (const { holder } of leases) await target.perform({ op: "component.stop", component: holder ?? "", how: "kill" }, signal);
   const vacant = await lookKube();
@@ -167,7 +167,7 @@ test("the leading controller manager and scheduler killed: the others lead, and 
   await whole();
 });
 
-test("a process killed by somebody else is started again, which is counted; a stopped one is not", async () => {
+test("an externally killed process is restarted and counted, but a stopped one is not", async () => {
   const before = get(await whole(), "controller-manager-2");
   signalExactly(before.pid ?? 0, before.startTime ?? "", "SIGKILL");
   const after = await until((view) => get(view, "controller-manager-2").restarts === (before.restarts ?? 0) + 1);
@@ -178,19 +178,19 @@ test("a process killed by somebody else is started again, which is counted; a st
   await whole();
 });
 
-test("all API servers gone: undo starts whatever is down, in any order, and everything finds together again", async () => {
+test("with all API servers down, components can be started in any order and the cluster recovers", async () => {
   await whole();
   for (const name of ["scheduler-1", "controller-manager-1", ...SERVERS])
     await target.perform({ op: "component.stop", component: name, how: "kill" }, signal);
   expect((await lookKube()).leases).toEqual([]);
-  // Clients of the API first: they have nobody to talk to, and are to be started all the same.
+  // Start the API's clients first: they must start even with no server to talk to.
   for (const name of ["scheduler-1", "controller-manager-1", ...SERVERS])
     await target.perform({ op: "component.start", component: name }, signal);
   await target.perform({ op: "wait.apiReady", components: SERVERS }, signal);
   await whole();
 });
 
-test("a dead-man puts back what needs the API, too", async () => {
+test("the undo timer also undoes operations that need the Kubernetes API", async () => {
   await whole();
   await target.perform({ op: "kube.cordon", node: "node-2", unschedulable: true, tag: "fd-run1-break" }, signal);
   await target.perform({ op: "component.stop", component: "apiserver-3", how: "kill" }, signal);
@@ -220,7 +220,7 @@ test("a dead-man puts back what needs the API, too", async () => {
   expect(await target.residue([], signal)).toEqual([]);
 });
 
-test("a setting that Kubernetes refuses fails with its own words, and leaves nothing behind", async () => {
+test("a flag that Kubernetes rejects fails with its own message and leaves nothing behind", async () => {
   const layer = { ...base.spec.kubernetes, nodes: 0, etcd: "own", sample: false, schedulerArgs: [], controllerManagerArgs: [] } as const;
   const bad = (change: object) =>
     createLocal(
@@ -239,7 +239,7 @@ test("a setting that Kubernetes refuses fails with its own words, and leaves not
   expect(processesNaming(`${home}/targets/bad`)).toEqual([]);
 });
 
-test("every server bound to all, more nodes than kubelets; then its supervisor is killed, and nothing stays", async () => {
+test("a target with shared etcd and more nodes than kubelets starts, and leaves nothing after its supervisor is killed", async () => {
   const layer = { nodes: 8, etcd: "all", sample: false, apiServerArgs: [], controllerManagerArgs: [], schedulerArgs: [] } as const;
   await createLocal({ ...base, name: "other", kubernetes, spec: { ...base.spec, kubernetes: layer } }, signal);
   await using other = await openLocal({ home, name: "other" }, signal);

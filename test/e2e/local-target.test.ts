@@ -1,4 +1,4 @@
-// A local target with real etcd members: what drills do to it, seen to happen and seen to be undone.
+// Checks that operations on a local target's real etcd members take effect and are undone.
 
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -40,12 +40,12 @@ beforeAll(async () => {
   target = await openLocal({ home, name: "lab" }, signal);
 });
 
-// Of its own for each test: what one of them waits must not be missing from the next one's time.
+// Each test gets its own timeout, so that one test's waiting doesn't shorten the next.
 beforeEach(() => {
   signal = AbortSignal.timeout(170_000);
 });
 
-// What a failed test left broken must not fail the next one, nor its own second try.
+// Keep a failed test's leftovers from failing the next test or its own retry.
 afterEach(async ({ task }) => {
   if (task.result?.state !== "fail") return;
   signal = AbortSignal.timeout(60_000);
@@ -76,7 +76,7 @@ const linksOf = (member: string, change: Partial<LinkState>): LinkState[] =>
     { from: other, to: member, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0, ...change },
   ]);
 
-test("it is up, says what it is, and is clean", async () => {
+test("a new target is healthy, reports its facts and has no leftovers", async () => {
   const view = await whole();
   expect(view.members.map(({ name, learner, alarms, paused }) => ({ name, learner, alarms, paused }))).toEqual(
     NAMES.map((name) => ({ name, learner: false, alarms: [], paused: false })),
@@ -93,7 +93,7 @@ test("it is up, says what it is, and is clean", async () => {
   expect(await target.residue([], signal)).toEqual([]);
 });
 
-test("the leader killed: another leads, the process is another when it is back, and it joins in", async () => {
+test("a killed leader is replaced, and rejoins as a new process", async () => {
   const before = await whole();
   const leader = before.leader ?? "";
   await target.perform({ op: "member.stop", member: leader, how: "kill" }, signal);
@@ -106,10 +106,10 @@ test("the leader killed: another leads, the process is another when it is back, 
   expect(memberOf(after, leader)?.id).toBe(memberOf(before, leader)?.id);
 });
 
-test("the leader cut off: the others elect one, it knows none, and it follows when the links heal", async () => {
+test("a cut-off leader is replaced, knows no leader, and follows once the links heal", async () => {
   const leader = (await whole()).leader ?? "";
   await target.perform({ op: "links.set", links: linksOf(leader, { cut: true }) }, signal);
-  // A cut link counts what it turns away, and etcd may try it again only after there is a new leader.
+  // A cut link counts blocked traffic, and etcd may only retry it once there is a new leader.
   const apart = await until(
     (view) =>
       view.leader !== null &&
@@ -124,7 +124,7 @@ test("the leader cut off: the others elect one, it knows none, and it follows wh
   expect(await target.residue([], signal)).toEqual([]);
 });
 
-test("slow links make writes slow by at least a round trip", async () => {
+test("delayed links slow writes by at least a round trip", async () => {
   const leader = (await whole()).leader ?? "";
   await target.perform({ op: "links.set", links: linksOf(leader, { delayMs: 30 }) }, signal);
   try {
@@ -136,7 +136,7 @@ test("slow links make writes slow by at least a round trip", async () => {
   }
 });
 
-test("keys of a drill are found by run, and their removal is the fix", async () => {
+test("a drill's leftover keys are found per run, and the fix removes them", async () => {
   for (const key of ["/firedrill/one/s/1", "/firedrill/one/s/2", "/firedrill/two/x"])
     await target.perform({ op: "etcd.put", key, value: "1" }, signal);
   const found = await target.residue([], signal);
@@ -146,7 +146,7 @@ test("keys of a drill are found by run, and their removal is the fix", async () 
   expect(await target.residue([], signal)).toEqual([]);
 });
 
-test("when nobody comes, a dead-man carries out even what needs the etcd API", async () => {
+test("the undo timer also undoes operations that need the etcd API", async () => {
   await target.perform({ op: "member.stop", member: "m1", how: "kill" }, signal);
   await target.armUndoTimer(
     {
@@ -172,7 +172,7 @@ test("when nobody comes, a dead-man carries out even what needs the etcd API", a
   expect(await target.residue([], signal)).toEqual([]);
 });
 
-test("one survivor of a forced new cluster, and the others joined one by one", async () => {
+test("a forced new cluster starts from one survivor and the others join one at a time", async () => {
   await whole();
   for (const member of NAMES) await target.perform({ op: "member.stop", member, how: "kill" }, signal);
   await target.perform({ op: "member.start", member: "m1", extraArgs: ["--force-new-cluster"] }, signal);
@@ -193,7 +193,7 @@ test("one survivor of a forced new cluster, and the others joined one by one", a
   expect(await target.residue([], signal)).toEqual([]);
 });
 
-test("a name that is taken, one that is not there, and a port in use are said so, and nothing is left", async () => {
+test("a taken name, an unknown name and a port in use are reported and leave nothing behind", async () => {
   await expect(createLocal({ ...base, name: "lab" }, signal)).rejects.toMatchObject({ code: "TARGET_EXISTS" });
   await expect(openLocal({ home, name: "lap" }, signal)).rejects.toMatchObject({
     code: "TARGET_UNKNOWN",
@@ -214,7 +214,7 @@ test("a name that is taken, one that is not there, and a port in use are said so
   expect(readdirSync(`${home}/targets`)).toEqual(["lab"]);
 });
 
-test("a setting that etcd refuses fails with its own words, and leaves nothing behind", async () => {
+test("a flag that etcd rejects fails with its own message and leaves nothing behind", async () => {
   const spec = { ...base.spec, members: 1, etcdArgs: ["--no-such-flag=1"] };
   await expect(createLocal({ ...base, name: "bad", spec }, signal)).rejects.toMatchObject({
     code: "TARGET_FAILED_TO_START",
@@ -223,8 +223,8 @@ test("a setting that etcd refuses fails with its own words, and leaves nothing b
   expect(existsSync(`${home}/targets/bad`)).toBe(false);
 });
 
-test("an abort at any moment of its start leaves nothing behind", async () => {
-  // All of these are before a leader can have been elected.
+test("aborting at any moment of startup leaves nothing behind", async () => {
+  // All of these come before a leader can be elected.
   for (const afterMs of [1, 40, 100, 200, 300]) {
     const early = AbortSignal.timeout(afterMs);
     await expect(createLocal({ ...base, name: "aborted" }, early)).rejects.toMatchObject({ name: "TimeoutError" });

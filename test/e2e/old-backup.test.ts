@@ -1,4 +1,4 @@
-// A backup from before the run lacks every test write, so only its own age tells what was lost.
+// A backup from before the run has none of the test writes, so only its age shows what was lost.
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { EXIT } from "../../src/core/outcome.ts";
@@ -16,7 +16,7 @@ spec:
   after: { recoveredFor: 1s, soak: 1s }
 `;
 
-test("a new file with 20 minutes old data misses an RPO of 5 minutes, and its plan gives the age", async () => {
+test("a new file with 20-minute-old data misses a 5-minute RPO, and the plan states its age", async () => {
   await using cli = tempCli();
   {
     await using etcd = await startOneEtcd(await toolsOnPath());

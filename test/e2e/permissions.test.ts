@@ -1,4 +1,4 @@
-// A run with no more permissions than `firedrill rbac` prints, on a real API server whose audit log tells every call.
+// Runs with only the permissions that `firedrill rbac` prints, on a real API server whose audit log records every call.
 import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -32,9 +32,9 @@ spec:
     - { name: drain, drill: node-drain, with: { node: one }, hold: 0s }
 `;
 const POLICY = "apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules: [{ level: Metadata }]\n";
-/** Of a run's claim on the cluster: a run this short may end before its first. */
+/** Renewal of the run's claim on the cluster. A run this short may end before the first one. */
 const RENEWAL = 'patch leases "firedrill" in namespace kube-system';
-/** Open to every user: whoever asks what he may do. */
+/** Every user may query their own permissions. */
 const REVIEWS = "selfsubjectaccessreviews.authorization.k8s.io";
 const USER = "system:serviceaccount:firedrill:runner";
 
@@ -77,7 +77,7 @@ describe("least privilege", needs(missing), () => {
   const firedrill = (...args: readonly string[]) => cli.run(args, { env, cwd: cli.dir });
   const apply = (items: readonly object[]): string =>
     kubectl(["--context", "firedrill-lab", "apply", "-f", "-"], JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-  /** Every call of the runner's so far. */
+  /** All of the runner's calls so far. */
   const calls = (): readonly KubeAccess[] =>
     readFileSync(join(cli.dir, "audit.log"), "utf8")
       .split("\n")
@@ -85,7 +85,7 @@ describe("least privilege", needs(missing), () => {
       .filter(({ user }) => user.username === USER)
       .map(accessIn);
 
-  test("a run passes with what is printed, asks for nothing else, and for all of it", { timeout: 240_000 }, async () => {
+  test("a run passes with the printed permissions, and uses exactly those", { timeout: 240_000 }, async () => {
     apply([{ apiVersion: "v1", kind: "Namespace", metadata: { name: "drills" } }]);
     const printed = await firedrill("rbac", book, "--service-account", "firedrill/runner");
     kubectl(["--context", "firedrill-lab", "apply", "-f", "-"], printed.stdout);
@@ -104,12 +104,12 @@ describe("least privilege", needs(missing), () => {
     const say = (accesses: readonly KubeAccess[]): readonly string[] => [...new Set(accesses.map(sayAccess))];
     expect(say(asked.filter((call) => !declared.flatMap(accessesOf).some((each) => covers(each, call))))).toEqual([]);
     const unused = mergeAccesses(declared).filter(({ access }) => !asked.some((call) => covers(access, call)));
-    // But for add-ons that this cluster has not got.
+    // Ignore add-ons that this cluster doesn't have.
     const idle = say(unused.map(({ access }) => access).filter(({ on }) => !on.includes(".")));
     expect(idle.filter((each) => each !== RENEWAL)).toEqual([]);
   });
 
-  test("with less, a run is refused before it touches anything, and everything that is missing is named", async () => {
+  test("a run with too few permissions is refused before any change, naming all that are missing", async () => {
     const { objects } = JSON.parse((await firedrill("rbac", book, "--json")).stdout) as { objects: readonly Manifest[] };
     const without = (verb: string, resource: string): void => {
       for (const rule of objects.flatMap(({ rules = [] }) => rules)) {

@@ -1,4 +1,4 @@
-// Plan first: what is approved is what runs, or nothing does.
+// A run executes exactly the approved plan, or nothing.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -15,7 +15,7 @@ spec:
   after: { recoveredFor: 1s, soak: 1s }
 `;
 
-test("a plan names victims, exact commands and their inverse; run --plan refuses what differs from it, and runs what does not", async () => {
+test("a plan names victims, exact commands and their undo, and run --plan only runs if it still matches", async () => {
   await using cli = tempCli();
   expect((await cli.run(["up", "--name", "lab"])).code).toBe(0);
   const file = cli.file("planned.yaml", PLAYBOOK);
@@ -44,7 +44,7 @@ test("a plan names victims, exact commands and their inverse; run --plan refuses
   expect(eventsOfType(cli.newestRun(), "guard.checked").find(({ data }) => data.guard === "approved plan")?.data.ok).toBe(true);
 });
 
-test("--json gives one event a line, and a result", async () => {
+test("--json prints one event per line and a final result", async () => {
   await using cli = tempCli();
   const ended = await cli.run(["run", "--json", cli.file("planned.yaml", PLAYBOOK)]);
   const lines = ended.stdout

@@ -1,11 +1,11 @@
-// Every playbook that is shipped, run on a real cluster as its reader would.
+// Runs every shipped playbook on a real cluster, as a user would.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { root, tempCli } from "./support/cli.ts";
 import { ETCD_PLAYBOOKS, expectPassed, runShipped } from "./support/playbooks.ts";
 
-test.each(ETCD_PLAYBOOKS)("%s passes, its effects proved, everything put back", async (name) => {
+test.each(ETCD_PLAYBOOKS)("%s passes, proves its effects and restores everything", async (name) => {
   await using cli = tempCli();
   expectPassed(cli, await runShipped(cli, name));
 });
@@ -17,7 +17,7 @@ test("manual.yaml asks a person at a terminal, and fails to start without one", 
   expect(without.stdout + without.stderr).not.toContain("undo recorded");
   expect(without.stdout + without.stderr).toContain("needs a person at a terminal");
   const command = [process.execPath, join(root, "bin", "firedrill.js"), "run", "-q", join(root, "playbooks", "manual.yaml")].join(" ");
-  // script(1) gives it a terminal; the answer comes once and whatever is asked.
+  // script(1) provides a terminal. The answer is sent once, whatever the prompt.
   const asked = spawnSync("script", ["-qec", command, "/dev/null"], {
     encoding: "utf8",
     env: cli.env,

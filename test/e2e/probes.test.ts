@@ -54,7 +54,7 @@ const probe = (id: string, type: string, everyMs: number, params: ProbeSpec["par
   params,
 });
 
-/** Shots of a row by code, not counting what we did not sample ourselves. */
+/** Counts a row's samples by code, without skipped ones. */
 function codesOf(recording: Recording, row: number): ReadonlyMap<number, number> {
   const codes = new Map<number, number>();
   for (const [, code] of recording.shots.get(row) ?? []) codes.set(code, (codes.get(code) ?? 0) + 1);
@@ -62,7 +62,7 @@ function codesOf(recording: Recording, row: number): ReadonlyMap<number, number>
   return codes;
 }
 
-/** The longest way from one shot number to the next; every number must be there once at most. */
+/** The largest gap between consecutive sample numbers, which must be unique. */
 function longestStep(numbers: readonly number[]): number {
   const sorted = numbers.toSorted((a, b) => a - b);
   expect(new Set(sorted).size).toBe(sorted.length);
@@ -81,7 +81,7 @@ function longestGap(recording: Recording, probeId: string): number {
   return Math.max(...sorted.slice(1).map((at, i) => at - (sorted[i] ?? at)));
 }
 
-it("sees a leader crash in every probe that should, loses no acknowledged write, and sees redundancy return", async () => {
+it("probes detect a leader crash, lose no acknowledged write and see redundancy return", async () => {
   await using cluster = await startPlainEtcd(3);
   using clients = connectEtcd(cluster.connection);
   using limit = deadline(say`leader crash`, 90_000);
@@ -132,7 +132,7 @@ it("sees a leader crash in every probe that should, loses no acknowledged write,
   const row = (probeId: string, member: string): number =>
     recording.run.rows.find((each) => each.probe === probeId && (each.endpoint === member || each.endpoint === "-"))?.row ?? -1;
   const follower = clients.names.find((name) => name !== leader) ?? "";
-  // Reads of a member's own copy need nobody else; every other kind of probe does.
+  // Reads of a member's local copy need no other member; all other probes do.
   expect([...codesOf(recording, row("stale", follower)).keys()]).toEqual([SAMPLE.ok]);
   for (const [probeId, member] of [
     ["write", leader],
@@ -149,7 +149,7 @@ it("sees a leader crash in every probe that should, loses no acknowledged write,
     ).toBe(SAMPLE.ok);
   }
   expect(codesOf(recording, row("write", leader)).get(SAMPLE.refused)).toBeGreaterThan(10);
-  // Every shot is accounted for, once: fired, not sampled, or spared in its turn.
+  // Every sample is accounted for exactly once: sent, not sampled, or skipped in rotation.
   for (const { row: index, oneIn = 1 } of recording.run.rows) {
     const samples = recording.shots.get(index) ?? [];
     expect(longestStep(samples.map((sample) => sample[0]))).toBeLessThanOrEqual(oneIn);
@@ -167,7 +167,7 @@ it("sees a leader crash in every probe that should, loses no acknowledged write,
   expect(whole.acked).toBeGreaterThan(100);
   expect(Object.keys(whole.hashes).toSorted()).toEqual(["m1", "m2", "m3"]);
 
-  // The check can fail: take an acknowledged write away and change another.
+  // Show that the check can fail, by deleting one acknowledged write and changing another.
   const [first, second] = writes.filter((write) => write[1] === WRITE.acked);
   const key = (write: SentinelWrite | undefined): string => `/firedrill/crash/s/${String(write?.[0]).padStart(10, "0")}`;
   await clients.of(follower).deletePrefix(key(first), 2000);
@@ -175,7 +175,7 @@ it("sees a leader crash in every probe that should, loses no acknowledged write,
   expect(await check()).toMatchObject({ lost: 1, lostExamples: [first?.[0]], mismatched: 1 });
 });
 
-it("never takes its own standstill for an outage", async () => {
+it("probes never mistake a stall of their own process for an outage", async () => {
   await using cluster = await startPlainEtcd(3);
   using limit = deadline(say`standstill`, 60_000);
   const child = spawn(
@@ -190,7 +190,7 @@ it("never takes its own standstill for an outage", async () => {
       poll(async () => (what() ? true : undefined), { everyMs: 20, signal: limit.signal });
     const sampleCount = (): number => seen.flatMap((each) => each.shots ?? []).length;
     await until(() => sampleCount() > 100);
-    // Longer than the shots' deadline, so that whatever was in flight has expired when the process goes on.
+    // Longer than the sample deadline, so that everything in flight has expired when the process resumes.
     child.kill("SIGSTOP");
     await sleep(900, limit.signal);
     child.kill("SIGCONT");
@@ -206,7 +206,7 @@ it("never takes its own standstill for an outage", async () => {
     for (const { row, shots: samples } of seen) {
       if (row !== undefined) sampled.set(row, [...(sampled.get(row) ?? []), ...(samples ?? []).map((sample) => sample[0])]);
     }
-    // Three members that take turns, at every second shot.
+    // Three members take turns, on every second sample.
     for (const numbers of sampled.values()) expect(longestStep(numbers)).toBeLessThanOrEqual(6);
     expect(seen.flatMap((each) => each.writes ?? []).filter((write) => write[1] === WRITE.acked).length).toBeGreaterThan(10);
   } finally {
@@ -231,7 +231,7 @@ it("probes HTTP, TCP and DNS without etcd", async () => {
       probes: [
         probe("http", "http", 50, { url: `http://127.0.0.1:${portOf(http)}/`, status: 200 }),
         probe("tcp", "tcp", 50, params),
-        // Nobody answers DNS there.
+        // No DNS server listens there.
         { ...probe("dns", "dns", 100, { name: "firedrill.invalid", server: `127.0.0.1:${portOf(tcp)}` }), deadlineMs: 300 },
       ],
       sentinel: null,

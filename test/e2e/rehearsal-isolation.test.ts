@@ -35,7 +35,7 @@ describe("a rehearsal beside live data", { ...needs(whyNoPostgres), timeout: 600
     live.run("sh", "-c", "find planted space repo/backup -type f -exec sha256sum {} + | sort; find planted space | sort") +
     live.sql("SELECT count(*), pg_postmaster_start_time() FROM orders");
 
-  /** What any restore of this database runs: a materialized view is filled last, by the superuser. */
+  /** Plants traps that any restore triggers, since the superuser refreshes materialized views last. */
   function plantTraps(port: number): void {
     const server = `host=${live.dir} port=${live.port} user=postgres dbname=shop`;
     const attempts = [
@@ -93,7 +93,7 @@ describe("a rehearsal beside live data", { ...needs(whyNoPostgres), timeout: 600
 
   const cells = SANDBOXES.flatMap((sandbox, row) => USERS.map((user, column) => ({ sandbox, user, format: FORMATS[(row + column) % 3] })));
   describe.each(cells)("with $sandbox, as $user", ({ sandbox, user, format }) => {
-    /** The exit code and the kind of isolation; and what it printed, for a failure's message. */
+    /** Returns the exit code and kind of isolation, plus the output for failure messages. */
     async function rehearse(...args: readonly string[]): Promise<{ readonly outcome: readonly unknown[]; readonly output: string }> {
       const home = mkdtempSync(join(tmpdir(), "fd-isolation-"));
       const PATH = pathWithOnly(sandbox, home);
@@ -114,25 +114,29 @@ describe("a rehearsal beside live data", { ...needs(whyNoPostgres), timeout: 600
         rmSync(home, { recursive: true, force: true, maxRetries: 5 });
       }
     }
-    /** Without a sandbox, what can't be shown to be safe is refused. */
+    /** Without a sandbox, anything that can't be shown to be safe is refused. */
     async function expectPass(args: readonly string[], unconfined: readonly unknown[] = [REFUSED, undefined]): Promise<void> {
       const { outcome, output } = await rehearse(...args);
       expect(outcome, output).toEqual(sandbox === "neither" ? unconfined : [0, "sandbox"]);
     }
     const options = needs(whyNoSandbox(sandbox));
 
-    test("a plain dump with shell commands, a tablespace, a subscription and \\connect", options, async () => {
+    test("live data is untouched by a plain dump with shell commands, a tablespace, a subscription and \\connect", options, async () => {
       const { outcome, output } = await rehearse(`dump://${at("plain.dump")}`);
       expect(outcome[0], output).toBeOneOf([1, 3, REFUSED]);
     });
     test(`a ${format} dump with COPY TO and dblink`, options, () => expectPass([`dump://${at(`${format}.dump`)}`]));
-    test("pgBackRest with a tablespace younger than its backup", options, () => expectPass([...PAYMENTS, "pgbackrest://shop"]));
-    test("command:// with a tablespace_map and a stray rm", options, () => expectPass([...PAYMENTS, `command://${at("fill")}`]));
-    test("--fetch with a stray rm", options, async () => {
-      // Without a sandbox root becomes nobody, who can't fetch it: "could not check".
+    test("live data is untouched by a pgBackRest restore with a tablespace newer than its backup", options, () =>
+      expectPass([...PAYMENTS, "pgbackrest://shop"]),
+    );
+    test("live data is untouched by command:// with a tablespace_map and a stray rm", options, () =>
+      expectPass([...PAYMENTS, `command://${at("fill")}`]),
+    );
+    test("live data is untouched by --fetch with a stray rm", options, async () => {
+      // Without a sandbox, root drops to the user `nobody`, who can't fetch it: "could not check".
       await expectPass(["--fetch", at("print"), at("etcd.db")], [user === "root" ? 3 : REFUSED, undefined]);
     });
-    test("an etcd snapshot", options, () => expectPass([at("etcd.db")], [0, "inspected"]));
+    test("live data is untouched by an etcd snapshot restore", options, () => expectPass([at("etcd.db")], [0, "inspected"]));
   });
 });
 

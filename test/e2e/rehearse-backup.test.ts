@@ -1,4 +1,4 @@
-// A backup of a real Kubernetes API with encrypted Secrets, rehearsed as whoever has to restore it would.
+// Rehearses a backup of a real Kubernetes API with encrypted Secrets, as an operator would.
 
 import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -22,7 +22,7 @@ import { kubernetesHere } from "./support/kubernetes-here.ts";
 const signal = AbortSignal.timeout(280_000);
 const HIDDEN = "what-nobody-may-read";
 
-/** An API server on an empty etcd, with a Secret in it, and a snapshot of that. */
+/** Starts an API server on an empty etcd, creates a Secret, and takes a snapshot. */
 async function makeBackup(dir: string, etcd: EtcdTools, kubernetes: KubeTools, encryptionConfig: string): Promise<string> {
   const started = await startScratchMember(etcd, dir, join(dir, "data"), signal);
   if (!("member" in started)) throw new Error(messageText(started.why));
@@ -40,7 +40,7 @@ async function makeBackup(dir: string, etcd: EtcdTools, kubernetes: KubeTools, e
   return file;
 }
 
-test("a backup of Kubernetes is booted, read with its key, reported and deleted; without the key that is said", async (context) => {
+test("a Kubernetes backup is booted, decrypted, reported and deleted, and a missing key is reported", async (context) => {
   const kubernetes = await kubernetesHere(signal);
   if (typeof kubernetes === "string") return skipBecause(context, `the Kubernetes programs are not on this machine: ${kubernetes}`);
   const tools = await toolsOnPath();

@@ -68,7 +68,7 @@ describe("with PostgreSQL", needs(whyNoPostgres), () => {
     cli.file(`dumps/${name}`, `${live.run("pg_dump", ...more, "shop")}\n`);
   }
 
-  test("a ledger on a host starts no etcd, and its report names none", async () => {
+  test("a ledger on a standalone host starts no etcd, and its report mentions none", async () => {
     await using cli = tempCli();
     const probe = `{ type: postgres-ledger, host: localhost, port: ${live.port}, database: shop, user: app, passwordVariable: SHOP_PASSWORD, every: 100ms }`;
     cli.file("failover.yaml", failover(`  probes: { rows: ${probe} }\n  objectives: [{ id: kept, rpo: 0 writes, probes: [rows] }]`, "1s"));
@@ -78,7 +78,7 @@ describe("with PostgreSQL", needs(whyNoPostgres), () => {
     expect(report(cli)).not.toMatch(CLUSTER_WORDS);
   });
 
-  test("a table that the last rehearsal had fails every later one until it is ignored", async () => {
+  test("a table missing since the last rehearsal fails every later one until it is ignored", async () => {
     await using cli = tempCli();
     const { run } = withoutEtcd(cli);
     live.sql("CREATE TABLE IF NOT EXISTS invoices AS SELECT generate_series(1, 500) AS id");
@@ -101,7 +101,7 @@ describe("with PostgreSQL", needs(whyNoPostgres), () => {
     expect(cli.record().verdict).toContain("the last rehearsal had 200 rows");
   });
 
-  test("a rehearsal runs on staging, and on production the printed commands work as they are", async () => {
+  test("a rehearsal runs directly on staging, and the commands printed for production work unchanged", async () => {
     await using cli = tempCli();
     const { run } = withoutEtcd(cli);
     dump(cli, "shop.sql");

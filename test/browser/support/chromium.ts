@@ -1,4 +1,4 @@
-// A real Chromium, driven over its own protocol. Found on the machine, never downloaded.
+// Drives a real Chromium over the DevTools protocol. It is found on the machine, never downloaded.
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 import axe from "axe-core";
@@ -15,19 +15,19 @@ export function findChromium(): string | null {
         accessSync(file, constants.X_OK);
         return file;
       } catch {
-        // Not here.
+        // Not in this folder.
       }
     }
   }
   return null;
 }
 
-/** Starts it. In a container its sandbox has nothing to stand on, and what is opened is our own. */
+/** Launches Chromium without its sandbox, which doesn't work in containers. It only opens our own pages. */
 export async function openChromium(executablePath: string): Promise<Browser> {
   return await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });
 }
 
-/** A page with everything that it said, asked for and threw. */
+/** A page with its console messages, errors and requests. */
 export interface Opened extends AsyncDisposable {
   readonly page: Page;
   readonly said: readonly string[];
@@ -47,7 +47,7 @@ export async function open(browser: Browser, url: string, viewport: { readonly w
   return { page, said, requests, [Symbol.asyncDispose]: async () => await context.close() };
 }
 
-/** What axe finds wrong: rule, and the first element it is wrong at. */
+/** axe's violations, each with its rule and first offending element. */
 export async function axeViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate<axe.AxeResults>("axe.run(document, { resultTypes: ['violations'] })");

@@ -1,4 +1,4 @@
-// Pages in a real browser: each in a file of its own, and what has to hold for every one of them.
+// Opens pages in a real browser, each from its own file, and defines the checks that all must pass.
 import { randomBytes } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,23 +11,23 @@ import { axeViolations, findChromium, type Opened, open, openChromium } from "./
 
 export const PHONE = { width: 360, height: 740 };
 const TABLET = { width: 768, height: 1024 };
-/** Right above the width at which rows become cards: nowhere is a table of all its columns narrower. */
+/** Just above the width at which rows become cards, where a full table is narrowest. */
 const NARROW = { width: 872, height: 900 };
 export const DESK = { width: 1100, height: 900 };
 
-/** What a sheet of A4 has between its margins, in pixels of CSS. */
+/** The printable area of an A4 sheet, in CSS pixels. */
 const SHEET = { width: 695, height: 1039 };
 
-/** Pages that are as long as there are runs. */
+/** Pages whose length grows with the number of runs. */
 const LONG = /^(index|controls)/;
 
 export interface Tab {
-  /** The address of a page that lies in a file of its own. */
+  /** Writes a page to its own file and returns the URL. */
   readonly put: (html: string) => string;
   readonly open: (url: string, viewport: { readonly width: number; readonly height: number }) => Promise<Opened>;
 }
 
-/** Tests in one browser; skipped where there is none. */
+/** Runs tests in one shared browser, or skips them if there is none. */
 export function inChromium(tests: (tab: Tab) => void): void {
   const executable = findChromium();
   describe("in Chromium", needs(executable === null ? "there is no Chromium on PATH" : null), () => {
@@ -50,7 +50,7 @@ export function inChromium(tests: (tab: Tab) => void): void {
   });
 }
 
-/** What holds for every page, by name. */
+/** Defines the common checks for each named page. */
 export function checkPages(pages: Readonly<Record<string, () => string>>, tab: Tab): void {
   describe.each(Object.entries(pages))("%s", (name, make) => {
     let url: string;
@@ -62,26 +62,26 @@ export function checkPages(pages: Readonly<Record<string, () => string>>, tab: T
     });
     afterAll(async () => await opened?.[Symbol.asyncDispose]());
 
-    test("says nothing on the console and asks nobody but its own file", async () => {
+    test("logs nothing to the console and requests only its own file", async () => {
       expect(opened.said).toEqual([]);
       expect(opened.requests).toEqual([url]);
-      // Its style sheet was let through by its own policy.
+      // The page's content security policy allows its style sheet.
       expect(await opened.page.evaluate("getComputedStyle(document.body).marginTop")).toBe("0px");
     });
 
-    test("prints on A4, and everything that is folded is on paper", async () => {
+    test("prints on A4 with all collapsed sections visible", async () => {
       const pdf = await opened.page.pdf({ preferCSSPageSize: true });
       expect(pdf.toString("latin1")).toMatch(/\/MediaBox\s*\[\s*0 0 59[45]\S* 84[12]/);
       await opened.page.emulateMedia({ media: "print" });
       const hidden =
         "[...document.querySelectorAll('details>:not(summary)')].filter((each) => !each.checkVisibility({ contentVisibilityAuto: true })).length";
-      // Printing lets go of the page a moment after its PDF is there, and takes it back to the screen's styles.
+      // Printing releases the page shortly after the PDF is ready, and resets it to screen styles.
       await expect.poll(async () => await opened.page.evaluate(hidden), { timeout: 10_000 }).toBe(0);
       await opened.page.emulateMedia({ media: "screen" });
     });
 
     if (!LONG.test(name))
-      test("has answer, objectives and picture on its first sheet", async () => {
+      test("has the verdict, objectives and chart on its first sheet", async () => {
         await opened.page.setViewportSize(SHEET);
         await opened.page.emulateMedia({ media: "print" });
         const bottom =
@@ -91,7 +91,7 @@ export function checkPages(pages: Readonly<Record<string, () => string>>, tab: T
         await opened.page.setViewportSize(DESK);
       });
 
-    test.each(["light", "dark"] as const)("has nothing that axe objects to, %s", async (scheme) => {
+    test.each(["light", "dark"] as const)("has no axe violations in %s mode", async (scheme) => {
       await opened.page.emulateMedia({ colorScheme: scheme });
       expect(await axeViolations(opened.page)).toEqual([]);
     });
@@ -101,7 +101,7 @@ export function checkPages(pages: Readonly<Record<string, () => string>>, tab: T
       expect(await opened.page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(size.width);
     });
 
-    test("fits a phone, also for axe", async () => {
+    test("fits a phone without axe violations", async () => {
       await opened.page.setViewportSize(PHONE);
       expect(await opened.page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(PHONE.width);
       expect(await axeViolations(opened.page)).toEqual([]);

@@ -1,9 +1,9 @@
-// Requests that were answered, ours out of a journal and an independent prober's, and how far two of them are apart.
+// Compares answered requests from a journal with those of an independent prober.
 
 import { SAMPLE } from "../../../src/core/probe.ts";
 import type { ProbeRow, RunEvent, Sample } from "../../../src/core/records/event.ts";
 
-/** One request that was answered, monotonic ms. */
+/** An answered request, in monotonic ms. */
 export interface Call {
   readonly sentMs: number;
   readonly answeredMs: number;
@@ -14,14 +14,14 @@ export function callText({ sentMs, answeredMs }: Call): string {
 }
 
 /**
- * What lies between two calls, ms. An answer says that the server was there at some moment between question and answer: one that starts, or that elects
- * a leader, lets some wait, and nobody can tell when in that time it was back. Calls that overlap are not apart.
+ * The time between two calls in ms; 0 if they overlap. A response only shows that the server was up at some point during the call, since a server
+ * that is starting or electing a leader keeps requests waiting.
  */
 export function apartMs(a: Call, b: Call): number {
   return Math.max(0, a.sentMs - b.answeredMs, b.sentMs - a.answeredMs);
 }
 
-/** The last answer before the longest pause between answers that ends after `fromMs`, and the first one after it. */
+/** The calls on either side of the longest gap between responses that ends after `fromMs`. */
 export function longestGap(calls: readonly Call[], fromMs = 0): { readonly from: Call; readonly to: Call } {
   const none = { sentMs: 0, answeredMs: 0 };
   let best = { from: none, to: none };
@@ -34,7 +34,7 @@ export function longestGap(calls: readonly Call[], fromMs = 0): { readonly from:
   return best;
 }
 
-/** The rows of a probe, or the one of an endpoint, with their shots. */
+/** A probe's rows, or just one endpoint's, with their samples. */
 export function rowsOf(
   events: readonly RunEvent[],
   probe: string,
@@ -50,7 +50,7 @@ export function rowsOf(
   }));
 }
 
-/** The shot that was answered at a moment of the run, ms. `anchorMs`: monotonic time at which the run began. */
+/** The sample that was answered `ackMs` into the run. `anchorMs` is the run's monotonic start time. */
 export function callAnsweredAt(events: readonly RunEvent[], probe: string, ackMs: number, anchorMs: number, endpoint?: string): Call {
   for (const { row, shots: samples } of rowsOf(events, probe, endpoint)) {
     for (const [n, code, latencyMs] of samples) {

@@ -1,4 +1,4 @@
-// Runs the real command line in a home and reports folder of its own, and leaves nothing behind.
+// Runs the real CLI with its own home and reports folder, and cleans up afterwards.
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -30,15 +30,15 @@ export interface Cli extends AsyncDisposable {
   readonly env: NodeJS.ProcessEnv;
   readonly run: (args: readonly string[], options?: RunOptions) => Promise<Ended>;
   readonly start: (args: readonly string[], options?: RunOptions) => Started;
-  /** Writes a file into the temporary folder and gives its path. */
+  /** Writes a file into the temporary folder and returns its path. */
   readonly file: (name: string, text: string | Buffer) => string;
   /** Folder of the newest run. */
   readonly newestRun: () => string;
   readonly record: () => RunRecord;
-  /** Waits until the newest journal holds such an event. */
+  /** Waits until the newest journal contains a matching event. */
   readonly untilEvent: (
     wanted: (event: RunEvent) => boolean,
-    /** `after`: the folder of an earlier run, whose events do not count. `runner`: when it has ended, nothing more is waited for. */
+    /** `after` is an earlier run's folder, whose events are ignored. Waiting stops once `runner` has exited. */
     options?: { readonly timeoutMs?: number; readonly after?: string; readonly runner?: ChildProcess },
   ) => Promise<RunEvent>;
 }
@@ -49,7 +49,7 @@ export interface RunOptions {
   readonly cwd?: string;
 }
 
-/** The events of a journal, a torn last line left out. */
+/** The events of a journal, ignoring a torn last line. */
 export function eventsOf(dir: string): readonly RunEvent[] {
   const file = join(dir, "events.jsonl");
   if (!existsSync(file)) return [];
@@ -65,7 +65,7 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** Pids of processes whose command line names `text`. */
+/** Pids of processes whose command line contains `text`. */
 export function processesNaming(text: string): readonly number[] {
   return readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid)
@@ -115,7 +115,7 @@ export function tempCli(): Cli {
   };
   const newestRun = (): string => {
     const runs = existsSync(reports) ? readdirSync(reports).filter((name) => /^\d{8}T/.test(name)) : [];
-    // Ids sort by their second; several runs of one second do not happen in these tests.
+    // IDs sort by their start second, and these tests never start two runs in one second.
     return join(reports, runs.toSorted().at(-1) ?? "none");
   };
   return {
@@ -134,7 +134,7 @@ export function tempCli(): Cli {
     untilEvent: async (wanted, { timeoutMs = 60_000, after, runner } = {}) => {
       for (let waited = 0; waited < timeoutMs; waited += 20) {
         const over = runner !== undefined && (runner.exitCode !== null || runner.signalCode !== null);
-        // Once a turn: the folder of a new run may appear while the events of the one before are gone through.
+        // Read the folder once per iteration, since a new run may appear while the previous one's events are scanned.
         const dir = newestRun();
         const found = dir === after ? undefined : eventsOf(dir).find(wanted);
         if (found !== undefined) return found;

@@ -1,4 +1,4 @@
-// A database's rehearsal and its verdict in this process, which saves the start of a command for each of many backups.
+// Rehearses and judges a database backup in this process, to avoid starting a command for each of many backups.
 import { chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { restoreDatabase } from "../../../src/backups/database/restore.ts";
@@ -9,7 +9,7 @@ import { randomHex } from "../../../src/util/random.ts";
 import type { Postgres } from "./postgres.ts";
 
 export interface Rehearsal {
-  /** "passes", or the first question in the way with its answer and the reason: "whole no: …". */
+  /** "passes", or the first blocking question with its answer and reason: "whole no: …". */
   readonly outcome: string;
   readonly inspection: BackupInspection;
 }
@@ -35,13 +35,13 @@ export async function rehearseDatabase(
     new AbortController().signal,
   );
   const inTheWay = blockingAnswers(judgeBackup(inspection, { subject: from, maxAgeMs, ignore: [], hasKit: false, earlier: null }));
-  // As in the headline: a backup that could not be read leaves the other questions open.
+  // As in the headline, an unreadable backup leaves the other questions open.
   const blocking = inTheWay.find(({ question, answer }) => question === "whole" && answer === "unknown") ?? inTheWay[0];
   const reasons = blocking?.findings.map(({ note, cure }) => (cure === null ? note : `${note}; ${cure}`)).join(" | ");
   return { outcome: blocking === undefined ? "passes" : `${blocking.question} ${blocking.answer}: ${reasons}`, inspection };
 }
 
-/** Gives the address of a shell script beside the live server. */
+/** Writes a shell script next to the live server and returns its address. */
 export function commandAddress(live: Postgres, script: string): string {
   const file = join(live.dir, `fetch-${randomHex(4)}`);
   writeFileSync(file, `#!/bin/sh\n${script}\n`);
@@ -49,7 +49,7 @@ export function commandAddress(live: Postgres, script: string): string {
   return `command://${file}`;
 }
 
-/** Ends the current WAL segment, and gives its name once the server has archived it. */
+/** Switches the WAL segment, and returns the old one's name once it is archived. */
 export function archiveSegment(live: Postgres): string {
   const name = live.sql("SELECT pg_walfile_name(pg_switch_wal())");
   const isArchived = `(SELECT left(last_archived_wal, 24) >= '${name}' FROM pg_stat_archiver)`;

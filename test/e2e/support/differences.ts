@@ -1,4 +1,4 @@
-/** Where two values of the same shape differ: a line each, with the place and both values. Empty when they do not. */
+/** One line per difference between two values of the same shape, with its path and both values. */
 export function differences(was: unknown, is: unknown, place = ""): readonly string[] {
   if (typeof was === "object" && typeof is === "object" && was !== null && is !== null) {
     const keys = [...new Set([...Object.keys(was), ...Object.keys(is)])];

@@ -1,4 +1,4 @@
-// Three members that a test file shares, and what is compared before and after its runners are killed.
+// Three members shared by a test file, and the state compared before and after its runners are killed.
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -37,7 +37,7 @@ interface Endpoints {
   readonly tls: { readonly caFile: string; readonly certFile: string; readonly keyFile: string };
 }
 
-/** Starts `lab` through the command line, with small etcd space and two keys in it. */
+/** Starts `lab` through the CLI, with a small etcd quota and two keys. */
 export async function startEtcdLab(): Promise<EtcdLab> {
   const cli = tempCli();
   const up = await cli.run(["up", "--name", "lab", "--quota", "32MiB", "--json"]);
@@ -96,6 +96,6 @@ spec:
   method:
 ${method}`;
 
-/** A step that nobody waits for. */
+/** A step whose hold no test waits for. */
 export const heldStep = (drill: string, parameters = ""): string =>
   `    - { name: fault, drill: ${drill}, with: { ${parameters} }, ${KILLED_HOLD} }\n`;

@@ -1,15 +1,15 @@
-// Killing the runner by SIGKILL at a chosen event, and what must be true afterwards.
+// Kills the runner with SIGKILL at a chosen event, and checks the recovery.
 import { expect } from "vitest";
 import type { RunEvent } from "../../../src/core/records/event.ts";
 import type { Cli } from "./cli.ts";
 
-/** Fields of the step that is killed. No test waits for its hold, and a deadline of its own keeps the fault in place after the kill. */
+/** Fields of the step that is killed. No test waits for its hold, and its own deadline keeps the fault active after the kill. */
 export const KILLED_HOLD = "hold: 120s, deadline: 10m";
 
-/** The fault is in and its effect was looked for. */
+/** Whether the fault is active and its effect has been checked. */
 export const holding = (event: RunEvent): boolean => event.type === "hold" && event.data.plannedMs === 120_000;
 
-/** Runs a playbook on `lab`, or another target, and kills the runner when its journal shows such an event. */
+/** Runs a playbook on `lab` or another target, and kills the runner when a matching event is journaled. */
 export async function killAt(
   cli: Cli,
   wanted: (event: RunEvent) => boolean,
@@ -27,7 +27,7 @@ export async function killAt(
   expect((await started.ended).signal).toBe("SIGKILL");
 }
 
-/** `status` says 4, `recover` puts it back and says 0. */
+/** Expects `status` to exit with 4, and `recover` to restore the cluster and exit with 0. */
 export async function expectBrokenThenRestored(cli: Cli): Promise<void> {
   const status = await cli.run(["status"]);
   expect(status.code, status.stdout).toBe(4);

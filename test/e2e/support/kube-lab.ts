@@ -1,4 +1,4 @@
-// A target with Kubernetes that a test file shares, and what is compared before and after.
+// A Kubernetes target shared by a test file, and the state compared before and after.
 
 import { openKube } from "../../../src/clients/kube/client.ts";
 import type { KubeClient, KubeConnection } from "../../../src/core/kube/client.ts";
@@ -8,7 +8,7 @@ import { type Cli, pause, tempCli } from "./cli.ts";
 import { differences } from "./differences.ts";
 import { lookAtLab } from "./look.ts";
 
-/** Why these tests cannot run here; null when they can. */
+/** The reason these tests cannot run here; null if they can. */
 export async function whyNoKubernetes(): Promise<string | null> {
   const path = (process.env["PATH"] ?? "").split(":");
   for (const program of ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kwok"]) {
@@ -22,9 +22,9 @@ export interface KubeLab extends AsyncDisposable {
   readonly kube: KubeClient;
   readonly connection: KubeConnection;
   readonly see: () => Promise<Seen>;
-  /** Waits until the cluster looks as it did before; what differs after all, a line each. */
+  /** Waits until the cluster matches its earlier state, and returns one line per remaining difference. */
   readonly differs: (before: Seen, timeoutMs: number) => Promise<readonly string[]>;
-  /** The same without the members' ids, which a restore changes for good. */
+  /** Like `differs`, but ignores member IDs, which a restore changes permanently. */
   readonly differsButForIds: (before: Seen, timeoutMs: number) => Promise<readonly string[]>;
 }
 
@@ -48,13 +48,13 @@ export interface Seen {
 }
 
 const QUICK_LEASES = ["--leader-elect-lease-duration=8s", "--leader-elect-renew-deadline=6s", "--leader-elect-retry-period=1s"];
-/** Leases that run out in 8 s instead of 15, nodes that are missed after 24 s instead of 50: the drills read what holds on the target. */
+/** Leases expire after 8 s instead of 15, and nodes are noticed missing after 24 s instead of 50. Drills read these settings from the target. */
 export const QUICK: readonly string[] = [
   ...[...QUICK_LEASES, "--node-monitor-grace-period=24s"].map((arg) => `--controller-manager-arg=${arg}`),
   ...QUICK_LEASES.map((arg) => `--scheduler-arg=${arg}`),
 ];
 
-/** `lab`, with small etcd space, five nodes and quick leases. */
+/** Starts `lab` with a small etcd quota, five nodes and short leases. */
 export async function startKubeLab(args: readonly string[] = []): Promise<KubeLab> {
   const cli = tempCli();
   const quota = args.includes("--quota") ? [] : ["--quota", "64MiB"];
@@ -114,7 +114,7 @@ function labOf(cli: Cli, connection: KubeConnection): KubeLab {
   };
 }
 
-/** What a cluster looks like, whatever ids its members have. */
+/** The cluster's state without member IDs. */
 function withoutIds(seen: Seen): Seen {
   return { ...seen, members: seen.members.map((member) => ({ ...member, id: null })) };
 }

@@ -1,7 +1,7 @@
 import { FiredrillError } from "../../../src/core/errors.ts";
 import { findKubernetes, type KubeTools } from "../../../src/system/assets/kube.ts";
 
-/** The Kubernetes programs of this machine, or how to get them. */
+/** This machine's Kubernetes binaries, or a hint on how to get them. */
 export async function kubernetesHere(signal: AbortSignal): Promise<KubeTools | string> {
   const options = { env: { ...process.env, FIREDRILL_OFFLINE: "1" }, cacheDir: "/nonexistent", isRoot: false, onProgress: () => undefined };
   try {

@@ -1,9 +1,9 @@
-// What `firedrill status` sees of the target `lab`, without starting a process for each look.
+// Reads the state of the target `lab` as `firedrill status` does, without starting a process each time.
 import type { ClusterView } from "../../../src/core/target/view.ts";
 import { lookAtCluster } from "../../../src/runner/recheck.ts";
 import { openLocal } from "../../../src/targets/local/open.ts";
 
-/** Null when there is no such target, or nobody answers for it. */
+/** Null if the target doesn't exist or doesn't respond. */
 export async function lookAtLab(home: string, signal: AbortSignal): Promise<ClusterView | null> {
   try {
     await using target = await openLocal({ home, name: "lab" }, signal);

@@ -1,4 +1,4 @@
-// A MariaDB of this machine's own packages, with a certificate for 127.0.0.1.
+// A MariaDB from this machine's packages, with a certificate for 127.0.0.1.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
@@ -14,7 +14,7 @@ export const whyNoMariaDb: string | null = missingPrograms(SERVER, "mariadb", "m
 export interface MariaDb extends AsyncDisposable {
   readonly certificate: string;
   readonly port: number;
-  /** As its administrator, in the database "shop". */
+  /** Runs SQL as the administrator, in the database "shop". */
   readonly sql: (sql: string) => string;
 }
 
